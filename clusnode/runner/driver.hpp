@@ -37,7 +37,8 @@ class Driver {
   virtual Outcome start(std::stop_token token) = 0;
   virtual Outcome check(Check check, std::stop_token token) = 0;
 
-  // Both succeed only when nothing of the resource is left on the machine.
+  // Both succeed only when nothing of the resource is left on the machine. A success with a `why` forgives a stop that
+  // has failed, and gives the reason.
   virtual Outcome stop(std::stop_token token) = 0;
   virtual Outcome terminate(std::stop_token token) = 0;
 

@@ -49,6 +49,7 @@ struct ServiceGrant {
 struct ScriptGrant {
   std::string path{};  // absolute
   std::map<std::string, std::string> parameters{};
+  bool was_found = false;  // a probe has seen it running on this machine, or its stop here has failed
 };
 
 struct DllGrant {

@@ -230,10 +230,19 @@ class Fencing(RealCluster):
         for agent in (typo, own, other):
             self.ctl("role online " + agent.name, None)
         self.await_state("Typo", "Online n[13]")
+        self.assertIn("counts as stopped on n2, although its stop failed. Its start", self.ctl("role history Typo"))
         self.expect_power_stays_on()
         self.await_finding('n2, where the last start of resource "Typo" failed', "It may still run")
         self.on("n1", "clusnode clear-failures typo")
         soon(lambda: '"Typo"' not in self.ctl("health", None))
+
+    def test_a_failed_stop_is_fenced_although_the_agent_reports_not_running(self):
+        agent = Agent(self, "Half", "n2")
+        self.ctl("role online Half --wait")
+        self.break_agent(agent, "n2", ["stop"])
+        self.on("n2", "rm /run/agent-Half")
+        self.await_state("Half", "Online n[13]")
+        self.assertEqual((self.switches.off(), len(agent.calls("n2", "start"))), (["n2"], 1))
 
     def test_the_first_error_announces_the_fence_and_root_calls_it_off(self):
         agent = Agent(self, "Manual", "n2")
@@ -244,6 +253,7 @@ class Fencing(RealCluster):
         self.on("n2", "rm /run/agent-Manual")
         self.on("n2", "clusnode confirm-stopped Manual")
         self.expect_power_stays_on()
+        self.assertIn("Root confirmed", self.ctl("role history Manual"))
 
     def test_root_cannot_confirm_the_stop_of_what_still_runs(self):
         self.block_stop()

@@ -88,6 +88,12 @@ class Probes(RealCluster):
         soon(lambda: len(agent.calls("n2", "stop")) > 1)
         self.assertEqual(agent.started_on(), [])
         agent.flag("n2", "monitor-fails").unlink()
+        self.await_wait("Vague", "a part of it may be left")
+        self.on("n2", "clusnode restart")
+        stops = len(agent.calls("n2", "stop"))
+        soon(lambda: len(agent.calls("n2", "stop")) > stops + 1)
+        self.assertEqual(agent.started_on(), [])
+        agent.flag("n2", "stop-fails").unlink()
         self.await_state("Vague", "Online n1")
 
     def test_an_agent_may_fail_on_a_standby_that_lacks_its_disk(self):

@@ -28,6 +28,12 @@ Status store_advised_timeouts(model::Context context, const model::Duty& duty, c
                                for_both(advised.monitor_ms, advised.stop_ms, duty.deadlock_ms));
 }
 
+void distrust_absence(runner::AgentState& state) {
+  if (state.runs.value_or(false)) return;
+  state.is_unknown = true;
+  if (state.trouble.empty()) state.trouble = "Its agent reports \"not running\", but a part of it may be left.";
+}
+
 }  // namespace
 
 AgentProber::AgentProber(const Files& files, SiteLine& site, model::Shift shift, runner::Processes& processes)
@@ -123,13 +129,13 @@ void AgentProber::round() try {
 
 void AgentProber::load() {
   const std::string boot = boot_of("/proc");
-  for (const store::Kv& row : must(site_.origin().range({.key = model::keys::agent_probes(shift_.machine)})).kvs)
-    published_ = model::agent_probes_in(model::decode(row.value).value_or(model::Record{}));
+  published_ = must(model::read_agent_probes(site_.origin(), shift_.machine));
   found_ = {shift_.machine, boot};
   if (published_.boot != boot) return;
   for (const auto& [id, probe] : published_.by_resource)
     if (probe.may_run())
-      found_.by_resource[id] = {.runs = probe.runs, .trouble = probe.trouble, .is_unknown = probe.is_unknown};
+      found_.by_resource[id] = {
+          .runs = probe.runs, .trouble = probe.trouble, .is_unknown = probe.is_unknown, .owes_stop = probe.owes_stop};
 }
 
 // They are read after a new lock, so that the answer is about the properties with which the resource is to start.
@@ -163,10 +169,12 @@ void AgentProber::note_state(const Job& job, model::AgentProbe& probe, const run
   probe = {.runs = state.runs.value_or(probe.runs),
            .trouble = state.trouble,
            .answers = stays_unknown ? job.asked : std::max(probe.answers, job.monitor.answers),
-           .is_unknown = state.is_unknown && job.stopped_for != job.asked};
+           .is_unknown = state.is_unknown && job.stopped_for != job.asked,
+           .owes_stop = probe.owes_stop};
 }
 
 void AgentProber::note_stopped(Job& job, model::AgentProbe& probe, store::Revision question) {
+  probe.owes_stop = false;
   if (question != job.asked) return;
   job.stopped_for = question;
   job.is_absent = job.lingers;
@@ -176,7 +184,8 @@ void AgentProber::note_stopped(Job& job, model::AgentProbe& probe, store::Revisi
 // A call that cannot be killed counts as failed from its timeout on.
 void AgentProber::collect(Job& job, model::AgentProbe& probe) {
   if (has_result(job.monitor.result)) {
-    const auto [state, excusers] = job.monitor.result.get();
+    auto [state, excusers] = job.monitor.result.get();
+    if (probe.owes_stop && job.lingers) distrust_absence(state);
     if (!job.monitor.cancel.stop_requested()) {
       job.excusers = excusers;
       // An unknown state holds up the role by itself, until a stop has settled it.
@@ -226,7 +235,7 @@ void AgentProber::tend(const model::Duty& duty, const std::vector<runner::Lock>&
     stays = stays || (is_its && awaited != nullptr && same_folded(lock.machine, awaited->last_machine));
   }
   collect(job, probe);
-  if (is_excused(job)) probe.is_unknown = false;
+  if (is_excused(job)) probe.is_unknown = probe.owes_stop = false;
   if (probe.may_run() && take_stop_confirmation(files_, duty.resource_id) && !probe.trouble.empty())
     job.confirmed_ms = boot_ms();
   if (job.confirmed_ms && boot_ms() - *job.confirmed_ms < kConfirmationLasts_ms) note_stopped(job, probe, job.asked);
@@ -236,7 +245,10 @@ void AgentProber::tend(const model::Duty& duty, const std::vector<runner::Lock>&
   if (job.monitor.is_in_time() || job.stop.is_in_time()) return;
   if (!needs_stop || job.stop.result.valid() || boot_ms() < job.stop.due_ms) return probe_if_due(job, probe, locks);
   job.stop.due_ms = boot_ms() + kBetweenUnsettledProbes_ms;
-  if (const auto grant = grant_for(job, probe)) launch_stop(job, *grant);
+  const auto grant = grant_for(job, probe);
+  if (!grant) return;
+  probe.owes_stop = true;
+  launch_stop(job, *grant);
 }
 
 void AgentProber::probe_if_due(Job& job, model::AgentProbe& probe, const std::vector<runner::Lock>& locks) {

@@ -8,6 +8,7 @@
 //   - After a probe that fails, the state is unknown. While a start elsewhere waits for that, the agent's "stop" settles
 //     it. A stop that fails makes the resource stuck, like one that the cluster has started, if the start is on
 //     another machine than the last. Before a first start it does so only if it hangs.
+//   - Once a stop has failed, "not running" no longer settles the state.
 //   - No probe overlaps a start on this machine, so it never takes the cluster's own resource for a stray one.
 //
 // The shift owns it. It has a thread of its own, and one for each call. The public methods are for any other.

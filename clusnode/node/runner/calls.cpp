@@ -28,6 +28,10 @@ void tell_failure(const model::Duty& duty, const std::string& what, const Outcom
                outcome.why);
 }
 
+bool is_forgiven(Call call, const Outcome& outcome) {
+  return (call == Call::Stop || call == Call::Terminate) && outcome.status == Error::None && !outcome.why.empty();
+}
+
 void tell_outcome(const model::Duty& duty, Call call, const Outcome& outcome) {
   const bool has_failed = outcome.status != Error::None;
   if (call == Call::LooksAlive || call == Call::IsAlive || call == Call::CheckAfterMaintenance) {
@@ -36,6 +40,8 @@ void tell_outcome(const model::Duty& duty, Call call, const Outcome& outcome) {
   }
   const std::string done = call == Call::Start ? "started" : call == Call::Stop ? "stopped" : "terminated";
   if (has_failed) return tell_failure(duty, "was not " + done + ": the call failed", outcome);
+  if (is_forgiven(call, outcome))
+    return log::warning("Resource \"" + duty.name + "\" counts as stopped, although its stop failed. " + outcome.why);
   log::info("Resource \"" + duty.name + "\" is " + done + ".");
 }
 
@@ -100,6 +106,7 @@ runner::Driver* Calls::driver_of(const std::string& resource_id) {
 // A call that was cancelled counts as failed, so terminate() follows on the same driver.
 void Calls::end(const model::Duty& duty, Call call, const Outcome& outcome, runner::Foreman& foreman) {
   if (std::jthread& thread = driven_.at(duty.resource_id).call; thread.joinable()) thread.join();
+  if (is_forgiven(call, outcome)) forgiven_stops_.push_back({duty, outcome.why});
   tell_outcome(duty, call, outcome);
   foreman.end_call(duty.resource_id, outcome, boot_ms());
   if (foreman.is_on_machine(duty.resource_id)) return;

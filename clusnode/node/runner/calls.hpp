@@ -27,6 +27,13 @@ class Calls {
   };
   std::map<std::string, Finding>& findings() { return findings_; }
 
+  // Failed stops that drivers have forgiven, oldest first. The caller erases what it has stored.
+  struct ForgivenStop {
+    model::Duty duty;
+    std::string why;
+  };
+  std::vector<ForgivenStop>& forgiven_stops() { return forgiven_stops_; }
+
  private:
   struct Driven {
     std::uint64_t number = 0;  // tells it from earlier drivers of the resource
@@ -45,6 +52,7 @@ class Calls {
   Inbox& inbox_;
   std::map<std::string, Driven> driven_;  // by resource, while the machine may have anything of it
   std::map<std::string, Finding> findings_;
+  std::vector<ForgivenStop> forgiven_stops_;
   std::uint64_t count_ = 0;
 };
 

@@ -119,15 +119,14 @@ std::vector<model::Fence> Fencer::wanted_for_starts(const runner::FenceView& vie
   return wanted;
 }
 
-// A request that nobody could carry out would move the other roles for nothing. And after a first start that has failed,
-// there is no service to rescue.
+// A request that nobody could carry out would move the other roles for nothing.
 bool Fencer::fences_for(const runner::FenceView& view, const model::Duty& stuck) {
   if (!devices_.permits_own_fence() ||
       !is_offered(view, fence_for(shift_.machine, model::Fence::Cause::FailedStop, stuck)) ||
       !runner::keeps_majority(view, shift_.machine, stored_voters(site_.store())))
     return false;
   const model::TrackRecord record = must(model::read_track_record(site_.context(), stuck));
-  return record.fences_left != 0 && (record.has_started || !view.holds(shift_.machine, stuck.resource_id));
+  return record.justifies_fence(view.holds(shift_.machine, stuck.resource_id));
 }
 
 std::string Fencer::announce(const model::Duty& duty) try {

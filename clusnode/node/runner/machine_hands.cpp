@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/log.hpp"
+#include "model/hosting/group_history.hpp"
 #include "model/hosting/wishes.hpp"
 #include "node/daemon/alive_key.hpp"
 #include "node/refusal.hpp"
@@ -58,7 +59,7 @@ Result<runner::Hands::Claim> MachineHands::claim(const model::Duty& duty) {
 }
 
 // The lock is taken twice: to ask the other nodes, and directly before the start, as for any resource.
-Result<runner::Hands::Claim> MachineHands::claim_agent(const model::Duty& duty, const runner::Grant& grant) {
+Result<runner::Hands::Claim> MachineHands::claim_agent(const model::Duty& duty, runner::Grant grant) {
   const auto held = holdings_.find(duty.resource_id);
   auto inquiry = held != holdings_.end() && held->second.grant.lock == grant.lock ? held->second.inquiry : std::nullopt;
   if (!inquiry || inquiry->order != duty.order) {
@@ -71,6 +72,11 @@ Result<runner::Hands::Claim> MachineHands::claim_agent(const model::Duty& duty, 
   const auto wait = inquiry->wait_of(site_, tools_.prober, tools_.fencer, duty, grant);
   if (!wait) return wait.error();
   if (*wait) return Claim{Kind::Waits, {.why = **wait}};
+  auto own = model::read_agent_probes(site_.store(), shift_.machine);  // the start takes the finding over
+  if (!own) return own.error();
+  const model::AgentProbe& found = own->by_resource[duty.resource_id];
+  std::get<runner::ScriptGrant>(grant.what).was_found =
+      own->boot == boot_of("/proc") && (found.runs || found.owes_stop);
   return claim_lock(duty, grant);
 }
 
@@ -141,6 +147,7 @@ Status MachineHands::free_holding(const std::string& resource_id) {
 Status MachineHands::release(const model::Duty& duty) { return free_holding(duty.resource_id); }
 
 Status MachineHands::report(const model::Duty& duty, const runner::Outcome& outcome, bool releases) {
+  if (releases) record_forgiven_stops();  // before the move that the report may cause
   model::Answer answer{{duty.order, outcome.status, outcome.why}};
   answer.is_refusal = duty.task == failover::Task::Start && releases;
   if (duty.task == failover::Task::Start && outcome.status == Error::None)
@@ -251,12 +258,22 @@ void MachineHands::tidy(runner::Foreman& foreman) {
   });
   if (std::ranges::none_of(holdings_, [](const auto& each) { return each.second.grant.lingers; }))
     tools_.watchdog.disarm();
+  record_forgiven_stops();
   follow_confirmations(foreman);
   std::vector<model::Duty> stuck = foreman.stuck_since(boot_ms() - kFenceAfterStuck_ms);
   for (model::Duty& duty : stuck) duty.resource_id = resource_of(duty);
   std::ranges::move(tools_.prober.stuck_since(boot_ms() - kFenceAfterStuck_ms), std::back_inserter(stuck));
   std::erase_if(stuck, [this](const model::Duty& each) { return tools_.prober.is_confirmed(each.resource_id); });
   tools_.fencer.set_stuck(std::move(stuck));
+}
+
+void MachineHands::record_forgiven_stops() {
+  for (auto& stops = calls_.forgiven_stops(); !stops.empty(); stops.erase(stops.begin())) {
+    const auto& [duty, why] = stops.front();
+    const std::string text =
+        "Resource \"" + duty.name + "\" counts as stopped on " + shift_.machine + ", although its stop failed. " + why;
+    if (!model::note_failure(site_.context(), duty.cluster_id, duty.group_id, text)) return;
+  }
 }
 
 std::string MachineHands::resource_of(const model::Duty& duty) const {

@@ -63,13 +63,14 @@ class MachineHands final : public runner::Hands {
   };
 
   bool is_taken(const runner::Grant& grant, const model::Duty& duty);
-  Result<Claim> claim_agent(const model::Duty& duty, const runner::Grant& grant);
+  Result<Claim> claim_agent(const model::Duty& duty, runner::Grant grant);
   Result<Claim> claim_lock(const model::Duty& duty, const runner::Grant& grant);
   Result<Claim> face(const runner::Locks::Obstacle& obstacle, const model::Duty& duty, const runner::Grant& grant);
   Status free_holding(const std::string& resource_id);
   model::Duty duty_to_clean_up(const runner::Lock& left);
   std::string resource_of(const model::Duty& duty) const;
   void follow_confirmations(runner::Foreman& foreman);
+  void record_forgiven_stops();
   void disarm_left_watchdog();
   void tell_once(const std::string& warning);
 

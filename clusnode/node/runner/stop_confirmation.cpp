@@ -2,7 +2,6 @@
 
 #include "base/text.hpp"
 #include "model/hosting/duties.hpp"
-#include "model/keys.hpp"
 #include "model/state/nodes/agent_probes.hpp"
 #include "node/commands/steps.hpp"
 #include "node/host/process.hpp"
@@ -19,9 +18,7 @@ Path stop_confirmation_of(const Files& files, const std::string& resource_id) {
 }
 
 model::AgentProbe read_own_probe(SiteLine& site, const std::string& resource_id) {
-  const auto rows = must(site.origin().range({.key = model::keys::agent_probes(site.self().name)})).kvs;
-  const auto row = rows.empty() ? std::nullopt : model::decode(rows.front().value);
-  return model::agent_probes_in(row.value_or(model::Record{})).by_resource[resource_id];
+  return must(model::read_agent_probes(site.origin(), site.self().name)).by_resource[resource_id];
 }
 
 // A fence cannot begin once its lock or its finding is gone. So one that has not begun by now is withdrawn.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <utility>
 
 #include "base/text.hpp"
 #include "runner/processes/enclosure.hpp"
@@ -12,6 +13,7 @@ namespace {
 
 constexpr Millis kLastProbe_ms = 10'000;  // also after the timeout of a termination
 constexpr Millis kToExit_ms = 2'000;      // for processes that were killed
+constexpr char kConfirmedByRoot[] = "Root confirmed that it has stopped.";
 
 // What is left of the timeout of a call.
 class TimeLeft {
@@ -37,7 +39,7 @@ class ScriptDriver final : public Driver {
         output_(logs, lock_) {}
 
   Outcome start(std::stop_token token) override {
-    needs_stop_ = false;
+    needs_stop_ = grant_.was_found;
     return outcome_of([&] {
       const TimeLeft left(timing_.pending_ms);
       enclose(token);
@@ -45,8 +47,14 @@ class ScriptDriver final : public Driver {
       const Ending found = run(probe, token);
       if (!found.by_signal && ocf::meaning_of(found.number).is_unfit) throw failure(probe, found);
       needs_stop_ = true;
-      if (found.by_signal || found.number != ocf::kNotRunning) perform({"stop", left.ms()}, token);
-      perform({"start", left.ms()}, token);
+      const bool was_absent = !found.by_signal && found.number == ocf::kNotRunning;
+      if (!was_absent) perform({"stop", left.ms()}, token);
+      const ocf::Action start{"start", left.ms()};
+      output_.note(start.name);
+      const Ending ending = run(start, token);
+      if (!ending.by_signal && ending.number == ocf::kSuccess) return;
+      has_never_run_ = was_absent && !grant_.was_found && !ending.by_signal;
+      throw failure(start, ending);
     });
   }
 
@@ -70,11 +78,16 @@ class ScriptDriver final : public Driver {
     });
   }
 
-  // An agent whose parameters are wrong often fails to stop what it has never started.
+  // An agent whose parameters are wrong often fails to stop what it has never started. In any other case "not
+  // running" proves nothing after a failed stop: agents also say that when only a part has stopped.
   Outcome terminate(std::stop_token token) override {
-    if (is_confirmed_ && has_ended()) return {};
-    const Outcome outcome = outcome_of([&] { stop_by_force(token); });
-    return outcome.status != Error::None && lingers_ && has_ended() ? Outcome{} : outcome;
+    const bool has_never_run = std::exchange(has_never_run_, false);
+    if (accepts_confirmation()) return {.why = kConfirmedByRoot};
+    Outcome outcome = outcome_of([&] { stop_by_force(token); });
+    if (outcome.status == Error::None || !lingers_) return outcome;
+    if (accepts_confirmation()) return {.why = kConfirmedByRoot};
+    if (!has_never_run || !has_ended(false)) return outcome;
+    return {.why = "Its start had failed, and its agent reports \"not running\". " + outcome.why};
   }
 
   void confirm_stopped() override { is_confirmed_ = true; }
@@ -115,12 +128,13 @@ class ScriptDriver final : public Driver {
     if (outcome.status != Error::None) throw Failure(outcome.status, outcome.why);
   }
 
+  bool accepts_confirmation() { return is_confirmed_.exchange(false) && has_ended(true); }
+
   // The processes go first: a blocked umount has left the mount table, and may still write.
-  bool has_ended() {
+  bool has_ended(bool is_confirmed) {
     const auto has_no_processes = [this] {
       return outcome_of([this] { clear(Patience(kToExit_ms, {}).token()); }).status == Error::None;
     };
-    const bool is_confirmed = is_confirmed_.exchange(false);
     if (!has_no_processes()) return false;
     if (!find_state(kLastProbe_ms, {}).runs.value_or(!is_confirmed)) needs_stop_ = false;
     return has_no_processes() && !needs_stop_;
@@ -182,7 +196,8 @@ class ScriptDriver final : public Driver {
   const bool lingers_;
   const Timing& timing_;
   const Millis grace_ms_;
-  bool needs_stop_ = true;  // without a start, an earlier runner may have left something
+  bool needs_stop_ = true;      // without a start, an earlier runner may have left something
+  bool has_never_run_ = false;  // nothing ran before the start, which has just exited with an error
   std::atomic<bool> is_confirmed_{false};
   Output output_;
   std::optional<Enclosure> enclosure_;

@@ -33,13 +33,14 @@ class ServiceDriver final : public Driver {
       const Unit unit(watch_.bus(), grant_.unit, token);
       admit(unit);
       may_run_ = true;
-      has_start_failed_ = false;
+      const bool was_found = lingers_ && (unit.may_run() || guard_.is_start_open(unit));
       unit.stop();
       guard_.take(unit, {grant_.parameters, lingers_}, token);
       if (!lingers_ && !grant_.ends_with_processes && needs_stop_command(unit))
         throw Failure(Error::BadConfiguration, "The file of " + unit.name() + " has just changed. Start it again.");
+      if (lingers_) guard_.open_start(unit);
       unit.forget_failures();  // the cluster counts restarts itself
-      const std::string result = run_start_job(unit);
+      const std::string result = run_start_job(unit, was_found);
       run_ = unit.run();
       if (result != "done" || run_.empty()) throw failed_start(unit, result);
       follow(unit);
@@ -82,17 +83,18 @@ class ServiceDriver final : public Driver {
   }
 
  private:
-  // A start stays open unless systemd has completed it or given it up.
-  std::string run_start_job(const Unit& unit) {
-    if (lingers_) guard_.open_start(unit);
+  // A start stays open unless systemd has completed it or given it up. If the unit was found running, a start that
+  // fails stays open too, so that the stop commands have to succeed.
+  std::string run_start_job(const Unit& unit, bool was_found) {
     std::string result;
     try {
       result = unit.start();
     } catch (const BusRefusal&) {
-      guard_.close_start(unit);
+      if (!was_found) guard_.close_start(unit);
       throw;
     }
     if (result == "canceled" || result == "timeout") return result;  // of the job, and not of the unit
+    if (was_found && result != "done") return result;
     guard_.close_start(unit);
     has_start_failed_ = result != "done";
     return result;
@@ -122,7 +124,11 @@ class ServiceDriver final : public Driver {
     guard_.close_start(unit);
     unit.stop();
     const auto failure = unit.failure_of_stop(true);
-    if (!failure || has_start_failed_) return;
+    if (!failure) return;
+    if (has_start_failed_) {
+      forgiven_ = std::string("Its start had failed. ") + failure->what();
+      return;
+    }
     throw Failure(failure->status,
                   failure->what() + std::string(" Its lock stays until a stop succeeds. If you have ") +
                       "stopped the service yourself, confirm that by: systemctl reset-failed " + unit.name());
@@ -131,7 +137,7 @@ class ServiceDriver final : public Driver {
   Outcome end(const std::stop_token& token, const std::function<void(const Unit&)>& means) {
     watch_.remove(this);
     if (!may_run_ || !is_service_name(grant_.unit) || !has_systemd()) return {};
-    return outcome_of([&] {
+    Outcome outcome = outcome_of([&] {
       const Unit unit(watch_.bus(), grant_.unit, token);
       guard_.forbid_start(unit);
       if (guard_.is_start_open(unit) && !unit.run().empty()) guard_.close_start(unit);
@@ -139,6 +145,8 @@ class ServiceDriver final : public Driver {
       guard_.release(unit, token);
       may_run_ = false;
     });
+    if (outcome.status == Error::None) outcome.why = forgiven_;
+    return outcome;
   }
 
   const ServiceGrant grant_;
@@ -148,6 +156,7 @@ class ServiceDriver final : public Driver {
   UnitGuard& guard_;
   bool may_run_ = true;  // without a start, an earlier runner may have left it
   bool has_start_failed_ = false;
+  std::string forgiven_;  // why a failed stop keeps no lock
   std::string run_;
 };
 

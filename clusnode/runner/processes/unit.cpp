@@ -83,6 +83,12 @@ bool Unit::is_at_rest() const {
   return state == "inactive" || state == "failed";
 }
 
+bool Unit::may_run() const {
+  if (!is_at_rest()) return true;
+  const auto active_since = std::stoull(get("ActiveEnterTimestampMonotonic"));
+  return has_failed() && active_since != 0 && active_since >= std::stoull(get("InactiveExitTimestampMonotonic"));
+}
+
 bool Unit::has_processes() const {
   return !unless_refused([&] { return bus_.call(token_, "GetUnitProcesses", "s", name_.c_str()); }).empty();
 }

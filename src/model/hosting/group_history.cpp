@@ -124,6 +124,15 @@ Status note_fence(Context context, const std::string& cluster_id, const std::vec
   });
 }
 
+Status note_failure(Context context, const std::string& cluster_id, const std::string& group_id,
+                    const std::string& text) {
+  return run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+    if (tx.exists(keys::run_group(cluster_id, group_id)))
+      append_entries(tx, history_prefix(cluster_id, group_id), {{kFailureEntry, text}}, context.clock.now());
+    return {};
+  });
+}
+
 std::vector<HistoryEntry> history_of(Transaction& tx, const std::string& cluster_id, const std::string& group_id) {
   std::vector<HistoryEntry> entries;
   for (const auto& [key, row] : history_rows(tx, history_prefix(cluster_id, group_id)))

@@ -32,6 +32,10 @@ void erase_history(Transaction& tx, const std::string& cluster_id, const std::st
 Status note_fence(Context context, const std::string& cluster_id, const std::vector<std::string>& resource_ids,
                   const std::string& text);
 
+// Adds a failure that no report has. Does nothing for a group that is gone.
+Status note_failure(Context context, const std::string& cluster_id, const std::string& group_id,
+                    const std::string& text);
+
 std::vector<HistoryEntry> history_of(Transaction& tx, const std::string& cluster_id, const std::string& group_id);
 HistoryCounts history_counts_of(Transaction& tx, const std::string& cluster_id, const std::string& group_id);
 

@@ -17,6 +17,9 @@ struct TrackRecord {
   Millis stopped_ms = 0;       // when that machine stopped it again; 0: it has not, or was lost with it
   std::uint32_t fences_left = kFencesInARow;
   std::map<std::string, Error> failed_starts{};  // by machine, in folded case
+
+  // For a machine that cannot stop the resource. After a first start that has failed, there is no service to rescue.
+  bool justifies_fence(bool holds_lock) const { return fences_left != 0 && (has_started || !holds_lock); }
 };
 
 TrackRecord track_record_in(const Record& row);

@@ -1,6 +1,6 @@
 clus_test(runner_processes_tests
-  SOURCES application_test.cpp ground.cpp output_test.cpp script_test.cpp service_test.cpp
-  USES clus_runner_processes)
+  SOURCES application_test.cpp failed_stop_test.cpp ground.cpp output_test.cpp script_test.cpp service_test.cpp
+  USES clus_model_cluster clus_runner_core clus_runner_processes)
 
 add_executable(unit_driver unit_driver.cpp)
 target_link_libraries(unit_driver PRIVATE clus_runner_processes)

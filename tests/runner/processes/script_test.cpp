@@ -168,23 +168,36 @@ TEST_F(Script, ThatLingersIsNotTerminatedUntilItsStopSucceeds) {
   EXPECT_EQ(driver->terminate({}), Outcome{});
 }
 
-TEST_F(Script, WhoseStopFailsIsTerminatedOnlyIfItSaysThatItDoesNotRun) {
-  for (const std::string status : {"0", "1", "5", "6"})
-    EXPECT_TRUE(fails_with(agent("stop) exit 1;; monitor) exit " + status + ";;")->terminate({}), 31, "stop\""));
-  EXPECT_EQ(agent("stop) exit 1;;")->terminate({}), Outcome{});
+TEST_F(Script, WhoseStartHasFailedIsForgivenAStopThatHangs) {
+  const auto driver = agent("start) exit 1;; stop) sleep 600;;");
+  ASSERT_TRUE(fails_with(driver->start({}), 31, "start\""));
   std::stop_source timed_out;
   timed_out.request_stop();
-  EXPECT_EQ(agent("stop) sleep 600;;")->terminate(timed_out.get_token()), Outcome{});
+  EXPECT_TRUE(fails_with(driver->terminate(timed_out.get_token()), 0, "Its start had failed"));
+}
+
+TEST_F(Script, ThatWasSeenRunningAfterItsFailedStartIsNotForgivenLater) {
+  const auto driver = agent("start) : >on; exit 1;; stop) exit 1;;");
+  ASSERT_TRUE(fails_with(driver->start({}), 31, "start\""));
+  EXPECT_TRUE(fails_with(driver->terminate({}), 31, "stop\""));
+  std::filesystem::remove(path("on"));
+  EXPECT_TRUE(fails_with(driver->terminate({}), 31, "stop\""));
+}
+
+TEST_F(Script, ThatAProbeHasFoundNeedsAStopEvenIfItIsNoLongerInstalled) {
+  const auto driver = drive({"agent/a", true, ScriptGrant{.path = script("agent", "exit 5"), .was_found = true}});
+  EXPECT_TRUE(fails_with(driver->start({}), 2, "monitor\""));
+  EXPECT_TRUE(fails_with(driver->terminate({}), 2, "stop\""));
 }
 
 TEST_F(Script, BelievesRootOnceUnlessItSaysThatItRuns) {
   const auto driver = agent("stop) exit 1;; monitor) [ ! -e broken ];;");
   driver->confirm_stopped();
-  EXPECT_NE(driver->terminate({}), Outcome{});
+  EXPECT_NE(driver->terminate({}).status, Error::None);
   folder_.write("broken", "");
-  EXPECT_NE(driver->terminate({}), Outcome{});
+  EXPECT_NE(driver->terminate({}).status, Error::None);
   driver->confirm_stopped();
-  EXPECT_EQ(driver->terminate({}), Outcome{});
+  EXPECT_TRUE(fails_with(driver->terminate({}), 0, "Root confirmed"));
 }
 
 TEST_F(Script, ThatEndsWithItsProcessesIsTerminatedThoughItsStopHangs) {

@@ -192,8 +192,31 @@ class GenericService(machines.SystemdTest):
         calls = self.install_oneshot(start="false")
         self.touch("go")
         self.ask("start", 1067)
-        self.ask("terminate")
+        self.ask("terminate", 0, "Its start had failed. The stop of")
         self.assertEqual(calls.read_text().split(), ["start", "stop"])
+
+    def test_oneshot_whose_start_has_also_failed_by_hand_is_forgiven_its_stop(self):
+        self.install_oneshot(start="false")
+        self.touch("go")
+        self.on("n1", "systemctl start " + self.name, 1)
+        self.ask("start", 1067)
+        self.ask("terminate", 0, "Its start had failed")
+
+    def expect_lock_stays_after(self, *verbs):
+        self.install_oneshot(start="mkdir /tmp/%n.once")
+        self.touch("go")
+        for verb in verbs:
+            self.on("n1", f"systemctl {verb} {self.name}")
+        self.ask("start", 1067)
+        self.ask("terminate", 1067, "Its lock stays")
+        self.touch("mended")
+        self.assertEqual(self.ask("terminate"), "")
+
+    def test_oneshot_that_ran_before_its_failed_start_needs_its_stop_command(self):
+        self.expect_lock_stays_after("start")
+
+    def test_oneshot_that_was_half_stopped_before_its_failed_start_needs_its_stop_command(self):
+        self.expect_lock_stays_after("start", "stop")
 
     def begin_endless_start(self, status):
         """The start exits with that status when it gets SIGTERM."""

@@ -10,17 +10,18 @@ namespace clus::model {
 namespace {
 
 constexpr char kAnswerList[] = "Answers", kRunningList[] = "Running", kProbeTroubleList[] = "Troubles";
-constexpr char kUnknownList[] = "Unknown", kRefusedList[] = "Refused";
+constexpr char kUnknownList[] = "Unknown", kRefusedList[] = "Refused", kOwedStopList[] = "OwedStops";
 
 }  // namespace
 
 std::string encode_agent_probes(const AgentProbes& probes) {
-  std::vector<std::string> answers, running, troubles, unknown, refused;
+  std::vector<std::string> answers, running, troubles, unknown, refused, owed_stops;
   for (const auto& [id, probe] : probes.by_resource) {
     answers.insert(answers.end(), {id, std::to_string(probe.answers)});
     if (probe.runs) running.push_back(id);
     if (probe.is_unknown) unknown.push_back(id);
     if (probe.is_refused) refused.push_back(id);
+    if (probe.owes_stop) owed_stops.push_back(id);
     if (!probe.trouble.empty()) troubles.insert(troubles.end(), {id, probe.trouble});
   }
   Record row{probes.machine, {}};
@@ -30,6 +31,7 @@ std::string encode_agent_probes(const AgentProbes& probes) {
   row.set_list(kProbeTroubleList, troubles);
   row.set_list(kUnknownList, unknown);
   row.set_list(kRefusedList, refused);
+  row.set_list(kOwedStopList, owed_stops);
   return encode(row);
 }
 
@@ -41,8 +43,15 @@ AgentProbes agent_probes_in(const Record& row) {
   for (const std::string& id : row.list(kRunningList)) probes.by_resource[id].runs = true;
   for (const std::string& id : row.list(kUnknownList)) probes.by_resource[id].is_unknown = true;
   for (const std::string& id : row.list(kRefusedList)) probes.by_resource[id].is_refused = true;
+  for (const std::string& id : row.list(kOwedStopList)) probes.by_resource[id].owes_stop = true;
   for (std::size_t i = 0; i + 1 < troubles.size(); i += 2) probes.by_resource[troubles[i]].trouble = troubles[i + 1];
   return probes;
+}
+
+Result<AgentProbes> read_agent_probes(store::Store& store, const std::string& machine) {
+  const auto rows = store.range({.key = keys::agent_probes(machine)});
+  if (!rows) return rows.error();
+  return rows->kvs.empty() ? AgentProbes{} : agent_probes_in(decode(rows->kvs.front().value).value_or(Record{}));
 }
 
 std::vector<AgentProbes> agent_probes_of_nodes(Transaction& tx, const std::string& cluster_id) {
@@ -72,7 +81,8 @@ std::string describe_stray(Transaction& tx, const std::string& machine, const Ag
     return (probe.runs ? "was" : "may have been") + where +
            " when that node went down. If the machine is off, confirm that as root: clusnode confirm-off " + machine;
   if (probe.trouble.empty()) return "is" + where + ". Stop it there; until then, no other node starts it.";
-  return (probe.runs ? "was" + where + ", and cannot be probed again. " : "may be" + where + ": its probe fails. ") +
+  const char* const reason = probe.owes_stop ? ": its stop has not succeeded. " : ": its probe fails. ";
+  return (probe.runs ? "was" + where + ", and cannot be probed again. " : "may be" + where + reason) +
          "If it is stopped, you can confirm that there with \"clusnode confirm-stopped\". " + probe.trouble;
 }
 

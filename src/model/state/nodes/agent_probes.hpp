@@ -19,6 +19,7 @@ struct AgentProbe {
   store::Revision answers = 0;  // the revision of the lock that was known before that probe began
   bool is_unknown = false;      // a probe has failed without ruling out that it runs, and no stop has succeeded since
   bool is_refused = false;      // the allowlist lacks the agent
+  bool owes_stop = false;       // a stop has begun and not succeeded, so "not running" may be true of only a part
 
   bool may_run() const { return runs || is_unknown; }
   bool operator==(const AgentProbe&) const = default;
@@ -32,6 +33,7 @@ struct AgentProbes {
 
 std::string encode_agent_probes(const AgentProbes& probes);
 AgentProbes agent_probes_in(const Record& row);
+Result<AgentProbes> read_agent_probes(store::Store& store, const std::string& machine);  // empty without a row
 
 // Returns those of the cluster's nodes, up or not. A runner of 0.3.0 has none.
 std::vector<AgentProbes> agent_probes_of_nodes(Transaction& tx, const std::string& cluster_id);
