@@ -68,6 +68,11 @@ AddressHolders planned_holders(const Plan& plan, const Reservation& reservation)
   return holders;
 }
 
+Error undone_by_another(const Plan& plan) {
+  return cause::keep(Error::Aborted, "Another program rolled back the creation of " + plan.name +
+                                         ", because contact with this one was lost. The call can be repeated.");
+}
+
 // All traces of it.
 void forget_cluster(Transaction& tx, const std::string& cluster_id) {
   part_with_computers(tx, cluster_id);
@@ -150,7 +155,7 @@ Status form(Context context, const Plan& plan, const std::vector<PlannedMember>&
   return run(context, {keys::seq(plan.cluster_id)}, [&](Transaction& tx) -> Status {
     tx.leave_durability_to_later();      // as in reserve()
     auto cluster = tx.read(keys::cluster(plan.cluster_id));
-    if (!cluster || !tx.read(keys::attempt(plan.attempt_id))) return Error::Aborted;   // undone by another
+    if (!cluster || !tx.read(keys::attempt(plan.attempt_id))) return undone_by_another(plan);
     cluster->set_number(value::kStage, static_cast<std::uint32_t>(Stage::Formed));
     cluster->set_number(value::kNextNode, static_cast<std::uint32_t>(members.size() + 1));
     cluster->set_big(value::kCreated, static_cast<std::uint64_t>(plan.created_ms));
@@ -159,6 +164,7 @@ Status form(Context context, const Plan& plan, const std::vector<PlannedMember>&
     Record root;                 // the name is known from here on; complete() adds the rest
     root.set_text("ClusterName", plan.name);
     if (plan.release) set_cluster_version(root, plan.release->highest_version);
+    if (plan.is_real) set_default_lease(root);   // the runners read it as soon as the key exists
     tx.write(keys::reg(plan.cluster_id, ""), root);
     for (std::size_t n = 0; n < plan.networks.size(); ++n) write_network(tx, plan.cluster_id, plan.networks[n], n);
     std::vector<NodeRow> real_nodes;
@@ -215,7 +221,7 @@ Result<std::vector<Error>> complete(Context context, const Plan& plan, const std
                                     const std::vector<faults::Fault>& first_faults) {
   std::vector<Error> statuses;
   const Status completed = run(context, {keys::seq(plan.cluster_id)}, [&](Transaction& tx) -> Status {
-    if (!tx.read(keys::attempt(plan.attempt_id))) return Error::Aborted;
+    if (!tx.read(keys::attempt(plan.attempt_id))) return undone_by_another(plan);
     std::map<std::string, Record> rows;
     for (auto& [key, row] : tx.list(keys::run_nodes(plan.cluster_id))) rows.emplace(key, std::move(row));
     std::uint32_t owner = 0, with_runner = 0, up = 0;
@@ -223,7 +229,7 @@ Result<std::vector<Error>> complete(Context context, const Plan& plan, const std
     for (const auto& member : members) {
       const std::uint32_t number = number_of_member(member);
       const auto row = rows.find(keys::run_node(plan.cluster_id, number));
-      if (row == rows.end()) return Error::Aborted;
+      if (row == rows.end()) return undone_by_another(plan);
       const bool has_changed = state_of(row->second) != member.state;
       if (has_changed) set_state(row->second, member.state, member.due_ms);
       if (plan.of_machines) go_by_machine(tx, plan.nodes[member.node], plan.is_real, row->second);

@@ -176,7 +176,9 @@ Status member_up(Context context, const std::string& cluster_id, const std::stri
   bool is_newer = false;
   const Status up = run(context, both_scopes(cluster_id), [&](Transaction& tx) -> Status {
     auto row = tx.read(keys::run_node(cluster_id, number));
-    if (!row || !tx.read(keys::attempt(attempt_id))) return Error::JoinAborted;    // evicted, or the cluster destroyed
+    if (!row || !tx.read(keys::attempt(attempt_id)))
+      return cause::keep(Error::JoinAborted, "Another program evicted the joining node, destroyed the cluster, or rolled "
+                                             "back the call because contact with this one was lost.");
     tx.erase(keys::attempt(attempt_id));
     is_newer = note_release_of_member(tx, cluster_id, number);
     drop_witness_on(tx, context, cluster_id, number);

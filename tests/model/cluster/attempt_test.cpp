@@ -1,4 +1,6 @@
 #include "model/cluster/attempt.hpp"
+#include "base/cause.hpp"
+#include "model/hosting/duties.hpp"
 #include "model/state/standing.hpp"
 
 #include "../fixture.hpp"
@@ -187,8 +189,22 @@ TEST_F(AttemptTest, undone_attempt_can_neither_form_nor_complete) {
   ASSERT_TRUE(reserve(context_, plan));
   ASSERT_TRUE(undo_create(context_, plan.attempt_id, plan.cluster_id));
   EXPECT_EQ(form(context_, plan, all_up(plan)).error(), Error::Aborted);
+  EXPECT_TRUE(cause::kept_for(Error::Aborted).starts_with("Another program rolled back the creation of CL"));
+  cause::forget();
   EXPECT_EQ(complete(context_, plan, all_up(plan)).error(), Error::Aborted);
+  EXPECT_TRUE(cause::kept_for(Error::Aborted).ends_with("The call can be repeated."));
   EXPECT_TRUE(everything().empty());
+}
+
+TEST_F(AttemptTest, real_cluster_has_the_default_lease_while_it_forms) {
+  Plan plan = plan_of("CL", {"N1", "N2"}, {});
+  plan.is_real = plan.of_machines = true;
+  ASSERT_TRUE(reserve(context_, plan));
+  ASSERT_TRUE(form(context_, plan, all_up(plan)));
+  const auto duties = read_duties(context_, {"N1", "shift", true});
+  ASSERT_TRUE(duties);
+  EXPECT_EQ(duties->cluster_id, plan.cluster_id);
+  EXPECT_EQ(duties->hold_ms, 5'000);
 }
 
 TEST_F(AttemptTest, formed_attempt_undone_by_another_cannot_complete) {

@@ -221,6 +221,12 @@ void touch_holder(Transaction& tx, const std::string& cluster_id, ObjectKind kin
   if (const auto record = tx.read(key)) tx.write(key, *record);
 }
 
+void set_default_lease(Record& root) {
+  constexpr std::uint32_t kDelay_ms = 500;
+  root.set_number("SameSubnetDelay", kDelay_ms);
+  root.set_number("SameSubnetThreshold", static_cast<std::uint32_t>(kDefaultHold_ms) / kDelay_ms);
+}
+
 void write_root(Transaction& tx, const Plan& plan) {
   Record root;
   root.set_text("ClusterName", plan.name);
@@ -233,11 +239,7 @@ void write_root(Transaction& tx, const Plan& plan) {
   if (plan.cloud != 0 && !ReleaseFilter(tx, plan.cluster_id, ObjectKind::Cluster, root).lacks("DetectedCloudPlatform"))
     root.set_number("DetectedCloudPlatform", plan.cloud);
   if (plan.cloud != 0 && gets_release_defaults(tx.context().strict, plan.is_real)) set_cloud_defaults(root);
-  if (plan.is_real) {
-    constexpr std::uint32_t kDelay_ms = 500;
-    root.set_number("SameSubnetDelay", kDelay_ms);
-    root.set_number("SameSubnetThreshold", static_cast<std::uint32_t>(kDefaultHold_ms) / kDelay_ms);
-  }
+  if (plan.is_real) set_default_lease(root);
   tx.write(keys::reg(plan.cluster_id, ""), root);
   for (const char* holder : kHolderKeys) tx.write(keys::reg(plan.cluster_id, holder), Record{holder, {}});
 }

@@ -85,6 +85,7 @@ void erase_key(Transaction& tx, const std::string& cluster_id, const std::string
 // so those who list its subkeys look again.
 void touch_holder(Transaction& tx, const std::string& cluster_id, ObjectKind kind);
 
+void set_default_lease(Record& root);                            // of a real cluster
 void write_root(Transaction& tx, const Plan& plan);              // the root key and the keys that hold the objects
 void write_types(Transaction& tx, const Plan& plan);             // those that every cluster has
 void write_groups(Transaction& tx, const Plan& plan, std::uint32_t owner);
