@@ -41,9 +41,9 @@ find_readers_of_code() {
 # What a stage of the third ring tests that the first two do not. `scripts/test changed` selects it for these files.
 # The products on top of the library are selected as a whole, so that a new folder or dependency in them needs no change.
 declare -A stages_of_folder=(
-  [clusnode]='more-asan old-library site site-docs long-site newer-etcd'
-  [management]='asan more-asan more-wine newer-wine wine-pwsh compare wmi x86 mixed processes explore earlier-release site site-docs long-site'
-  [tools]='more-asan more-wine compare mixed processes explore more-browser earlier-release site site-docs long-site'
+  [clusnode]='more-asan old-library site-docs long-site newer-etcd'
+  [management]='asan more-asan more-wine newer-wine wine-pwsh compare wmi x86 mixed processes explore earlier-release site-docs long-site'
+  [tools]='more-asan more-wine compare mixed processes explore more-browser earlier-release site-docs long-site'
 )
 # Each folder of src needs a pattern that names it, which tests/scripts/stages_test.py checks.
 on_windows='@(src|tools|tests)/*@(windows|mingw)* scripts/wine'
@@ -75,7 +75,6 @@ declare -A subjects=(
     scripts/windows-sdk .gitattributes'
   [packages]='python/* examples/* src/@(baseline|version)/* scripts/@(package|windows-python|*-dependencies|private-apt.sh)'
   [package-docs]='samples/* examples/* scripts/package tests/host/page_test.sh'
-  [site]='src/@(engine|failover|membership|model|net|setup|store)/* tests/@(node|runner/core)/* scripts/machines*'
   [site-docs]='scripts/machines*'
   [long-site]='src/@(engine|failover|membership|model|net|setup|store|api/groups)/*
     tests/@(net|node|runner|store/etcd)/* scripts/@(machines*|demo-failover)'

@@ -3,15 +3,15 @@
 # To be sourced by scripts/test, which provides build, run_tests, run_counting, check and skip.
 
 first_ring=(quick docs)
-second_ring=(lint wine-build core install powershell released wine)
+second_ring=(lint wine-build core install powershell released wine site)
 # Stages with the same preset are adjacent, so that the rest of an interrupted run needs few builds.
 third_ring=(simulators consumers analyzer workflows release asan more-asan tsan system-sqlite more-wine newer-wine wine-pwsh
   compare wmi msvc-abi x86 packages package-docs mixed processes explore more-browser earlier-release old-library
-  site site-docs long-site newer-etcd)
+  site-docs long-site newer-etcd)
 # These only compute, and no result of theirs depends on time. They use what the other stages leave of the processors.
 background_stages=(wine-build simulators consumers analyzer)
 # These run in real time, so they wait until the background is done.
-undisturbed_stages=(long-site newer-etcd)
+undisturbed_stages=(site long-site newer-etcd)
 
 # Prints the group of scripts/install-dependencies that a stage needs.
 needs_of() {
@@ -36,7 +36,7 @@ needs_of() {
 wine_first='^(.*exports_test|function_test_.*|not_implemented_test|(api|resutils)_tests|c_caller_.*|test_interface_.*|old_caller_test|left_open_test'
 wine_first+='|trace_test|lifecycle_tests|create_contract_tests|docs\.(c_programs|first_steps))$'
 asan_first='^(api_tests|state_folder_tests|store_tests|fuzz\..*|stress\..*)$'
-site_first='^(site\..*|runner_core_tests)$'
+site_first='^(site\..*|runner_(core|processes)_tests)$'
 simulators='^sim\.' long_site='^(site\.|store_etcd_|net_etcd_)' old_library='^old_version' consumers='^consumers\.'
 # The tests that read the manual. Name a new one docs.*.
 docs='^(docs\..*|every_function_is_tested_and_on_its_page|clusctl\.(pages_are_.*|file\.schema)|host_contract_tests|host\.page_.*'
@@ -76,6 +76,11 @@ stage_powershell() {
 
 stage_released() { test_release adbdb89c; }
 
+stage_site() {
+  build linux quick_tests installed runner_core_tests runner_processes_tests site_program skewed_clock slewed_clock &&
+    run_tests site -R "$site_first"
+}
+
 stage_lint() { check scripts/lint; }
 
 # ---- the third ring: scripts/test all --------------------------------------------------------------------------------
@@ -95,11 +100,6 @@ stage_more-wine() { build mingw64 && run_tests mingw64 -E '^(wmi|docs)\.'; }
 stage_mixed() { build linux && build mingw64 && run_tests mixed; }
 stage_packages() { prepare scripts/package && run_tests packages -E "$package_docs"; }
 stage_package-docs() { prepare scripts/package && run_tests packages -R "$package_docs"; }
-
-stage_site() {
-  build linux quick_tests installed runner_core_tests site_program skewed_clock slewed_clock &&
-    run_tests site -R "$site_first"
-}
 
 stage_long-site() {
   build linux && run_tests site -E "$site_first" && run_tests long -R "$long_site" -E "$etcd_update|$site_docs"
