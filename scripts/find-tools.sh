@@ -1,6 +1,8 @@
 # shellcheck shell=bash
 # Finds what the Debian packages of scripts/versions provide, on a system with other packages. To be sourced by
 # scripts/install-dependencies.
+# shellcheck source=scripts/find-wine.sh
+. "$(dirname "${BASH_SOURCE[0]}")/find-wine.sh"
 
 # Prints what stands for a package: a <header>, a /path, python:MODULE or a command. Nothing: the scripts do without it.
 sign_of() {
@@ -23,7 +25,7 @@ sign_of() {
     g++-mingw-w64-i686-posix) echo i686-w64-mingw32-g++-posix ;;
     libz-mingw-w64-dev) echo /usr/x86_64-w64-mingw32/lib/libz.a ;;
     googletest) echo "${googletest_folder:?}" ;;
-    wine64) echo "${CLUSAPI_WINE_FOLDER:-/usr/lib/wine}/wine64" ;;
+    wine64) echo "$wine_x64" ;;
     resource-agents) echo /usr/lib/ocf/resource.d/heartbeat ;;
     fence-agents) echo fence_ipmilan ;;
     openipmi) echo ipmi_sim ;;

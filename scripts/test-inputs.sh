@@ -46,7 +46,7 @@ declare -A stages_of_folder=(
   [tools]='more-asan more-wine compare mixed processes explore more-browser earlier-release site-docs long-site'
 )
 # Each folder of src needs a pattern that names it, which tests/scripts/stages_test.py checks.
-on_windows='@(src|tools|tests)/*@(windows|mingw)* scripts/wine'
+on_windows='@(src|tools|tests)/*@(windows|mingw)* scripts/@(wine|find-wine.sh)'
 declare -A subjects=(
   [simulators]='src/@(failover|faults|membership|model|setup)/* clusnode/runner/core/* tests/sim/*'
   [consumers]='src/*CMakeLists.txt src/*.cmake scripts/sqlite-source tests/consumers/*'

@@ -215,10 +215,12 @@ class Wine(Host):
         return output
 
     def test_careless_patch_script_changes_the_host_only_without_the_sandbox(self):
-        folder = os.environ.get("CLUSAPI_WINE_FOLDER", "/usr/lib/wine")
-        wine = "setarch", "-R", f"{folder}/wine64"  # see scripts/wine
+        finder = os.path.dirname(os.path.abspath(__file__)) + "/../../scripts/find-wine.sh"
+        loader, server = subprocess.check_output(
+            ["bash", "-c", '. "$0"; echo "$wine_x64"; echo "$wine_server"', finder], text=True).splitlines()
+        wine = "setarch", "-R", loader  # see scripts/wine
         del self.environment["TMPDIR"]
-        self.environment.update(WINESERVER=f"{folder}/wineserver64", WINEDEBUG="-all", WINEDLLOVERRIDES=(
+        self.environment.update(WINESERVER=server, WINEDEBUG="-all", WINEDLLOVERRIDES=(
             "clusapi,resutils=n,b;mscoree,mshtml,winemenubuilder.exe,winedbg.exe,explorer.exe=d"))
         self.on_host(*wine, "wineboot.exe")
         clusctl = os.environ["CLUS_WINDOWS_BIN"] + "/clusctl.exe"

@@ -19,7 +19,7 @@ STAND_INS = {
 def install(*missing, group="native", system="debian", like="", versions="", **programs):
     with tempfile.TemporaryDirectory() as name:
         folder = pathlib.Path(name)
-        for script in ("install-dependencies", "versions", "find-tools.sh"):
+        for script in ("install-dependencies", "versions", "find-tools.sh", "find-wine.sh"):
             shutil.copy(SCRIPTS / script, folder)
         with open(folder / "versions", "a") as file:
             file.write(versions)
@@ -47,6 +47,10 @@ class Dependencies(unittest.TestCase):
 
     def test_linux_packages_need_no_wine(self):
         self.assertCountEqual(install("file", "wine64", group="linux-package"), ["install file", "sqlite"])
+
+    def test_the_dll_needs_no_wine(self):
+        self.assertCountEqual(install("llvm", "wine64", group="mingw"), ["install llvm", "sqlite"])
+        self.assertCountEqual(install("llvm", "wine64", group="windows"), ["install llvm wine64", "sqlite"])
 
     def test_other_distribution_that_has_the_tools_goes_on(self):
         self.assertEqual(install("g++", system="fedora"), [])
