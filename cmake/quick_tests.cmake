@@ -1,4 +1,4 @@
-# The targets quick_tests, core_tests and site_tests, which the stages of those names build: every target of the programs
+# The targets quick_tests and site_tests, which the stages of those names build: every target of the programs
 # and the tests, but for the folders whose label gives their tests to another stage. See CONTRIBUTING.md.
 # Without CLUSAPI_ALL_TESTS, the default target and CTest leave out the tests of later stages, too.
 function(clus_add_to_tests tests later_labels folder)
@@ -22,16 +22,14 @@ function(clus_add_to_tests tests later_labels folder)
   endforeach()
 endfunction()
 
-set(clus_later_labels "core|long|site|install|mixed|packages|msvc")
+set(clus_later_labels "front-end|sim|long|site|install|mixed|packages|msvc")
 add_custom_target(quick_tests)
-add_custom_target(core_tests)
 add_custom_target(site_tests)
 get_property(folders DIRECTORY PROPERTY SUBDIRECTORIES)
 list(FILTER folders EXCLUDE REGEX "/(src|management|clusnode|bench)$")
 foreach(folder IN LISTS folders)
   clus_add_to_tests(quick_tests ${clus_later_labels} ${folder})
-  clus_add_to_tests(core_tests "long|site" ${folder})
-  clus_add_to_tests(site_tests "core|long" ${folder})
+  clus_add_to_tests(site_tests "sim|long" ${folder})
 endforeach()
 
 if(CLUSAPI_ALL_TESTS)

@@ -8,7 +8,7 @@ find_readers() {
   case $1 in
     docs/operations/deploy.md | docs/operations/postgresql.md) readers='docs site-docs' ;;
     README.md | docs/@(start|guides)/*) readers='docs package-docs wine' ;;
-    docs/* | CONTRIBUTING.md | tests/*/README.md) readers=docs ;;
+    docs/* | CONTRIBUTING.md | tests/*README.md) readers=docs ;;
     */CMakeLists.txt) readers=all ;;
     *) find_readers_of_code "$1" && readers+=' lint docs' || readers=all ;;  # the manual links to sources
   esac
@@ -19,21 +19,21 @@ find_readers_of_code() {
     .github/* | scripts/lint-workflows) readers=workflows ;;
     examples/ci/*) readers='workflows package-docs' ;;
     tests/docs/*.py) readers='package-docs wine' ;;
-    *.clang-@(tidy|format) | .flake8 | mypy.ini | scripts/lint | bench/*) readers='quick analyzer' ;;
-    .ci/* | tests/scripts/*.py) readers=quick ;;
+    *.clang-@(tidy|format) | .flake8 | mypy.ini | scripts/lint | bench/*) readers='quick front-ends analyzer' ;;
+    .ci/* | tests/scripts/*.py) readers=front-ends ;;
     powershell/tests/windows/*) readers='wine-pwsh wmi packages compare' ;;
     tools/compare/* | tests/compare/*) readers='compare packages' ;;
-    powershell/tests/Abilities.Tests.ps1) readers='quick powershell wine-pwsh compare' ;;
-    tests/fixtures/*.cs) readers='quick packages' ;;
+    powershell/tests/Abilities.Tests.ps1) readers='quick front-ends powershell wine-pwsh compare' ;;
+    tests/fixtures/*.cs) readers='quick front-ends packages' ;;
     powershell/tests/*.Tests.ps1) readers='powershell wine-pwsh compare' ;;
-    powershell/* | dotnet/src/* | examples/suite/*) readers='quick install powershell wine-pwsh packages package-docs long-site explore compare'
+    powershell/* | dotnet/src/* | examples/suite/*) readers='quick front-ends install powershell wine-pwsh packages package-docs long-site explore compare'
       readers+=' released earlier-release' ;;
-    dotnet/* | packaging/* | pyproject.toml) readers='quick packages package-docs released earlier-release' ;;
-    tests/released/*) readers='quick powershell released earlier-release' ;;
+    dotnet/* | packaging/* | pyproject.toml) readers='quick front-ends packages package-docs released earlier-release' ;;
+    tests/released/*) readers='quick front-ends powershell released earlier-release' ;;
     tests/packages/*) readers='packages package-docs' ;;
     tests/consumers/*) readers='install consumers' ;;
-    tests/sim/*) readers='core simulators more-asan more-wine' ;;
-    tests/node/*.py) readers='quick site site-docs long-site newer-etcd old-library more-asan mixed' ;;
+    tests/sim/*) readers='sim simulators more-asan more-wine' ;;
+    tests/node/*.py) readers='quick front-ends site site-docs long-site newer-etcd old-library more-asan mixed' ;;
     *) return 1 ;;
   esac
 }

@@ -2,8 +2,8 @@
 # The stages of scripts/test: which ring each is in, what it needs, and what it runs.
 # To be sourced by scripts/test, which provides build, run_tests, run_counting, check and skip.
 
-first_ring=(quick docs)
-second_ring=(lint wine-build core install powershell released wine site)
+first_ring=(quick)
+second_ring=(lint wine-build docs front-ends sim install powershell released wine site)
 # Stages with the same preset are adjacent, so that the rest of an interrupted run needs few builds.
 third_ring=(simulators consumers analyzer workflows release asan more-asan tsan system-sqlite more-wine newer-wine wine-pwsh
   compare wmi msvc-abi x86 packages package-docs mixed processes explore more-browser earlier-release old-library
@@ -36,7 +36,7 @@ needs_of() {
 wine_first='^(.*exports_test|function_test_.*|not_implemented_test|(api|resutils)_tests|c_caller_.*|test_interface_.*|old_caller_test|left_open_test'
 wine_first+='|trace_test|lifecycle_tests|create_contract_tests|docs\.(c_programs|first_steps))$'
 asan_first='^(api_tests|state_folder_tests|store_tests|fuzz\..*|stress\..*)$'
-site_first='^(site\..*|runner_(core|processes)_tests)$'
+site_first='^(site\..*|(keeper|runner_core|runner_processes)_tests)$'
 simulators='^sim\.' long_site='^(site\.|store_etcd_|net_etcd_)' old_library='^old_version' consumers='^consumers\.'
 # The tests that read the manual. Name a new one docs.*.
 docs='^(docs\..*|every_function_is_tested_and_on_its_page|clusctl\.(pages_are_.*|file\.schema)|host_contract_tests|host\.page_.*'
@@ -58,11 +58,12 @@ test_release() {
 # ---- the first ring: scripts/test ------------------------------------------------------------------------------------
 
 stage_quick() { build linux quick_tests && run_tests quick -E "$docs"; }
-stage_docs() { build linux quick_tests && run_tests quick -R "$docs"; }
 
 # ---- the second ring: every submission -------------------------------------------------------------------------------
 
-stage_core() { build linux core_tests && run_tests core; }
+stage_docs() { build linux quick_tests && run_tests docs -R "$docs"; }
+stage_front-ends() { build linux quick_tests && run_tests front-ends -E "$docs"; }
+stage_sim() { build linux cluster_sim && run_tests sim; }
 stage_install() { build linux quick_tests && run_tests install; }
 
 stage_wine-build() { build mingw64-debug library_tests lifecycle_tests old_caller_test left_open_test demo demo_tools; }
@@ -77,8 +78,8 @@ stage_powershell() {
 stage_released() { test_release adbdb89c; }
 
 stage_site() {
-  build linux quick_tests installed runner_core_tests runner_processes_tests site_program skewed_clock slewed_clock &&
-    run_tests site -R "$site_first"
+  build linux quick_tests installed runner_core_tests runner_processes_tests keeper_tests site_program skewed_clock \
+    slewed_clock && run_tests site -R "$site_first"
 }
 
 stage_lint() { check scripts/lint; }

@@ -1,4 +1,4 @@
-# A folder mirrors one of src/; each is one test program.
+# README.md says what each folder tests.
 if(NOT MSVC)
   add_subdirectory(abi)
 endif()
@@ -70,6 +70,13 @@ function(clus_mixed_test name)
   if(IS_DIRECTORY /dev/shm)
     set_tests_properties(mixed.${name} PROPERTIES ENVIRONMENT TMPDIR=/dev/shm)
   endif()
+endfunction()
+
+# clus_front_end_tests([<tests that stay in ring 1>...]) gives the folder's other tests, so far, to the stage `front-ends`.
+function(clus_front_end_tests)
+  get_property(tests DIRECTORY PROPERTY TESTS)
+  list(REMOVE_ITEM tests ${ARGN})
+  set_property(TEST ${tests} APPEND PROPERTY LABELS front-end)
 endfunction()
 
 add_subdirectory(api)

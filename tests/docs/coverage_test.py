@@ -18,6 +18,7 @@ RUN_ELSEWHERE = {
 }
 EXEMPT = {
     find("README", "scripts/test"): "installs system packages, and runs these tests",
+    find("README", "--target clusapi"): "builds the library again; consumers.plain_cmake builds without the scripts",
     find("install", "scripts/package linux"): "the stage packages runs it",
     find("building", "ctest --test-dir"): "runs these tests; scripts.plain_ctest checks which",
     find("install", "apt install"): "changes the system; packages.deb checks and extracts the file",

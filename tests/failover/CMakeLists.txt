@@ -1,4 +1,3 @@
-set_directory_properties(PROPERTIES LABELS core)
 clus_test(failover_tests
   SOURCES affinity_test.cpp candidates_test.cpp commands_test.cpp failback_test.cpp moves_test.cpp node_events_test.cpp
           links_test.cpp

@@ -1,4 +1,3 @@
-set_directory_properties(PROPERTIES LABELS core)
 clus_test(model_tests
   SOURCES cluster/attempt_test.cpp cluster/comebacks_test.cpp cluster/members_test.cpp describe_test.cpp
           copy_test.cpp faults/faults_test.cpp

@@ -30,3 +30,5 @@ if(TARGET clusctl)
   python_test(fixtures.list ../fixtures/list_test.py)
   python_test(docs.computers ../docs/computers_test.py)
 endif()
+# The first is the package's smoke test. The others test the library's rules for setup.
+clus_front_end_tests(python_test.testing python_test.computers python_test.creation python_test.refusals python_test.setup)

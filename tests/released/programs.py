@@ -63,7 +63,8 @@ def replace_product(tree: Path) -> None:
 
 
 def listed_programs(tree: Path) -> Iterator[Program]:
-    listed = subprocess.check_output(["ctest", "--preset=quick", "--show-only=json-v1", "-R", FRONT_ENDS], cwd=tree)
+    listed = subprocess.check_output(["ctest", "--preset=quick", "--show-only=json-v1", "-R", FRONT_ENDS,
+                                      "-LE", "^(long|site|install|mixed|packages)$"], cwd=tree)
     for test in json.loads(listed)["tests"]:
         properties = {each["name"]: each["value"] for each in test["properties"]}
         variables = dict(each.split("=", 1) for each in properties.get("ENVIRONMENT", []))

@@ -11,3 +11,4 @@ foreach(name build count_cases demo install_dependencies plain_ctest sqlite_sour
   add_test(NAME scripts.${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py)
   set_tests_properties(scripts.${name} PROPERTIES LABELS no-sanitizer)
 endforeach()
+clus_front_end_tests()

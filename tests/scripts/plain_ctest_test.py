@@ -12,7 +12,7 @@ enable_testing()
 add_subdirectory(tests)
 include("{ROOT}/cmake/quick_tests.cmake")
 """
-TESTS = """foreach(label native-only core long install packages mixed)
+TESTS = """foreach(label native-only front-end sim long install packages mixed)
   add_test(NAME ${label} COMMAND true)
   set_tests_properties(${label} PROPERTIES LABELS "no-sanitizer;${label}")
 endforeach()
@@ -43,7 +43,7 @@ class PlainBuild(unittest.TestCase):
     def test_only_quick_tests_are_built_and_run_until_all_are_asked_for(self):
         self.assertEqual(self.build(), (["native-only"], False))
         self.assertEqual(self.build("-DCLUSAPI_ALL_TESTS=ON"),
-                         (["native-only", "core", "long", "install", "packages", "mixed", "site"], True))
+                         (["native-only", "front-end", "sim", "long", "install", "packages", "mixed", "site"], True))
 
 
 unittest.main()

@@ -1,4 +1,4 @@
-set_directory_properties(PROPERTIES LABELS core)
+set_directory_properties(PROPERTIES LABELS sim)
 
 # The simulator is a program of its own: a failing seed is played again with a trace. A million seeds:
 #   build/linux/bin/cluster_sim --seeds 1000000

@@ -228,3 +228,5 @@ if(NOT CMAKE_CROSSCOMPILING)
 else()
   clusctl_tests(explore_test.sh CASES crash_is_found_although_its_parent_succeeds)
 endif()
+clus_front_end_tests(clusctl.clusters_are_made_listed_and_destroyed clusctl.command_sees_a_cluster_of_its_own
+  clusctl.nodes_are_added_and_evicted clusctl.state_of_6cacc0e_opens_whole clusctl.witness_and_majority_are_set)

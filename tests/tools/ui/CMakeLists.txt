@@ -27,3 +27,4 @@ if(NOT CMAKE_CROSSCOMPILING)  # the stage `more-browser`
   ui_test(browser.basics "long;no-sanitizer" ${python} ${here}/page_test.py Basics)
   ui_test(browser.more "long;no-sanitizer" ${python} ${here}/page_test.py Actions Use)
 endif()
+clus_front_end_tests()

@@ -45,3 +45,4 @@ if(NOT CMAKE_CROSSCOMPILING)
   set_tests_properties(clusctl.file.many_copies PROPERTIES ENVIRONMENT "${environment};CLUS_SEEDS=100"
     LABELS "long;no-sanitizer")
 endif()
+clus_front_end_tests()
