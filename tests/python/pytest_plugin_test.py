@@ -37,7 +37,7 @@ ENDS_EARLY = """
 import pytest
 from clusapi.testing import Cluster
 
-pytestmark = pytest.mark.parametrize("end", [pytest.fail, pytest.skip, print])
+pytestmark = pytest.mark.parametrize("end", [pytest.fail, pytest.skip, print], ids=["fail", "skip", "print"])
 
 
 @pytest.mark.cluster(fail_on_warnings=True)

@@ -10,10 +10,10 @@
 #if defined(_WIN32)
 #include <windows.h>
 #else
-#include <cxxabi.h>
 #include <pthread.h>
 
 extern "C" __attribute__((visibility("hidden"))) void* __dso_handle;   // of the toolchain: names this library
+extern "C" int __cxa_atexit(void (*)(void*), void*, void*) noexcept;    // the <cxxabi.h> of libc++ lacks it
 #endif
 
 namespace clus::api {
@@ -48,7 +48,7 @@ void make_process() {
   static std::atomic_flag registered;
   if (registered.test_and_set()) return;
   pthread_atfork(nullptr, nullptr, leave_to_parent);
-  abi::__cxa_atexit([](void*) { process_ends = true; }, nullptr, &__dso_handle);
+  __cxa_atexit([](void*) { process_ends = true; }, nullptr, &__dso_handle);
 #endif
 }
 
