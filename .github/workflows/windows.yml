@@ -1,6 +1,6 @@
 # Builds with Visual C++, and tests on Windows itself: the API, and the packages of both compilers.
 # It also compares clusapi with a Windows cluster: see docs/guides/compare.md.
-# A tag vVERSION also attaches all packages to the release of that name.
+# A tag vVERSION also attaches all packages to the release of that name, if the tests have passed.
 name: windows
 on:
   push:
@@ -305,6 +305,15 @@ jobs:
         if: ${{ !cancelled() }}
         run: pip install pytest && pip install --no-index --find-links dist clusapi && pytest examples/pytest
 
+  linux:
+    if: github.ref_type == 'tag'
+    runs-on: ubuntu-latest
+    container: debian:12
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+      - run: scripts/test
+
   release-packages:
     if: github.ref_type == 'tag'
     runs-on: ubuntu-latest
@@ -333,7 +342,7 @@ jobs:
 
   # Only this job may write to the repository, and it runs none of the project's code.
   release:
-    needs: release-packages
+    needs: [release-packages, linux, visual-cpp, mingw-tests, packages, powershell, pester]
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:
