@@ -16,7 +16,9 @@ target_precompile_headers(clus_precompiled PRIVATE ${clus_standard_headers})
 
 function(clus_use_standard_headers folder)
   get_property(targets DIRECTORY ${folder} PROPERTY BUILDSYSTEM_TARGETS)
-  list(REMOVE_ITEM targets clus_api)  # it has a forced include, and a precompiled header must come first
+  if(NOT WIN32)  # it has a forced include, and a precompiled header must come first
+    list(REMOVE_ITEM targets clus_api)
+  endif()
   list(REMOVE_ITEM targets clus_baseline)  # which the precompiled header itself links
   foreach(target IN LISTS targets)
     get_target_property(type ${target} TYPE)

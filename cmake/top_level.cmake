@@ -7,10 +7,12 @@ endif()
 option(CMAKE_UNITY_BUILD "Compile several sources at once; OFF rebuilds single files faster" ON)
 include(${CMAKE_CURRENT_LIST_DIR}/batches.cmake)
 
-if(clus_quick_build AND NOT WIN32)
+if(clus_quick_build)
   foreach(language C CXX)  # a thin archive copies no objects
     set(CMAKE_${language}_CREATE_STATIC_LIBRARY "<CMAKE_COMMAND> -E rm -f <TARGET>" "<CMAKE_AR> qcsT <TARGET> <OBJECTS>")
   endforeach()
+endif()
+if(clus_quick_build AND NOT WIN32)
   find_program(CLUSAPI_GOLD ld.gold)
   mark_as_advanced(CLUSAPI_GOLD)
   if(CLUSAPI_GOLD)
