@@ -21,6 +21,8 @@ struct Outcome {
   bool operator==(const Outcome&) const = default;
 };
 
+inline constexpr char kConfirmedByRoot[] = "Root confirmed that it has stopped.";  // why a stop is forgiven
+
 // AfterMaintenance: root may have restarted the resource. The driver forgets its failures, and checks what runs now.
 enum class Check { LooksAlive, IsAlive, AfterMaintenance };
 

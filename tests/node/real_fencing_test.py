@@ -273,6 +273,7 @@ class Fencing(RealCluster):
         self.expect_power_stays_on()
         self.assertEqual(len(agent.calls("n1", "start")), 2)
         self.on("n3", "clusnode confirm-stopped Stays")
+        soon(lambda: "stopped on n3, although its stop failed. Root" in self.ctl("role history Stays"))
         self.await_state("Stays", "Online n1")
 
     def test_a_failed_volume_is_stopped_after_its_server(self):

@@ -123,6 +123,8 @@ void AgentProber::round() try {
   });
   guard.unlock();
   publish();
+  for (; !forgiven_.empty(); forgiven_.pop_back())
+    must(record_forgiven_stop(site_, forgiven_.back(), runner::kConfirmedByRoot));
 } catch (const Refusal& refusal) {
   log::debug(refusal.what());
 }
@@ -213,9 +215,10 @@ void AgentProber::collect(Job& job, model::AgentProbe& probe) {
   if (!job.stuck_ms) job.stuck_ms = boot_ms();
 }
 
-// An error is usual for an agent whose files are on the role's disk. The agent of that disk answers for both.
-bool AgentProber::is_excused(const Job& job) const {
-  return std::ranges::any_of(job.excusers, [&](const std::string& id) {
+// An error is usual for an agent whose files are on the role's disk. The agent of that disk answers for both. That
+// answer may come after the stop has begun, but a later error excuses no stop.
+bool AgentProber::is_excused(const Job& job, const model::AgentProbe& probe) const {
+  return std::ranges::any_of(probe.owes_stop ? job.excusers_of_stop : job.excusers, [&](const std::string& id) {
     const auto needed = jobs_.find(id);
     return needed != jobs_.end() && needed->second.is_absent;
   });
@@ -235,20 +238,22 @@ void AgentProber::tend(const model::Duty& duty, const std::vector<runner::Lock>&
     stays = stays || (is_its && awaited != nullptr && same_folded(lock.machine, awaited->last_machine));
   }
   collect(job, probe);
-  if (is_excused(job)) probe.is_unknown = probe.owes_stop = false;
-  if (probe.may_run() && take_stop_confirmation(files_, duty.resource_id) && !probe.trouble.empty())
+  if (is_excused(job, probe)) probe.is_unknown = probe.owes_stop = false;
+  if (probe.may_run() && take_stop_confirmation(files_, duty.resource_id) && !probe.trouble.empty()) {
     job.confirmed_ms = boot_ms();
+    log::warning("Resource \"" + duty.name + "\" counts as stopped. " + runner::kConfirmedByRoot);
+    if (probe.owes_stop) forgiven_.push_back(duty);
+  }
   if (job.confirmed_ms && boot_ms() - *job.confirmed_ms < kConfirmationLasts_ms) note_stopped(job, probe, job.asked);
   const bool needs_stop = awaited != nullptr && is_held_elsewhere && !is_held_here && probe.is_unknown && !probe.runs &&
                           !probe.is_refused && probe.answers == job.asked;
   if (!needs_stop || stays || !(awaited->has_started || job.stop_hangs)) job.stuck_ms.reset();
   if (job.monitor.is_in_time() || job.stop.is_in_time()) return;
   if (!needs_stop || job.stop.result.valid() || boot_ms() < job.stop.due_ms) return probe_if_due(job, probe, locks);
+  if (!std::exchange(probe.owes_stop, true)) job.excusers_of_stop = job.excusers;
+  if (published_.machine.empty() || !published_.by_resource[duty.resource_id].owes_stop) return;  // for the next runner
   job.stop.due_ms = boot_ms() + kBetweenUnsettledProbes_ms;
-  const auto grant = grant_for(job, probe);
-  if (!grant) return;
-  probe.owes_stop = true;
-  launch_stop(job, *grant);
+  if (const auto grant = grant_for(job, probe)) launch_stop(job, *grant);
 }
 
 void AgentProber::probe_if_due(Job& job, model::AgentProbe& probe, const std::vector<runner::Lock>& locks) {

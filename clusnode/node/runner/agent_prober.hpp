@@ -74,6 +74,7 @@ class AgentProber {
     store::Revision asked = 0;
     bool is_absent = false;               // it lingers, and a probe or a stop has shown that it does not run here
     std::vector<std::string> excusers{};  // of the last probe
+    std::vector<std::string> excusers_of_stop{};  // of the probe that has led to the stop
     Call<Monitored> monitor{};
     Call<runner::Outcome> stop{};
     std::optional<store::Revision> stopped_for{};  // the question that a stop has answered, whatever later probes fail
@@ -91,7 +92,7 @@ class AgentProber {
   static void note_state(const Job& job, model::AgentProbe& probe, const runner::AgentState& state);
   static void note_stopped(Job& job, model::AgentProbe& probe, store::Revision question);
   static void collect(Job& job, model::AgentProbe& probe);
-  bool is_excused(const Job& job) const;
+  bool is_excused(const Job& job, const model::AgentProbe& probe) const;
   void tend(const model::Duty& duty, const std::vector<runner::Lock>& locks, const model::TrackRecord* awaited);
   void probe_if_due(Job& job, model::AgentProbe& probe, const std::vector<runner::Lock>& locks);
   std::optional<runner::Grant> grant_for(Job& job, model::AgentProbe& probe);
@@ -108,6 +109,7 @@ class AgentProber {
   store::Revision newest_lock_ = 0;  // when they were read
   Millis agents_due_ms_ = 0;
   model::AgentProbes found_, published_;
+  std::vector<model::Duty> forgiven_;  // by root, and not yet in the history
 
   std::mutex mutex_;  // of what follows
   std::condition_variable changed_;

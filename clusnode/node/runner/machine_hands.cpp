@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "base/log.hpp"
-#include "model/hosting/group_history.hpp"
 #include "model/hosting/wishes.hpp"
 #include "node/daemon/alive_key.hpp"
 #include "node/refusal.hpp"
@@ -268,12 +267,8 @@ void MachineHands::tidy(runner::Foreman& foreman) {
 }
 
 void MachineHands::record_forgiven_stops() {
-  for (auto& stops = calls_.forgiven_stops(); !stops.empty(); stops.erase(stops.begin())) {
-    const auto& [duty, why] = stops.front();
-    const std::string text =
-        "Resource \"" + duty.name + "\" counts as stopped on " + shift_.machine + ", although its stop failed. " + why;
-    if (!model::note_failure(site_.context(), duty.cluster_id, duty.group_id, text)) return;
-  }
+  for (auto& stops = calls_.forgiven_stops(); !stops.empty(); stops.erase(stops.begin()))
+    if (!record_forgiven_stop(site_, stops.front().duty, stops.front().why)) return;
 }
 
 std::string MachineHands::resource_of(const model::Duty& duty) const {

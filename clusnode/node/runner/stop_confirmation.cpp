@@ -1,11 +1,10 @@
 #include "node/runner/stop_confirmation.hpp"
 
 #include "base/text.hpp"
-#include "model/hosting/duties.hpp"
+#include "model/hosting/group_history.hpp"
 #include "model/state/nodes/agent_probes.hpp"
 #include "node/commands/steps.hpp"
 #include "node/host/process.hpp"
-#include "node/runner/site_line.hpp"
 #include "runner/core/fences.hpp"
 #include "runner/permissions/entry.hpp"
 
@@ -70,6 +69,12 @@ void confirm_stopped(const Files& files, const std::string& resource) {
 bool take_stop_confirmation(const Files& files, const std::string& resource_id) {
   std::error_code ignored;
   return remove(stop_confirmation_of(files, resource_id), ignored);
+}
+
+Status record_forgiven_stop(SiteLine& site, const model::Duty& duty, const std::string& why) {
+  const std::string text =
+      "Resource \"" + duty.name + "\" counts as stopped on " + site.self().name + ", although its stop failed. " + why;
+  return model::note_failure(site.context(), duty.cluster_id, duty.group_id, text);
 }
 
 }  // namespace clus::node

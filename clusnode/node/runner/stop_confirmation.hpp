@@ -5,7 +5,9 @@
 // until the site shows the result. It succeeds only if no fence is pending then.
 #include <string>
 
+#include "model/hosting/duties.hpp"
 #include "node/host/files.hpp"
+#include "node/runner/site_line.hpp"
 
 namespace clus::node {
 
@@ -13,5 +15,8 @@ void confirm_stopped(const Files& files, const std::string& resource);  // by na
 
 // Removes root's confirmation for a resource, and returns whether there was one.
 bool take_stop_confirmation(const Files& files, const std::string& resource_id);
+
+// Adds to the role's history why a resource counts as stopped on this machine, although its stop failed.
+Status record_forgiven_stop(SiteLine& site, const model::Duty& duty, const std::string& why);
 
 }  // namespace clus::node

@@ -13,7 +13,6 @@ namespace {
 
 constexpr Millis kLastProbe_ms = 10'000;  // also after the timeout of a termination
 constexpr Millis kToExit_ms = 2'000;      // for processes that were killed
-constexpr char kConfirmedByRoot[] = "Root confirmed that it has stopped.";
 
 // What is left of the timeout of a call.
 class TimeLeft {

@@ -1,5 +1,7 @@
 #include "runner/processes/service.hpp"
 
+#include <utility>
+
 #include "runner/processes/alarm.hpp"
 #include "runner/processes/unit_kind.hpp"
 
@@ -33,14 +35,15 @@ class ServiceDriver final : public Driver {
       const Unit unit(watch_.bus(), grant_.unit, token);
       admit(unit);
       may_run_ = true;
-      const bool was_found = lingers_ && (unit.may_run() || guard_.is_start_open(unit));
+      const bool was_starting = unit.get("ActiveState") == "activating" || guard_.is_start_open(unit);
       unit.stop();
+      const bool owes_stop = lingers_ && (was_starting || unit.has_failed_after_start());
       guard_.take(unit, {grant_.parameters, lingers_}, token);
       if (!lingers_ && !grant_.ends_with_processes && needs_stop_command(unit))
         throw Failure(Error::BadConfiguration, "The file of " + unit.name() + " has just changed. Start it again.");
       if (lingers_) guard_.open_start(unit);
       unit.forget_failures();  // the cluster counts restarts itself
-      const std::string result = run_start_job(unit, was_found);
+      const std::string result = run_start_job(unit, owes_stop);
       run_ = unit.run();
       if (result != "done" || run_.empty()) throw failed_start(unit, result);
       follow(unit);
@@ -83,18 +86,18 @@ class ServiceDriver final : public Driver {
   }
 
  private:
-  // A start stays open unless systemd has completed it or given it up. If the unit was found running, a start that
-  // fails stays open too, so that the stop commands have to succeed.
-  std::string run_start_job(const Unit& unit, bool was_found) {
+  // A start stays open unless systemd has completed it or given it up. After a run that did not stop cleanly, a start
+  // that fails or is skipped stays open too, so that the stop commands have to succeed.
+  std::string run_start_job(const Unit& unit, bool owes_stop) {
     std::string result;
     try {
       result = unit.start();
     } catch (const BusRefusal&) {
-      if (!was_found) guard_.close_start(unit);
+      if (!owes_stop) guard_.close_start(unit);
       throw;
     }
     if (result == "canceled" || result == "timeout") return result;  // of the job, and not of the unit
-    if (was_found && result != "done") return result;
+    if (owes_stop && unit.run().empty()) return result;
     guard_.close_start(unit);
     has_start_failed_ = result != "done";
     return result;
@@ -116,7 +119,11 @@ class ServiceDriver final : public Driver {
   // Only a unit that has started and is inactive has run its stop commands to their end. systemd runs them again after
   // another start. It owes none to a start that has failed, so then their failure keeps no lock.
   void confirm_stop(const Unit& unit, const std::stop_token& token) {
-    if (!unit.has_failed() && !guard_.is_start_open(unit)) return;
+    const bool had_stop_failed = std::exchange(has_stop_failed_, false);
+    if (!unit.has_failed() && !guard_.is_start_open(unit)) {
+      if (had_stop_failed) forgiven_ = kConfirmedByRoot;
+      return;
+    }
     guard_.take(unit, {.parameters = grant_.parameters, .lingers = true, .only_stops = true}, token);
     const Outcome started = outcome_of([&] { unit.start_alone(); });
     guard_.forbid_start(unit);
@@ -129,6 +136,7 @@ class ServiceDriver final : public Driver {
       forgiven_ = std::string("Its start had failed. ") + failure->what();
       return;
     }
+    has_stop_failed_ = true;
     throw Failure(failure->status,
                   failure->what() + std::string(" Its lock stays until a stop succeeds. If you have ") +
                       "stopped the service yourself, confirm that by: systemctl reset-failed " + unit.name());
@@ -155,7 +163,7 @@ class ServiceDriver final : public Driver {
   UnitWatch& watch_;
   UnitGuard& guard_;
   bool may_run_ = true;  // without a start, an earlier runner may have left it
-  bool has_start_failed_ = false;
+  bool has_start_failed_ = false, has_stop_failed_ = false;
   std::string forgiven_;  // why a failed stop keeps no lock
   std::string run_;
 };

@@ -83,8 +83,7 @@ bool Unit::is_at_rest() const {
   return state == "inactive" || state == "failed";
 }
 
-bool Unit::may_run() const {
-  if (!is_at_rest()) return true;
+bool Unit::has_failed_after_start() const {
   const auto active_since = std::stoull(get("ActiveEnterTimestampMonotonic"));
   return has_failed() && active_since != 0 && active_since >= std::stoull(get("InactiveExitTimestampMonotonic"));
 }

@@ -30,7 +30,7 @@ class Unit {
 
   bool is_at_rest() const;
   bool has_failed() const { return get("ActiveState") == "failed"; }
-  bool may_run() const;  // it is not at rest, or it has failed after a start that succeeded
+  bool has_failed_after_start() const;  // its last start had succeeded
 
   // Both return the result of the job. The second starts no other unit, and waits for none.
   std::string start() const;

@@ -186,7 +186,7 @@ class GenericService(machines.SystemdTest):
         self.ask("start")
         self.ask("terminate", 1067)
         self.on("n1", "systemctl reset-failed " + self.name)
-        self.ask("terminate")
+        self.ask("terminate", 0, "Root confirmed")
 
     def test_oneshot_whose_start_fails_gets_one_stop_that_may_fail(self):
         calls = self.install_oneshot(start="false")
@@ -217,6 +217,20 @@ class GenericService(machines.SystemdTest):
 
     def test_oneshot_that_was_half_stopped_before_its_failed_start_needs_its_stop_command(self):
         self.expect_lock_stays_after("start", "stop")
+
+    def test_oneshot_that_was_half_stopped_before_its_skipped_start_needs_its_stop_command(self):
+        self.install("Type=oneshot", "RemainAfterExit=yes", "ExecCondition=/bin/mkdir /tmp/%n.once",
+                     "ExecStart=/bin/true", "ExecStop=/bin/false")
+        self.on("n1", "systemctl start " + self.name)
+        self.ask("start", 1062)
+        self.ask("terminate", 1067, "Its lock stays")
+
+    def test_oneshot_that_has_stopped_cleanly_before_its_failed_start_is_forgiven_its_stop(self):
+        self.install("Type=oneshot", "RemainAfterExit=yes", "ExecStart=/bin/mkdir /tmp/%n.started",
+                     "ExecStop=/bin/mkdir /tmp/%n.stopped")
+        self.on("n1", "systemctl start " + self.name)
+        self.ask("start", 1067)
+        self.ask("terminate", 0, "Its start had failed")
 
     def begin_endless_start(self, status):
         """The start exits with that status when it gets SIGTERM."""
