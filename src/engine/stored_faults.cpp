@@ -2,11 +2,11 @@
 
 #include "base/cause.hpp"
 #include "engine/faulty_functions.hpp"
+#include "faults/phases.hpp"
 #include "faults/words.hpp"
 #include "model/faults/followed_name.hpp"
 #include "model/names.hpp"
 #include "model/state/cluster.hpp"
-#include "setup/phases.hpp"
 
 namespace clus::engine {
 namespace {
@@ -50,7 +50,7 @@ Result<std::uint32_t> add_fault(Engine& engine, const std::string& cluster, cons
   }
   if (const std::string why = faults::objection_to(fault); !why.empty())
     return cause::keep(Error::InvalidParameter, why);
-  if (const std::string why = setup::objection_to_phase(fault); !why.empty())
+  if (const std::string why = faults::objection_to_phase(fault); !why.empty())
     return cause::keep(Error::InvalidParameter, why);
   return on_target(engine, cluster, faults::is_state(fault),
                    [&](model::Context context, const auto& target) -> Result<std::uint32_t> {

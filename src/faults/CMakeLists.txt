@@ -1,5 +1,5 @@
 clus_layer(faults
-  SOURCES conditions.cpp fault.cpp words.cpp
+  SOURCES conditions.cpp fault.cpp phases.cpp words.cpp
   USES clus_base)
 
 # The functions that exports.def marks with "writes", as string literals that each end with a blank.

@@ -11,21 +11,31 @@ namespace {
 constexpr Phase kLastToJoin = kCreateSteps[kStepsToJoin - 1], kFirstToRise = kCreateSteps[kStepsToJoin];
 constexpr std::array kAccountPhases{Phase::QueryClusterNameAccount, Phase::ValidateClusterNameAccount, Phase::CreateClusterAccount};
 
-std::uint64_t count_steps(const FormRequest& request) {
-  std::uint64_t steps = 6;                                              // 1, 200, 201, 202, 203, 206
-  if (request.addresses > 0) steps += 1;                                // 204
-  if (request.network_name) steps += request.weights.empty() ? 2 : 4;   // 205, 109; 106, 107 or 108 are asked of a node
-  if (!request.weights.empty()) steps += kStepsToJoin + kCreateSteps.size() * (request.weights.size() - 1);
-  return steps;
-}
-
 // Phase 1, the search for the account, and every node until it has joined.
 std::uint64_t steps_before_forming(const FormRequest& request) {
   const bool seeks_account = request.network_name && !request.weights.empty();
   return 1 + (seeks_account ? 2 : 0) + kStepsToJoin * request.weights.size();
 }
 
+std::uint64_t count_steps(const FormRequest& request) {
+  std::uint64_t steps = steps_before_forming(request) + 2;   // 200, 201
+  if (!request.weights.empty()) steps += (kCreateSteps.size() - kStepsToJoin) * (request.weights.size() - 1);
+  for (const ClosingPhase& each : closing_phases(request.addresses, request.network_name)) steps += each.steps;
+  return steps;
+}
+
 }  // namespace
+
+std::vector<ClosingPhase> closing_phases(std::uint32_t addresses, bool network_name) {
+  std::vector<ClosingPhase> phases{{Phase::CreateResourceTypes}, {Phase::CreateGroups}};
+  for (NodeIndex i = 0; i < addresses; ++i) phases.push_back({Phase::CreateIPAddressResources, i, i == 0 ? 1u : 0u});
+  if (network_name) {
+    phases.push_back({Phase::CreateNetworkName});
+    phases.push_back({Phase::ConfigureClusterAccount});
+  }
+  phases.push_back({Phase::ClusterGroupOnline});
+  return phases;
+}
 
 Form::Form(FormRequest request) : request_(std::move(request)), frames_(count_steps(request_)), checks_(request_.checked) {
   nodes_.resize(request_.weights.size());
@@ -205,8 +215,6 @@ void Form::passed_account_phase(Phase phase) {
 }
 
 void Form::checked(Phase phase, Error status) {
-  const bool is_of_resource = phase == Phase::CreateIPAddressResources || phase == Phase::CreateNetworkName ||
-                              phase == Phase::ClusterGroupOnline;
   const bool ok = status == Error::None;
   if (contains(kAccountPhases, phase)) {
     frames_.end(out_, phase, kNoNode, ok ? Severity::Informational : Severity::Fatal, status);
@@ -214,7 +222,7 @@ void Form::checked(Phase phase, Error status) {
     if (ok) return passed_account_phase(phase);
   }
   const bool is_refused = phase == Phase::CreateIPAddressResources && request_.refused_addresses.contains(address_in_hand());
-  if (!ok && (!is_of_resource || is_refused)) return give_up(status);
+  if (!ok && (!is_phase_of_resource(phase) || is_refused)) return give_up(status);
   switch (phase) {
     case Phase::Initialize: return out_.push_back(Commit{Change::Reserve});
     case Phase::FormingCluster: return out_.push_back(Commit{Change::Form, members()});
@@ -266,15 +274,8 @@ void Form::completed(const std::vector<Error>& online) {
   const auto status_of = [&online](std::size_t i) { return i < online.size() ? online[i] : Error::None; };
   state_ = State::Closing;
   frames_.end(out_, Phase::AddClusterProperties, kNoNode);
-  closing_.push_back({Phase::CreateResourceTypes});
-  closing_.push_back({Phase::CreateGroups});
-  for (NodeIndex i = 0; i < request_.addresses; ++i)
-    closing_.push_back({Phase::CreateIPAddressResources, status_of(i), i, i == 0 ? 1u : 0u});
-  if (request_.network_name) {
-    closing_.push_back({Phase::CreateNetworkName, status_of(request_.addresses)});
-    closing_.push_back({Phase::ConfigureClusterAccount});
-  }
-  closing_.push_back({Phase::ClusterGroupOnline});
+  for (const ClosingPhase& each : closing_phases(request_.addresses, request_.network_name))
+    closing_.push_back({each, status_of(each.phase == Phase::CreateNetworkName ? request_.addresses : each.object)});
   close();
 }
 

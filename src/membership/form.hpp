@@ -57,6 +57,19 @@ struct FormRequest {
   bool creates_account = false;
 };
 
+// A phase whose work the last commit has done.
+struct ClosingPhase {
+  Phase phase;
+  NodeIndex object = kNoNode;          // the position of its address
+  std::uint64_t steps = 1;
+};
+std::vector<ClosingPhase> closing_phases(std::uint32_t addresses, bool network_name);   // in their order
+
+// Returns whether the phase reports on a core resource, which may fail without harm to the rest.
+constexpr bool is_phase_of_resource(Phase phase) {
+  return phase == Phase::CreateIPAddressResources || phase == Phase::CreateNetworkName || phase == Phase::ClusterGroupOnline;
+}
+
 class Form {
  public:
   enum class State { Idle, Reserving, Joining, Forming, Rising, Completing, Closing, Cleaning, Undoing, Done, Failed };
@@ -89,12 +102,8 @@ class Form {
     std::uint32_t votes = 0;
   };
 
-  // A phase whose work the last commit has done. `status`: of its resource, which may fail without harm to the rest.
-  struct Closing {
-    Phase phase;
-    Error status = Error::None;
-    NodeIndex object = kNoNode;
-    std::uint64_t steps = 1;
+  struct Closing : ClosingPhase {
+    Error status = Error::None;       // of its resource
   };
 
   void on(const NodeAnswered& answer);

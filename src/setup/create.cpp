@@ -118,21 +118,16 @@ std::optional<Error> CreateCall::known_answer(const membership::AskNode& ask) co
 Result<std::vector<faults::Fault>> CreateCall::meet_faults_of_resources() {
   std::vector<faults::Fault> of_starts;
   if (plan_.is_real) return of_starts;   // no fault makes a runner fail: it only ends the phase
-  for (const Phase earlier : {Phase::CreateResourceTypes, Phase::CreateGroups})
-    if (faults_.foresee(earlier).has_outcome()) return of_starts;   // the call will not get so far
-  std::vector<std::pair<Phase, std::string>> resources;
-  for (const std::string& id : plan_.address_ids) resources.emplace_back(Phase::CreateIPAddressResources, id);
-  if (plan_.name_resource != model::NameResource::None) {
-    resources.emplace_back(Phase::CreateNetworkName, plan_.name_resource_id);
-    if (!faults_.foresee(Phase::ConfigureClusterAccount).has_outcome())
-      resources.emplace_back(Phase::ClusterGroupOnline, plan_.name_resource_id);
-  }
-  for (std::size_t i = 0; i < resources.size(); ++i) {
-    const auto& [phase, id] = resources[i];
+  const bool has_name = plan_.name_resource != model::NameResource::None;
+  for (const auto& [phase, address, steps] : membership::closing_phases(static_cast<std::uint32_t>(plan_.addresses.size()), has_name)) {
+    const bool is_of_resource = membership::is_phase_of_resource(phase), is_of_address = address != membership::kNoNode;
+    if (!is_of_resource && faults_.foresee(phase).has_outcome()) break;   // the call will not get further
+    if (!is_of_resource || (!is_of_address && !has_name)) continue;
+    const std::string& id = is_of_address ? plan_.address_ids[address] : plan_.name_resource_id;
     const faults::Effect met = faults_.meet_ahead(environment_.model(), phase);
     if (met.status == Error::None) continue;
     if (met.fault == 0) return met.status;
-    if (met.prevents_creation) omitted_[i] = met.status;
+    if (met.prevents_creation) omitted_[is_of_address ? address : plan_.addresses.size()] = met.status;
     else of_starts.push_back({.number = met.fault, .id = id, .step = faults::Step::Start, .status = met.status});
   }
   return of_starts;
@@ -346,7 +341,7 @@ Status create_in_steps(Environment environment, WaitingLink& link, model::Plan p
 Result<std::string> create_cluster(const Environment& environment, WaitingLink& link, const CreateRequest& request,
                                    const Progress& progress) {
   const StrictMode strict = environment.config.strict_mode();
-  auto plan = validate(request, strict.selects(Leniency{"addresses-without-access-point"}), environment.config.cloud);
+  auto plan = validate(request, strict, environment.config.cloud);
   if (!plan) return plan.error();
   if (const auto violation = violation_of_access_point(request)) strict.warn(*violation);
   const auto is_real = decide_real(environment, *plan);

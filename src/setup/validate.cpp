@@ -50,7 +50,7 @@ Error check_addresses(const CreateRequest& request, model::Plan& plan) {
 
 // Zero is NONE, and also what a caller leaves in a member that it does not know: one that was written for the structure of
 // Server 2008, cleared it, and is compiled with a newer header.
-Error check_management(const CreateRequest& request, bool strict) {
+Error check_management(const CreateRequest& request, const StrictMode& strict) {
   if (request.management_point > kLastManagementPoint)
     return refuse(Error::InvalidParameter, "managementPointType",
                   std::to_string(request.management_point) + " is not a CLUSTER_MGMT_POINT_TYPE; set it to CLUSTER_MGMT_POINT_TYPE_CNO, for example");
@@ -59,7 +59,7 @@ Error check_management(const CreateRequest& request, bool strict) {
                   std::to_string(request.management_resource) + " is not a CLUSTER_MGMT_POINT_RESTYPE; set it to 0 for the automatic choice");
   const auto violation = violation_of_access_point(request);
   if (!violation) return Error::None;
-  if (strict) return refuse(violation->error, "managementPointType", violation->cause());
+  if (strict.selects(violation->leniency)) return refuse(violation->error, "managementPointType", violation->cause());
   log::warning("CREATE_CLUSTER_CONFIG.managementPointType: NONE takes no addresses, and there are some: taken for CNO");
   return Error::None;
 }
@@ -103,8 +103,8 @@ std::optional<WrongNode> find_wrong_node(const std::vector<std::string>& nodes, 
   return std::nullopt;
 }
 
-Error check_node_count(std::size_t nodes, bool strict) {
-  const std::size_t most = strict ? kMaxSupportedNodes : kMaxNodes;
+Error check_node_count(std::size_t nodes, const StrictMode& strict) {
+  const std::size_t most = strict.selects(Leniency{"too-many-nodes"}) ? kMaxSupportedNodes : kMaxNodes;
   return nodes <= most ? Error::None : refuse(Error::TooManyNodes, "cNodes", "more than " + std::to_string(most) + " nodes; name fewer");
 }
 
@@ -135,7 +135,7 @@ std::string domain_of_request(const CreateRequest& request) {
   return domain.empty() ? request.default_domain : std::string(domain);
 }
 
-Result<model::Plan> validate(const CreateRequest& request, bool strict, config::Cloud cloud) {
+Result<model::Plan> validate(const CreateRequest& request, const StrictMode& strict, config::Cloud cloud) {
   model::Plan plan;
   std::string reason;
   auto name = model::check_name(request.name, reason);

@@ -38,7 +38,7 @@ inline constexpr std::size_t kMaxSupportedNodes = 64;   // of a real cluster; mo
 Error refuse(Error error, const std::string& member, const std::string& reason);
 
 // TooManyNodes. Asked before their names are read.
-Error check_node_count(std::size_t nodes, bool strict);
+Error check_node_count(std::size_t nodes, const StrictMode& strict);
 
 // Returns the first name that is invalid, repeated, or that of the cluster. Validation asks this, too.
 struct WrongNode {
@@ -51,7 +51,7 @@ std::optional<WrongNode> find_wrong_node(const std::vector<std::string>& nodes, 
 std::optional<Violation> violation_of_access_point(const CreateRequest& request);
 
 // The plan without ids, or InvalidParameter, InvalidName; the log says which member and why.
-Result<model::Plan> validate(const CreateRequest& request, bool strict, config::Cloud cloud = config::Cloud::None);
+Result<model::Plan> validate(const CreateRequest& request, const StrictMode& strict, config::Cloud cloud = config::Cloud::None);
 
 // One address: its network, and whether it asks for a lease (host bits zero).
 Result<model::Address> parse_address(const IpEntry& entry, std::string& reason);

@@ -1,4 +1,5 @@
 // Stored faults in the phases of setup calls.
+#include "faults/phases.hpp"
 #include "setup/phase_faults.hpp"
 
 #include <chrono>
@@ -9,7 +10,6 @@
 #include "model/state/objects/object_names.hpp"
 #include "model/state/objects/status.hpp"
 #include "setup/embedded_link.hpp"
-#include "setup/phases.hpp"
 
 namespace clus::setup {
 namespace {
@@ -18,6 +18,7 @@ using faults::kAdd;
 using faults::kCreate;
 using faults::kDestroy;
 using faults::kEvict;
+using faults::objection_to_phase;
 
 constexpr Error kAskedStatus = Error::GenFailure;  // 31
 constexpr Millis kAskedDelay_ms = 300;             // less than the grace

@@ -125,23 +125,23 @@ const RequestRow kRequests[] = {
 class ValidateRequest : public testing::TestWithParam<RequestRow> {};
 
 TEST_P(ValidateRequest, takes_or_refuses) {
-  const auto plan = validate(GetParam().request, GetParam().strict);
+  const auto plan = validate(GetParam().request, StrictMode{GetParam().strict});
   EXPECT_EQ(to_win32(plan.error()), to_win32(GetParam().error));
 }
 
 INSTANTIATE_TEST_SUITE_P(rows, ValidateRequest, testing::ValuesIn(kRequests), [](const auto& row) { return row.param.name; });
 
 TEST(Validate, takes_as_many_nodes_as_an_attempt_can_reserve_and_when_strict_as_a_real_cluster_has) {
-  EXPECT_EQ(check_node_count(kMaxSupportedNodes, true), Error::None);
-  EXPECT_EQ(check_node_count(kMaxSupportedNodes + 1, true), Error::TooManyNodes);
-  EXPECT_EQ(check_node_count(kMaxNodes, false), Error::None);
-  EXPECT_EQ(check_node_count(kMaxNodes + 1, false), Error::TooManyNodes);
+  EXPECT_EQ(check_node_count(kMaxSupportedNodes, StrictMode{true}), Error::None);
+  EXPECT_EQ(check_node_count(kMaxSupportedNodes + 1, StrictMode{true}), Error::TooManyNodes);
+  EXPECT_EQ(check_node_count(kMaxNodes, StrictMode{false}), Error::None);
+  EXPECT_EQ(check_node_count(kMaxNodes + 1, StrictMode{false}), Error::TooManyNodes);
 }
 
 TEST(Validate, gives_first_labels_in_the_order_of_the_request) {
   auto request = request_of({"n2.example.org", "N1"});
   request.name = "Cl.example.org";
-  const auto plan = validate(request, false);
+  const auto plan = validate(request, StrictMode{false});
   ASSERT_TRUE(plan);
   EXPECT_EQ(plan->name, "Cl");
   EXPECT_EQ(plan->nodes, (std::vector<std::string>{"n2", "N1"}));
@@ -164,7 +164,7 @@ const NameRow kNames[] = {
 class NameResourceOf : public testing::TestWithParam<NameRow> {};
 
 TEST_P(NameResourceOf, the_request) {
-  const auto plan = validate(GetParam().request, false);
+  const auto plan = validate(GetParam().request, StrictMode{false});
   ASSERT_TRUE(plan);
   EXPECT_EQ(plan->name_resource, GetParam().resource);
 }

@@ -40,7 +40,7 @@ setup::CreateRequest without_name(setup::CreateRequest request) {
 Result<void*> create(const CREATE_CLUSTER_CONFIG* config, Naming naming, const setup::Progress& progress) {
   auto engine = process().engine();
   if (!engine) return engine.error();
-  auto request = read_config(config, (*engine)->config().strict_mode().selects(Leniency{"too-many-nodes"}));
+  auto request = read_config(config, (*engine)->config().strict_mode());
   if (!request) return request.error();
   if (request->nodes.size() > setup::kMaxSupportedNodes)
     (*engine)->config().strict_mode().warn(

@@ -11,8 +11,8 @@
 #include "engine/faults.hpp"
 #include "engine/stored_faults.hpp"
 #include "faults/json.hpp"
+#include "faults/phases.hpp"
 #include "model/state/faults/fault_history.hpp"
-#include "setup/phases.hpp"
 
 namespace clus::api::testing {
 namespace {
@@ -90,21 +90,21 @@ Result<Json> discard_the_cluster(const TestRequest& request) {
   return change_nodes(request, [](engine::Faults& cluster) { return cluster.discard(); });
 }
 
-std::vector<setup::CallPhase> phases_of_all_calls() {
-  std::vector<setup::CallPhase> all;
+std::vector<faults::CallPhase> phases_of_all_calls() {
+  std::vector<faults::CallPhase> all;
   for (const std::string_view call : {faults::kCreate, faults::kAdd, faults::kEvict, faults::kDestroy})
-    for (const setup::CallPhase& each : setup::phases_of(call)) all.push_back(each);
+    for (const faults::CallPhase& each : faults::phases_of(call)) all.push_back(each);
   return all;
 }
 
 const char* name_of_call_phase(std::uint32_t phase) {
-  for (const setup::CallPhase& each : phases_of_all_calls())
+  for (const faults::CallPhase& each : phases_of_all_calls())
     if (static_cast<std::uint32_t>(each.phase) == phase) return each.name.data();
   return nullptr;
 }
 
 std::optional<std::uint32_t> phase_called(std::string_view name) {
-  for (const setup::CallPhase& each : phases_of_all_calls())
+  for (const faults::CallPhase& each : phases_of_all_calls())
     if (same_folded(each.name, name) || same_folded("ClusterSetupPhase" + std::string(each.name), name))
       return static_cast<std::uint32_t>(each.phase);
   return std::nullopt;

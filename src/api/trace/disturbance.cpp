@@ -15,9 +15,9 @@
 #include "config/exploration.hpp"
 #include "engine/faulty_functions.hpp"
 #include "faults/conditions.hpp"
+#include "faults/phases.hpp"
 #include "faults/words.hpp"
 #include "model/state/objects/plan.hpp"
-#include "setup/phases.hpp"
 
 namespace clus::api::trace {
 namespace {
@@ -146,7 +146,7 @@ class OtherProgram {
   bool fail_phase(std::string_view phase) const {
     const std::string_view setup_call = setup_call_of(call_.prototype.name);
     Json fault{{"kind", "call"}, {"name", setup_call}, {"phase", phase}};
-    for (const setup::CallPhase& each : setup::phases_of(setup_call))
+    for (const faults::CallPhase& each : faults::phases_of(setup_call))
       if (each.name == phase && each.is_of_node && !call_.last_new_node.empty())
         fault["nodes"] = Json::array({call_.last_new_node});
     return add_fault(fault);
@@ -399,7 +399,7 @@ std::vector<std::string> disturbances_of(const PlannedCall& call) {
     names.emplace_back("moved");
     if (function.starts_with("Open")) names.emplace_back(config::kDeleted);
   }
-  for (const setup::CallPhase& phase : setup::phases_of(setup_call))
+  for (const faults::CallPhase& phase : faults::phases_of(setup_call))
     if (phase.name != "FailureCleanup") names.push_back(std::string(kPhasePrefix).append(phase.name));
   if (setup_call == faults::kCreate)
     names.insert(names.end(), {std::string(config::kNameMissing), std::string(config::kAddressMissing)});

@@ -1,5 +1,5 @@
 #pragma once
-// The phases of the setup calls that a stored fault may name. docs/guides/fault-injection.md
+// The phases of the setup calls that a fault may name. docs/guides/fault-injection.md
 #include <string>
 #include <string_view>
 #include <vector>
@@ -7,7 +7,7 @@
 #include "base/cluster_types.hpp"
 #include "faults/fault.hpp"
 
-namespace clus::setup {
+namespace clus::faults {
 
 struct CallPhase {
   Phase phase;
@@ -20,6 +20,6 @@ std::vector<CallPhase> phases_of(std::string_view call);
 
 // Returns why no setup call can ever meet a fault of the kind Phase, in whole sentences. Empty: one can, or the fault is of
 // another kind.
-std::string objection_to_phase(const faults::Fault& fault);
+std::string objection_to_phase(const Fault& fault);
 
-}  // namespace clus::setup
+}  // namespace clus::faults

@@ -1,4 +1,4 @@
-#include "setup/phases.hpp"
+#include "faults/phases.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -6,7 +6,7 @@
 #include "base/error_names.hpp"
 #include "base/text.hpp"
 
-namespace clus::setup {
+namespace clus::faults {
 namespace {
 
 constexpr unsigned kInCreate = 1, kInAdd = 2, kInEvict = 4, kInDestroy = 8;
@@ -46,10 +46,10 @@ constexpr PhaseInCalls kPhasesInCalls[] = {
 };
 
 unsigned bit_of_call(std::string_view call) {
-  if (call == faults::kCreate) return kInCreate;
-  if (call == faults::kAdd) return kInAdd;
-  if (call == faults::kEvict) return kInEvict;
-  return call == faults::kDestroy ? kInDestroy : 0;
+  if (call == kCreate) return kInCreate;
+  if (call == kAdd) return kInAdd;
+  if (call == kEvict) return kInEvict;
+  return call == kDestroy ? kInDestroy : 0;
 }
 
 std::string number_and_name(const CallPhase& phase) {
@@ -71,8 +71,8 @@ std::vector<CallPhase> phases_of(std::string_view call) {
   return phases;
 }
 
-std::string objection_to_phase(const faults::Fault& fault) {
-  if (fault.kind != faults::Kind::Phase) return {};
+std::string objection_to_phase(const Fault& fault) {
+  if (fault.kind != Kind::Phase) return {};
   std::vector<CallPhase> phases = phases_of(fault.name);
   if (phases.empty())
     return '"' + printable(fault.name) + "\" is not a setup call. The calls are create, add, evict and destroy.";
@@ -89,4 +89,4 @@ std::string objection_to_phase(const faults::Fault& fault) {
   return {};
 }
 
-}  // namespace clus::setup
+}  // namespace clus::faults
