@@ -1,4 +1,4 @@
 clus_layer(config
   SOURCES config.cpp environment.cpp json_cursor.cpp json_reader.cpp nearest.cpp saved_text.cpp site.cpp use_marker.cpp
-  USES clus_base
+  USES clus_base clus_faults
   HIDES deps::json)

@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <memory>
 #include <new>
+#include <span>
 #include <stdexcept>
 #include <system_error>
 
@@ -20,6 +21,8 @@
 #include "config/json_reader.hpp"
 #include "config/saved_text.hpp"
 #include "config/trace.hpp"
+#include "faults/phases.hpp"
+#include "faults/words.hpp"
 #if defined(_WIN32)
 #include "base/file_retry_windows.hpp"
 #include "base/windows_path.hpp"
@@ -47,11 +50,11 @@ constexpr std::array kNodePhases{Phase::ValidateNodeState, Phase::ValidateNetft,
 
 std::string text_or_nothing(const JsonCursor& at) { return at.is_text() && !at.is_text("") ? at.text() : std::string(); }
 
-std::uint32_t read_phase(const JsonCursor& at) {
+std::uint32_t read_phase(const JsonCursor& at, std::span<const Phase> phases, const std::string& owner) {
   std::string known;
   std::vector<std::string_view> names;
   const std::string given = text_or_nothing(at);
-  for (const Phase phase : kNodePhases) {
+  for (const Phase phase : phases) {
     const auto number = static_cast<std::uint32_t>(phase);
     const std::string_view name = phase_name(phase);
     if (same_folded(given, name) || same_folded(given, "ClusterSetupPhase" + std::string(name)) || at.is_number(number)) return number;
@@ -59,7 +62,7 @@ std::uint32_t read_phase(const JsonCursor& at) {
     known += (known.empty() ? "" : ", ") + std::to_string(number) + " " + std::string(name);
   }
   at.refuse("is " + at.described() + JsonCursor::suggestion(at.is_text() ? at.described() : "", names) +
-            "a phase of a node, by number or name: " + known);
+            "a phase of " + owner + ", by number or name: " + known);
   return 0;
 }
 
@@ -79,7 +82,7 @@ void read_fault(const JsonCursor& at, std::vector<Fault>& faults) {
     };
   };
   at.members({
-      {"phase", [&](const JsonCursor& value) { fault.phase = read_phase(value); }},
+      {"phase", [&](const JsonCursor& value) { fault.phase = read_phase(value, kNodePhases, "a node"); }},
       {"delay_ms", effect([&](const JsonCursor& value) { fault.delay_ms = duration_at(value, 0); })},
       {"unreachable", effect([&](const JsonCursor& value) { fault.unreachable = value.flag(); })},
       {"status", effect([&](const JsonCursor& value) { fault.status = read_status(value); })},
@@ -136,6 +139,52 @@ void read_nodes(const JsonCursor& at, Scenario& scenario) {
     if (first_label(name) != "*") mention(scenario, true, name, entry);
     entry.each_of_one_or_more([&](const JsonCursor& fault) { read_fault(fault, faults); });
   });
+}
+
+constexpr std::array kSetupCalls{faults::kCreate, faults::kAdd, faults::kEvict, faults::kDestroy};
+
+std::vector<Phase> phases_of_all_calls() {
+  std::set<Phase> all;
+  for (const std::string_view call : kSetupCalls)
+    for (const faults::CallPhase& each : faults::phases_of(call)) all.insert(each.phase);
+  return {all.begin(), all.end()};
+}
+
+// An entry without a call applies to every call that has its phase.
+std::vector<std::string_view> calls_of_entry(const faults::Fault& entry) {
+  if (!entry.name.empty()) return {entry.name};
+  std::vector<std::string_view> calls;
+  for (const std::string_view call : kSetupCalls)
+    if (std::ranges::count(faults::phases_of(call), static_cast<Phase>(entry.phase), &faults::CallPhase::phase) != 0) calls.push_back(call);
+  return calls;
+}
+
+void read_phase_fault(const JsonCursor& at, Scenario& scenario) {
+  faults::Fault entry{.kind = faults::Kind::Phase};
+  at.members({
+      {"phase", [&](const JsonCursor& value) { entry.phase = read_phase(value, phases_of_all_calls(), "a setup call"); }},
+      {"call", [&](const JsonCursor& value) { entry.name = value.text(); }},
+      {"nodes",
+       [&](const JsonCursor& value) {
+         value.each_text([&](const std::string& name, const JsonCursor& node) {
+           entry.nodes.push_back(name);
+           mention(scenario, true, name, node);
+         });
+       }},
+      {"delay_ms", [&](const JsonCursor& value) { entry.delay_ms = duration_at(value, 0); }},
+      {"status", [&](const JsonCursor& value) { entry.status = read_status(value); }},
+      {"at", [&](const JsonCursor& value) { entry.step = value.choice<faults::Step>({{"create", faults::Step::Create}}); }},
+      {"times", [&](const JsonCursor& value) { entry.times = value.choice<std::uint32_t>({{"always", faults::kAlways}, {"once", 1}}); }},
+  });
+  if (entry.phase == 0) at.refuse("has no phase; expected phase");
+  if (!entry.has_outcome() && entry.step == faults::Step::Create) at.refuse("has at and no status; expected status");
+  if (!entry.has_outcome() && !entry.delay_ms) at.refuse("has no outcome; expected status or delay_ms");
+  for (const std::string_view call : calls_of_entry(entry)) {
+    faults::Fault& fault = scenario.phases.emplace_back(entry);
+    fault.name = call;
+    for (const std::string& why : {faults::objection_to_phase(fault), faults::objection_to(fault)})
+      if (!why.empty()) at.refuse("is not a valid fault. " + why);
+  }
 }
 
 void read_resource(const JsonCursor& at, ResourceFault& fault, Scenario& scenario) {
@@ -280,6 +329,11 @@ std::optional<JsonFault> read_config(const JsonValue& root, Config& config) {
          value.members({
              {"nodes", [&](const JsonCursor& nodes) { read_nodes(nodes, config.scenario); }},
              {"resources", [&](const JsonCursor& resources) { read_resources(resources, config.scenario); }},
+             {"phases",
+              [&](const JsonCursor& phases) {
+                phases.each_of_one_or_more([&](const JsonCursor& entry) { read_phase_fault(entry, config.scenario); });
+              }},
+             {"pace_ms", [&](const JsonCursor& pace) { config.scenario.pace_ms = duration_at(pace, 0); }},
          });
        }},
       {"clusnode", [&](const JsonCursor& value) { read_site(value, config.clusnode); }},

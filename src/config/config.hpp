@@ -14,6 +14,7 @@
 #include "base/strict.hpp"
 #include "base/windows_release.hpp"
 #include "config/site.hpp"
+#include "faults/fault.hpp"
 
 namespace clus::config {
 
@@ -52,6 +53,8 @@ struct Scenario {
   std::map<std::string, std::vector<Fault>> nodes;
   std::map<std::string, ResourceFault> resources;
   std::vector<Mention> mentions{};     // in the order of the file, without the entries "*"
+  std::vector<faults::Fault> phases{}; // of setup calls; their counts start again with each call
+  Millis pace_ms = 0;                  // that a setup call takes from 0 to 100 percent
 };
 
 // A virtual disk that all nodes of a cluster see: a Physical Disk resource of every cluster that is made. One of the two says

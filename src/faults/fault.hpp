@@ -79,7 +79,9 @@ struct Effect {
   std::uint32_t fault = 0;  // number of the one that has the outcome
   bool loses_reply = false;
   bool prevents_creation = false;  // the outcome is that of Step::Create
+  bool is_of_scenario = false;     // a fault of scenario.phases has the outcome
 
+  bool is_injected() const { return fault != 0 || is_of_scenario; }
   bool has_outcome() const { return hangs || status != Error::None; }
   bool operator==(const Effect&) const = default;
 };

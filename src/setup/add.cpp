@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "base/cause.hpp"
-#include "base/error_names.hpp"
 #include "base/log.hpp"
 #include "model/cluster/members.hpp"
 #include "model/keys.hpp"
@@ -96,7 +95,7 @@ Result<std::uint32_t> add_node(const Environment& environment, WaitingLink& link
   }
   if (const Status recovered = recover(environment); !recovered) return recovered.error();
   if (const Status freed = free_if_cleaned(environment, {*name}); !freed) return freed.error();
-  auto stored = PhaseFaults::read(environment.model(), faults::kAdd, cluster_id);
+  auto stored = PhaseFaults::read(environment.model(), faults::kAdd, cluster_id, environment.config.scenario.phases);
   if (!stored) return stored.error();
   const auto of_cluster = for_cluster(environment, cluster_id);
   if (!of_cluster) return of_cluster.error();
@@ -111,7 +110,7 @@ Result<std::uint32_t> add_node(const Environment& environment, WaitingLink& link
     (void)call.undo();
     throw;
   }
-  log::error("node " + *name + " was not added: " + error_in_words(call.status()));
+  log::error("node " + *name + " was not added: " + call.failure_in_words());
   note_nodes_asked_for(environment.config.scenario, environment.store, {*name});
   call.explain();
   return call.status();

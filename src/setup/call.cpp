@@ -8,6 +8,7 @@
 #include "base/log.hpp"
 #include "membership/walk.hpp"
 #include "model/cluster/real_machines.hpp"
+#include "setup/scenario.hpp"
 
 namespace clus::setup {
 namespace {
@@ -99,7 +100,7 @@ void Call::effect(const membership::AskNode& ask) {
   const faults::Effect met = faults_.meet(environment_.model(), ask.step, node);
   const Millis delay_ms = met.delay_ms.value_or(0);
   if (delay_ms != 0) held_until_ms_[ask.node] = environment_.clock.now() + delay_ms;
-  if (met.fault != 0) met_[{ask.node, ask.step}] = met;
+  if (met.is_injected()) met_[{ask.node, ask.step}] = met;
   else met_.erase({ask.node, ask.step});
   const bool is_check = ask.node == membership::kNoNode || ask.step == Phase::EvictNode;
   if (is_check || met.status != Error::None) link_.arm(membership::NodeAnswered{ask.node, ask.ask, met.status}, delay_ms);
@@ -129,17 +130,39 @@ void Call::report(const membership::Report& line) {
   tell({line.phase, line.mark, line.severity, line.percent, object, line.status});
 }
 
+// A step takes its share of the time after its start is reported. A rollback is not paced.
+void Call::keep_pace(const membership::Report& line) {
+  const Millis pace_ms = environment_.config.scenario.pace_ms;
+  if (pace_ms == 0 || line.mark != Mark::Start || fatal_ || caller_failed_) return;
+  Millis left_ms = pace_ms * line.percent / 100 - pace_ms * paced_percent_ / 100;
+  paced_percent_ = line.percent;
+  for (auto& [node, until_ms] : held_until_ms_) until_ms += left_ms;
+  for (; left_ms > kProgressInterval_ms; left_ms -= kProgressInterval_ms) {
+    link_.pause(kProgressInterval_ms);
+    report({line.phase, Mark::Continue, Severity::Informational, line.percent, line.node});
+  }
+  if (left_ms > 0) link_.pause(left_ms);
+}
+
 // A call that fails ends the phases of other nodes with Timeout or Aborted. That must not hide the node or the fault that
 // has failed it with this status.
 void Call::note_stop(const membership::Report& line, const std::string& object) {
+  if (line.severity == Severity::Fatal && !fatal_) fatal_ = line;
   const auto asked = stopped_by_fault(line.node, line.phase, line.status);
   if (!asked && line.status == Error::Aborted && line.severity == Severity::Warning) return;
   if (asked && line.mark == Mark::End)
     stopped_.insert_or_assign(line.status, *asked);
   else if (line.node != membership::kNoNode && !asked && !(line.status == Error::Timeout && is_asked_for(line.status)))
     stopped_.insert_or_assign(line.status, Stopped{object, line.phase, line.status});
-  log::warning("setup phase " + std::to_string(static_cast<std::uint32_t>(line.phase)) + " of " + object + ": " +
-               error_in_words(line.status) + (asked ? ", by fault " + std::to_string(asked->asked.fault) : ""));
+  const std::string origin = !asked ? "" : asked->asked.is_of_scenario ? ", by the scenario" : ", by fault " + std::to_string(asked->asked.fault);
+  log::warning("setup phase " + phase_in_words(line.phase) + " of " + object + ": " + error_in_words(line.status) + origin);
+}
+
+std::string Call::failure_in_words() const {
+  const std::string status = error_in_words(status_);
+  if (fatal_ && fatal_->status == status_) return status + " in phase " + phase_in_words(fatal_->phase) + " of " + object_of(*fatal_);
+  const Stopped* const last = stopped(status_);
+  return last ? status + " in phase " + phase_in_words(last->phase) + (last->node.empty() ? "" : " of " + last->node) : status;
 }
 
 // A callback that throws undoes the call. What is left of the present effects is still performed, so that every phase
@@ -198,7 +221,8 @@ bool Call::is_asked_for(Error status) const {
 }
 
 std::string Call::hint_at_delays() const {
-  return held_until_ms_.empty() ? "" : " A fault delayed a phase. \"clusctl fault list\" shows the remaining faults.";
+  return std::string(faults_.has_stored_delay() ? " A fault delayed a phase. \"clusctl fault list\" shows the remaining faults." : "") +
+         (delays_phases(environment_.config.scenario) ? " The scenario has a delay_ms. To slow a call down without a timeout, use scenario.pace_ms." : "");
 }
 
 Millis Call::held_back_ms(membership::NodeIndex node) const {
@@ -212,6 +236,9 @@ void Call::effect(const membership::Finish& finish) {
   if (unheard && finish.status == Error::None) return;
   status_ = finish.status;
   over_ = true;
+  if (status_ != Error::None) return;
+  for (const Phase phase : faults_.untriggered_phases())
+    log::warning("scenario.phases: the entry for phase " + phase_in_words(phase) + " had no effect: the call skipped that phase, or its nodes");
 }
 
 void run(Call& call, WaitingLink& link) {

@@ -1,6 +1,6 @@
 #pragma once
-// One setup call: feeds its machine with events and performs the effects. It never waits: run() does, for an exported
-// function; the simulator hands events in by itself.
+// One setup call: feeds its machine with events and performs the effects. It never waits for an event: run() does, for an
+// exported function; the simulator hands events in by itself.
 #include <deque>
 #include <functional>
 #include <map>
@@ -68,6 +68,7 @@ class Call {
   void hear(const membership::Event& event);
   bool over() const { return over_; }
   Error status() const { return status_; }    // once it is over; None: success
+  std::string failure_in_words() const;       // the status, with the phase and the node that have caused it
 
  protected:
   virtual membership::Effects first() = 0;
@@ -99,7 +100,7 @@ class Call {
   std::optional<Stopped> stopped_by_fault(membership::NodeIndex node, Phase phase, Error status) const;
   bool is_asked_for(Error status) const;       // the last stop with it was by a stored fault
 
-  // Returns what to add to the cause of a timeout, after a space; empty: no stored fault has taken time.
+  // Returns what to add to the cause of a timeout, after a space; empty: nothing delays a phase.
   std::string hint_at_delays() const;
 
   bool is_late() const { return is_late_; }    // the deadline of the call has passed
@@ -122,12 +123,13 @@ class Call {
   void drain();
   void report(const membership::Report& report);
   void note_stop(const membership::Report& line, const std::string& object);
+  void keep_pace(const membership::Report& line);
   void tell(const ProgressLine& line);
 
   void effect(const membership::AskNode& ask);
   void effect(const membership::ArmRetry& retry);
   void effect(const membership::ArmGrace& grace);
-  void effect(const membership::Report& line) { report(line); }
+  void effect(const membership::Report& line) { report(line); keep_pace(line); }
   void effect(const membership::Commit& wanted) { queue_.push_back(commit(wanted)); }
   void effect(const membership::Finish& finish);
 
@@ -135,6 +137,8 @@ class Call {
   std::deque<membership::Event> queue_;
   bool caller_failed_ = false, over_ = false, is_late_ = false;
   Error status_ = Error::None;
+  std::optional<membership::Report> fatal_;   // the first
+  std::uint32_t paced_percent_ = 0;
   std::map<Error, Stopped> stopped_;    // the last node of each status
   std::map<std::pair<membership::NodeIndex, Phase>, faults::Effect> met_;   // outcomes of stored faults, of the last questions
   std::map<membership::NodeIndex, Millis> held_until_ms_;

@@ -126,7 +126,7 @@ Result<std::vector<faults::Fault>> CreateCall::meet_faults_of_resources() {
     const std::string& id = is_of_address ? plan_.address_ids[address] : plan_.name_resource_id;
     const faults::Effect met = faults_.meet_ahead(environment_.model(), phase);
     if (met.status == Error::None) continue;
-    if (met.fault == 0) return met.status;
+    if (!met.is_injected()) return met.status;
     if (met.prevents_creation) omitted_[is_of_address ? address : plan_.addresses.size()] = met.status;
     else of_starts.push_back({.number = met.fault, .id = id, .step = faults::Step::Start, .status = met.status});
   }
@@ -256,7 +256,10 @@ std::string CreateCall::why(Error status) const {
   for (const auto& [place, defect] : refusals_)
     if (defect.status == status && !is_by_fault) return defect.with_remedy();
   if (status == Error::ClusterNameExists && !is_by_fault)
-    return "A cluster named " + plan_.name + " already exists, or is being created. Choose another name, or destroy that cluster.";
+    return "A cluster named " + plan_.name + " already exists, or is being created. Choose another name, or destroy that cluster." +
+           (environment_.config.engine == config::Engine::Embedded
+                ? " To remove all clusters, close their programs and delete the state folder " + environment_.config.state_dir + "."
+                : "");
   if (status == Error::Timeout && !is_by_fault)
     return "No majority of the " + std::to_string(plan_.nodes.size()) + " nodes joined in time. timeouts.create_ms allows " +
            std::to_string(environment_.config.timeouts.create_ms) + " ms." + hint_at_delays();
@@ -284,7 +287,7 @@ Status carry_out(CreateCall& call, WaitingLink& link, model::Attempt& attempt) {
   attempt.cluster_id = call.plan().cluster_id;
   run(call, link);
   if (call.status() == Error::None) return {};
-  log::error("cluster " + call.plan().name + " was not created: " + error_in_words(call.status()));
+  log::error("cluster " + call.plan().name + " was not created: " + call.failure_in_words());
   call.explain();
   return call.status();
 }
@@ -292,7 +295,8 @@ Status carry_out(CreateCall& call, WaitingLink& link, model::Attempt& attempt) {
 // Returns whether the call neither reports, waits nor is known to fail, and fits into one commit.
 bool can_create_at_once(const Environment& environment, const WaitingLink& link, const model::Plan& plan, const Progress& progress,
                         const Findings& findings) {
-  const bool waits = plan.is_real || !link.answers_at_once(plan.nodes);
+  const config::Scenario& scenario = environment.config.scenario;
+  const bool waits = plan.is_real || scenario.pace_ms != 0 || !scenario.phases.empty() || !link.answers_at_once(plan.nodes);
   const bool fails = !environment.is_administrator || !findings.refusals.empty();
   const std::size_t interfaces = plan.nodes.size() * std::max<std::size_t>({plan.addresses.size(), plan.networks.size(), 1});
   return !progress && !waits && !fails && interfaces <= kMostInterfacesAtOnce;
@@ -330,7 +334,7 @@ Result<bool> decide_real(const Environment& environment, const model::Plan& plan
 Status create_in_steps(Environment environment, WaitingLink& link, model::Plan plan, const Progress& progress,
                        const Findings& findings, model::Attempt& attempt) {
   environment.is_real = plan.is_real;
-  auto stored = PhaseFaults::read(environment.model(), faults::kCreate, plan.name);
+  auto stored = PhaseFaults::read(environment.model(), faults::kCreate, plan.name, environment.config.scenario.phases);
   if (!stored) return stored.error();
   CreateCall call(environment, link, std::move(plan), progress, std::move(*stored), findings);
   return carry_out(call, link, attempt);

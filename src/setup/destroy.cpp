@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "base/cause.hpp"
-#include "base/error_names.hpp"
 #include "base/log.hpp"
 #include "model/cluster/members.hpp"
 #include "model/cluster/view.hpp"
@@ -48,14 +47,20 @@ std::string DestroyCall::object_of(const membership::Report& report) const {
   return report.phase == Phase::CleanupCOs ? name_ : model::kCoreGroup;
 }
 
+std::string DestroyCall::hint_at_limit() const {
+  const config::Timeouts& limits = environment_.config.timeouts;
+  return limits.grace_ms < limits.create_ms ? " timeouts.grace_ms allows " + std::to_string(limits.grace_ms) + " ms."
+                                            : " timeouts.create_ms allows " + std::to_string(limits.create_ms) + " ms.";
+}
+
 void DestroyCall::explain() const {
   if (is_asked_for(status()))
-    (void)cause::keep(status(), "Cluster " + name_ + (destroyed() ? " is destroyed, but with errors. " : " is not destroyed. ") +
+    (void)cause::tell(status(), "Cluster " + name_ + (destroyed() ? " is destroyed, but with errors. " : " is not destroyed. ") +
                                     describe_stopped(status()));
   else if (const Stopped* const node = destroyed() ? stopped(status()) : nullptr)
-    (void)cause::keep(status(), "Cluster " + name_ + " is destroyed, but node " + node->node + " did not confirm its cleanup. " +
+    (void)cause::tell(status(), "Cluster " + name_ + " is destroyed, but node " + node->node + " did not confirm its cleanup. " +
                                     (out_of_reach_.contains(model::name_key(node->node)) ? "When it is back, it needs Clear-ClusterNode, or \"clusctl computer clear\"." : "It can still join another cluster.") +
-                                    (status() == Error::Timeout ? hint_at_delays() + hint_at_running(node->node) : ""));
+                                    (status() == Error::Timeout ? hint_at_limit() + hint_at_delays() + hint_at_running(node->node) : ""));
 }
 
 Status destroy_cluster(const Environment& environment, WaitingLink& link, const std::string& cluster_id,
@@ -66,7 +71,7 @@ Status destroy_cluster(const Environment& environment, WaitingLink& link, const 
   if (!view->exists) return Error::RpcServerUnavailable;
   std::vector<std::string> nodes;
   for (const auto& node : view->nodes) nodes.push_back(node.name);
-  auto stored = PhaseFaults::read(environment.model(), faults::kDestroy, cluster_id);
+  auto stored = PhaseFaults::read(environment.model(), faults::kDestroy, cluster_id, environment.config.scenario.phases);
   if (!stored) return stored.error();
   const auto of_cluster = for_cluster(environment, cluster_id);
   if (!of_cluster) return of_cluster.error();
@@ -76,7 +81,7 @@ Status destroy_cluster(const Environment& environment, WaitingLink& link, const 
   if (auto lost = model::computers_out_of_reach(environment.model(), cluster_id)) call.set_out_of_reach(*std::move(lost));
   call.set_deletes_account(deletes_account);
   run(call, link);
-  const std::string status = ": " + error_in_words(call.status());
+  const std::string status = ": " + call.failure_in_words();
   if (!call.destroyed()) log::warning("cluster " + view->name + " was not destroyed" + status);
   else if (call.status() != Error::None) log::warning("cluster " + view->name + " was destroyed with errors" + status);
   else log::info("cluster " + view->name + " was destroyed");

@@ -31,6 +31,8 @@ class DestroyCall final : public Call {
   std::string cluster_id() const override { return cluster_id_; }
 
  private:
+  std::string hint_at_limit() const;
+
   std::string cluster_id_, name_;
   std::vector<std::string> nodes_;
   std::set<std::string> out_of_reach_;

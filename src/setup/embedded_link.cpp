@@ -1,6 +1,7 @@
 #include "setup/embedded_link.hpp"
 
 #include <deque>
+#include <map>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -25,6 +26,12 @@ class EmbeddedLink final : public WaitingLink {
 
   void arm(const Event& event, Millis delay_ms) override { deliver(event, delay_ms); }
 
+  void pause(Millis duration_ms) override {
+    const auto began = Clock::now();
+    wait_until(began + std::chrono::milliseconds(duration_ms));
+    paused_ += Clock::now() - began;
+  }
+
   Millis left_behind(const std::string& node, Phase step) override {
     const Behaviour rest = scenario_.rest_of_the_way(node, step);
     return rest.status == Error::None ? rest.delay_ms : environment_.config.timeouts.rejoin_ms;
@@ -33,10 +40,9 @@ class EmbeddedLink final : public WaitingLink {
   bool answers_at_once(const std::vector<std::string>&) const override { return environment_.config.scenario.nodes.empty(); }
 
   Event next() override {
-    while (arrived_.empty()) {
-      start_timers();
-      io_->restart();
-      io_->run_one();
+    if (arrived_.empty()) {
+      wait_until(later_.begin()->first + paused_);   // a call that is not over has a timer
+      return std::move(later_.extract(later_.begin()).mapped());
     }
     Event event = std::move(arrived_.front());
     arrived_.pop_front();
@@ -48,24 +54,24 @@ class EmbeddedLink final : public WaitingLink {
 
   void deliver(const Event& event, Millis delay_ms) {
     if (delay_ms <= 0) arrived_.push_back(event);
-    else later_.emplace_back(event, Clock::now() + std::chrono::milliseconds(delay_ms));
+    else later_.emplace(Clock::now() - paused_ + std::chrono::milliseconds(delay_ms), event);
   }
 
   // Only now, when there is something to wait for: most calls end before, and then no timer has cost anything.
-  void start_timers() {
+  void wait_until(Clock::time_point due) {
+    if (due <= Clock::now()) return;
     if (!io_) io_.emplace(1);
-    for (auto& [event, due] : std::exchange(later_, {})) {
-      auto timer = std::make_shared<boost::asio::steady_timer>(*io_, due);
-      timer->async_wait([this, timer, waited = event](const boost::system::error_code& cancelled) {
-        if (!cancelled) arrived_.push_back(waited);
-      });
-    }
+    boost::asio::steady_timer timer(*io_, due);
+    timer.async_wait([](const boost::system::error_code&) {});
+    io_->restart();
+    io_->run();
   }
 
   const Environment environment_;
   ScenarioRun scenario_;
   std::optional<boost::asio::io_context> io_;
-  std::vector<std::pair<Event, Clock::time_point>> later_;
+  Clock::duration paused_{};
+  std::multimap<Clock::time_point, Event> later_;   // by their due time, without the pauses
   std::deque<Event> arrived_;
 };
 

@@ -69,7 +69,7 @@ Evicted evict_node(const Environment& environment, WaitingLink& link, const std:
   if (const Status recovered = recover(environment); !recovered) return {recovered.error()};
   config::Config config = environment.config;
   config.timeouts.create_ms = std::min(config.timeouts.create_ms, timeout_ms);
-  auto stored = PhaseFaults::read(environment.model(), faults::kEvict, cluster_id);
+  auto stored = PhaseFaults::read(environment.model(), faults::kEvict, cluster_id, environment.config.scenario.phases);
   if (!stored) return {stored.error()};
   const auto of_cluster = for_cluster(environment, cluster_id);
   if (!of_cluster) return {of_cluster.error()};

@@ -32,13 +32,17 @@ std::string describe_machine(model::Context context, const Stopped& stopped) {
 }
 
 std::string describe_failed_phase(const Stopped& stopped) {
-  const std::string phase = std::to_string(static_cast<std::uint32_t>(stopped.phase));
+  const std::string phase = phase_in_words(stopped.phase);
   const std::string status = " with " + error_in_words(stopped.status) + ".";
   if (stopped.node.empty()) return "Setup phase " + phase + " failed" + status;
   return "Node " + stopped.node + " failed in setup phase " + phase + status;
 }
 
 }  // namespace
+
+std::string phase_in_words(Phase phase) {
+  return std::to_string(static_cast<std::uint32_t>(phase)) + " (" + std::string(phase_name(phase)) + ")";
+}
 
 std::string describe(model::Context context, const Stopped& stopped, bool is_machine) {
   if (stopped.is_asked_for()) return describe_failed_phase(stopped) + " " + faults::origin_of(stopped.asked);

@@ -8,15 +8,18 @@
 
 namespace clus::setup {
 
-// A node that stopped: where, and with which status. By a stored fault the cluster as a whole may stop, too.
+// A node that stopped: where, and with which status. By a fault the cluster as a whole may stop, too.
 struct Stopped {
   std::string node;  // empty: the cluster
   Phase phase;
   Error status;
-  faults::Effect asked{};  // of the stored fault that has made it stop
+  faults::Effect asked{};  // of the fault that has made it stop
 
-  bool is_asked_for() const { return asked.fault != 0; }
+  bool is_asked_for() const { return asked.is_injected(); }
 };
+
+// Returns "200 (FormingCluster)".
+std::string phase_in_words(Phase phase);
 
 // A sentence on it, with the remedy where there is one.
 std::string describe(model::Context context, const Stopped& stopped, bool is_machine);

@@ -21,6 +21,7 @@ class MachineLink final : public WaitingLink {
   }
 
   void arm(const membership::Event& event, Millis delay_ms) override { scenario_->arm(event, delay_ms); }
+  void pause(Millis duration_ms) override { scenario_->pause(duration_ms); }
   Millis left_behind(const std::string& node, Phase step) override { return scenario_->left_behind(node, step); }
 
   membership::Event next() override {

@@ -28,6 +28,9 @@ class NodeLink {
   // `event` comes back after `delay_ms`.
   virtual void arm(const membership::Event& event, Millis delay_ms) = 0;
 
+  // Blocks for so long, and postpones every pending event as much. A link with simulated time has nothing to do.
+  virtual void pause(Millis) {}
+
   // A member is left on its way at `step`: how long it will take to have joined by itself.
   virtual Millis left_behind(const std::string& node, Phase step) = 0;
 };

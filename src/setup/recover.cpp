@@ -33,7 +33,7 @@ Result<bool> is_clean_up_failed_by_fault(const Environment& environment, const s
   const auto host = model::find_host(environment.model(), node);
   if (!host) return host.error();
   if (!*host) return false;
-  auto stored = PhaseFaults::read(environment.model(), faults::kEvict, (*host)->cluster_id);
+  auto stored = PhaseFaults::read(environment.model(), faults::kEvict, (*host)->cluster_id, environment.config.scenario.phases);
   if (!stored) return stored.error();
   return stored->meet(environment.model(), Phase::CleanupNode, node).has_outcome();
 }

@@ -1,9 +1,11 @@
 #include "setup/scenario.hpp"
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 
 #include "base/text.hpp"
+#include "faults/at_phase.hpp"
 #include "membership/walk.hpp"
 #include "model/names.hpp"
 
@@ -73,10 +75,19 @@ Behaviour ScenarioRun::rest_of_the_way(const std::string& node, Phase step) cons
 }
 
 Error rejoin(const config::Scenario& scenario, const std::string& node) {
+  for (const faults::Fault& fault : scenario.phases)
+    for (const Phase step : membership::kCreateSteps)
+      if (fault.times == faults::kAlways && fault.has_outcome() && faults::is_at_phase(fault, faults::kCreate, step, node)) return fault.status;
   NodeScenario lasting = scenario_of_node(scenario, node);
   for (std::vector<faults::Fault>* const list : {&lasting.own, &lasting.everybodys})
     std::erase_if(*list, [](const faults::Fault& fault) { return fault.times != faults::kAlways; });
   return go(std::move(lasting), membership::kCreateSteps.front()).status;
+}
+
+bool delays_phases(const config::Scenario& scenario) {
+  for (const auto& [node, entries] : scenario.nodes)
+    if (std::ranges::any_of(entries, [](const config::Fault& each) { return each.delay_ms != 0; })) return true;
+  return std::ranges::any_of(scenario.phases, [](const faults::Fault& each) { return each.delay_ms.value_or(0) != 0; });
 }
 
 // An entry always yields the fault for its start: so it exempts its resource from the entry for all.

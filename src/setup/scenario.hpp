@@ -41,6 +41,8 @@ class ScenarioRun {
 // What comes of a member that tries to join by itself once its time has come. Faults that happen once are over by then.
 Error rejoin(const config::Scenario& scenario, const std::string& node);
 
+bool delays_phases(const config::Scenario& scenario);
+
 // Returns the times of resources, and the faults that the scenario has for them.
 faults::Simulation simulation_of(const config::Config& config);
 

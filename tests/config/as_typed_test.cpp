@@ -73,6 +73,37 @@ TEST_F(AsTyped, every_line_end_ends_a_comment_and_counts_as_one_line) {
   }
 }
 
+TEST_F(AsTyped, a_phase_without_a_call_is_that_of_every_call) {
+  const Scenario scenario = loaded(R"({"scenario": {"pace_ms": "20s", "phases": [
+      {"phase": "NodeUp", "nodes": ["N2"], "delay_ms": "1s"}, {"phase": 405, "call": "evict", "status": 5, "times": "once"}]}})")
+                                .scenario;
+  const auto kind = faults::Kind::Phase;
+  const std::vector<faults::Fault> expected{
+      {.kind = kind, .name = "create", .phase = 302, .nodes = {"N2"}, .delay_ms = 1'000},
+      {.kind = kind, .name = "add", .phase = 302, .nodes = {"N2"}, .delay_ms = 1'000},
+      {.kind = kind, .name = "evict", .phase = 405, .times = 1, .status = Error::AccessDenied}};
+  EXPECT_TRUE(scenario.phases == expected) << problem_;
+  EXPECT_EQ(scenario.pace_ms, 20'000);
+  EXPECT_EQ(scenario.mentions.size(), 1U);
+}
+
+TEST_F(AsTyped, a_phase_fault_that_cannot_trigger_is_refused) {
+  const std::pair<std::string, const char*> rows[] = {
+      {R"("status": 5)", "has no phase"},
+      {R"("phase": 200)", "has no outcome"},
+      {R"("phase": "FormingClustr", "status": 5)", "did you mean FormingCluster?"},
+      {R"("phase": 200, "call": "add", "status": 5)", "add has no phase 200"},
+      {R"("phase": 200, "call": "form", "status": 5)", "is not a setup call"},
+      {R"("phase": 200, "nodes": ["N1"], "status": 5)", "takes no node"},
+      {R"("phase": 200, "at": "create", "status": 5)", "only for the phases"},
+      {R"("phase": 205, "at": "create", "delay_ms": 5)", "expected status"}};
+  for (const auto& [entry, words] : rows) {
+    loaded("{\"scenario\": {\"phases\": [\n{" + entry + "}]}}");
+    EXPECT_NE(problem_.find("c.json:2: scenario.phases[0]"), std::string::npos) << problem_;
+    EXPECT_NE(problem_.find(words), std::string::npos) << problem_;
+  }
+}
+
 TEST_F(AsTyped, codes_signatures_and_phases_may_be_written_as_the_sdk_writes_them) {
   const Config config = loaded(R"({"disks": {"signature": "0xDEADbeef"},
       "scenario": {"nodes": {"N1": {"phase": "ClusterSetupPhaseNodeUp", "status": "0x5B4"}}}})");

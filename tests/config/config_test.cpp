@@ -131,7 +131,7 @@ const Refusal kWrongKeys[] = {
      "c.json:3: timeouts.create: is not a known key; did you mean create_ms? Expected one of create_ms, grace_ms, retry_ms, retries, "
      "rejoin_ms, online_ms, offline_ms"},
     {"unknown_key_of_scenario", "{\"scenario\": {\"groups\": {}}}",
-     "c.json:1: scenario.groups: is not a known key; expected one of nodes, resources"},
+     "c.json:1: scenario.groups: is not a known key; expected one of nodes, resources, phases, pace_ms"},
     {"unknown_key_of_a_fault", node("{\n\"delay\": 5}"),
      "c.json:3: scenario.nodes.N2.delay: is not a known key; did you mean delay_ms? Expected one of phase, delay_ms, unreachable, status, "
      "already_member, times"},

@@ -60,6 +60,9 @@ class ScriptedLink final : public WaitingLink {
     later(event, delay_ms);
   }
 
+  Millis paused_ms = 0;
+  void pause(Millis duration_ms) override { paused_ms += duration_ms; }
+
   Millis left_behind(const std::string&, Phase) override { return 77; }
 
   membership::Event next() override {

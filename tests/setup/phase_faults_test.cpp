@@ -1,6 +1,6 @@
 // Stored faults in the phases of setup calls.
-#include "faults/phases.hpp"
 #include "setup/phase_faults.hpp"
+#include "faults/phases.hpp"
 
 #include <chrono>
 
@@ -10,6 +10,7 @@
 #include "model/state/objects/object_names.hpp"
 #include "model/state/objects/status.hpp"
 #include "setup/embedded_link.hpp"
+#include "setup/scenario.hpp"
 
 namespace clus::setup {
 namespace {
@@ -46,6 +47,7 @@ class FaultsOfPhases : public test::MachinesTest {
 
   void ask_for(const faults::Fault& fault) {
     ASSERT_EQ(objection_to_phase(fault), "");
+    if (uses_scenario_) return config_.scenario.phases.push_back(fault);
     ASSERT_TRUE(model::add_fault(context_, {id_, "CL"}, fault));
   }
   void clear_all() { ASSERT_TRUE(model::clear_faults(context_, {id_, "CL"}, {})); }
@@ -92,7 +94,76 @@ class FaultsOfPhases : public test::MachinesTest {
   static bool is_told(Error status, const std::string& part) {
     return cause::kept_for(status).find(part) != std::string_view::npos;
   }
+
+  bool uses_scenario_ = false;
 };
+
+TEST_F(FaultsOfPhases, of_a_scenario_follow_the_stored_ones_and_count_per_call) {
+  ask_for(fault_in(kCreate, 200, {}, Error::AccessDenied, 1));
+  config_.scenario.phases = {fault_in(kCreate, 200, {}, kAskedStatus, 1)};
+  for (const Error expected : {Error::AccessDenied, kAskedStatus, kAskedStatus}) EXPECT_EQ(play(kCreate), expected);
+  config_.scenario.phases = {fault_in(kCreate, 105, {}, kAskedStatus, 1)};
+  EXPECT_EQ(play(kCreate), Error::None);
+  EXPECT_EQ(nodes_of_cluster(), "aBC");
+  EXPECT_EQ(rejoin(config_.scenario, "A"), Error::None);
+  config_.scenario.phases = {fault_in(kCreate, 105, {"A"})};
+  EXPECT_EQ(rejoin(config_.scenario, "A"), kAskedStatus);
+  EXPECT_EQ(rejoin(config_.scenario, "B"), Error::None);
+}
+
+TEST_F(FaultsOfPhases, of_a_scenario_are_named_when_they_time_out_or_never_trigger) {
+  const test::WrittenLog written;
+  config_.scenario.phases = {delay_in(kCreate, 200, 1), fault_in(kCreate, 302, {"A"}), delay_in(kDestroy, 405, 600)};
+  ASSERT_EQ(play(kCreate), Error::None);
+  EXPECT_EQ(written.count("had no effect"), 1u);
+  EXPECT_EQ(written.count("302 (NodeUp) had no effect"), 1u);
+  EXPECT_EQ(play(kDestroy), Error::Timeout);
+  EXPECT_TRUE(is_told(Error::Timeout, "timeouts.grace_ms allows 500 ms. The scenario has a delay_ms."));
+  EXPECT_EQ(written.count("in phase 405 (CleanupNode) of C"), 1u);
+}
+
+using Pace = FaultsOfPhases;
+
+TEST_F(Pace, makes_the_time_follow_the_percentage) {
+  config_.scenario.pace_ms = 100'000;
+  for (const std::string_view call : {kCreate, kAdd, kDestroy}) {
+    test::ScriptedLink link(clock_);
+    Millis last_ms = 0;
+    at_line_ = [&](const ProgressLine& line) {
+      EXPECT_LE(link.paused_ms - std::exchange(last_ms, link.paused_ms), 1'000);
+      EXPECT_TRUE(line.mark != Mark::End || link.paused_ms == Millis{line.percent} * 1'000) << lines_.back();
+    };
+    EXPECT_EQ(play(call, environment(), link, recorder()), Error::None);
+    EXPECT_EQ(link.paused_ms, 100'000) << call;
+  }
+}
+
+TEST_F(Pace, ends_with_a_failure) {
+  config_.scenario.pace_ms = 100;
+  ask_for(fault_in(kCreate, 100));
+  EXPECT_EQ(play(kCreate, environment(), link_, {}), kAskedStatus);
+  EXPECT_EQ(link_.paused_ms, 12);
+}
+
+TEST_F(Pace, outlasts_every_timeout) {
+  config_.scenario.pace_ms = 50;
+  config_.timeouts.create_ms = config_.timeouts.grace_ms = 1;
+  const auto began = std::chrono::steady_clock::now();
+  for (const auto& [call, nodes] : {std::pair(kCreate, "ABC"), std::pair(kAdd, "ABCD"), std::pair(kDestroy, "")}) {
+    EXPECT_EQ(play(call, environment(), *make_link(environment()), {}), Error::None);
+    EXPECT_EQ(nodes_of_cluster(), nodes);
+  }
+  EXPECT_GE(std::chrono::steady_clock::now() - began, std::chrono::milliseconds(150));
+}
+
+TEST_F(Pace, postpones_the_timers_of_a_call) {
+  const auto link = make_link(site());
+  const auto began = std::chrono::steady_clock::now();
+  link->arm(membership::DeadlinePassed{}, 20);
+  link->pause(30);
+  EXPECT_TRUE(std::holds_alternative<membership::DeadlinePassed>(link->next()));
+  EXPECT_GE(std::chrono::steady_clock::now() - began, std::chrono::milliseconds(49));
+}
 
 // The fault of a node's phase is on B and C, or on D.
 struct PhaseRow {
@@ -170,8 +241,10 @@ class EachPhase : public FaultsOfPhases, public testing::WithParamInterface<Phas
 
   void expect_failure(Error result) {
     EXPECT_EQ(to_win32(result), row_.result);
-    EXPECT_TRUE(result == Error::None || is_told(result, is_clean_up() ? "Fault 2 injected" : "Fault 1 injected"))
-        << cause::kept_for(result);
+    const char* const origin = uses_scenario_  ? "The scenario"
+                               : is_clean_up() ? "Fault 2 injected"
+                                               : "Fault 1 injected";
+    EXPECT_TRUE(result == Error::None || is_told(result, origin)) << cause::kept_for(result);
     EXPECT_EQ(nodes_of_cluster(), row_.nodes);
     ASSERT_TRUE(recover(environment()));
     EXPECT_TRUE(model::attempts(context_)->empty());
@@ -200,6 +273,20 @@ TEST_P(EachPhase, fails) {
 TEST_P(EachPhase, fails_without_a_callback) {
   prepare(fault_in(row_.call, row_.phase));
   expect_failure(play(row_.call, environment(), *make_link(environment()), {}));
+}
+
+TEST_P(EachPhase, fails_by_a_scenario) {
+  uses_scenario_ = true;
+  prepare(fault_in(row_.call, row_.phase));
+  expect_failure(play(row_.call, environment(), *make_link(environment()), {}));
+}
+
+TEST_P(EachPhase, is_delayed_by_a_scenario) {
+  uses_scenario_ = true;
+  prepare(delay_in(row_.call, row_.phase, kAskedDelay_ms));
+  const Millis began_ms = clock_.now();
+  EXPECT_EQ(play(row_.call), is_clean_up() ? Error::AccessDenied : Error::None);
+  EXPECT_EQ(clock_.now() - began_ms, kAskedDelay_ms);
 }
 
 TEST_P(EachPhase, fails_on_machines) {
