@@ -10,7 +10,9 @@
 #include <spdlog/sinks/base_sink.h>
 
 #include <algorithm>
+#include <array>
 #include <atomic>
+#include <chrono>
 #include <memory>
 #include <new>
 #include <string>
@@ -35,7 +37,7 @@ constexpr std::size_t kMaxBatch = 4096;    // bytes: the least size of a log fil
 class FileSink final : public spdlog::sinks::base_sink<spdlog::details::null_mutex> {
  public:
   FileSink(const std::string& path, std::size_t max_bytes) : file_(path, max_bytes) {}
-  Status check() { return file_.check(); }
+  Result<std::size_t> check() { return file_.check(); }
   void collect() { collects_ = true; }     // until the next flush
 
  protected:
@@ -71,11 +73,38 @@ class ConsoleSink final : public spdlog::sinks::base_sink<spdlog::details::null_
   void flush_() override {}
 };
 
+// The keys of is_news(), as hashes. It outlasts close(), because a program that polls opens the log for each call.
+class RecentKeys {
+ public:
+  void note_file(const std::string& file, bool is_empty) {
+    const std::size_t hash = std::hash<std::string>()(file);
+    if (std::exchange(file_, hash) != hash || is_empty) added_ = 0;
+  }
+
+  bool add(std::string_view key) {
+    const Entry entry{std::hash<std::string_view>()(key) + system::process_id(), std::chrono::steady_clock::now()};
+    for (std::size_t i = 0; i < std::min(added_, entries_.size()); ++i)
+      if (entries_[i].hash == entry.hash && entry.at - entries_[i].at < std::chrono::minutes(10)) return false;
+    entries_[added_++ % entries_.size()] = entry;
+    return true;
+  }
+
+ private:
+  struct Entry {
+    std::size_t hash = 0;
+    std::chrono::steady_clock::time_point at{};
+  };
+  std::array<Entry, 1024> entries_{};
+  std::size_t added_ = 0, file_ = 0;
+};
+
 // Everything below has no destructor: what is allocated goes with the last close().
 constinit Mutex g_lock;
 constinit spdlog::logger* g_file = nullptr;             // guarded by g_lock
 constinit spdlog::logger* g_console = nullptr;          // guarded by g_lock
 constinit unsigned g_opened = 0;                        // guarded by g_lock
+constinit RecentKeys g_recent;                          // guarded by g_lock
+constinit std::atomic<unsigned> g_without_repeats{0};
 constinit std::atomic<Level> g_level{Level::Off};       // what is below needs no lock
 constinit std::atomic<unsigned long> g_locker_process{0};  // the process that last took g_lock
 constinit std::atomic<std::int64_t> g_clock_offset_ms{0};
@@ -142,7 +171,9 @@ spdlog::logger* start(const spdlog::sink_ptr& sink, Level level) {
 
 Status start_file(const Settings& settings) {
   const auto sink = std::make_shared<FileSink>(settings.file, settings.max_bytes);
-  if (const auto usable = sink->check(); !usable) return usable;
+  const auto size = sink->check();
+  if (!size) return size.error();
+  g_recent.note_file(settings.file, *size == 0);
   g_file = start(sink, settings.level);
   return {};
 }
@@ -158,6 +189,7 @@ std::string as_line(std::string_view message) {
 
 void write(Level level, std::string_view message) noexcept {
   if (level < g_level.load(std::memory_order_relaxed)) return;
+  if (level >= Level::Warning && g_without_repeats.load(std::memory_order_relaxed) != 0 && !is_news(message)) return;
   try {
     const std::string line = as_line(message);
     const auto source = g_computer_source.load();
@@ -207,6 +239,15 @@ Batch::~Batch() {
   const Locked locked;
   if (locked && g_file) g_file->flush();     // which lets no exception out
 }
+
+bool is_news(std::string_view key) noexcept {
+  if (!takes(Level::Error)) return false;
+  const Locked locked;
+  return locked && g_recent.add(key);
+}
+
+WithoutRepeats::WithoutRepeats() noexcept { ++g_without_repeats; }
+WithoutRepeats::~WithoutRepeats() { --g_without_repeats; }
 
 void set_clock_offset(std::int64_t offset_ms) noexcept { g_clock_offset_ms.store(offset_ms, std::memory_order_relaxed); }
 

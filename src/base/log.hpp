@@ -26,6 +26,19 @@ void close() noexcept;
 // Whether a line of this level is written now.
 bool takes(Level level) noexcept;
 
+// Keeps a program that polls from flooding the log. Returns false if this process has asked with the same key in the last
+// ten minutes, and the log has not been emptied since.
+bool is_news(std::string_view key) noexcept;
+
+// While one exists, a warning or an error of any thread is written only if its text is_news().
+class WithoutRepeats {
+ public:
+  WithoutRepeats() noexcept;
+  ~WithoutRepeats();
+  WithoutRepeats(const WithoutRepeats&) = delete;
+  WithoutRepeats& operator=(const WithoutRepeats&) = delete;
+};
+
 // One line each: time in UTC, process id, level, message. Control characters of the message are escaped, and what
 // exceeds 8 KiB is cut. From any thread, and from several processes at once; a line that cannot be written is lost.
 void debug(std::string_view message) noexcept;

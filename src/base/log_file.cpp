@@ -26,7 +26,11 @@ bool acquire(system::File& lock, bool patient) {
 LogFile::LogFile(std::string path, std::size_t max_bytes)
     : path_(std::move(path)), lock_path_(path_ + ".lock"), old_path_(path_ + ".1"), max_bytes_(max_bytes) {}
 
-Status LogFile::check() { return system::File::open_log(path_).error(); }
+Result<std::size_t> LogFile::check() {
+  const auto file = system::File::open_log(path_);
+  if (!file) return file.error();
+  return file->size();
+}
 
 // Under the lock, so that two processes do not rotate twice.
 Result<system::File> LogFile::open_with_room(std::size_t cb) {

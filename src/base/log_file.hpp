@@ -18,8 +18,8 @@ class LogFile {
   // `path` is UTF-8. A file that a line would raise above `max_bytes` first becomes "<path>.1"; the older one goes.
   LogFile(std::string path, std::size_t max_bytes);
 
-  // Creates the file when it is missing and tells why no log can be written there.
-  Status check();
+  // Creates the file when it is missing and tells why no log can be written there. Returns its size.
+  Result<std::size_t> check();
 
   // Appends `line`, which brings its own line feed. Waits at most half a second for other processes, and not again
   // until the lock was free once. A failure is silent. Not for two threads at once.

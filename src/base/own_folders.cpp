@@ -9,8 +9,11 @@
 #include <unistd.h>
 
 #include <climits>
+#include <cstdint>
+#include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <memory>
 #endif
 
 namespace clus {
@@ -29,6 +32,18 @@ std::string folder_of_module(HMODULE module) {
 #else
 
 std::string folder_of_file(std::string path) { return path.erase(path.rfind('/') + 1); }
+
+// Returns the file that is mapped at this address; empty: unknown.
+std::string mapped_file(const void* start) {
+  const auto close = [](std::FILE* file) { (void)std::fclose(file); };
+  const std::unique_ptr<std::FILE, decltype(close)> maps(std::fopen("/proc/self/maps", "re"), close);
+  std::string line(std::size_t{2} * PATH_MAX, '\0');
+  while (maps && std::fgets(line.data(), static_cast<int>(line.size()), maps.get())) {
+    const char* const path = std::strchr(line.c_str(), '/');
+    if (path && std::strtoull(line.c_str(), nullptr, 16) == reinterpret_cast<std::uintptr_t>(start)) return path;
+  }
+  return "";
+}
 
 #endif
 
@@ -55,7 +70,10 @@ std::string program_folder() {
 std::string library_folder() {
   Dl_info own{};
   if (dladdr(&kInThisModule, &own) == 0) return "";
-  if (!std::strchr(own.dli_fname, '/')) return program_folder();  // argv[0] of a program that was found by PATH
+  if (own.dli_fname[0] != '/') {  // the current folder may have changed since, or it is argv[0]
+    const std::string file = mapped_file(own.dli_fbase);
+    return folder_of_file(file.empty() ? own.dli_fname : file);
+  }
   char path[PATH_MAX] = {};  // `clusctl run` gives its command a link to the library
   return folder_of_file(realpath(own.dli_fname, path) ? path : own.dli_fname);
 }

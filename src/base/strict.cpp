@@ -12,6 +12,7 @@
 #include "base/cause.hpp"
 #include "base/crc32.hpp"
 #include "base/error_names.hpp"
+#include "base/log.hpp"
 #include "base/log_system.hpp"
 #include "base/process_identity.hpp"
 #include "base/text.hpp"
@@ -42,6 +43,18 @@ std::string read_warning_lines(const std::string& path) {
   return lines;
 }
 
+std::string key_of_rule(const Violation& violation) {
+  return std::to_string(to_win32(violation.error)) + '\t' + std::to_string(crc_32(violation.call + violation.remedy)) +
+         '\t';
+}
+
+std::string text_of_warning(const Violation& violation) {
+  const std::string verdict = violation.kind == WarningKind::Advisory
+                                  ? "Windows may fail " + violation.call
+                                  : "Windows would fail " + violation.call + " with " + error_in_words(violation.error);
+  return printable(verdict + ": " + violation.cause());
+}
+
 }  // namespace
 
 bool StrictMode::selects(Leniency leniency, Circumstance given) const {
@@ -51,23 +64,23 @@ bool StrictMode::selects(Leniency leniency, Circumstance given) const {
 }
 
 Error StrictMode::refuse(const Violation& violation, Error lenient) const {
-  if (selects(violation.leniency)) return cause::keep(violation.error, violation.cause());
-  warn(violation);
-  return lenient;
+  if (!selects(violation.leniency)) {
+    warn(violation);
+    return lenient;
+  }
+  if (log::is_news("refused " + key_of_rule(violation)))
+    log::error("Strict mode fails " + violation.call + ": " + violation.cause());
+  return cause::keep(violation.error, violation.cause());
 }
 
 void StrictMode::warn(const Violation& violation) const {
+  const std::string rule = key_of_rule(violation);
+  if (log::is_news(rule)) log::warning(text_of_warning(violation));
   if (state_dir.empty()) return;
   const std::string path = warnings_path(state_dir, violation.kind), lines = read_warning_lines(path);
-  const std::string rule = std::to_string(to_win32(violation.error)) + '\t' +
-                           std::to_string(crc_32(violation.call + violation.remedy)) + '\t';
   if (lines.size() >= kMostWarningBytes || lines.find(rule) != std::string::npos) return;
-  const std::string verdict = violation.kind == WarningKind::Advisory
-                                  ? "Windows may fail " + violation.call
-                                  : "Windows would fail " + violation.call + " with " + error_in_words(violation.error);
-  const std::string text = printable(verdict + ": " + violation.cause());
   const ProcessIdentity identity;
-  if (auto file = log::system::File::open_log(path)) file->append(rule + text + '\n', false);
+  if (auto file = log::system::File::open_log(path)) file->append(rule + text_of_warning(violation) + '\n', false);
 }
 
 void StrictMode::advise(const std::string& call, const std::string& reason, const std::string& remedy) const {

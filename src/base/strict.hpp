@@ -28,7 +28,7 @@ struct Violation {
 
 struct StrictMode {
   bool is_on = false;
-  std::string_view state_dir{};  // empty: warnings are dropped
+  std::string_view state_dir{};  // empty: warnings are only logged
 
   // Returns whether Windows' behavior applies. `given` is a circumstance that holds.
   bool selects(Leniency leniency, Circumstance given = Circumstance::None) const;
@@ -36,7 +36,7 @@ struct StrictMode {
   // In strict mode, returns the error with its cause. Otherwise warns, and returns `lenient`.
   Error refuse(const Violation& violation, Error lenient = Error::None) const;
 
-  // Records the first violation of each rule, so a transaction that is repeated may call it. An I/O error is silent.
+  // Records and logs the first violation of each rule, so a repeated transaction may call it. An I/O error is silent.
   void warn(const Violation& violation) const;
 
   // Records an advisory in either mode, for a call that Windows is only suspected to refuse.

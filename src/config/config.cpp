@@ -35,6 +35,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::size_t kMaxFileBytes = 1u << 20;
+constexpr char kBesideLibrary[] = "clusapi.json";
 constexpr Millis kHour = 3'600'000;
 
 Millis duration_at(const JsonCursor& value, Millis least) {
@@ -308,6 +309,17 @@ const WindowsRelease* read_release(const JsonCursor& at) {
   return release;
 }
 
+bool names_json_trace(const std::string& file) { return file.ends_with(".jsonl") || file.ends_with(".json"); }
+
+// With true, fill() chooses the file.
+TraceSetting read_trace(const JsonCursor& at) {
+  if (!at.is_text()) return {at.flag()};
+  const std::string file = at.text();
+  if (file.find_first_of("./\\") == std::string::npos)     // a word of CLUSAPI_TRACE, such as stderr or off
+    at.refuse("is " + at.described() + "; expected true, false, or a file such as \"trace.log\"");
+  return {true, file, names_json_trace(file)};
+}
+
 // The whole file. Paths stay as they are written.
 std::optional<JsonFault> read_config(const JsonValue& root, Config& config) {
   std::optional<JsonFault> fault;
@@ -339,6 +351,7 @@ std::optional<JsonFault> read_config(const JsonValue& root, Config& config) {
       {"clusnode", [&](const JsonCursor& value) { read_site(value, config.clusnode); }},
       {"instant", [&](const JsonCursor& value) { config.is_instant = value.flag(); }},
       {"release", [&](const JsonCursor& value) { config.release = read_release(value); }},
+      {"trace", [&](const JsonCursor& value) { config.trace = read_trace(value); }},
   });
   return fault;
 }
@@ -448,19 +461,30 @@ std::optional<Problem> read_into(const std::string& file, const Environment& env
   if (const auto* fault = std::get_if<JsonFault>(&json)) return problem_of(file, *fault);
   if (const auto fault = read_config(std::get<JsonValue>(json), config)) return problem_of(file, *fault);
 
+  config.file = absolute_from({}, file);
   for (Mention& each : config.scenario.mentions) each.place.insert(0, file + ":");
-  for (std::string* path : {&config.state_dir, &config.log.file, &config.clusnode.certificate, &config.clusnode.folder})
+  for (std::string* path : {&config.state_dir, &config.log.file, &config.trace.file, &config.clusnode.certificate, &config.clusnode.folder})
     if (!path->empty()) *path = absolute_from(folder, meant_or_refused(folder, *path, environment));
   return std::nullopt;
+}
+
+// A relative folder would depend on the current one.
+std::optional<std::string> file_beside_library(const std::string& folder, const std::string& name) {
+  const fs::path path = to_path(folder + name);
+  std::error_code unknown;
+  return path.is_absolute() && fs::is_regular_file(path, unknown) ? std::optional(folder + name) : std::nullopt;
 }
 
 // Who names a state folder wants the clusters that are there, also on a machine of a site.
 std::optional<std::string> file_to_read(const Environment& environment) {
   if (environment.config_file) return meant_or_refused({}, *environment.config_file, environment);
-  if (environment.state_dir || !environment.machine_root) return std::nullopt;
-  const std::string file = absolute_from(to_path(*environment.machine_root), kMachineConfiguration);
-  std::error_code unknown;             // it may be there, then: reading it tells what is wrong
-  return fs::exists(to_path(file), unknown) || unknown == std::errc::permission_denied ? std::optional(file) : std::nullopt;
+  if (environment.state_dir) return std::nullopt;
+  if (environment.machine_root) {
+    std::string file = absolute_from(to_path(*environment.machine_root), kMachineConfiguration);
+    std::error_code unknown;             // it may be there, then: reading it tells what is wrong
+    if (fs::exists(to_path(file), unknown) || unknown == std::errc::permission_denied) return file;
+  }
+  return file_beside_library(environment.library_folder, kBesideLibrary);
 }
 
 std::optional<Problem> find_daemon(const Environment& environment, const std::string& file, Site& site) {
@@ -520,13 +544,15 @@ std::optional<Problem> fill(const Environment& environment, Config& config) {
   if (auto problem = apply_switch("CLUSAPI_STRICT", environment.strict, config.strict)) return problem;
   if (auto problem = apply_release(environment, config)) return problem;
   const fs::path here;
+  const bool needs_trace_file = config.trace.is_on && config.trace.file.empty();
   if (environment.state_dir) config.state_dir = absolute_from(here, meant_or_refused(here, *environment.state_dir, environment));
   if (config.state_dir.empty()) {
-    if (environment.default_state_dir.empty() && config.engine == Engine::Clusnode) return std::nullopt;   // only the log is there
+    if (environment.default_state_dir.empty() && config.engine == Engine::Clusnode && !needs_trace_file) return std::nullopt;   // only the log is there
     if (environment.default_state_dir.empty()) return Problem{kNoFolder};
     config.state_dir = absolute_from(here, environment.default_state_dir);
   }
   if (config.log.file.empty()) config.log.file = absolute_from(to_path(config.state_dir), "cluster.log");
+  if (needs_trace_file) config.trace.file = absolute_from(to_path(config.state_dir), "trace.log");
   return std::nullopt;
 }
 
@@ -575,6 +601,21 @@ Result<Config> load(const Environment& environment, Problem& problem) noexcept {
   }
 }
 
+std::vector<std::string> ignored_settings(const Config& config, const std::string& library_folder) {
+  const ProcessIdentity identity;
+  std::vector<std::string> lines;
+  if (const auto beside = file_beside_library(library_folder, kBesideLibrary)) {
+    if (std::error_code unknown; *beside != config.file && !fs::equivalent(to_path(*beside), to_path(config.file), unknown))
+      lines.push_back(*beside + " is not read, because " + (config.file.empty() ? "CLUSAPI_STATE_DIR is set." : config.file + " has priority."));
+  } else if (const auto of_notepad = file_beside_library(library_folder, std::string(kBesideLibrary) + ".txt")) {
+    lines.push_back(*of_notepad + " is not read. Remove .txt from its name.");
+  }
+  const Site& site = config.clusnode;
+  if (config.engine == Engine::Embedded && (!site.machines.empty() || !site.folder.empty() || site.port != Site().port))
+    lines.push_back(config.file + ": clusnode has no effect, because engine is not \"clusnode\".");
+  return lines;
+}
+
 TraceSetting trace_setting() {
   const auto value = trace_variable();
   if (!value) return {};
@@ -586,7 +627,7 @@ TraceSetting trace_setting() {
   if (is_any({"on", "true", "yes"})) return {true, {}, false};
   if (file == "1" || file == "stderr" || file == "stderr:json") return {true, {}, file == "stderr:json"};
   if (file == "stdout" || file.starts_with("stderr:")) return {.is_on = true, .file = file, .is_mistaken = true};
-  const bool as_json = file.ends_with(".jsonl") || file.ends_with(".json");
+  const bool as_json = names_json_trace(file);
   try {
     return {true, absolute_from({}, file), as_json};
   } catch (const std::runtime_error&) {   // the attempt to write it says so

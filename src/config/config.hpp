@@ -1,5 +1,5 @@
 #pragma once
-// What the user sets: the JSON file named by CLUSAPI_CONFIG, and the other variables. docs/reference/configuration.md
+// What the user sets: the JSON file and the environment variables. docs/reference/configuration.md
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -14,6 +14,7 @@
 #include "base/strict.hpp"
 #include "base/windows_release.hpp"
 #include "config/site.hpp"
+#include "config/trace.hpp"
 #include "faults/fault.hpp"
 
 namespace clus::config {
@@ -88,6 +89,8 @@ struct Config {
   Site clusnode;
   bool is_instant = false;             // nothing takes time unless a fault says so; `timeouts` are set accordingly
   const WindowsRelease* release = nullptr;   // of the nodes that this program creates or adds; null: none was chosen
+  TraceSetting trace{};                // CLUSAPI_TRACE is stronger
+  std::string file{};                  // that was read; empty: none
 
   StrictMode strict_mode() const { return {strict, state_dir}; }
 };
@@ -105,6 +108,7 @@ struct Environment {
   std::optional<std::string> home{};           // what ~ stands for
   std::optional<std::string> release{};        // CLUSAPI_RELEASE, stronger than the file's "release"
   std::optional<std::string> strict{};         // CLUSAPI_STRICT: "1" or "0", stronger than the file's "strict"
+  std::string library_folder{};                // may have a clusapi.json; empty: unknown, or not needed
 };
 Environment system_environment();
 
@@ -126,5 +130,8 @@ struct Problem {
 // Relative paths of the file count from its folder, a relative CLUSAPI_CONFIG or CLUSAPI_STATE_DIR from the current one:
 // PathNotFound when that is no more.
 Result<Config> load(const Environment& environment, Problem& problem) noexcept;
+
+// Returns a sentence for each file beside the library that was not read, and for keys that have no effect.
+std::vector<std::string> ignored_settings(const Config& config, const std::string& library_folder);
 
 }  // namespace clus::config

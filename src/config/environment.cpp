@@ -1,3 +1,4 @@
+#include "base/own_folders.hpp"
 #include "config/caller.hpp"
 #include "config/config.hpp"
 #include "config/exploration.hpp"
@@ -116,9 +117,12 @@ std::optional<ExplorationSetting> exploration_setting() {
 }
 
 Environment system_environment() {
-  return {variable(CLUS_VARIABLE("CLUSAPI_CONFIG")), variable(CLUS_VARIABLE("CLUSAPI_STATE_DIR")), default_state_dir(),
+  Environment found{
+          variable(CLUS_VARIABLE("CLUSAPI_CONFIG")), variable(CLUS_VARIABLE("CLUSAPI_STATE_DIR")), default_state_dir(),
           variable(CLUS_VARIABLE("CLUSAPI_LOG")), machine_root(), variable(CLUS_VARIABLE("CLUSAPI_INSTANT")), home(),
           variable(CLUS_VARIABLE("CLUSAPI_RELEASE")), variable(CLUS_VARIABLE("CLUSAPI_STRICT"))};
+  if (!found.config_file && !found.state_dir) found.library_folder = library_folder();
+  return found;
 }
 
 }  // namespace clus::config

@@ -171,6 +171,7 @@ std::variant<JsonValue, JsonFault> read_json(std::string_view bytes) {
   std::string text = utf8_as_saved(bytes);
   Position position;
   if (text.empty()) return JsonFault{position.line, "", "is not valid JSON: the file is empty"};
+  blank_non_ascii_in_comments(text);
   if (const std::size_t valid = valid_utf8(text); valid != text.size()) {
     for (const char c : std::string_view(text).substr(0, valid)) position.pass(c);
     return JsonFault{position.line, "", "has a character that is not UTF-8; save the file as UTF-8"};

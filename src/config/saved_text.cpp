@@ -60,6 +60,17 @@ std::string utf8_as_saved(std::string_view bytes) {
 
 std::string_view without_line_end(std::string_view text) { return text.substr(0, text.find_last_not_of("\r\n") + 1); }
 
+void blank_non_ascii_in_comments(std::string& json) {
+  for (std::size_t at = 0; (at = json.find_first_of("\"/", at)) != std::string::npos;) {
+    if (json[at] == '"') {
+      at = behind_text(json, at);
+      continue;
+    }
+    for (const std::size_t end = behind_comment(json, at); at < end; ++at)
+      if (static_cast<unsigned char>(json[at]) >= 0x80) json[at] = ' ';
+  }
+}
+
 void drop_last_commas(std::string& json) {
   std::size_t comma = std::string::npos;  // what comes behind it is not known yet
   char before = '[';                      // the last character that counts: a comma ends an element, or is a mistake

@@ -13,6 +13,9 @@ std::string utf8_as_saved(std::string_view bytes);
 // Returns the text without the carriage returns and line feeds at its end.
 std::string_view without_line_end(std::string_view text);
 
+// Replaces what is not ASCII in comments with spaces. Older versions of Notepad save in the code page of the system.
+void blank_non_ascii_in_comments(std::string& json);
+
 // Turns the comma behind the last element of an object or an array into a space, so that every line stays where it is.
 void drop_last_commas(std::string& json);
 

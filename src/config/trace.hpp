@@ -1,5 +1,5 @@
 #pragma once
-// What CLUSAPI_TRACE asks for.
+// What CLUSAPI_TRACE, or else the key "trace", asks for.
 #include <optional>
 #include <string>
 

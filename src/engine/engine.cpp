@@ -12,6 +12,7 @@
 #include "engine/computer_name.hpp"
 #include "engine/dlls.hpp"
 #include "engine/explain.hpp"
+#include "engine/introduction.hpp"
 #include "engine/site.hpp"
 #include "model/cluster/outage.hpp"
 #include "model/names.hpp"
@@ -68,6 +69,7 @@ void report_broken(const config::Environment& environment, Error error, const co
   settings.console = config::console_level(environment).value_or(log::Level::Off);
   settings.file = folder + "/cluster.log";
   (void)open_log(folder, settings);
+  log_introduction(nullptr);
   (void)cause::tell(error, problem.text);
   log::close();
 }
@@ -77,6 +79,7 @@ void report_broken(const config::Environment& environment, Error error, const co
 Result<std::shared_ptr<Engine>> Engine::open(const config::Environment& environment, Storage storage) {
   log::set_clock_offset(0);
   log::set_computer_source([] { return has_chosen_computer_name() ? computer_name() : std::string(); });
+  const log::WithoutRepeats for_pollers;
   config::Problem problem;
   auto config = config::load(environment, problem);
   if (!config) {
@@ -84,6 +87,7 @@ Result<std::shared_ptr<Engine>> Engine::open(const config::Environment& environm
     return config.error();
   }
   const Status usable = open_log(config->state_dir, config->log);
+  log_introduction(&*config);
   // The state folder of a program on a site has only its log, and it can do without.
   const bool on_site = config->engine == config::Engine::Clusnode;
   if (on_site) cause::forget();

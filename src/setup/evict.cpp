@@ -78,7 +78,6 @@ Evicted evict_node(const Environment& environment, WaitingLink& link, const std:
   Evicted evicted{call.status(), call.cleanup_status()};
   if (evicted.status == Error::None && call.has_assumed_cleanup()) {
     evicted.cleanup = Error::RpcServerUnavailable;
-    log::warning("node " + node + " cannot be reached for its cleanup; on Windows and in strict mode, it needs Clear-ClusterNode");
     config.strict_mode().warn({Leniency{"missed-cleanup"}, Error::EvictWithoutCleanup, "EvictClusterNode", "Node " + node + " cannot be reached for its cleanup.",
                                "Accept this result, and run Clear-ClusterNode when the computer is back."});
   }

@@ -5,7 +5,7 @@ clus_test(api_tests
     cluster/create_config_test.cpp cluster/create_faults_test.cpp cluster/create_scale_test.cpp
     cluster/create_test.cpp cluster/destroy_test.cpp cluster/member_test.cpp cluster/node_loss_test.cpp
     cluster/node_test.cpp cluster/open_test.cpp cluster/quorum_test.cpp cluster/reason_test.cpp
-    cluster/release_test.cpp
+    cluster/log_test.cpp cluster/release_test.cpp
     cluster/surroundings_test.cpp cluster_fixture.cpp control/control_test.cpp control/history_test.cpp
     control/names_test.cpp control/properties_test.cpp control/storage_test.cpp edge/error_cause_test.cpp
     edge/handles_test.cpp edge/object_handle_test.cpp edge/threads_test.cpp groups/affinity_rule_test.cpp

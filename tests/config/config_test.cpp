@@ -120,11 +120,11 @@ INSTANTIATE_TEST_SUITE_P(Text, RefusedConfig, testing::ValuesIn(kBrokenText), re
 
 const Refusal kWrongKeys[] = {
     {"unknown_key", "{\n\"strict\": true,\n\"stict\": true}",
-     "c.json:3: stict: is not a known key; did you mean strict? Expected one of engine, state_dir, strict, cloud, log, timeouts, disks, scenario, clusnode, instant, release"},
+     "c.json:3: stict: is not a known key; did you mean strict? Expected one of engine, state_dir, strict, cloud, log, timeouts, disks, scenario, clusnode, instant, release, trace"},
     {"schema_is_not_special", "{\"$schema\": \"x\"}",
-     "c.json:1: $schema: is not a known key; expected one of engine, state_dir, strict, cloud, log, timeouts, disks, scenario, clusnode, instant, release"},
+     "c.json:1: $schema: is not a known key; expected one of engine, state_dir, strict, cloud, log, timeouts, disks, scenario, clusnode, instant, release, trace"},
     {"comment_is_not_special", "{\"comment\": \"x\"}",
-     "c.json:1: comment: is not a known key; expected one of engine, state_dir, strict, cloud, log, timeouts, disks, scenario, clusnode, instant, release"},
+     "c.json:1: comment: is not a known key; expected one of engine, state_dir, strict, cloud, log, timeouts, disks, scenario, clusnode, instant, release, trace"},
     {"unknown_key_of_log", "{\"log\":\n{\"size\": 1}}",
      "c.json:2: log.size: is not a known key; expected one of level, file, max_bytes"},
     {"unknown_key_of_timeouts", "{\"timeouts\": {\n\n\"create\": 1}}",
@@ -138,15 +138,15 @@ const Refusal kWrongKeys[] = {
     {"unknown_key_of_a_resource", "{\"scenario\": {\"resources\": {\"R\":\n{\"state\": 5}}}}",
      "c.json:2: scenario.resources.R.state: is not a known key; expected one of status, nodes, online_ms, offline_ms"},
     {"unknown_key_is_case_sensitive", "{\"Strict\": true}",
-     "c.json:1: Strict: is not a known key; did you mean strict? Expected one of engine, state_dir, strict, cloud, log, timeouts, disks, scenario, clusnode, instant, release"},
+     "c.json:1: Strict: is not a known key; did you mean strict? Expected one of engine, state_dir, strict, cloud, log, timeouts, disks, scenario, clusnode, instant, release, trace"},
     {"key_in_another_spelling", "{\"timeouts\": {\"graceMs\": 1}}",
      "c.json:1: timeouts.graceMs: is not a known key; did you mean grace_ms? Expected one of create_ms, grace_ms, retry_ms, "
      "retries, rejoin_ms, online_ms, offline_ms"},
     {"key_with_a_line_feed", "{\"a\\nb\": true}",
-     "c.json:1: a\\nb: is not a known key; expected one of engine, state_dir, strict, cloud, log, timeouts, disks, scenario, clusnode, instant, release"},
+     "c.json:1: a\\nb: is not a known key; expected one of engine, state_dir, strict, cloud, log, timeouts, disks, scenario, clusnode, instant, release, trace"},
     {"long_key_is_shortened", "{\"" + std::string(100, 'k') + "\": 1}",
      "c.json:1: " + std::string(60, 'k') +
-         "...: is not a known key; expected one of engine, state_dir, strict, cloud, log, timeouts, disks, scenario, clusnode, instant, release"},
+         "...: is not a known key; expected one of engine, state_dir, strict, cloud, log, timeouts, disks, scenario, clusnode, instant, release, trace"},
 };
 INSTANTIATE_TEST_SUITE_P(Keys, RefusedConfig, testing::ValuesIn(kWrongKeys), refusal_name);
 

@@ -51,6 +51,25 @@ TEST_F(MachineOfSite, leaves_programs_alone_that_name_a_state_folder_or_a_file) 
   EXPECT_EQ(loaded()->engine, Engine::Embedded);
 }
 
+TEST_F(MachineOfSite, and_both_variables_have_priority_over_the_file_beside_the_library) {
+  const std::string beside = root_.write("clusapi.json", R"({"strict": true})");
+  environment_.library_folder = beside.substr(0, beside.rfind("clusapi.json"));
+  const auto expect_ignored = [&](const char* reason) {
+    EXPECT_FALSE(loaded()->strict);
+    EXPECT_TRUE(ignored_settings(*loaded(), environment_.library_folder).at(0).ends_with(reason));
+  };
+  expect_ignored("clusapi.json has priority.");
+  environment_.machine_root.reset();
+  EXPECT_TRUE(loaded()->strict);
+  EXPECT_TRUE(ignored_settings(*loaded(), environment_.library_folder).empty());
+  environment_.state_dir = environment_.default_state_dir;
+  expect_ignored("CLUSAPI_STATE_DIR is set.");
+  environment_.state_dir.reset();
+  environment_.config_file = root_.write("own.json", R"({"clusnode": {"port": 7}})");
+  expect_ignored("own.json has priority.");
+  EXPECT_NE(ignored_settings(*loaded(), "").at(0).find("clusnode has no effect"), std::string::npos);
+}
+
 TEST_F(MachineOfSite, is_named_by_programs_elsewhere_together_with_a_certificate) {
   environment_.machine_root.reset();
   for (const char* wrong : {R"({"engine": "clusnode"})", R"({"clusnode": {"machines": ["n1"]}})"}) {

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "config/config.hpp"
+#include "library_config.hpp"
 #include "records.hpp"
 #include "session.hpp"
 #include "states.hpp"
@@ -19,8 +19,7 @@ Json with_names_of_states(Json objects) {
 }  // namespace
 
 bool uses_site() {
-  clus::config::Problem problem;
-  const auto config = clus::config::load(clus::config::system_environment(), problem);
+  const auto config = library_config();
   return config && config->engine == clus::config::Engine::Clusnode;
 }
 

@@ -6,7 +6,7 @@
 #include <thread>
 
 #include "clusters.hpp"
-#include "config/config.hpp"
+#include "library_config.hpp"
 #include "text.hpp"
 
 namespace clusctl {
@@ -25,8 +25,7 @@ void WINAPI tell_author(PVOID /*context*/, const char* text) {
 }
 
 Failure failure_of_second_host() {
-  clus::config::Problem problem;
-  const auto config = clus::config::load(clus::config::system_environment(), problem);
+  const auto config = library_config();
   return {kFailed, "Another clusctl hosts the resource DLLs of " + (config ? config->state_dir : "the state folder"),
           "Stop it, and specify all types in one command."};
 }

@@ -7,11 +7,11 @@
 
 #include "base/contains.hpp"
 #include "base/strict.hpp"
-#include "config/config.hpp"
 #include "config/scenario_tag.hpp"
 #include "config/use_marker.hpp"
 #include "failure.hpp"
 #include "gap_report.hpp"
+#include "library_config.hpp"
 #include "messages.hpp"
 #include "session.hpp"
 #include "text.hpp"
@@ -79,8 +79,7 @@ RunReport::RunReport(const Call& call, OwnStateFolder& folder)
   if (!clus::contains(keep_words(), keep_))
     throw WrongUsage{'"' + keep_ + "\" is not a valid value for --keep; available: " + joined(keep_words(), ", "),
                      "run"};
-  clus::config::Problem problem;
-  if (const auto config = clus::config::load(clus::config::system_environment(), problem)) log_ = config->log.file;
+  if (const auto config = library_config()) log_ = config->log.file;
   log_begin_ = size_of_log(log_);
 }
 

@@ -5,7 +5,7 @@
 #include <functional>
 #include <string>
 
-#include "config/config.hpp"
+#include "library_config.hpp"
 #include "messages.hpp"
 #include "process.hpp"
 #include "session.hpp"
@@ -19,8 +19,7 @@ constexpr char kJudgedScenario[] = "CLUSCTL_JUDGED_SCENARIO";
 
 // Returns a short text that stands for the names of the scenario; empty: it has none.
 std::string mark_of_scenario() {
-  clus::config::Problem problem;
-  const auto config = clus::config::load(clus::config::system_environment(), problem);
+  const auto config = library_config();
   if (!config || config->scenario.mentions.empty()) return {};
   std::string names;
   for (const auto& mention : config->scenario.mentions) names += mention.name + '\n';

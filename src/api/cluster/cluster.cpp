@@ -13,7 +13,10 @@
 #include "api/edge/text_io.hpp"
 #include "api/security/rights.hpp"
 #include "base/cause.hpp"
+#include "base/error_names.hpp"
+#include "base/log.hpp"
 #include "engine/computer_state.hpp"
+#include "engine/introduction.hpp"
 #include "engine/name_match.hpp"
 #include "model/names.hpp"
 #include "model/state/objects/objects.hpp"
@@ -71,31 +74,47 @@ Result<std::string> read_cluster_name(LPCWSTR name) {
   return name ? read_text(name, kNameLimit) : Result<std::string>(std::string());
 }
 
+// Existing programs do not ask for the cause of an error. The engine must still be open, because it holds the log.
+void log_lookup(const std::string& function, const std::string& name, const std::string& outcome) {
+  const std::string line = function + (name.empty() ? "(NULL) " : "(\"" + name + "\") ") + outcome;
+  if (engine::is_logged_program() && log::is_news(line)) log::warning(line);
+}
+
+void log_failed_lookup(const std::string& function, const std::string& name, Error error) {
+  log_lookup(function, name, "failed with " + error_in_words(error) + ". " + std::string(cause::kept_for(error)));
+}
+
+Result<void*> open_by_name(const std::shared_ptr<engine::Engine>& engine, const std::string& name, const Access& asked, DWORD* granted) {
+  const engine::NameMatch match = match_for_caller(*engine, name);
+  const Result<std::string>& id = match.cluster;
+  if (id ? match.is_own : id.error() == Error::RpcServerUnavailable) {
+    if (const Status serves = engine::check_described_computer(*engine, match); !serves) return serves.error();
+  }
+  if (!id) return match.cause.empty() ? id.error() : cause::keep(id.error(), match.cause);
+  const auto connected = engine::connect_to(*engine, *id, match.name);
+  if (!connected) return connected.error();
+  const model::ClusterView& view = *connected->view;
+  if (const Status found = check_resolves(*engine, view, name); !found) return found.error();
+  if (view.complete && !engine->played_computers().is_direct()) {
+    if (const Status leads = engine::check_access_point(*engine, match, "OpenCluster"); !leads) return leads.error();
+  }
+  if (const Status met = meet_faults(*engine, view); !met) return met.error();
+  const auto access = grant_access(*engine, *id, asked);
+  if (!access) return access.error();
+  const model::NodeView* node = name.empty() ? nullptr : engine->find_node(view, match.name);
+  auto handle = open_handle<ClusterObject>(engine, *id, access->writable, connected->connection,
+                                           node ? node->name : std::string());
+  if (handle && granted) *granted = access->granted;
+  return handle;
+}
+
 Result<void*> open_cluster(LPCWSTR lpszClusterName, const Access& asked, DWORD* granted) {
   auto name = read_cluster_name(lpszClusterName);
   if (!name) return name.error();
   auto engine = process().engine();
   if (!engine) return engine.error();
-  const engine::NameMatch match = match_for_caller(**engine, *name);
-  const Result<std::string>& id = match.cluster;
-  if (id ? match.is_own : id.error() == Error::RpcServerUnavailable) {
-    if (const Status serves = engine::check_described_computer(**engine, match); !serves) return serves.error();
-  }
-  if (!id) return match.cause.empty() ? id.error() : cause::keep(id.error(), match.cause);
-  const auto connected = engine::connect_to(**engine, *id, match.name);
-  if (!connected) return connected.error();
-  const model::ClusterView& view = *connected->view;
-  if (const Status found = check_resolves(**engine, view, *name); !found) return found.error();
-  if (view.complete && !(*engine)->played_computers().is_direct()) {
-    if (const Status leads = engine::check_access_point(**engine, match, "OpenCluster"); !leads) return leads.error();
-  }
-  if (const Status met = meet_faults(**engine, view); !met) return met.error();
-  const auto access = grant_access(**engine, *id, asked);
-  if (!access) return access.error();
-  const model::NodeView* node = name->empty() ? nullptr : (*engine)->find_node(view, match.name);
-  auto handle = open_handle<ClusterObject>(*engine, *id, access->writable, connected->connection,
-                                           node ? node->name : std::string());
-  if (handle && granted) *granted = access->granted;
+  auto handle = open_by_name(*engine, *name, asked, granted);
+  if (!handle) log_failed_lookup("OpenCluster", *name, handle.error());
   return handle;
 }
 
@@ -245,7 +264,12 @@ DWORD WINAPI GetNodeClusterState(LPCWSTR lpszNodeName, LPDWORD pdwClusterState) 
     if (!engine) return engine.error();
     const auto state = engine::computer_state(
         **engine, match_for_caller(**engine, *node), [&](const model::ClusterView& view) { return meet_faults(**engine, view); });
-    if (!state) return state.error();
+    if (!state) {
+      log_failed_lookup("GetNodeClusterState", *node, state.error());
+      return state.error();
+    }
+    if (node->empty() && *state == engine::ComputerState::NotConfigured)
+      log_lookup("GetNodeClusterState", *node, "found that this computer is not a node of any cluster.");
     *pdwClusterState = cluster_state_of(*state);
     return {};
   });

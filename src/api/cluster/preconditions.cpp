@@ -1,7 +1,6 @@
 #include "api/cluster/preconditions.hpp"
 
 #include "base/clock.hpp"
-#include "base/log.hpp"
 #include "model/groups/groups.hpp"
 #include "model/state/refusals.hpp"
 #include "setup/validate.hpp"
@@ -17,7 +16,6 @@ constexpr Millis kSettlingTime = 30'000;
 
 Status object_to(engine::Engine& engine, Violation violation) {
   violation.kind = WarningKind::Advisory;
-  log::warning(violation.call + ": " + violation.cause());
   return engine.config().strict_mode().refuse(violation);
 }
 

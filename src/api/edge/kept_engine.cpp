@@ -52,8 +52,9 @@ std::optional<std::string> fingerprint_of(const std::optional<std::string>& path
 
 // Returns all that a new engine would depend on, or nothing if the engine must not be kept.
 std::optional<EngineInputs> inputs_of(const config::Environment& environment) {
-  // This names every member, so that a new one cannot be forgotten.
-  const auto& [file, folder, default_folder, console, machine_root, instant, home, release, strict] = environment;
+  // This names every member, so that a new one cannot be forgotten. With a folder, that of the library is not used.
+  const auto& [file, folder, default_folder, console, machine_root, instant, home, release, strict, library] =
+      environment;
   if (!folder || !has_inherited_folder_under_wine()) return {};
   // Opening the database to identify it would leave a descriptor behind.
   if (GetFileAttributesW(long_path(*folder + "/cluster.db").c_str()) == INVALID_FILE_ATTRIBUTES) return {};

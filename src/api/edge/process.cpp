@@ -76,6 +76,7 @@ Result<std::shared_ptr<engine::Engine>> Process::engine(engine::Engine::Storage 
     owned.reset();
     trace::read_settings_again();
   });
+  configured_trace_ = shared->config().trace;
   engine_ = shared;
   trace::read_settings_again();
   return shared;
@@ -84,6 +85,16 @@ Result<std::shared_ptr<engine::Engine>> Process::engine(engine::Engine::Storage 
 std::shared_ptr<engine::Engine> Process::current_engine() {
   std::lock_guard lock(mutex_);
   return engine_.lock();
+}
+
+config::TraceSetting Process::configured_trace() {
+  std::lock_guard lock(mutex_);
+  if (!configured_trace_) {
+    config::Problem problem;     // opening the engine reports it
+    const auto config = config::load(config::system_environment(), problem);
+    configured_trace_ = config ? config->trace : config::TraceSetting{};
+  }
+  return *configured_trace_;
 }
 
 void Process::leave_engine() {

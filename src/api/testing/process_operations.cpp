@@ -39,7 +39,7 @@ Status set_operation_of_calls(const Json& arguments) {
 ///
 /// - fault bypass: chooses which calls of this process are exempt from function faults from now on: `all`, `reads` or
 ///   `none`. With `thread`, only those of the calling thread are, and only one thread can ask for that at a time
-/// - trace off: the process ignores `CLUSAPI_TRACE`
+/// - trace off: the process ignores `CLUSAPI_TRACE` and the key `trace`
 /// - calls from: tells `explore` the source location of this thread's next calls
 /// - calls for: tells `explore` the request, such as a WMI query, that this thread's next calls serve
 /// - test begin: switches to the configured state folder, and records calls; fails while a handle is open

@@ -74,8 +74,9 @@ Trace& trace_of_process() {
   return trace;
 }
 
-// Without an engine the environment can change before any call, so the settings stay old.
-Outputs outputs_of(Trace& trace) {
+// Without an engine the environment can change before any call, so the settings stay old. A call that sets a test up
+// may precede the choice of its folder, and so must not read the file beside the library.
+Outputs outputs_of(Trace& trace, bool sets_test_up) {
   const std::lock_guard lock(trace.mutex);
   Outputs& outputs = trace.outputs;
   if (!has_old_settings.exchange(false)) return outputs;
@@ -85,6 +86,11 @@ Outputs outputs_of(Trace& trace) {
     outputs.setting = variable ? config::trace_setting() : config::TraceSetting{};
     outputs.variable = std::move(variable);
     trace.has_complained = false;
+  }
+  if (!outputs.variable) {
+    const bool is_wanted = !is_trace_off && (engine || !sets_test_up);
+    outputs.setting = is_wanted ? process().configured_trace() : config::TraceSetting{};
+    trace.has_complained = true;  // the log does that
   }
   const std::string folder = engine ? engine->config().state_dir : config::variable_called("CLUSAPI_STATE_DIR");
   CallLog calls(folder);
@@ -157,7 +163,7 @@ Watch::Watch(const char* prototype, std::span<const Word> arguments) noexcept {
       (void)try_callback([&] { observer(name.c_str()); });
     }
     Trace& trace = trace_of_process();
-    Outputs outputs = outputs_of(trace);
+    Outputs outputs = outputs_of(trace, name_in(prototype).starts_with("ClusapiTest"));
     if (outputs.calls && !is_under_test(prototype)) outputs.calls.reset();
     if (outputs.setting.is_on || outputs.calls || trace.explored)
       begun_ = std::make_unique<Begun>(trace, std::move(outputs), prototype, arguments);

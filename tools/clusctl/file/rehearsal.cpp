@@ -46,8 +46,8 @@ auto variables_as_they_are() {
 
 }  // namespace
 
-Rehearsal::Rehearsal() : variables_(variables_as_they_are()) {
-  if (is_strict()) put_variable("CLUSAPI_STRICT", "1");
+Rehearsal::Rehearsal() : variables_(variables_as_they_are()), is_strict_(is_strict()) {
+  if (is_strict_) put_variable("CLUSAPI_STRICT", "1");
   for (const char* name : {"CLUSAPI_CONFIG", "CLUSAPI_LOG"}) put_variable(name, std::nullopt);
   put_variable("CLUSAPI_INSTANT", "1");
 }

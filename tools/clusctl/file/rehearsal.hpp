@@ -26,6 +26,7 @@ class Rehearsal {
 
  private:
   std::vector<std::pair<const char*, std::optional<std::string>>> variables_;  // as they were
+  bool is_strict_;  // asked before folder_ hides the file beside the library
   OwnStateFolder folder_;
 };
 

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <span>
 
+#include "../library_config.hpp"
 #include "../suggest.hpp"
 #include "base/text.hpp"
 #include "base/user_values.hpp"
 #include "base/windows_release.hpp"
 #include "clusapi.h"
-#include "config/config.hpp"
 #include "model/state/nodes/release_defaults.hpp"
 #include "model/state/objects/common_properties.hpp"
 #include "model/state/objects/private_properties.hpp"
@@ -151,8 +151,7 @@ Setting default_setting(const Object& object, Scope scope, const std::string& na
 
 bool is_strict() {
   static const bool is_on = [] {
-    clus::config::Problem problem;
-    const auto config = clus::config::load(clus::config::system_environment(), problem);
+    const auto config = library_config();
     return config && config->strict;
   }();
   return is_on;

@@ -1,0 +1,14 @@
+#pragma once
+// The lines with which a process introduces itself in the log: the library, the program and the configuration.
+#include "config/config.hpp"
+
+namespace clus::engine {
+
+// Also warns of settings that have no effect. `config` is null if it is invalid. Repeats nothing: see log::is_news().
+void log_introduction(const config::Config* config) noexcept;
+
+// Returns whether the log describes this program and its failed opens. clusctl prints its own errors, and its many
+// processes would hide the lines of the program under test.
+bool is_logged_program();
+
+}  // namespace clus::engine

@@ -1,0 +1,55 @@
+// What the log tells the user of a program that never asks for the cause of an error.
+#include "../cluster_fixture.hpp"
+
+namespace clus::test {
+namespace {
+
+class LogOfProgram : public ClusterTest {
+ protected:
+  int lines_with(const char* words) const {
+    const std::string text = log_text();
+    int count = 0;
+    for (auto at = text.find(words); at != std::string::npos; at = text.find(words, at + 1)) ++count;
+    return count;
+  }
+
+  static void poll_in_vain(const char* name) {
+    for (int i = 0; i < 3; ++i) EXPECT_EQ(open(name), nullptr);
+  }
+};
+
+TEST_F(LogOfProgram, has_each_failure_of_a_poller_once) {
+  poll_in_vain("C2");
+  poll_in_vain("");
+  EXPECT_EQ(computer_state(""), DWORD{ClusterStateNotConfigured});
+  ASSERT_NE(create("C1", {"N1"}), nullptr);
+  poll_in_vain("C2");
+  for (const char* words :
+       {" in program ", "OpenCluster(NULL) failed with EPT_S_NOT_REGISTERED (1753). There is no cluster",
+        "OpenCluster(\"C2\") failed with RPC_S_SERVER_UNAVAILABLE (1722). There is no cluster",
+        "GetNodeClusterState(NULL) found", "The clusters there: C1."})
+    EXPECT_EQ(lines_with(words), 1) << words << "\n" << log_text();
+}
+
+TEST_F(LogOfProgram, has_an_invalid_configuration_once_and_again_after_it_was_deleted) {
+  configure(R"({"strikt": true})");
+  for (int round = 0; round < 2; ++round) {
+    poll_in_vain("C1");
+    EXPECT_EQ(lines_with("did you mean strict?"), 1) << log_text();
+    std::filesystem::remove(folder_ / "cluster.log");
+  }
+}
+
+TEST_F(LogOfProgram, has_what_strict_mode_fails_or_would_fail) {
+  const Com com;
+  EXPECT_NE(Group(CreateClusterGroup(create("C1", {"N1"}).get(), wide("Web").c_str())), nullptr);
+  configure(R"({"strict": true})");
+  for (int i = 0; i < 2; ++i) EXPECT_NE(destroy(open("N1")), kSuccess);
+  EXPECT_EQ(lines_with("Strict mode fails DestroyCluster: Cluster C1 has the role"), 1) << log_text();
+  configure_nothing();
+  EXPECT_EQ(destroy(open("N1")), kSuccess);
+  EXPECT_EQ(lines_with("Windows would fail DestroyCluster with ERROR_NONCORE_GROUPS_FOUND"), 1) << log_text();
+}
+
+}  // namespace
+}  // namespace clus::test

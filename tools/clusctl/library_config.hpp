@@ -1,0 +1,15 @@
+#pragma once
+#include "child_environment.hpp"
+#include "config/config.hpp"
+
+namespace clusctl {
+
+// Reads the configuration as the library does, whose folder may differ from that of this program.
+inline clus::Result<clus::config::Config> library_config() {
+  clus::config::Environment environment = clus::config::system_environment();
+  environment.library_folder = own_installation().library_folder;
+  clus::config::Problem problem;
+  return clus::config::load(environment, problem);
+}
+
+}  // namespace clusctl
