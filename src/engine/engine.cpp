@@ -1,5 +1,6 @@
 #include "engine/engine.hpp"
 
+#include <cstdlib>
 #include <mutex>
 #include <utility>
 
@@ -143,7 +144,7 @@ std::shared_ptr<model::ViewCache> Engine::views(const std::string& cluster_id) {
 Result<std::shared_ptr<const model::ClusterView>> Engine::look(model::ViewCache& views, const ExportCall* call, std::string_view played) {
   auto view = views.get(model());
   if (view && !(*view)->supervisor.empty() && bury_dead_supervisor(*this, **view)) view = views.get(model());
-  const bool is_at_rest = view && (*view)->complete && (*view)->quorum && (*view)->next_due_ms == 0;
+  const bool is_at_rest = view && (*view)->complete && !(*view)->has_attempt && (*view)->quorum && (*view)->next_due_ms == 0;
   if (!is_at_rest || !(*view)->faulty_functions.empty())
     view = settle_and_meet_faults(views, std::move(view), call, played);
   return view;
@@ -155,6 +156,7 @@ Result<std::shared_ptr<const model::ClusterView>> Engine::settle_and_view(model:
     const auto newest = opened_.store->catch_up();
     view = newest ? views.get(model()) : newest.error();
   }
+  if (view && (*view)->has_attempt && recover_if_due()) view = views.get(model());
   if (view && (*view)->next_due_ms != 0 && (*view)->next_due_ms <= clock_.now()) {
     const Status settled = settle(views.cluster_id());
     if (settled.error() == Error::Unavailable) return Error::Unavailable;
@@ -166,6 +168,15 @@ Result<std::shared_ptr<const model::ClusterView>> Engine::settle_and_view(model:
   if (view.error() == Error::DatabaseCorrupt) return database_is_damaged(config_);
   if (view && (!(*view)->exists || !(*view)->quorum)) return cluster_is_down(**view);
   return view;
+}
+
+bool Engine::recover_if_due() {
+  const Millis now_ms = system_clock_.now();
+  if (std::abs(now_ms - recovered_at_ms_.load()) < kCallerCheck_ms) return false;
+  recovered_at_ms_ = now_ms;
+  const cause::Interlude keeps_the_cause;
+  (void)setup::recover(setup());       // as in find()
+  return true;
 }
 
 Status Engine::settle(const std::string& cluster_id) {

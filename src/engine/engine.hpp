@@ -1,6 +1,7 @@
 #pragma once
 // An engine: one state folder or one site, opened with one configuration, and the clusters in it. Several handles share
 // one engine; it is let go with the last of them.
+#include <atomic>
 #include <map>
 #include <memory>
 #include <string>
@@ -17,6 +18,9 @@
 #include "store/open.hpp"
 
 namespace clus::engine {
+
+// How often open handles check that the caller of a setup call is alive. Its death changes nothing in the store.
+inline constexpr Millis kCallerCheck_ms = 200;
 
 class Engine {
  public:
@@ -81,6 +85,7 @@ class Engine {
                                                                     Result<std::shared_ptr<const model::ClusterView>> view);
   using Viewed = Result<std::shared_ptr<const model::ClusterView>>;
   Viewed settle_and_meet_faults(model::ViewCache& views, Viewed view, const ExportCall* call, std::string_view played);
+  bool recover_if_due();
   Status settle(const std::string& cluster_id);
   Result<std::string> look_up(const std::string& name);
 
@@ -99,6 +104,7 @@ class Engine {
   const Clock& clock_ = opened_.clock ? *opened_.clock : test_clock_;
   setup::ScenarioNames scenario_names_{config_.scenario, *opened_.store};
   PlayedComputers played_computers_;
+  std::atomic<Millis> recovered_at_ms_{0};
   Mutex mutex_;
   std::map<std::string, std::weak_ptr<model::ViewCache>> views_;
   std::size_t views_in_use_ = 0;   // when those that have expired were last erased

@@ -23,8 +23,8 @@ Status end_abandoned(const Environment& environment, const model::Attempt& attem
   const auto ended = held ? model::end_abandoned(environment.model(), attempt) : held.error();
   const std::string what = "attempt " + attempt.id + " on cluster " + attempt.cluster_id;
   if (ended.error() == Error::AccessDenied && is_of_real_cluster(environment, attempt)) return {};   // it waits for one who may
-  if (!ended) log::warning(what + " could not be cleaned up: " + error_in_words(ended.error()));
-  else if (*ended) log::warning(what + " was abandoned and has been ended");
+  if (!ended && log::is_news(what)) log::warning(what + " could not be cleaned up: " + error_in_words(ended.error()));
+  else if (ended && *ended) log::warning(what + " was abandoned and has been ended");
   return ended.error();
 }
 

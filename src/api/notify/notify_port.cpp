@@ -86,9 +86,11 @@ notify::Source source_of(const std::shared_ptr<ClusterObject>& cluster) {
   static constexpr std::int64_t kRetry_ms = 1'000;
   const auto settle = [engine = cluster->engine, views = cluster->views]() -> std::optional<std::int64_t> {
     const auto view = engine->look(*views);
-    if (!view || (*view)->next_due_ms == 0) return std::nullopt;
-    const std::int64_t due_ms = (*view)->next_due_ms - engine->clock().now();
-    return due_ms > 0 ? due_ms : kRetry_ms;
+    if (!view) return std::nullopt;
+    const auto check_ms = (*view)->has_attempt ? std::optional(clus::engine::kCallerCheck_ms) : std::nullopt;
+    if ((*view)->next_due_ms == 0) return check_ms;
+    const std::int64_t due_ms = (*view)->next_due_ms - engine->clock().now(), wait_ms = due_ms > 0 ? due_ms : kRetry_ms;
+    return std::min(wait_ms, check_ms.value_or(wait_ms));
   };
   notify::Source source{cluster->engine->model().store, cluster->id(), settle, process().translators()};
   if (cluster->connection.depends_on_nodes() || cluster->connection.follows_name)

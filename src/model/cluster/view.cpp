@@ -204,6 +204,8 @@ Result<ClusterView> decode_view(const std::string& cluster_id, const store::TxnR
   }
   if (!nodes) return Error::DatabaseCorrupt;
   view.nodes = std::move(*nodes);
+  const auto is_being_added = [](const NodeView& node) { return node.state == NodeState::Joining && node.due_ms == 0; };
+  view.has_attempt = !view.complete || cluster->number(kRefusedCreation) != 0 || std::ranges::any_of(view.nodes, is_being_added);
   for (const NodeView& node : view.nodes)
     if (node.due_ms != 0) consider_due(view, node.due_ms, node.written_ms, now_ms);
   if (!found(kQuorumPart).empty()) {

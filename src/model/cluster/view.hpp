@@ -44,6 +44,7 @@ struct ClusterView {
   std::string domain;             // in DNS; empty: it has none
   bool exists = false;            // formed, and not condemned
   bool complete = false;
+  bool has_attempt = false;       // a setup call is under way, whose caller may die
   bool of_machines = false;       // its nodes are machines of the site, not simulated
   bool is_real = false;           // they run its resources, see state/nodes/shifts.hpp
   bool quorum = true;             // without it the cluster answers nobody

@@ -46,6 +46,9 @@ enum class NameResource { None, NetworkName, DistributedNetworkName };
 // In the row of a cluster whose creator has asked for no access point, or could not create it. Releases 1 to 4 neither write nor read it.
 inline constexpr char kDeclinedName[] = "DeclinedName";
 
+// In the row of a cluster whose plan is_refused.
+inline constexpr char kRefusedCreation[] = "Refused";
+
 struct Plan {
   std::string cluster_id, attempt_id, name;
   std::vector<std::string> nodes;           // first labels, in the order of the request
