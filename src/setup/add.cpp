@@ -8,6 +8,7 @@
 #include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/state/computers/contradictions.hpp"
+#include "model/state/computers/directory.hpp"
 #include "model/state/computers/validation.hpp"
 #include "setup/recover.hpp"
 #include "setup/scenario_names.hpp"
@@ -57,6 +58,7 @@ Status AddCall::check_computer() const {
   return model::inspect(environment_.model(), {std::string(model::keys::kSeq), model::keys::seq(cluster_id_)}, [&](model::Transaction& tx) -> Status {
     const Status fits = model::check_newcomer(tx, cluster_id_, node_, environment_.config.release);
     if (!fits || environment_.of_machines) return fits;
+    model::advise_of_node_names(tx, {node_}, "AddClusterNode");
     const auto violation = model::violation_of_added_name(tx, cluster_id_, spelling_);
     return violation ? tx.context().strict.refuse(*violation) : Error::None;
   });

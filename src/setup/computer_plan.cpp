@@ -89,7 +89,7 @@ bool names_described_computer(model::Transaction& tx, const model::Plan& plan) {
 
 using Violations = std::map<Refusals::key_type, Violation>;
 
-// Outside strict mode, the resources warn of their name and addresses when they start.
+// Outside strict mode, the resources warn of their addresses when they start.
 Violations contradictions_in(model::Transaction& tx, const CreateRequest& request, const model::Plan& plan) {
   Violations found;
   for (const auto& [node, violation] : model::violations_of_node_names(tx, request.nodes))
@@ -97,9 +97,6 @@ Violations contradictions_in(model::Transaction& tx, const CreateRequest& reques
   if (!tx.context().strict.selects(Leniency{"contradicted-computer"}) ||
       plan.name_resource == model::NameResource::None || plan.nodes.empty())
     return found;
-  if (const auto violation = model::violation_of_network_name(tx, plan.name, "CreateCluster");
-      violation && model::gets_account(plan))
-    found[{Phase::ValidateClusterNameAccount, membership::kNoNode}] = *violation;
   for (NodeIndex i = 0; i < plan.addresses.size() && plan.name_resource == model::NameResource::NetworkName; ++i)
     if (const auto violation = model::violation_of_address(tx, plan.addresses[i].text, "CreateCluster"))
       found[{Phase::CreateIPAddressResources, i}] = *violation;
@@ -123,6 +120,7 @@ Result<Findings> plan_with_computers(model::Context context, const config::Confi
   Violations violations;
   const Status read = model::inspect(context, {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) -> Status {
     if (gets_account) account = model::search_account(tx, plan.name);
+    model::advise_of_node_names(tx, plan.nodes, "CreateCluster");
     if (!tx.any(std::string(model::kComputerRows))) return {};
     violations = contradictions_in(tx, request, plan);
     if (!names_described_computer(tx, plan)) return {};
@@ -144,6 +142,8 @@ Result<Findings> plan_with_computers(model::Context context, const config::Confi
     const Phase phase = account.is_found ? Phase::ValidateClusterNameAccount : Phase::CreateClusterAccount;
     refusals.insert({{phase, membership::kNoNode}, {"domain", account.refusal, account.why}});
   }
+  if (const auto violation = model::violation_of_claim(account.holders, {"CreateCluster", plan.name, plan.domain}))
+    violations[{Phase::ValidateClusterNameAccount, membership::kNoNode}] = *violation;
   if (!refusals.empty()) violations.clear();
   for (const auto& [place, violation] : violations)
     if (context.strict.refuse(violation) != Error::None)

@@ -41,8 +41,10 @@ public sealed class GetClusterCommand : ClusterCommand
         const int longest = 15;
         var all = TestInterface.Request(null, "cluster list").Elements().Select(item => (Name: item.Member("name")!, Domain: item.Member("domain"))).ToList();
         if (all.TrueForAll(each => each.Domain is null) && pattern is null && !Computer.IsMeantBy(Name) && Computer.IsNode(Name!)) return false;
-        all.AddRange(TestInterface.Send(string.Empty, "computer account").Elements()
-            .Where(left => !all.Exists(each => Same(each.Name, left.Value))).Select(left => (left.Value, Domain)).ToList());
+        var listsDestroyed = StrictMode.Selects("destroyed-clusters");
+        all.AddRange(TestInterface.Send(string.Empty, "computer account", ("all", true)).Element("accounts")!.Elements()
+            .Where(left => left.Member("state") == "Enabled" ? left.Member("cluster") is null : listsDestroyed && left.Member("retired") == "true")
+            .Select(left => (Name: left.Member("name")!, Domain)).Where(left => !all.Exists(each => Same(each.Name, left.Name))).ToList());
         var asked = Computer.IsMeantBy(Name) ? null : Name!.Split('.')[0];
         foreach (var (name, domain) in all)
         {

@@ -96,12 +96,12 @@ Status create_account(HCLUSTER hCluster, const CREATE_CLUSTER_NAME_ACCOUNT* conf
   engine::Engine& engine = *(*cluster)->engine;
   AccountPhases phases(progress);
   phases.start(Phase::QueryClusterNameAccount, request->name);
-  const auto account = model::search_account(engine.model(), (*cluster)->id(), request->name);
+  const auto account = model::has_account(request->kind) ? model::search_account(engine.model(), (*cluster)->id(), request->name) : model::AccountSearch{};
   if (!account) return phases.fail(account.error());
   phases.end();
   const bool creates = model::has_account(request->kind) && !account->is_found;
   phases.start(creates ? Phase::CreateClusterAccount : Phase::ValidateClusterNameAccount, request->name);
-  if (model::has_account(request->kind) && account->refusal != Error::None)
+  if (account->refusal != Error::None)
     return phases.fail(cause::keep(account->refusal, account->why));
   phases.end();
   phases.start(Phase::ConfigureClusterAccount, request->name);

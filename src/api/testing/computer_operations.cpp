@@ -209,12 +209,14 @@ Json directory_as_json(model::Transaction& tx) {
   for (const model::ListedAccount& each : model::list_accounts(tx))
     accounts.push_back({{"name", each.name},
                         {"state", each.is_enabled ? "Enabled" : "Disabled"},
-                        {"cluster", each.cluster.empty() ? Json() : Json(each.cluster)}});
+                        {"cluster", each.cluster.empty() ? Json() : Json(each.cluster)},
+                        {"retired", each.was_of_cluster}});
   return {{"mayCreate", model::may_create_accounts(tx)}, {"accounts", std::move(accounts)}};
 }
 
 Result<Json> change_and_list_accounts(const TestRequest& request) {
   if (const Status changed = change_accounts(request); !changed) return changed.error();
+  if (request.flag("quiet")) return Json::object();
   if (request.flag("all")) return read_reply(request, directory_as_json);
   return read_reply(request, [](model::Transaction& tx) {
     Json names = Json::array();
@@ -292,7 +294,7 @@ Result<Json> validate_computers(const TestRequest& request) {
 /// - computer features: installs or removes these features, and keeps the others
 /// - computer account: changes an [account](computers.md#computer-accounts) or the right to create one, and returns the
 ///   names of the leftover enabled accounts. With `all`, it returns `mayCreate` and `accounts` (`name`, `state`,
-///   `cluster`)
+///   `cluster`, and `retired` if a cluster left it disabled). With `quiet`, it lists nothing
 /// - computer validate: for a new cluster, or the request's existing one: `problems` (`computer`, `subject`, `error`,
 ///   `text`), `networks` (`subnet`, `clients`, `dhcp`), shared `disks`, and whether they form a `workgroup` and the
 ///   caller is their `administrator`. `checkNames` refuses the names that `CreateCluster` refuses
@@ -324,6 +326,7 @@ Operations computer_operations() {
         {"delete", Type::Flag},
         {"disabled", Type::Flag},
         {"mayCreate", Type::Flag},
+        {"quiet", Type::Flag},
         {"all", Type::Flag}},
        change_and_list_accounts},
       {"computer validate",

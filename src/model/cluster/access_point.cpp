@@ -74,18 +74,21 @@ void add_name_resource(Transaction& tx, const Plan& plan) {
 }
 
 // CreateClusterNameAccount has its own code for an account that is in the way.
-AccountSearch search_name_account(Transaction& tx, const std::string& name) {
-  AccountSearch found = search_account(tx, name);
+AccountSearch search_name_account(Transaction& tx, const std::string& cluster_id, const std::string& name) {
+  AccountSearch found = search_account(tx, name, cluster_id);
+  const bool is_simulated = tx.read(keys::cluster(cluster_id)).value_or(Record{}).number(value::kOfMachines) == 0;
+  const bool is_own_node = tx.read(keys::host(name)).value_or(Record{}).text(value::kCluster) == cluster_id;  // InvalidName
+  const auto violation = violation_of_claim(found.holders, {"CreateClusterNameAccount", name, domain_of_cluster(tx, cluster_id), cluster_id});
+  if (found.refusal == Error::None && is_simulated && !is_own_node && violation && tx.context().strict.refuse(*violation) != Error::None)
+    found = {true, violation->error, violation->cause()};
   if (found.is_found && found.refusal != Error::None) found.refusal = Error::ObjectAlreadyExists;
   return found;
 }
 
 Status obtain_account(Transaction& tx, const std::string& cluster_id, const std::string& name) {
-  if (const AccountSearch found = search_name_account(tx, name); found.refusal != Error::None)
+  if (const AccountSearch found = search_name_account(tx, cluster_id, name); found.refusal != Error::None)
     return cause::keep(found.refusal, found.why);
-  Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
-  take_disabled_account(tx, name, cluster);
-  tx.write(keys::cluster(cluster_id), cluster);
+  take_account_later(tx, cluster_id, name);
   return {};
 }
 
@@ -94,7 +97,7 @@ Status obtain_account(Transaction& tx, const std::string& cluster_id, const std:
 Result<AccountSearch> search_account(Context context, const std::string& cluster_id, const std::string& name) {
   return look<AccountSearch>(context, cluster_id, [&](Transaction& tx) -> Result<AccountSearch> {
     const bool has_one = has_account(access_point_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{})));
-    return has_one ? AccountSearch{true} : search_name_account(tx, name);
+    return has_one ? AccountSearch{true} : search_name_account(tx, cluster_id, name);
   });
 }
 

@@ -174,7 +174,7 @@ Status store_name(Transaction& tx, const std::string& cluster_id, const std::str
   if (taken && taken->text(value::kCluster) != cluster_id) return Error::ClusterNameExists;
   const auto node = tx.read(keys::host(name));
   if (node && node->text(value::kCluster) == cluster_id) return Error::InvalidName;  // a node of it is called so
-  if (renames_account(*cluster, *root, name)) advise_of_replaced_account(tx, name);
+  if (renames_account(*cluster, *root, name)) advise_of_replaced_account(tx, cluster_id, name);
 
   const std::string resource = root->text("ClusterNameResource");
   const bool stored = !resource.empty();

@@ -168,18 +168,25 @@ struct AccountChange {
   Json arguments;
 };
 
+std::set<std::string> folded_set(const Names& names) {
+  std::set<std::string> folded;
+  for (const std::string& name : names) folded.insert(clus::fold_case(name));
+  return folded;
+}
+
 // A prestaged account that a cluster has taken stays with it.
 std::vector<AccountChange> changes_to_accounts(const Session& session, const Object& file) {
   std::vector<AccountChange> changes;
   const auto add_missing = [&](const char* key, const Names& wanted, const Names& present, bool is_disabled) {
+    const auto enabled = folded_set(file.accounts), existing = folded_set(present);
     for (const std::string& name : wanted) {
       if (std::string why; !clus::model::check_name(name, why)) refuse(file.place_of(key), name + ": " + why);
-      if (is_disabled && has_name(file.accounts, name))
+      if (is_disabled && enabled.contains(clus::fold_case(name)))
         refuse(file.place_of(key), name + " is in computerAccounts, too");
-      if (has_name(present, clus::model::netbios_name(name))) continue;
+      if (existing.contains(clus::model::netbios_name(name))) continue;
       changes.push_back({key,
                          {Change::Action::Add, is_disabled ? "prestaged account" : "computer account", name, {}},
-                         {{"name", name}, {"disabled", is_disabled}}});
+                         {{"name", name}, {"disabled", is_disabled}, {"quiet", true}}});
     }
   };
   const Json directory = session.request("computer account", {}, {{"all", true}});

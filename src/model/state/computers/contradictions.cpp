@@ -5,6 +5,7 @@
 #include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/state/computers/computer.hpp"
+#include "model/state/computers/directory.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
 
@@ -69,7 +70,7 @@ std::optional<Violation> violation_of_address(Transaction& tx, const std::string
 }
 
 std::optional<Violation> violation_of_network_name(Transaction& tx, const std::string& name, const char* call) {
-  if (name.empty() || (!tx.exists(keys::host(name)) && !read_computer(tx, name).is_described)) return std::nullopt;
+  if (name.empty() || !is_name_of_computer(tx, name)) return std::nullopt;
   return Violation{Leniency{"contradicted-computer"}, refusal::kAccountExists, call,
                    "The network name " + name + " belongs to a computer.", "Choose another name."};
 }

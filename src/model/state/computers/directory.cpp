@@ -1,6 +1,8 @@
 #include "model/state/computers/directory.hpp"
 
+#include <algorithm>
 #include <map>
+#include <set>
 
 #include "base/cause.hpp"
 #include "model/keys.hpp"
@@ -14,6 +16,8 @@ namespace {
 
 constexpr char kDisabledAccountRows[] = "directory/disabled/", kCreationDeniedRow[] = "directory/denied";
 constexpr char kAccountGuid[] = "AccountGuid";
+constexpr char kRetiredAccount[] = "RetiredAccount";  // accompanies the GUID of an account that a cluster has given up
+constexpr char kAccountOfNewName[] = "AccountOfNewName";  // the account is that of the name which is not yet in effect
 
 // The directory knows an account by its NetBIOS name.
 std::string account_key(std::string_view name, AccountState state) {
@@ -25,9 +29,11 @@ std::string digits_of_guid(std::string guid) {
   return guid;
 }
 
-void write_account(Transaction& tx, const std::string& name, AccountState state, const std::string& guid) {
+void write_account(Transaction& tx, const std::string& name, AccountState state, const std::string& guid,
+                   bool is_retired = false) {
   Record row{netbios_name(name), {}};
   row.set_text(kAccountGuid, guid);
+  if (is_retired) row.set_number(kRetiredAccount, 1);
   for (const AccountState each : {AccountState::Disabled, AccountState::Enabled}) {
     const std::string key = account_key(name, each);
     if (each == state)
@@ -37,7 +43,37 @@ void write_account(Transaction& tx, const std::string& name, AccountState state,
   }
 }
 
+std::string account_name_in(const Record& cluster) {
+  return cluster.text(cluster.find(kAccountOfNewName) && cluster.find(value::kNewName) ? value::kNewName
+                                                                                       : value::kName);
+}
+
+std::vector<NameHolders::Cluster> clusters_with_account(Transaction& tx, const std::string& account) {
+  const std::string key = keys::name(account);
+  Rows names;
+  if (may_be_shortened(account))
+    names = tx.list(key);
+  else if (auto row = tx.read(key))
+    names.emplace_back(key, *std::move(row));
+  std::vector<NameHolders::Cluster> found;
+  for (const auto& [at, row] : names) {
+    const std::string id = row.text(value::kCluster);
+    const std::string name = account_name_in(tx.read(keys::cluster(id)).value_or(Record{}));
+    if (at == keys::name(name) && !account_guid(tx, id).empty()) found.push_back({id, name, domain_of_cluster(tx, id)});
+  }
+  return found;
+}
+
+// No source shows what Windows does with such a name outside setup.
+void advise_of_claim(Transaction& tx, const NameHolders& holders, const NameClaim& claim) {
+  if (const auto violation = violation_of_claim(holders, claim)) tx.context().strict.warn(*violation);
+}
+
 }  // namespace
+
+std::string domain_of_cluster(Transaction& tx, const std::string& cluster_id) {
+  return tx.read(keys::reg(cluster_id, "")).value_or(Record{}).text(kDnsDomain);
+}
 
 ManagementPoint access_point_in(const Record& root) {
   if (root.text("ClusterNameResource").empty()) return ManagementPoint::None;
@@ -45,21 +81,72 @@ ManagementPoint access_point_in(const Record& root) {
       root.number("AdminAccessPoint", static_cast<std::uint32_t>(ManagementPoint::Cno)));
 }
 
+bool is_name_of_computer(Transaction& tx, const std::string& name) {
+  return tx.exists(keys::host(name)) || read_computer(tx, name).is_described;
+}
+
+NameHolders holders_of_name(Transaction& tx, const std::string& name) {
+  NameHolders holders{is_name_of_computer(tx, name)};
+  holders.is_domain_computer = holders.is_computer && !read_computer(tx, name).domain.value_or("").empty();
+  holders.clusters = clusters_with_account(tx, netbios_name(name));
+  for (const AccountState each : {AccountState::Disabled, AccountState::Enabled})
+    if (tx.exists(account_key(name, each))) holders.account = each;
+  return holders;
+}
+
+// A cluster with the very same name has an error of its own.
+std::optional<Violation> violation_of_claim(const NameHolders& holders, const NameClaim& claim) {
+  const auto violation = [&](const std::string& reason, const char* remedy) {
+    return Violation{Leniency{"account-in-use"}, refusal::kAccountExists, claim.call, reason, remedy,
+                     WarningKind::Advisory};
+  };
+  if (holders.is_computer)
+    return violation("The network name " + claim.name + " belongs to a computer.", "Choose another name.");
+  for (const NameHolders::Cluster& each : holders.clusters) {
+    const bool is_elsewhere = !each.domain.empty() && !claim.domain.empty() && !same_folded(each.domain, claim.domain);
+    if (each.id == claim.cluster_id || is_elsewhere || name_key(each.name) == name_key(claim.name)) continue;
+    return violation(claim.name + " needs the computer account " + netbios_name(claim.name) + ", which cluster " +
+                         each.name + " uses.",
+                     "Choose a name that differs in its first 15 characters.");
+  }
+  return std::nullopt;
+}
+
+void advise_of_node_names(Transaction& tx, const std::vector<std::string>& nodes, const char* call) {
+  if (nodes.empty()) return;
+  std::set<std::string> wanted;
+  for (const std::string& node : nodes) wanted.insert(keys::name(node));
+  for (auto next = wanted.begin();
+       next != wanted.end();) {  // usually one read, however many nodes and clusters there are
+    const auto found = tx.first_keys(*next, *wanted.rbegin() + '\0', 1);
+    if (found.empty()) return;
+    if (wanted.contains(found.front()))
+      return tx.context().strict.advise(call, found.front().substr(keys::kNames.size()) + " is the name of a cluster.",
+                                        "Give the node another name.");
+    next = wanted.upper_bound(found.front());
+  }
+}
+
 // Source of the last refusal: github.com/halvantic/hyperv-control-plane, docs/agent-least-privilege-ad.md.
-AccountSearch search_account(Transaction& tx, const std::string& name) {
+AccountSearch search_account(Transaction& tx, const std::string& name, const std::string& cluster_id) {
   const std::string account = netbios_name(name), command = "\"clusctl computer account " + name;
-  if (tx.exists(account_key(name, AccountState::Enabled))) {
+  const NameHolders holders = holders_of_name(tx, name);
+  if (holders.account == AccountState::Enabled) {
     return {true, refusal::kAccountExists,
             "An enabled computer account named " + account + " already exists. Choose another name, or run " + command +
-                "\" with --disabled or --delete."};
+                "\" with --disabled or --delete.",
+            holders};
   }
-  if (!read_computer(tx, name).domain.value_or("").empty())
-    return {true, refusal::kAccountExists, "The account " + account + " belongs to a computer. Choose another name."};
-  if (tx.exists(account_key(name, AccountState::Disabled))) return {true};
-  if (may_create_accounts(tx)) return {};
+  if (holders.is_domain_computer)
+    return {true, refusal::kAccountExists, "The account " + account + " belongs to a computer. Choose another name.",
+            holders};
+  const bool is_found = holders.account == AccountState::Disabled ||
+                        std::ranges::count(holders.clusters, cluster_id, &NameHolders::Cluster::id) != 0;
+  if (is_found || may_create_accounts(tx)) return {.is_found = is_found, .holders = holders};
   return {
       false, Error::AccessDenied,
-      "The caller may not create the computer account " + account + ". Prestage it with " + command + " --disabled\"."};
+      "The caller may not create the computer account " + account + ". Prestage it with " + command + " --disabled\".",
+      holders};
 }
 
 void take_disabled_account(Transaction& tx, const std::string& name, Record& cluster) {
@@ -67,7 +154,18 @@ void take_disabled_account(Transaction& tx, const std::string& name, Record& clu
   const auto row = tx.read(key);
   if (!row) return;
   cluster.set_text(kAccountGuid, row->text(kAccountGuid));
+  if (row->find(kRetiredAccount)) cluster.set_number(kRetiredAccount, 1);
   tx.erase(key);
+}
+
+void take_account_later(Transaction& tx, const std::string& cluster_id, const std::string& name) {
+  Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
+  give_back_account(tx, cluster);  // a creation that could not create the name may have taken one
+  take_disabled_account(tx, name, cluster);
+  const bool has_name = access_point_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{})) != ManagementPoint::None;
+  if (has_name && netbios_name(name) != netbios_name(cluster.text(value::kName)))
+    cluster.set_number(kAccountOfNewName, 1);
+  tx.write(keys::cluster(cluster_id), cluster);
 }
 
 void adopt_account(Transaction& tx, const std::string& cluster_id) {
@@ -77,19 +175,25 @@ void adopt_account(Transaction& tx, const std::string& cluster_id) {
   const AccountSearch found = search_account(tx, name);
   if (found.refusal != Error::None) {
     tx.context().strict.advise("CreateCluster", "Cluster " + name + " needs an account.", found.why);
-  } else if (found.is_found) {
+    return;
+  }
+  advise_of_claim(tx, found.holders, {"CreateCluster", name, domain_of_cluster(tx, cluster_id), cluster_id});
+  if (found.is_found) {
     take_disabled_account(tx, name, cluster);
     tx.write(keys::cluster(cluster_id), cluster);
   }
 }
 
-void advise_of_replaced_account(Transaction& tx, const std::string& name) {
-  if (tx.exists(account_key(name, AccountState::Enabled)) || tx.exists(account_key(name, AccountState::Disabled)))
+void advise_of_replaced_account(Transaction& tx, const std::string& cluster_id, const std::string& name) {
+  const NameHolders holders = holders_of_name(tx, name);
+  advise_of_claim(tx, holders, {"SetClusterName", name, domain_of_cluster(tx, cluster_id), cluster_id});
+  if (holders.account != AccountState::Missing)
     tx.context().strict.advise("SetClusterName", "A computer account named " + netbios_name(name) + " already exists.",
                                "Delete that account first, or choose another name.");
 }
 
 void replace_account(Transaction& tx, const std::string& cluster_id, const std::string& name, Record& cluster) {
+  cluster.remove(kAccountOfNewName);
   for (const AccountState each : {AccountState::Disabled, AccountState::Enabled}) {
     const std::string key = account_key(name, each);
     if (!tx.exists(key)) continue;
@@ -102,6 +206,7 @@ void replace_account(Transaction& tx, const std::string& cluster_id, const std::
 }
 
 void retire_account(Transaction& tx, const std::string& cluster_id, Record& cluster, bool deletes) {
+  cluster.set_number(kRetiredAccount, 1);
   if (deletes)
     cluster.remove(kAccountGuid);
   else if (const std::string guid = account_guid(tx, cluster_id); !guid.empty())
@@ -109,14 +214,15 @@ void retire_account(Transaction& tx, const std::string& cluster_id, Record& clus
 }
 
 void give_back_account(Transaction& tx, Record& cluster) {
-  const std::string name = cluster.text(value::kName), guid = cluster.text(kAccountGuid);
-  cluster.remove(kAccountGuid);
+  const std::string name = account_name_in(cluster), guid = cluster.text(kAccountGuid);
+  const bool is_retired = cluster.number(kRetiredAccount) != 0;
+  for (const char* each : {kAccountGuid, kRetiredAccount, kAccountOfNewName}) cluster.remove(each);
   if (!guid.empty() && !tx.exists(account_key(name, AccountState::Enabled)))
-    write_account(tx, name, AccountState::Disabled, guid);
+    write_account(tx, name, AccountState::Disabled, guid, is_retired);
 }
 
 void abandon_account(Transaction& tx, const std::string& cluster_id) {
-  const std::string name = tx.read(keys::cluster(cluster_id)).value_or(Record{}).text(value::kName);
+  const std::string name = account_name_in(tx.read(keys::cluster(cluster_id)).value_or(Record{}));
   if (const std::string guid = account_guid(tx, cluster_id); !guid.empty())
     write_account(tx, name, AccountState::Enabled, guid);
 }
@@ -132,10 +238,11 @@ std::string account_guid(Transaction& tx, const std::string& cluster_id) {
 
 std::vector<ListedAccount> list_accounts(Transaction& tx) {
   std::map<std::string, ListedAccount> by_name;
-  for (const auto& [key, row] : tx.list(kDisabledAccountRows)) by_name[row.name] = {row.name, false};
+  for (const auto& [key, row] : tx.list(kDisabledAccountRows))
+    by_name[row.name] = {row.name, false, {}, row.number(kRetiredAccount) != 0};
   for (const auto& [key, row] : tx.list(std::string(kAccountRows))) by_name[row.name] = {row.name};
   for (const auto& [key, row] : tx.list(std::string(keys::kClusters))) {
-    const std::string cluster = row.text(value::kName), name = netbios_name(cluster);
+    const std::string cluster = row.text(value::kName), name = netbios_name(account_name_in(row));
     if (!account_guid(tx, key.substr(keys::kClusters.size())).empty()) by_name[name] = {name, true, cluster};
   }
   std::vector<ListedAccount> all;
@@ -144,9 +251,8 @@ std::vector<ListedAccount> list_accounts(Transaction& tx) {
 }
 
 Status set_account(Transaction& tx, const std::string& name, AccountState state) {
-  for (const ListedAccount& each : list_accounts(tx)) {
-    if (each.cluster.empty() || each.name != netbios_name(name)) continue;
-    const std::string used = "Cluster " + each.cluster + " uses this account.", remedy = "Destroy the cluster first.";
+  for (const NameHolders::Cluster& each : holders_of_name(tx, name).clusters) {
+    const std::string used = "Cluster " + each.name + " uses this account.", remedy = "Destroy the cluster first.";
     if (state == AccountState::Disabled) return cause::keep(Error::InvalidState, used + " " + remedy);
     if (state == AccountState::Missing)
       tx.context().strict.advise("a cluster name whose account is deleted", used + " It was not deleted.", remedy);

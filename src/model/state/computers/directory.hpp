@@ -14,6 +14,7 @@
 //
 // All that write need the scope keys::kSeq.
 // Source: Microsoft, "Prestage cluster computer objects in Active Directory Domain Services".
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -31,17 +32,48 @@ inline bool gets_account(const Plan& plan) {
   return plan.name_resource != NameResource::None && has_account(plan.management_point);
 }
 ManagementPoint access_point_in(const Record& root);
+std::string domain_of_cluster(Transaction& tx, const std::string& cluster_id);  // empty: it has none
+
+// Everyone who has a name, or the account that it needs. There can be several, because the default mode permits that.
+struct NameHolders {
+  bool is_computer = false;         // a node, or a described computer
+  bool is_domain_computer = false;  // described with a domain
+  struct Cluster {
+    std::string id, name, domain;
+  };
+  std::vector<Cluster> clusters{};               // that use the account
+  AccountState account = AccountState::Missing;  // one that no cluster uses
+};
+NameHolders holders_of_name(Transaction& tx, const std::string& name);
+bool is_name_of_computer(Transaction& tx, const std::string& name);  // only that member
+
+// Who wants a name.
+struct NameClaim {
+  const char* call;
+  std::string name, domain;
+  std::string cluster_id{};  // empty: it is being created
+};
+
+// Returns what strict mode refuses in addition to search_account(): the account is that of a node or of another cluster.
+std::optional<Violation> violation_of_claim(const NameHolders& holders, const NameClaim& claim);
+
+// Advises of new nodes that have the name of a cluster.
+void advise_of_node_names(Transaction& tx, const std::vector<std::string>& nodes, const char* call);
 
 // What setup finds for a new name. It validates an account that it has found, and otherwise creates one.
 struct AccountSearch {
   bool is_found = false;
   Error refusal = Error::None;  // of that step
   std::string why{};
+  NameHolders holders{};
 };
-AccountSearch search_account(Transaction& tx, const std::string& name);
+AccountSearch search_account(Transaction& tx, const std::string& name, const std::string& cluster_id = {});
 
 // Gives the disabled account of this name, if there is one, to a cluster. The caller writes the cluster's row.
 void take_disabled_account(Transaction& tx, const std::string& name, Record& cluster);
+
+// Does the same for a cluster that gets its account after its creation, and possibly a new name with it.
+void take_account_later(Transaction& tx, const std::string& cluster_id, const std::string& name);
 
 // For a cluster that gets its name without setup: takes a disabled account, and only advises of what setup refuses.
 // A cluster file does not tell how its cluster came by an account, or whether its access point is DNS-only.
@@ -49,7 +81,7 @@ void adopt_account(Transaction& tx, const std::string& cluster_id);
 
 // A cluster's account replaces the one that has its new name. The first function advises of that when the name is
 // stored. The second does it when the name takes effect, and needs no keys::kSeq. Its caller writes the cluster's row.
-void advise_of_replaced_account(Transaction& tx, const std::string& name);
+void advise_of_replaced_account(Transaction& tx, const std::string& cluster_id, const std::string& name);
 void replace_account(Transaction& tx, const std::string& cluster_id, const std::string& name, Record& cluster);
 
 // Decides whether give_back_account() leaves the account disabled. The caller writes the cluster's row.
@@ -67,7 +99,8 @@ std::string account_guid(Transaction& tx, const std::string& cluster_id);
 struct ListedAccount {
   std::string name;
   bool is_enabled = true;
-  std::string cluster{};  // that uses it
+  std::string cluster{};        // that uses it
+  bool was_of_cluster = false;  // it is disabled, and not merely prestaged
 };
 std::vector<ListedAccount> list_accounts(Transaction& tx);
 
