@@ -176,7 +176,7 @@ typedef struct CREATE_CLUSTER_CONFIG {
   CLUSTER_MGMT_POINT_RESTYPE managementPointResType; /* read when dwVersion >= CLUSAPI_VERSION_RS3; else AUTO */
 #endif
 #if CLUSAPI_VERSION >= CLUSAPI_VERSION_GA
-  PCWSTR                     pszUserName;            /* the three: read when dwVersion >= CLUSAPI_VERSION_GA; */
+  PCWSTR                     pszUserName;            /* the three: no effect but an advisory, from CLUSAPI_VERSION_GA on; */
   PCWSTR                     pszPassword;            /* never logged, never stored */
   PCWSTR                     pszDomain;
 #endif
@@ -614,8 +614,9 @@ typedef DWORD(WINAPI *PCLUSTER_SET_ACCOUNT_ACCESS)(HCLUSTER hCluster, LPCWSTR sz
                                                    DWORD dwControlType);
 
 /* Gives a cluster an account for its name. A cluster without a name resource takes the name and gets such a resource, which
- * is online at the return. A disabled account of that name is used.
- *   pConfig              dwVersion above CLUSAPI_VERSION_WINDOWSBLUE; dwFlags 0; credentials and domain are not looked at;
+ * is online at the return. A disabled account of that name is used. After a partial success of CreateCluster, it creates
+ * and starts what is missing.
+ *   pConfig              dwVersion above CLUSAPI_VERSION_WINDOWSBLUE; dwFlags 0; credentials and domain only give an advisory;
  *                        the managementPointType NONE counts as CNO
  *   pfnProgressCallback  may be null; is told the phases 106, 107 or 108, 109 and 206
  * Returns ERROR_SUCCESS, ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED, ERROR_INVALID_PARAMETER, ERROR_INVALID_NAME,

@@ -14,6 +14,7 @@ add_library(clus_api OBJECT
   cluster/create_config.cpp
   cluster/domain.cpp
   cluster/functional_level.cpp
+  cluster/ignored_members.cpp
   cluster/name_account.cpp
   cluster/network.cpp
   cluster/node.cpp

@@ -5,6 +5,7 @@
 
 #include "api/cluster/create_config.hpp"
 #include "api/cluster/domain.hpp"
+#include "api/cluster/ignored_members.hpp"
 #include "api/cluster/preconditions.hpp"
 #include "api/cluster/progress.hpp"
 #include "api/edge/created.hpp"
@@ -48,6 +49,7 @@ Result<void*> create(const CREATE_CLUSTER_CONFIG* config, Naming naming, const s
   if (request->nodes.size() > setup::kMaxSupportedNodes)
     (*engine)->config().strict_mode().warn(
         {Leniency{"too-many-nodes"}, Error::TooManyNodes, "CreateCluster", "It names " + std::to_string(request->nodes.size()) + " nodes.", "Use at most 64."});
+  advise_of_ignored_members((*engine)->config().strict_mode(), *config, naming == Naming::None);
   for (std::string& node : request->nodes) node = (*engine)->node_name(node);
   if (naming == Naming::None) request = without_name(std::move(*request));
   if (const Status ready = check_com(**engine); !ready) return ready.error();

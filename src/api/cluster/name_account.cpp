@@ -1,7 +1,10 @@
 // The account of a cluster's name.
+#include <chrono>
 #include <string>
+#include <thread>
 #include <utility>
 
+#include "api/cluster/ignored_members.hpp"
 #include "api/cluster/progress.hpp"
 #include "api/edge/enumeration.hpp"
 #include "api/edge/guard.hpp"
@@ -9,8 +12,11 @@
 #include "api/edge/text_io.hpp"
 #include "api/groups/move_options.hpp"
 #include "base/cause.hpp"
+#include "base/error_names.hpp"
+#include "base/log.hpp"
 #include "model/cluster/access_point.hpp"
 #include "model/cluster/name_resource.hpp"
+#include "model/groups/groups.hpp"
 #include "model/names.hpp"
 #include "model/resources/resources.hpp"
 #include "model/state/refusals.hpp"
@@ -48,13 +54,14 @@ Result<AccountRequest> read_account(const CREATE_CLUSTER_NAME_ACCOUNT* config) {
 // Reports the four phases of the call, one after the other.
 class AccountPhases {
  public:
-  explicit AccountPhases(const setup::Progress& progress) : progress_(progress) {}
+  AccountPhases(const setup::Progress& progress, Millis pace_ms) : progress_(progress), pace_ms_(pace_ms) {}
 
   void start(Phase phase, std::string object) {
     phase_ = phase;
     object_ = std::move(object);
     percent_ += kPercentOfPhase;
     tell(Mark::Start, Severity::Informational, object_, Error::None);
+    std::this_thread::sleep_for(std::chrono::milliseconds(pace_ms_ * kPercentOfPhase / 100));
   }
 
   // A status is a warning.
@@ -72,20 +79,27 @@ class AccountPhases {
   static constexpr std::uint32_t kPercentOfPhase = 25;
 
   void tell(Mark mark, Severity severity, const std::string& text, Error status) const {
+    if (mark == Mark::End && status != Error::None)
+      log::warning("CreateClusterNameAccount: phase " + setup::phase_in_words(phase_) + " of " + text + ": " +
+                   error_in_words(status) + ". " + std::string(cause::kept_for(status)));
     if (progress_) progress_({phase_, mark, severity, percent_, text, status});
   }
 
   const setup::Progress& progress_;
+  Millis pace_ms_;
   Phase phase_ = Phase::Initialize;
   std::string object_;
   std::uint32_t percent_ = 0;
 };
 
-Status bring_name_online(const std::shared_ptr<ClusterObject>& cluster, const model::Plan& made) {
-  if (made.name_resource == model::NameResource::None) return {};
-  const Status begun = model::online_resource(cluster->engine->model(), cluster->id(), made.name_resource_id, {});
+Status bring_name_online(const std::shared_ptr<ClusterObject>& cluster, const model::AccessPointStart& start) {
+  if (start.group_id.empty()) return {};
+  const model::Context context = cluster->engine->model();
+  const Status begun = start.resource_id.empty()
+                           ? model::online_group(context, cluster->id(), start.group_id, {})
+                           : model::online_resource(context, cluster->id(), start.resource_id, {});
   if (begun.error() != Error::IoPending) return begun;
-  return wait_until_settled(GroupObject(cluster, made.core_group_id, model::kCoreGroup, true));
+  return wait_until_settled(GroupObject(cluster, start.group_id, model::kCoreGroup, true));
 }
 
 Status create_account(HCLUSTER hCluster, const CREATE_CLUSTER_NAME_ACCOUNT* config, const setup::Progress& progress) {
@@ -94,15 +108,19 @@ Status create_account(HCLUSTER hCluster, const CREATE_CLUSTER_NAME_ACCOUNT* conf
   const auto cluster = standing(changeable_cluster(hCluster));
   if (!cluster) return cluster.error();
   engine::Engine& engine = *(*cluster)->engine;
-  AccountPhases phases(progress);
+  const auto present = model::name_resource(engine.model(), (*cluster)->id());
+  if (!present) return present.error();
+  advise_of_ignored_members(engine.config().strict_mode(), *config, *present);
+  AccountPhases phases(progress, engine.config().scenario.pace_ms);
   phases.start(Phase::QueryClusterNameAccount, request->name);
-  const auto account = model::has_account(request->kind) ? model::search_account(engine.model(), (*cluster)->id(), request->name) : model::AccountSearch{};
+  const auto account = model::has_account(request->kind)
+                           ? model::search_account(engine.model(), (*cluster)->id(), request->name)
+                           : model::AccountSearch{};
   if (!account) return phases.fail(account.error());
   phases.end();
   const bool creates = model::has_account(request->kind) && !account->is_found;
   phases.start(creates ? Phase::CreateClusterAccount : Phase::ValidateClusterNameAccount, request->name);
-  if (account->refusal != Error::None)
-    return phases.fail(cause::keep(account->refusal, account->why));
+  if (account->refusal != Error::None) return phases.fail(cause::keep(account->refusal, account->why));
   phases.end();
   phases.start(Phase::ConfigureClusterAccount, request->name);
   const auto made = model::give_access_point(

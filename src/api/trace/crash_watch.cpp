@@ -79,7 +79,7 @@ constinit SignalAction actions_of_program[NSIG]{};
 void append_to_crash_journal(std::string_view line) {
   const int before = errno;
   if (const int file = open(crash_journal, O_WRONLY | O_APPEND | O_CLOEXEC | O_NOFOLLOW); file >= 0) {
-    [[maybe_unused]] const auto written = write(file, line.data(), line.size());
+    [[maybe_unused]] const auto written = ::write(file, line.data(), line.size());
     close(file);
   }
   errno = before;

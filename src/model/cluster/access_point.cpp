@@ -1,10 +1,14 @@
 #include "model/cluster/access_point.hpp"
 
+#include <algorithm>
+#include <map>
 #include <vector>
 
 #include "base/cause.hpp"
+#include "base/contains.hpp"
 #include "model/keys.hpp"
 #include "model/look.hpp"
+#include "model/names.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
@@ -18,6 +22,7 @@ namespace clus::model {
 namespace {
 
 constexpr char kAccessPointValue[] = "AdminAccessPoint", kNameResourceValue[] = "ClusterNameResource";
+constexpr char kPartialSuccess[] = "PartialSuccess", kOmittedAddresses[] = "OmittedAddresses";  // in the cluster's row
 
 void write_access_point(Transaction& tx, const std::string& cluster_id, ManagementPoint kind,
                         const std::string& new_resource_id) {
@@ -28,47 +33,102 @@ void write_access_point(Transaction& tx, const std::string& cluster_id, Manageme
   tx.write(key, root);
 }
 
+void plan_address(Context context, const Record& network, const Subnet& subnet, const std::string& address,
+                  Plan& plan) {
+  const std::string text = ip_text(subnet.network);
+  plan.networks.push_back({network.name, text, subnet.prefix, subnet.network.v6, true, network.text("Name")});
+  plan.addresses.push_back({address.empty() ? text : address, text, subnet.prefix, subnet.network.v6, address.empty()});
+  plan.address_ids.push_back(make_guid(context.clock, context.random));
+}
+
 // The addresses are leased when their resources come online.
-void plan_leased_addresses(Transaction& tx, Context context, Plan& plan) {
+void plan_leased_addresses(Transaction& tx, Plan& plan) {
   constexpr std::uint32_t kClientsBit = 2;  // of CLUSTER_NETWORK_ROLE
   for (const auto& [key, network] : tx.list(keys::reg_objects(plan.cluster_id, ObjectKind::Network))) {
     const auto subnet = subnet_of(network);
-    if (!subnet || (number_of(network, ObjectKind::Network, "Role") & kClientsBit) == 0) continue;
-    const std::string text = ip_text(subnet->network);
-    plan.networks.push_back({network.name, text, subnet->prefix, subnet->network.v6, true, network.text("Name")});
-    plan.addresses.push_back({text, text, subnet->prefix, subnet->network.v6, true});
-    plan.address_ids.push_back(make_guid(context.clock, context.random));
+    if (subnet && (number_of(network, ObjectKind::Network, "Role") & kClientsBit) != 0)
+      plan_address(tx.context(), network, *subnet, {}, plan);
   }
 }
 
-Plan plan_name_resource(Transaction& tx, Context context, const std::string& cluster_id, const AccessPoint& wanted) {
+// Plans the addresses that the creation has omitted. Those that exist are in the plan with is_omitted, so that they are
+// not written again. Their `v6` only tells address_resource_name() whether the plain name is taken.
+void plan_addresses_of_creation(Transaction& tx, const Record& cluster, Plan& plan) {
+  std::map<std::string, std::string> missing;  // each with its prefix length
+  for (const std::string& each : cluster.list(kOmittedAddresses)) missing[each.substr(0, each.find('/'))] = each;
+  for (const std::string& id :
+       tx.read(keys::reg_group(plan.cluster_id, plan.core_group_id)).value_or(Record{}).list("Contains")) {
+    const Record key = tx.read(keys::reg_resource(plan.cluster_id, id)).value_or(Record{});
+    if (!is_address_type(key.text("Type"))) continue;
+    const bool was_missing =
+        missing.erase(tx.read(keys::reg_parameters(plan.cluster_id, id)).value_or(Record{}).text("Address")) != 0;
+    if (!was_missing && tx.read(keys::run_resource(plan.cluster_id, id)).value_or(Record{}).number(value::kCore) == 0)
+      continue;
+    plan.addresses.push_back(
+        {.text = {}, .network = {}, .v6 = !same_name(key.text("Name"), kAddressResource), .is_omitted = true});
+    plan.address_ids.push_back(id);
+  }
+  for (const auto& [key, network] : tx.list(keys::reg_objects(plan.cluster_id, ObjectKind::Network))) {
+    const auto subnet = subnet_of(network);
+    for (const auto& [address, with_prefix] : missing) {
+      if (!subnet || parse_subnet(with_prefix) != subnet) continue;
+      const bool is_leased = address == ip_text(subnet->network) && subnet->prefix < subnet->network.bits();
+      plan_address(tx.context(), network, *subnet, is_leased ? std::string() : address, plan);
+    }
+  }
+}
+
+// `name_id` is that of the name resource, if it exists.
+Plan plan_missing_resources(Transaction& tx, const std::string& cluster_id, const Record& cluster,
+                            const AccessPoint& wanted, const std::string& name_id) {
   Plan plan;
   plan.cluster_id = cluster_id;
   plan.name = wanted.name;
-  plan.name_resource = wanted.resource;
-  plan.name_resource_id = make_guid(context.clock, context.random);
+  plan.name_resource = name_id.empty() ? wanted.resource : NameResource::None;
+  plan.name_resource_id = name_id.empty() ? make_guid(tx.context().clock, tx.context().random) : name_id;
   plan.core_group_id = group_of_type(tx, cluster_id, kGroupTypeCore);
-  if (wanted.resource == NameResource::NetworkName) plan_leased_addresses(tx, context, plan);
+  if (plan.name_resource != NameResource::DistributedNetworkName) plan_addresses_of_creation(tx, cluster, plan);
+  if (plan.name_resource == NameResource::NetworkName && plan.addresses.empty()) plan_leased_addresses(tx, plan);
   return plan;
 }
 
-Status check_name_resource(Transaction& tx, const Plan& plan) {
+Status check_missing_resources(Transaction& tx, const Plan& plan) {
   if (plan.core_group_id.empty()) return Error::GroupNotFound;
   if (plan.name_resource == NameResource::NetworkName && plan.addresses.empty())
     return cause::keep(Error::NetworkNotFound, "A single name needs an address, and no network is for clients.");
-  std::vector<std::string> names{kNameResource};
-  for (std::size_t i = 0; i < plan.addresses.size(); ++i) names.push_back(address_resource_name(plan, i));
+  std::vector<std::string> names;
+  if (plan.name_resource != NameResource::None) names.emplace_back(kNameResource);
+  for (std::size_t i = 0; i < plan.addresses.size(); ++i)
+    if (!plan.addresses[i].is_omitted) names.push_back(address_resource_name(plan, i));
   for (const std::string& name : names)
     if (const Status free = may_be_called(tx, plan.cluster_id, ObjectKind::Resource, name); !free)
       return cause::keep(free.error(), "Another resource is named " + name + ". Rename it first.");
   return {};
 }
 
-void add_name_resource(Transaction& tx, const Plan& plan) {
+// The name needs any one of its addresses. What the user has added to its dependency stays.
+void depend_on_addresses(Transaction& tx, const Plan& plan) {
+  DependencyGraph graph(tx, plan.cluster_id, kResourceDependencies);
+  Dependency dependency = graph.of(plan.name_resource_id);
+  const std::vector<std::string> providers = names_in(dependency);
+  if (dependency.empty()) dependency.emplace_back();
+  for (const std::string& id : plan.address_ids)
+    if (!contains(providers, id)) dependency.front().push_back(id);
+  graph.set(plan.name_resource_id, dependency);
+}
+
+void add_missing_resources(Transaction& tx, const Plan& plan) {
   write_resources(tx, plan);
-  std::vector<std::string> ids = plan.address_ids;
-  if (!ids.empty()) DependencyGraph(tx, plan.cluster_id, kResourceDependencies).set(plan.name_resource_id, {ids});
-  ids.push_back(plan.name_resource_id);
+  std::vector<std::string> ids;
+  for (std::size_t i = 0; i < plan.addresses.size(); ++i) {
+    const Address& address = plan.addresses[i];
+    if (address.is_omitted) continue;
+    ids.push_back(plan.address_ids[i]);
+    if (!address.dhcp) set_addresses(tx, {plan.cluster_id, {}, ids.back()}, {address.text});
+  }
+  if (plan.name_resource != NameResource::None) ids.push_back(plan.name_resource_id);
+  if (ids.empty()) return;
+  if (!plan.address_ids.empty()) depend_on_addresses(tx, plan);
   put_into_group(tx, plan.cluster_id, ids, plan.core_group_id);
   touch_holder(tx, plan.cluster_id, ObjectKind::Resource);
 }
@@ -77,9 +137,12 @@ void add_name_resource(Transaction& tx, const Plan& plan) {
 AccountSearch search_name_account(Transaction& tx, const std::string& cluster_id, const std::string& name) {
   AccountSearch found = search_account(tx, name, cluster_id);
   const bool is_simulated = tx.read(keys::cluster(cluster_id)).value_or(Record{}).number(value::kOfMachines) == 0;
-  const bool is_own_node = tx.read(keys::host(name)).value_or(Record{}).text(value::kCluster) == cluster_id;  // InvalidName
-  const auto violation = violation_of_claim(found.holders, {"CreateClusterNameAccount", name, domain_of_cluster(tx, cluster_id), cluster_id});
-  if (found.refusal == Error::None && is_simulated && !is_own_node && violation && tx.context().strict.refuse(*violation) != Error::None)
+  const bool is_own_node =
+      tx.read(keys::host(name)).value_or(Record{}).text(value::kCluster) == cluster_id;  // InvalidName
+  const auto violation = violation_of_claim(
+      found.holders, {"CreateClusterNameAccount", name, domain_of_cluster(tx, cluster_id), cluster_id});
+  if (found.refusal == Error::None && is_simulated && !is_own_node && violation &&
+      tx.context().strict.refuse(*violation) != Error::None)
     found = {true, violation->error, violation->cause()};
   if (found.is_found && found.refusal != Error::None) found.refusal = Error::ObjectAlreadyExists;
   return found;
@@ -92,7 +155,57 @@ Status obtain_account(Transaction& tx, const std::string& cluster_id, const std:
   return {};
 }
 
+Status take_name_and_account(Transaction& tx, const std::string& cluster_id, const AccessPoint& wanted) {
+  if (const Status taken = has_account(wanted.kind) ? obtain_account(tx, cluster_id, wanted.name) : Status(); !taken)
+    return taken;
+  const Status renamed = rename_cluster(tx, cluster_id, wanted.name);
+  return renamed.error() == Error::ResourcePropertiesStored ? Status() : renamed;
+}
+
+void forget_partial_success(Transaction& tx, const std::string& cluster_id) {
+  Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
+  for (const char* each : {kPartialSuccess, kOmittedAddresses}) cluster.remove(each);
+  tx.write(keys::cluster(cluster_id), cluster);
+}
+
+Result<AccessPointStart> change_access_point(Transaction& tx, const std::string& cluster_id,
+                                             const AccessPoint& wanted) {
+  const auto cluster = complete_cluster(tx, cluster_id);
+  if (!cluster) return cluster.error();
+  const Record root = tx.read(keys::reg(cluster_id, "")).value_or(Record{});
+  const ManagementPoint present = access_point_in(root);
+  const bool is_partial = cluster->number(kPartialSuccess) != 0;
+  if (is_partial && present == wanted.kind && name_key(wanted.name) == name_key(cluster->text(value::kName))) {
+    tx.context().strict.advise("CreateClusterNameAccount", "Cluster " + wanted.name + " already has its name resource.",
+                               "Create missing addresses with CreateClusterResource, and start the core group.");
+  } else if (has_account(present) || present == wanted.kind) {
+    return cause::keep(Error::ObjectAlreadyExists, "The cluster already has such an access point.");
+  } else if (const Status taken = take_name_and_account(tx, cluster_id, wanted); !taken) {
+    return taken.error();
+  }
+  AccessPointStart start;
+  if (is_partial || present == ManagementPoint::None) {
+    const Plan plan = plan_missing_resources(tx, cluster_id, *cluster, wanted, root.text(kNameResourceValue));
+    if (const Status possible = check_missing_resources(tx, plan); !possible) return possible.error();
+    add_missing_resources(tx, plan);
+    forget_partial_success(tx, cluster_id);
+    start = {plan.core_group_id, present == ManagementPoint::None ? plan.name_resource_id : std::string()};
+  }
+  write_access_point(tx, cluster_id, wanted.kind, start.resource_id);
+  return start;
+}
+
 }  // namespace
+
+void note_partial_success(const Plan& plan, const std::vector<Error>& statuses, Record& cluster) {
+  std::vector<std::string> omitted;
+  for (const Address& each : plan.addresses)
+    if (each.is_omitted) omitted.push_back(each.text + '/' + std::to_string(each.prefix));
+  if (!omitted.empty()) cluster.set_list(kOmittedAddresses, omitted);
+  const bool has_failure =
+      !plan.is_real && std::ranges::any_of(statuses, [](Error each) { return each != Error::None; });
+  if (has_failure || !omitted.empty()) cluster.set_number(kPartialSuccess, 1);
+}
 
 Result<AccountSearch> search_account(Context context, const std::string& cluster_id, const std::string& name) {
   return look<AccountSearch>(context, cluster_id, [&](Transaction& tx) -> Result<AccountSearch> {
@@ -101,28 +214,13 @@ Result<AccountSearch> search_account(Context context, const std::string& cluster
   });
 }
 
-Result<Plan> give_access_point(Context context, const std::string& cluster_id, const AccessPoint& wanted) {
-  Plan made;
+Result<AccessPointStart> give_access_point(Context context, const std::string& cluster_id, const AccessPoint& wanted) {
+  Result<AccessPointStart> start = AccessPointStart{};
   const Status done = run(context, {std::string(keys::kSeq), keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
-    made = {};
-    if (const auto cluster = complete_cluster(tx, cluster_id); !cluster) return cluster.error();
-    const ManagementPoint present = access_point_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{}));
-    if (has_account(present) || present == wanted.kind)
-      return cause::keep(Error::ObjectAlreadyExists, "The cluster already has such an access point.");
-    if (const Status taken = has_account(wanted.kind) ? obtain_account(tx, cluster_id, wanted.name) : Status(); !taken)
-      return taken;
-    const Status renamed = rename_cluster(tx, cluster_id, wanted.name);
-    if (!renamed && renamed.error() != Error::ResourcePropertiesStored) return renamed;
-    if (present == ManagementPoint::None) {
-      made = plan_name_resource(tx, context, cluster_id, wanted);
-      if (const Status possible = check_name_resource(tx, made); !possible) return possible;
-      add_name_resource(tx, made);
-    }
-    write_access_point(tx, cluster_id, wanted.kind, made.name_resource_id);
-    return {};
+    start = change_access_point(tx, cluster_id, wanted);
+    return start.error();
   });
-  if (!done) return done.error();
-  return made;
+  return done ? start : done.error();
 }
 
 Status remove_name_account(Context context, const std::string& cluster_id, bool deletes) {

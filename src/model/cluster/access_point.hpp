@@ -1,6 +1,7 @@
 #pragma once
 // The access point of a cluster that runs: its name resource with the addresses, and whether the name has an account.
 #include <string>
+#include <vector>
 
 #include "model/state/computers/directory.hpp"
 #include "model/state/objects/plan.hpp"
@@ -14,12 +15,21 @@ struct AccessPoint {
   NameResource resource = NameResource::NetworkName;  // for a cluster that has none yet
 };
 
+// Records in the row of a new cluster what give_access_point() can complete. `statuses`: of the core resources.
+void note_partial_success(const Plan& plan, const std::vector<Error>& statuses, Record& cluster);
+
+// What the caller of give_access_point() has to bring online.
+struct AccessPointStart {
+  std::string group_id{};     // empty: nothing
+  std::string resource_id{};  // empty: the whole group
+};
+
 // Gives the cluster this access point, and renames it as rename_cluster() does. A cluster without a name resource gets
-// one, which is offline. A single name gets a leased address on each network for clients. Returns the resources that
-// were made; none if the cluster had its name resource.
+// one, which is offline. A single name gets the addresses of the creation, or else a leased one on each network for clients.
+// An access point that the creation has left incomplete gets its missing addresses.
 // ObjectAlreadyExists: the name has an account already, or is to get none and exists; or another resource is called
 // like a new one. NetworkNotFound: no network is for clients. AccessDenied: the account cannot be created.
-Result<Plan> give_access_point(Context context, const std::string& cluster_id, const AccessPoint& wanted);
+Result<AccessPointStart> give_access_point(Context context, const std::string& cluster_id, const AccessPoint& wanted);
 
 // Searches for the account that give_access_point() would use.
 Result<AccountSearch> search_account(Context context, const std::string& cluster_id, const std::string& name);

@@ -4,6 +4,7 @@
 
 #include "base/cause.hpp"
 #include "membership/quorum.hpp"
+#include "model/cluster/access_point.hpp"
 #include "model/cluster/comebacks.hpp"
 #include "model/cluster/computers.hpp"
 #include "model/cluster/real_addresses.hpp"
@@ -25,12 +26,14 @@
 namespace clus::model {
 namespace {
 
-void set_complete(Transaction& tx, const Plan& plan) {
+void set_complete(Transaction& tx, const Plan& plan, const std::vector<Error>& statuses) {
   const std::string& cluster_id = plan.cluster_id;
   auto row = tx.read(keys::cluster(cluster_id));
   if (!row) return;
   row->set_number(value::kStage, static_cast<std::uint32_t>(Stage::Complete));
   if (plan.declines_name) row->set_number(kDeclinedName, 1);
+  if (plan.is_refused) row->set_number(kRefusedCreation, 1);
+  note_partial_success(plan, statuses, *row);
   if (is_real(*row)) (void)close_to_released_libraries(*row);
   tx.write(keys::cluster(cluster_id), *row);
 }
@@ -258,7 +261,7 @@ Result<std::vector<Error>> complete(Context context, const Plan& plan, const std
     if (!plan.is_real) adopt_early_faults(tx, plan.cluster_id, plan.name);   // any user of a site may have added them
     if (!plan.disks.empty()) start_new_group(tx, context, plan.cluster_id, plan.storage_group_id, nodes);
     statuses = statuses_in(start_new_group(tx, context, plan.cluster_id, plan.core_group_id, std::move(nodes), first_faults));
-    set_complete(tx, plan);
+    set_complete(tx, plan, statuses);
     if (!plan.is_refused) tx.erase(keys::attempt(plan.attempt_id));
     return {};
   }, {{keys::cluster(plan.cluster_id), keys::attempt(plan.attempt_id), keys::faults_of_create(plan.name)},
