@@ -146,6 +146,16 @@ Describe 'public reports' {
         (Get-ClusterNode -Cluster PRODUCTION-SQL-CLUSTER).Count | Should -Be 2
     }
 
+    It 'only strict mode lists a cluster whose account was kept: <_>' -ForEach 'true', 'false' {
+        Use-Folder "{`"instant`": true, `"strict`": $_}"
+        & (Join-Path (Get-Module FailoverClusters).ModuleBase clusctl) computer account STAGED --disabled
+        foreach ($name in 'KEPT', 'CLEANED') {
+            $null = New-Cluster $name -Node NODE1.corp.example -StaticAddress 10.0.0.50 -Force
+            Remove-Cluster -Force -CleanupAD:($name -eq 'CLEANED')
+        }
+        "$(Get-Cluster -Domain corp.example)" | Should -Be @{ true = 'KEPT'; false = '' }[$_]
+    }
+
     # https://github.com/dsccommunity/FailoverClusterDsc/issues/7
     It 'a computer with another DNS suffix finds the cluster only with its domain' {
         New-DomainCluster

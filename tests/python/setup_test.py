@@ -2,8 +2,11 @@
 import contextlib
 import ctypes
 import io
+import re
 import subprocess
 import sys
+import threading
+import time
 import unittest
 import warnings
 from pathlib import Path
@@ -20,8 +23,11 @@ NAT = {"subnet": "10.0.2.0/24", "address": "10.0.2.15", "gateway": "10.0.2.2", "
 
 
 class NameAccount(ctypes.Structure):
-    """CREATE_CLUSTER_NAME_ACCOUNT, with zeros after the name."""
-    _fields_ = [("dwVersion", clusapi.DWORD), ("lpszClusterName", ctypes.c_char_p), ("rest", ctypes.c_void_p * 8)]
+    """CREATE_CLUSTER_NAME_ACCOUNT."""
+    _fields_ = [("dwVersion", clusapi.DWORD), ("lpszClusterName", ctypes.c_char_p), ("dwFlags", clusapi.DWORD),
+                ("pszUserName", ctypes.c_void_p), ("pszPassword", ctypes.c_void_p), ("pszDomain", ctypes.c_void_p),
+                ("managementPointType", ctypes.c_int), ("managementPointResType", ctypes.c_int),
+                ("bUpgradeVCOs", ctypes.c_byte)]
 
 
 def validate(nodes):
@@ -149,6 +155,128 @@ class Accounts(Lab):
         config = NameAccount(constants.CLUSAPI_VERSION_RS3, "C1\0".encode("utf-16-le"))
         code = self.api.CreateClusterNameAccount(self.handle, ctypes.byref(config), self.callback(), None)
         self.assertEqual((errors.ERROR_OBJECT_ALREADY_EXISTS, [106, 107]), (code, self.phases))
+
+    def create_account(self, name="C1", **members):
+        config = NameAccount(constants.CLUSAPI_VERSION_RS3, f"{name}\0".encode("utf-16-le"), **members)
+        return self.api.CreateClusterNameAccount(self.handle, ctypes.byref(config), self.callback(), None)
+
+    def begin_beside_a_cluster(self, strict):
+        self.begin(strict=strict)
+        self.assertEqual(0, self.create(["M1"], {"10.2.0.9": 24}, "SQLCLUSTER-PROD-01.corp.example"))
+
+    def test_only_strict_mode_refuses_that_of_a_node_or_of_another_cluster(self):
+        for name, words in ("M1", "belongs to a computer"), ("sqlcluster-prod-02", "SQLCLUSTER-PROD-01 uses"):
+            self.begin_beside_a_cluster(strict=True)
+            self.assertEqual(errors.ERROR_CLUSTER_OBJECT_ALREADY_USED, self.create(name=name))
+            self.assertIn(words, self.api.error().cause)
+            self.create(addresses={})
+            self.assertEqual((errors.ERROR_OBJECT_ALREADY_EXISTS, [106, 107]), (self.create_account(name), self.phases))
+            self.assertEqual(0, self.create_account())
+            self.assertEqual(errors.ERROR_RESOURCE_PROPERTIES_STORED, self.api.SetClusterName(self.handle, name))
+            self.assertIn(words, self.advisories())
+            self.begin_beside_a_cluster(strict=False)
+            self.assertEqual((0, 0), (self.create(name=name), self.destroy(True)))
+            self.assertIn(words, self.advisories())
+            self.assertEqual((0, 0), (self.create(addresses={}), self.create_account(name)))
+            self.assertIn(words, self.advisories())
+
+    def test_one_in_another_domain_is_not_in_the_way(self):
+        self.begin_beside_a_cluster(strict=True)
+        self.assertEqual(0, self.create(name="SQLCLUSTER-PROD-02.other.example"))
+
+    def test_a_node_with_the_name_of_a_cluster_gives_an_advisory(self):
+        self.begin()
+        for name in "B", "D", "F":
+            self.assertEqual(0, self.create(["A" + name, "Z" + name], {}, name))
+        self.assertEqual("[]", self.advisories())
+        self.assertEqual(0, self.create(["A", "d"], {}))
+        self.assertIn("D is the name of a cluster", self.advisories())
+        self.assertEqual(0, self.add("F"))
+        self.assertIn("F is the name of a cluster", self.advisories())
+
+    def test_a_prestaged_one_keeps_its_name_before_the_cluster_takes_that(self):
+        self.lab.ctl("cluster", "create", "C1", "--node", "N1", "--ip", "10.1.0.50/24", "--access-point", "dns")
+        self.handle = self.api.OpenCluster("N1")
+        self.accounts("C2", "--disabled")
+        self.assertEqual((0, {"C2": "C1"}), (self.create_account("C2"), self.accounts()))
+        self.assertEqual((0, {"C2": "Disabled"}), (self.destroy(False), self.accounts()))
+
+    def test_a_name_account_completes_each_partial_success(self):
+        def core():
+            states = sorted((each["name"], each["state"]) for each in self.lab.json("resource", "list"))
+            return states, sorted(re.findall(r'"(?:Cluster|10).*?"', self.lab.ctl("export")))  # in any order
+
+        addresses = {**ADDRESS, "10.1.0.51": 24}
+        self.create(addresses=addresses)
+        expected = core()
+        self.assertEqual(errors.ERROR_OBJECT_ALREADY_EXISTS, self.create_account())
+        self.accounts("--creation", "denied")
+        for fault in ("--call create --phase 205 --at create", "--call create --phase 204 --at create",
+                      "--call create --phase 204 --at create --times 1", "--call create --phase 205"):
+            with self.subTest(fault):
+                self.destroy(False)
+                self.lab.ctl("--cluster", "C1", "fault", "add", *fault.split())
+                self.assertEqual(0, self.create(addresses=addresses))
+                self.lab.ctl("fault", "clear", "--all")
+                self.assertEqual((0, [106, 107, 109]), (self.create_account(), self.phases))
+                self.assertEqual(expected, core())
+                self.assertTrue(all(self.api.OpenCluster(each) for each in addresses))
+                self.assertEqual(errors.ERROR_OBJECT_ALREADY_EXISTS, self.create_account())
+
+    def test_a_name_account_logs_a_start_that_fails_again(self):
+        self.begin(config={"scenario": {"resources": {"Cluster IP Address": {"status": 5057}}}})
+        self.create()
+        self.assertEqual(0, self.create_account())
+        self.assertIn("CreateClusterNameAccount: phase 206", self.lab.log())
+
+    def test_a_member_without_effect_gives_an_advisory(self):
+        config = clusapi.CREATE_CLUSTER_CONFIG.of("C1", THREE, ADDRESS)
+        config.dwVersion, config.managementPointResType = constants.CLUSAPI_VERSION_GA, 1
+        config.pszPassword = config.pszDomain = clusapi.LPCWSTR("secret")
+        self.handle = self.api.CreateClusterCNOless(config, None, None)
+        self.assertRegex(self.advisories(), "pszPassword.*pszDomain.*pIpEntries.*managementPointResType")
+        self.assertEqual(0, self.create_account(managementPointType=constants.CLUSTER_MGMT_POINT_TYPE_DNS_ONLY))
+        self.assertEqual("[]", self.advisories())
+        self.assertEqual(0, self.create_account(pszUserName=1, pszDomain=1, bUpgradeVCOs=1, managementPointResType=2))
+        self.assertRegex(self.advisories(), "pszUserName.*pszDomain.*bUpgradeVCOs.*managementPointResType")
+
+
+class DeadCaller(Lab):
+    def hold(self, call, phase):
+        """Returns a process that waits in a phase of this call."""
+        script = f"""if True:
+            import clusapi
+            api, config = clusapi.load(), clusapi.CREATE_CLUSTER_CONFIG.of("C1", ["N1"], {{"10.7.0.9": 24}})
+            wait = clusapi.PCLUSTER_SETUP_PROGRESS_CALLBACK(lambda *line: line[1] == {phase} and input("there\\n"))
+            api.{call}"""
+        child = subprocess.Popen([sys.executable, "-c", script], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+        self.addCleanup(child.communicate)
+        self.addCleanup(child.kill)
+        self.assertEqual(b"there\n", child.stdout.readline())
+        return child
+
+    def test_a_waiting_port_reports_that_the_new_node_is_gone(self):
+        self.create()
+        child = self.hold("AddClusterNode(api.OpenCluster('C1'), 'N4', wait, None)", 105)
+        node = self.api.OpenClusterNode(self.handle, "N4")
+        port = self.api.CreateClusterNotifyPort(clusapi.HCHANGE(-1), self.handle,
+                                                constants.CLUSTER_CHANGE_NODE_DELETED, 0)
+        self.assertEqual(constants.ClusterNodeJoining, self.api.GetClusterNodeState(node))
+        threading.Timer(0.3, child.kill).start()
+        self.assertEqual(0, self.api.GetClusterNotify(port, clusapi.DWORD_PTR(), clusapi.DWORD(), clusapi.TextBuffer(),
+                                                      clusapi.DWORD(261), 60_000))
+
+    def test_a_handle_loses_a_cluster_that_was_unfinished_or_refused(self):
+        self.describe("N1", **SERVER)  # its address is on no network
+        for phase in 201, 203:
+            child = self.hold("CreateCluster(config, wait, None)", phase)
+            node = self.api.OpenClusterNode(self.api.OpenCluster("N1"), "N1")
+            self.assertEqual(constants.ClusterNodeUp, self.api.GetClusterNodeState(node))
+            child.kill()
+            deadline = time.monotonic() + 60
+            while self.api.GetClusterNodeState(node) == constants.ClusterNodeUp:
+                self.assertLess(time.monotonic(), deadline)
+                time.sleep(0.01)
 
 
 class Advisories(Lab):
