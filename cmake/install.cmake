@@ -11,9 +11,11 @@ set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME system)
 if(WIN32)  # folders as people there expect them
   set(common_folder .)
   set(documents_folder .)
+  set(newlines WIN32)
 else()
   set(common_folder ${CMAKE_INSTALL_DATADIR}/clusapi)
   set(documents_folder ${CMAKE_INSTALL_DOCDIR})
+  set(newlines UNIX)
 endif()
 
 # ---- the library ------------------------------------------------------------------------------------------------------
@@ -30,6 +32,10 @@ foreach(target clusapi resutils)
 endforeach()
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR} FILES_MATCHING PATTERN "*.h*")
 install(FILES ${PROJECT_SOURCE_DIR}/exports.def DESTINATION ${common_folder} COMPONENT common)
+# Older versions of Notepad need the line ends of Windows.
+set(sample_configuration ${PROJECT_BINARY_DIR}/clusapi.sample.json)
+configure_file(${PROJECT_SOURCE_DIR}/samples/clusapi.sample.json ${sample_configuration} NEWLINE_STYLE ${newlines})
+install(FILES ${sample_configuration} DESTINATION ${common_folder} COMPONENT common)
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION ${documents_folder} COMPONENT common)
 include(${CMAKE_CURRENT_LIST_DIR}/install_manual.cmake)
 
@@ -143,6 +149,7 @@ get_property(pdb_files GLOBAL PROPERTY CLUS_PDB_FILES)
 install(FILES ${pdb_files} DESTINATION ${CMAKE_INSTALL_BINDIR})
 
 if(PROJECT_IS_TOP_LEVEL)
+  include(${CMAKE_CURRENT_LIST_DIR}/readme.cmake)
   if(CLUSAPI_SAMPLES)
     include(${CMAKE_CURRENT_LIST_DIR}/install_demo.cmake)
   endif()

@@ -4,9 +4,7 @@
 // Compile for Linux or for Windows, with CLUSAPI set to the folder that has the library's include and lib:
 //   cc console_caller.c -I"$CLUSAPI/include" -Wl,-rpath,"$CLUSAPI/lib" -ldl -o console_caller
 //   x86_64-w64-mingw32-gcc console_caller.c -I"$CLUSAPI/include" -lole32 -o console_caller.exe
-// Run:
-//   console_caller                  forms DEMO of NODE1, NODE2 and NODE3, with the address 10.0.0.10/24
-//   console_caller CLUSTER NODE...  forms a cluster of these nodes, which has no address and so no resources
+// Run it without arguments, or see kUsage.
 #ifdef _WIN32
 #include <windows.h>
 #elif !defined(_GNU_SOURCE)
@@ -23,6 +21,13 @@
 #define CLUSAPI_TEXT(text) L##text
 typedef DWORD(WINAPI* PCLUSAPI_GET_ERROR_CAUSE)(LPWSTR, LPDWORD);
 #endif
+
+static const char kUsage[] =
+    "console_caller                          forms DEMO of NODE1, NODE2 and NODE3, with 10.0.0.10/24\n"
+    "console_caller CLUSTER NODE...          forms a cluster without an address, and so without resources\n"
+    "console_caller ... --ip ADDRESS/PREFIX  forms it with this address\n"
+    "console_caller --add CLUSTER NODE       adds a node\n"
+    "console_caller --destroy CLUSTER        destroys a cluster; you can also name one of its nodes\n";
 
 typedef void (*Function)(void);  // Cast it to the function's PCLUSAPI_ type before you call it.
 static void* library;
@@ -73,7 +78,7 @@ static Function require(const char* name) {
 }
 
 // Text of the API is UTF-16, also on Linux. To stay short, these two functions convert printable ASCII only.
-static PCWSTR widen(const char* text) {
+static WCHAR* widen(const char* text) {
   WCHAR* wide = calloc(strlen(text) + 1, sizeof *wide);
   if (!wide) fail("no memory for", "a name");
   for (size_t i = 0; text[i]; ++i) {
@@ -89,8 +94,8 @@ static void put_line(FILE* stream, PCWSTR text) {
 }
 
 // Reports a failed call, and returns the exit status. Windows' own library has no ClusapiGetErrorCause, so it is optional.
-static int fail_in(const char* call) {
-  fprintf(stderr, "console_caller: %s failed with error %u. ", call, (unsigned)last_error());
+static int fail_in(const char* call, DWORD error) {
+  fprintf(stderr, "console_caller: %s failed with error %u. ", call, (unsigned)error);
   const PCLUSAPI_GET_ERROR_CAUSE get_cause = (PCLUSAPI_GET_ERROR_CAUSE)find("ClusapiGetErrorCause");
   WCHAR cause[1001];
   DWORD cch = sizeof cause / sizeof *cause;
@@ -107,12 +112,13 @@ static const char* phase_name(CLUSTER_SETUP_PHASE phase) {
       PHASE(ValidateClusterNameAccount), PHASE(CreateClusterAccount), PHASE(ConfigureClusterAccount),
       PHASE(FormingCluster), PHASE(GettingCurrentMembership), PHASE(AddNodeToCluster), PHASE(NodeUp),
       PHASE(AddClusterProperties), PHASE(CreateResourceTypes), PHASE(CreateGroups), PHASE(CreateIPAddressResources),
-      PHASE(CreateNetworkName), PHASE(ClusterGroupOnline), PHASE(FailureCleanup)};
+      PHASE(CreateNetworkName), PHASE(ClusterGroupOnline), PHASE(FailureCleanup), PHASE(OfflineGroup),
+      PHASE(EvictNode), PHASE(CleanupNode), PHASE(CleanupCOs), PHASE(CoreGroupCleanup)};
   // clang-format on
   return (size_t)phase < sizeof kNames / sizeof *kNames && kNames[phase] ? kNames[phase] : "(another phase)";
 }
 
-// CreateCluster calls this when a phase starts, continues and ends. It is the only place that learns of a node or a
+// A setup call calls this when a phase starts, continues and ends. It is the only place that learns of a node or a
 // resource that fails while the cluster still forms.
 static BOOL WINAPI show_progress(PVOID argument, CLUSTER_SETUP_PHASE phase, CLUSTER_SETUP_PHASE_TYPE type,
                                  CLUSTER_SETUP_PHASE_SEVERITY severity, DWORD percent, PCWSTR object, DWORD status) {
@@ -134,7 +140,7 @@ static const char* state_name(CLUSTER_RESOURCE_STATE state) {
 
 static int show_resources(HCLUSTER cluster) {
   const HCLUSENUM list = ((PCLUSAPI_CLUSTER_OPEN_ENUM)require("ClusterOpenEnum"))(cluster, CLUSTER_ENUM_RESOURCE);
-  if (!list) return fail_in("ClusterOpenEnum");
+  if (!list) return fail_in("ClusterOpenEnum", last_error());
   const PCLUSAPI_CLUSTER_ENUM get_item = (PCLUSAPI_CLUSTER_ENUM)require("ClusterEnum");
   const PCLUSAPI_OPEN_CLUSTER_RESOURCE open_resource = (PCLUSAPI_OPEN_CLUSTER_RESOURCE)require("OpenClusterResource");
   const PCLUSAPI_GET_CLUSTER_RESOURCE_STATE get_state =
@@ -146,7 +152,7 @@ static int show_resources(HCLUSTER cluster) {
     if (get_item(list, index, &type, name, &cch) != ERROR_SUCCESS) break;  // ERROR_NO_MORE_ITEMS follows the last.
     const HRESOURCE resource = open_resource(cluster, name);
     if (!resource) {
-      status = fail_in("OpenClusterResource");
+      status = fail_in("OpenClusterResource", last_error());
       break;
     }
     printf("  %-7s  ", state_name(get_state(resource, NULL, NULL, NULL, NULL)));
@@ -157,10 +163,63 @@ static int show_resources(HCLUSTER cluster) {
   return status;
 }
 
-int main(int argc, char** argv) {
+static void load_and_check_library(void) {
+  load_library();
+  if (!find("ClusapiGetErrorCause")) tell_of_other_library();
+}
+
+static HCLUSTER open_cluster(const char* name) {
+  load_and_check_library();
+  if (!find("ClusapiGetErrorCause")) exit(EXIT_FAILURE);  // Windows' library would change a production cluster.
+  WCHAR* const wide = widen(name);
+  const HCLUSTER cluster = ((PCLUSAPI_OPEN_CLUSTER)require("OpenCluster"))(wide);
+  if (!cluster) exit(fail_in("OpenCluster", last_error()));
+  free(wide);
+  return cluster;
+}
+
+static int add(const char* name, const char* node_name) {
+  const HCLUSTER cluster = open_cluster(name);
+  WCHAR* const wide = widen(node_name);
+  const HNODE node = ((PCLUSAPI_ADD_CLUSTER_NODE)require("AddClusterNode"))(cluster, wide, show_progress, NULL);
+  const int status = node ? EXIT_SUCCESS : fail_in("AddClusterNode", last_error());
+  if (node) {
+    printf("Node %s is added.\n", node_name);
+    ((PCLUSAPI_CLOSE_CLUSTER_NODE)require("CloseClusterNode"))(node);
+  }
+  free(wide);
+  ((PCLUSAPI_CLOSE_CLUSTER)require("CloseCluster"))(cluster);
+  return status;
+}
+
+static int destroy(const char* name) {
+  const HCLUSTER cluster = open_cluster(name);
+  const DWORD error = ((PCLUSAPI_DESTROY_CLUSTER)require("DestroyCluster"))(cluster, show_progress, NULL, TRUE);
+  ((PCLUSAPI_CLOSE_CLUSTER)require("CloseCluster"))(cluster);
+  if (error != ERROR_SUCCESS) return fail_in("DestroyCluster", error);
+  puts("The cluster is destroyed.");
+  return EXIT_SUCCESS;
+}
+
+static CLUSTER_IP_ENTRY parse_address(char* text) {
+  char *const slash = strchr(text, '/'), *end = NULL;
+  const unsigned long prefix = slash ? strtoul(slash + 1, &end, 10) : 0;
+  if (!slash || *end || prefix > 128) fail("--ip takes ADDRESS/PREFIX,", "such as 10.0.0.10/24.");
+  *slash = 0;
+  return (CLUSTER_IP_ENTRY){widen(text), (DWORD)prefix};
+}
+
+static int create(int argc, char** argv) {
   static PCWSTR name = CLUSAPI_TEXT("DEMO");
   static PCWSTR nodes[64] = {CLUSAPI_TEXT("NODE1"), CLUSAPI_TEXT("NODE2"), CLUSAPI_TEXT("NODE3")};
   static CLUSTER_IP_ENTRY address = {CLUSAPI_TEXT("10.0.0.10"), 24};
+  const BOOL has_ip = argc > 2 && strcmp(argv[argc - 2], "--ip") == 0;
+  if (has_ip) {
+    address = parse_address(argv[argc - 1]);
+    argc -= 2;
+  }
+  for (int i = 1; i < argc; ++i)
+    if (argv[i][0] == '-') fail("an option is unknown, misplaced or incomplete.", "See --help.");
   const BOOL named = argc > 1;
   if (argc == 2 || argc - 2 > 64) fail("expected no arguments, or", "CLUSTER NODE... with at most 64 nodes.");
   if (named) name = widen(argv[1]);
@@ -171,18 +230,30 @@ int main(int argc, char** argv) {
       .lpszClusterName = name,
       .cNodes = named ? argc - 2 : 3,
       .ppszNodeNames = nodes,
-      .cIpEntries = named ? 0 : 1,
+      .cIpEntries = named && !has_ip ? 0 : 1,
       .pIpEntries = &address,
       .managementPointType = CLUSTER_MGMT_POINT_TYPE_CNO,  // The default is NONE, which permits no address.
   };
-  load_library();
-  if (!find("ClusapiGetErrorCause")) tell_of_other_library();
+  load_and_check_library();
   const PCLUSAPI_CREATE_CLUSTER create_cluster = (PCLUSAPI_CREATE_CLUSTER)require("CreateCluster");
   const HCLUSTER cluster = create_cluster(&config, show_progress, NULL);
-  if (!cluster) return fail_in("CreateCluster");
+  if (!cluster) {
+    const DWORD error = last_error();
+    fail_in("CreateCluster", error);
+    if (error == ERROR_CLUSTER_CANT_CREATE_DUP_CLUSTER_NAME)
+      fprintf(stderr, "To destroy it, run: console_caller --destroy %s\n", named ? argv[1] : "DEMO");
+    return EXIT_FAILURE;
+  }
 
   printf("Cluster %s is formed.\n", named ? argv[1] : "DEMO");
   const int status = show_resources(cluster);
   ((PCLUSAPI_CLOSE_CLUSTER)require("CloseCluster"))(cluster);  // The cluster stays, for every other program.
   return status;
+}
+
+int main(int argc, char** argv) {
+  if (argc == 2 && (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "/?") == 0)) return fputs(kUsage, stdout) < 0;
+  if (argc == 4 && strcmp(argv[1], "--add") == 0) return add(argv[2], argv[3]);
+  if (argc == 3 && strcmp(argv[1], "--destroy") == 0) return destroy(argv[2]);
+  return create(argc, argv);
 }

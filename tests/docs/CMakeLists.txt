@@ -27,7 +27,9 @@ if(Python3_Interpreter_FOUND AND CMAKE_SIZEOF_VOID_P EQUAL 8 AND (CMAKE_CROSSCOM
   if(CLUSAPI_SAMPLES AND CLUSAPI_INSTALL AND PROJECT_IS_TOP_LEVEL)
     add_test(NAME docs.first_steps COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/first_steps_test.py
       $<IF:$<BOOL:${WIN32}>,wine,linux> ${CMAKE_COMMAND} ${PROJECT_BINARY_DIR})
-    set_tests_properties(docs.first_steps PROPERTIES LABELS no-sanitizer)
+    add_test(NAME docs.demo_folder COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/demo_folder_test.py
+      $<IF:$<BOOL:${WIN32}>,wine,linux> ${CMAKE_COMMAND} ${PROJECT_BINARY_DIR})
+    set_tests_properties(docs.first_steps docs.demo_folder PROPERTIES LABELS no-sanitizer)
   endif()
 endif()
 

@@ -76,7 +76,7 @@ class Contents(Consumer):
                 self.assertTrue(guid in pdb.read_bytes())
 
     def check_versions(self, programs, *emulator):
-        # Only clusctl starts cluspreload. console_caller is a sample that compiles alone, and has no options.
+        # Only clusctl starts cluspreload. console_caller is a sample that compiles alone, and has no --version.
         programs = [each for each in programs if each.stem not in ("cluspreload", "console_caller")]
         self.assertTrue(programs)
         commit = r" \([0-9a-f]{12}\)$" if (ROOT / ".git").exists() else ""

@@ -76,7 +76,7 @@ forms_clusters_and_explains_failures() {
   expect_in "$err" -E 'CreateCluster failed with error 5065\. .'
   run "$program" C2 $'N\xc3\xa4'
   expect_code 1
-  run "$program" --help
+  run "$program" C2
   expect_code 1
   expect_err 'CLUSTER NODE...'
   run "$program" C2 M{1..65}

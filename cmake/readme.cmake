@@ -1,0 +1,18 @@
+# clus_readme(<template> <output>) writes the README.txt of the demo or of a package. They share readme_files.txt.in.
+# A part of install.cmake.
+function(clus_readme template output)
+  if(WIN32)
+    set(readme_library clusapi.dll)
+    set(readme_caller [[x64\bin\console_caller]])
+    set(readme_state [[%ProgramData%\clusapi]])
+    set(readme_use [[Copy the DLLs from x64\bin beside the program's 64-bit .exe.]])
+  else()
+    set(readme_library libclusapi.so)
+    set(readme_caller bin/console_caller)
+    set(readme_state ~/.local/state/clusapi)
+    set(readme_use "Add the folder ${CMAKE_INSTALL_LIBDIR} to LD_LIBRARY_PATH.")
+  endif()
+  configure_file(${CMAKE_CURRENT_FUNCTION_LIST_DIR}/readme_files.txt.in ${output}.part @ONLY)
+  file(READ ${output}.part readme_files)
+  configure_file(${CMAKE_CURRENT_FUNCTION_LIST_DIR}/${template} ${output} @ONLY NEWLINE_STYLE ${newlines})
+endfunction()
