@@ -169,7 +169,7 @@ void ScenarioNames::warn_of_unmatched() noexcept {
   const cause::Interlude keeps_the_cause;
   try {
     for (const std::string& line : unmatched_names(scenario_, store_, since))
-      log::warning(config::kScenarioLogTag + line);
+      if (log::is_news(line)) log::warning(config::kScenarioLogTag + line);
   } catch (...) {  // a warning is no reason for anything to fail
   }
 }

@@ -40,6 +40,13 @@ TEST_F(LogOfProgram, has_an_invalid_configuration_once_and_again_after_it_was_de
   }
 }
 
+TEST_F(LogOfProgram, has_an_unmatched_name_of_a_poller_once) {
+  ASSERT_NE(create("C1", {"N1"}), nullptr);
+  configure(R"({"scenario": {"phases": {"phase": 105, "nodes": ["N7"], "status": 5}}})");
+  poll_in_vain("C2");
+  EXPECT_EQ(lines_with("has matched no node"), 1) << log_text();
+}
+
 TEST_F(LogOfProgram, has_what_strict_mode_fails_or_would_fail) {
   const Com com;
   EXPECT_NE(Group(CreateClusterGroup(create("C1", {"N1"}).get(), wide("Web").c_str())), nullptr);
