@@ -5,6 +5,7 @@
 
 #include "base/contains.hpp"
 #include "failover/links.hpp"
+#include "failover/subnets.hpp"
 
 namespace clus::failover {
 namespace {
@@ -32,9 +33,14 @@ bool can_run_on(const Resource& resource, NodeNumber node) {
   return resource.possible.empty() || contains(resource.possible, node);
 }
 
-bool can_host(const Group& group, NodeNumber node) {
-  return std::all_of(group.resources.begin(), group.resources.end(),
-                     [&](const Resource& resource) { return can_run_on(resource, node); });
+const Resource* resource_that_bars(const Group& group, NodeNumber node) {
+  std::vector<bool> standby;
+  for (std::size_t i = 0; i < group.resources.size(); ++i) {
+    if (can_run_on(group.resources[i], node)) continue;
+    if (standby.empty()) standby = on_standby(group, node);
+    if (group.is_real || !standby[i]) return &group.resources[i];
+  }
+  return nullptr;
 }
 
 bool may_start_on(const Resource& resource, const World& world, NodeNumber node) {

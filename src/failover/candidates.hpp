@@ -5,8 +5,9 @@
 namespace clus::failover {
 
 bool can_run_on(const Resource& resource, NodeNumber node);
-// Every resource of the group may run there.
-bool can_host(const Group& group, NodeNumber node);
+// Returns a resource that the node may not own, and that the group cannot do without (subnets.hpp); null: there is none.
+const Resource* resource_that_bars(const Group& group, NodeNumber node);
+inline bool can_host(const Group& group, NodeNumber node) { return resource_that_bars(group, node) == nullptr; }
 
 // The node is not paused, or the resource is the witness, which starts there even so (MS-CMRP 3.1.4.2.70).
 bool may_start_on(const Resource& resource, const World& world, NodeNumber node);

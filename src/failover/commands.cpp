@@ -71,6 +71,15 @@ bool can_start(const Group& group, std::size_t resource, NodeNumber node, const 
   return !is_active(group) && !candidates(group, world).empty();
 }
 
+// Returns the best node on which an alternative is not on standby.
+Result<NodeNumber> node_for_alternative(const Group& group, std::size_t resource, const World& world,
+                                        const Wish& wish) {
+  if (is_active(group) && !wish.best_node) return Error::NodeCannotHost;
+  for (const NodeNumber node : wish.ignores_rules ? candidates_without_rules(group, world) : candidates(group, world))
+    if (!on_standby(group, node)[resource]) return node;
+  return Error::NodeCannotHost;
+}
+
 }  // namespace
 
 // ---- a group --------------------------------------------------------------------------------------------------------
@@ -148,8 +157,14 @@ Error start(Group& group, std::size_t resource, const World& world, const Wish& 
   } else if (!may_start_on(group.resources[resource], world, node) && !is_online) {
     return Error::SharingPaused;
   }
+  if (!place.is_moving() && awaits_other_owner(group, resource, node)) {
+    const auto other = node_for_alternative(group, resource, world, wish);
+    if (!other) return other.error();
+    node = *other;
+  }
   const NodeNumber there = node == place.owner() && place.is_moving() ? place.target() : node;
-  if (!can_start(group, resource, there, world)) return Error::NodeCannotHost;
+  if (!can_start(group, resource, there, world) || awaits_other_owner(group, resource, there))
+    return Error::NodeCannotHost;
   if (on_standby(group, there)[resource]) return kNetworkNotAvailable;
   if (node != place.owner()) place.move(node, MoveReason::Start);
   place.release();

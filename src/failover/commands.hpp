@@ -4,7 +4,7 @@
 //
 //   NodeNotFound, HostNodeNotAvailable   the node has left or is down, or no node takes the group
 //   SharingPaused                        the node is paused: it takes nothing, and starts nothing
-//   HostNodeNotGroupOwner                a resource of the group may not run on the node
+//   HostNodeNotGroupOwner                a resource that the group cannot do without may not run on the node
 //   NodeCannotHost                       a rule keeps the group from the node, or a resource may run nowhere it can get to
 //   InvalidState                         the resource, or for a start one of the group, is in no state for that
 //   GroupMoving, ResourceLocked          the group is on its way already, or it or a resource concerned is locked

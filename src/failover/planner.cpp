@@ -22,6 +22,7 @@ class Planner {
     running_.hear_reports();
     running_.end_what_is_due();
     follow_recall(group_, world_);
+    want_substitutes(group_);
     while (step()) {
     }
     note_online();
@@ -74,6 +75,7 @@ class Planner {
     group_.place.arrive();
     note_move(group_, from, reason, world_);
     for (Resource& resource : group_.resources) rest(resource);
+    want_substitutes(group_);
     ++moves_;
   }
 

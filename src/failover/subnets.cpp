@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/contains.hpp"
+#include "failover/candidates.hpp"
 #include "failover/needs.hpp"
 
 namespace clus::failover {
@@ -10,12 +11,14 @@ namespace clus::failover {
 std::vector<bool> on_standby(const Group& group, NodeNumber node) {
   const std::vector<Resource>& all = group.resources;
   std::vector<bool> standby(all.size(), false);
-  const auto is_off_network = [&](const Resource& each) { return contains(each.off_network, node); };
-  if (std::none_of(all.begin(), all.end(), is_off_network)) return standby;
+  const auto is_barred = [&](const Resource& each) {
+    return contains(each.off_network, node) || (!group.is_real && !can_run_on(each, node));
+  };
+  if (std::none_of(all.begin(), all.end(), is_barred)) return standby;
 
   const std::vector<std::size_t> order = in_order_of_needs(group);
   std::vector<bool> can_run(all.size(), false);
-  for (const std::size_t i : order) can_run[i] = !is_off_network(all[i]) && has_what_it_needs(all[i], can_run);
+  for (const std::size_t i : order) can_run[i] = !is_barred(all[i]) && has_what_it_needs(all[i], can_run);
 
   std::vector<bool> is_essential(all.size(), false);
   for (const std::size_t i : top_level(group)) is_essential[i] = true;
@@ -28,6 +31,33 @@ std::vector<bool> on_standby(const Group& group, NodeNumber node) {
     }
   }
   return standby;
+}
+
+bool awaits_other_owner(const Group& group, std::size_t resource, NodeNumber node) {
+  if (group.is_real || !on_standby(group, node)[resource]) return false;
+  return std::ranges::any_of(with_needs(group, resource),
+                             [&](std::size_t each) { return !can_run_on(group.resources[each], node); });
+}
+
+void want_substitutes(Group& group) {
+  std::vector<Resource>& all = group.resources;
+  const std::vector<bool> standby = on_standby(group);
+  if (group.is_real || !contains(standby, true)) return;
+  const auto is_wanted = [&](std::size_t each) { return all[each].wanted; };
+  const auto is_wanted_here = [&](std::size_t each) { return all[each].wanted && !standby[each]; };
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    for (const auto& any_of : all[i].needs) {
+      if (!is_wanted_here(i) || std::ranges::none_of(any_of, is_wanted) || std::ranges::any_of(any_of, is_wanted_here))
+        continue;
+      for (const std::size_t substitute : any_of) {
+        if (standby[substitute]) continue;
+        for (const std::size_t each : with_needs(group, substitute)) {
+          all[each].wanted = true;
+          if (persists(group, all[i])) all[each].persistent_state = kStarted;
+        }
+      }
+    }
+  }
 }
 
 }  // namespace clus::failover

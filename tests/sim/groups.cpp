@@ -9,6 +9,7 @@
 
 #include "failover/candidates.hpp"
 #include "failover/needs.hpp"
+#include "failover/subnets.hpp"
 #include "model/cluster/members.hpp"
 #include "model/cluster/outage.hpp"
 #include "model/cluster/view.hpp"
@@ -75,6 +76,7 @@ class GroupsRun {
     for (int i = 0; i < 3; ++i) make_group();
     for (int i = 0; i < 6; ++i) make_resource();
     if (world_.random.chance(60)) make_chain(any(groups_));
+    if (world_.random.chance(50)) make_alternatives(any(groups_));
     if (world_.random.chance(60)) make_witness();
     pass_time(100);
     look();
@@ -164,6 +166,20 @@ class GroupsRun {
       resources_.push_back(last = *made);
     }
     said("online a chain", model::online_resource(context(), id_, last, {}));
+  }
+
+  // As a name with two addresses, of which each node may own at most one.
+  void make_alternatives(const std::string& group) {
+    std::vector<std::string> ids;
+    for (int i = 0; i < 3; ++i)
+      ids.push_back(*model::create_resource(context(), id_, group, "R" + std::to_string(++names_), "Generic Service", false));
+    resources_.insert(resources_.end(), ids.begin(), ids.end());
+    said("either", model::set_dependency_expression(context(), id_, ids[2], "[" + ids[0] + "] or [" + ids[1] + "]"));
+    for (NodeNumber node = 1; node <= nodes_; ++node) {
+      (void)model::remove_possible_owner(context(), id_, ids[node % 2], node);
+      if (node > 2 && world_.random.chance(30)) (void)model::remove_possible_owner(context(), id_, ids[1 - node % 2], node);
+    }
+    said("online alternatives", model::online_resource(context(), id_, ids[2], {}));
   }
 
   void act() {
@@ -502,6 +518,7 @@ class GroupsRun {
     for (const auto& each : group.resources) {
       const auto* was = find(old, each.id);
       if (!is_starting(each.state) || !was || was->state == each.state || was->needs != each.needs) continue;
+      world_.check(failover::can_run_on(each, group.place.owner()), each.name + " starts on a node that may not own it");
       for (const auto& part : each.needs) {
         const bool served = std::any_of(part.begin(), part.end(), [&](std::size_t provider) {
           return group.resources[provider].state == ResourceState::Online;
@@ -542,6 +559,8 @@ class GroupsRun {
   void calm_down() {
     world_.store.fault_percent = 0;
     set_faults({});
+    pass_time(pace_.start_ms);                         // a start that has met a fault still fails, and may cost the quorum
+    look();
     (void)model::restore_quorum(context(), id_);       // first: without quorum no node is resumed
     const unsigned resumed = world_.random.chance(50) ? 100 : 50;
     for (NodeNumber node = 1; node <= nodes_; ++node)
@@ -576,6 +595,9 @@ class GroupsRun {
       world_.check(!group.place.is_moving() && group.due_ms == 0, group.name + " is not at rest");
       world_.check(std::any_of(see()->nodes.begin(), see()->nodes.end(), [&](const auto& each) { return each.number == group.place.owner(); }),
                    group.name + " is on a node that is not there");
+      for (const failover::Node& node : see()->nodes)
+        world_.check(failover::can_host(group, node.number) == has_all_it_needs_on(group, node.number),
+                     "the possible owners of " + group.name + " are misjudged on " + node.name);
       const Places& its = places.at(id);
       world_.check(!is_idle(group) || group.place.memory().held || its.able.empty() || !is_meant_online(group), group.name + " could run, and does not");
       for (std::size_t i = 0; i < group.resources.size(); ++i) expect_rest(group, i, is_idle(group) ? !its.able.empty() : its.may_start);
@@ -602,6 +624,16 @@ class GroupsRun {
     return found;
   }
 
+  // The node may own it, and one of each set of its alternatives, on and on.
+  static bool could_run_on(const Group& group, std::size_t at, NodeNumber node) {
+    const auto could = [&](std::size_t each) { return could_run_on(group, each, node); };
+    return failover::can_run_on(group.resources[at], node) &&
+           std::ranges::all_of(group.resources[at].needs, [&](const auto& part) { return std::ranges::any_of(part, could); });
+  }
+  static bool has_all_it_needs_on(const Group& group, NodeNumber node) {
+    return std::ranges::all_of(failover::top_level(group), [&](std::size_t each) { return could_run_on(group, each, node); });
+  }
+
   static bool is_idle(const Group& group) {
     return std::all_of(group.resources.begin(), group.resources.end(), [](const auto& each) { return each.state == ResourceState::Offline; });
   }
@@ -615,7 +647,7 @@ class GroupsRun {
       });
     };
     for (std::size_t i = 0; i < group.resources.size(); ++i)
-      if (can(i)) return true;
+      if (can(i) && !failover::on_standby(group)[i]) return true;
     return false;
   }
 

@@ -13,9 +13,11 @@ namespace clus::model {
 namespace {
 
 using EventKind = GroupEvent::Kind;
+using OnEmptied = std::function<void(const std::string& id)>;
 
 // Takes a node out of one list of all objects of a kind, and returns whether it has come to the end. It takes one at least.
-bool remove_from_lists(Transaction& tx, const std::string& prefix, const char* list, const std::string& node) {
+bool remove_from_lists(Transaction& tx, const std::string& prefix, const char* list, const std::string& node,
+                       const OnEmptied& on_emptied) {
   bool has_begun = false;
   for (auto& [key, record] : tx.list(prefix)) {
     std::vector<std::string> nodes = record.list(list);
@@ -26,17 +28,18 @@ bool remove_from_lists(Transaction& tx, const std::string& prefix, const char* l
     else
       record.set_list(list, nodes);
     tx.write(key, record);
+    if (nodes.empty() && on_emptied) on_emptied(record.name);
   }
   return true;
 }
 
 // What could run only there may run anywhere.
-bool forget_owner(Transaction& tx, const std::string& cluster_id, failover::NodeNumber node) {
-  const auto remove = [&](ObjectKind kind, const char* list) {
-    return remove_from_lists(tx, keys::reg_objects(cluster_id, kind), list, std::to_string(node));
+bool forget_owner(Transaction& tx, const std::string& cluster_id, failover::NodeNumber node, const OnEmptied& on_freed) {
+  const auto remove = [&](ObjectKind kind, const char* list, const OnEmptied& on_emptied = {}) {
+    return remove_from_lists(tx, keys::reg_objects(cluster_id, kind), list, std::to_string(node), on_emptied);
   };
-  return remove(ObjectKind::ResourceType, "PossibleOwners") && remove(ObjectKind::Resource, "PossibleOwners") &&
-         remove(ObjectKind::Group, "PreferredOwners");
+  return remove(ObjectKind::ResourceType, "PossibleOwners") &&
+         remove(ObjectKind::Resource, "PossibleOwners", on_freed) && remove(ObjectKind::Group, "PreferredOwners");
 }
 
 }  // namespace
@@ -64,7 +67,12 @@ void Hosting::work_off_backlog() {
 bool Hosting::apply(GroupEvent& event) {
   switch (event.kind) {
     case EventKind::OwnerGone:
-      return forget_owner(tx_, cluster_id_, event.node());
+      return forget_owner(tx_, cluster_id_, event.node(), [&](const std::string& resource) {
+        // An alternative leaves its standby. Its group is online, so it is not among those that wait.
+        const auto id = tx_.read(keys::run_resource(cluster_id_, resource)).value_or(Record{}).text(value::kGroup);
+        if (auto row = tx_.read(keys::run_group(cluster_id_, id)); row && row->big(value::kOnlineSince) != 0)
+          look_soon(id, *row, event.simulation ? &*event.simulation : nullptr);
+      });
     case EventKind::RunnerLeft:
       return apply_loss_of_runner(tx_, *this, cluster_id_, event);
     case EventKind::SupervisorLeft:

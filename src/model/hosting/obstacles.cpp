@@ -48,9 +48,8 @@ struct NodeObjection {
 
 NodeObjection objection_of_node(const failover::Group& group, const failover::World& world,
                                 const failover::Node& node) {
-  for (const failover::Resource& each : group.resources)
-    if (!failover::can_run_on(each, node.number))
-      return {node.name + " is not a possible owner of resource " + in_quotes(each.name) + ".", "add a possible owner"};
+  if (const failover::Resource* const bar = failover::resource_that_bars(group, node.number))
+    return {node.name + " is not a possible owner of resource " + in_quotes(bar->name) + ".", "add a possible owner"};
   if (!node.up) return {node.name + " is down.", "start a node that is down"};
   if (node.awaits_fence) return {node.name + " is about to be fenced.", "wait for the fence"};
   if (node.paused) return {node.name + " is paused.", "resume a paused node"};
@@ -75,6 +74,8 @@ std::string cause_of_answer(Error answer, const failover::Group& group, Part par
                             failover::NodeNumber node) {
   const auto& all = group.resources;
   if (answer == failover::kNetworkNotAvailable && part) return why_on_standby(group, *part, world);
+  if (answer == Error::NodeCannotHost && part && failover::awaits_other_owner(group, *part, group.place.owner()))
+    return why_on_standby(group, *part, world);
   switch (answer) {
     case Error::ResourceFailed: {
       const failover::Resource* const failed = first_failed(group, part);
@@ -140,9 +141,13 @@ std::string why_locked(const failover::Resource& resource) {
 }
 
 std::string why_on_standby(const failover::Group& group, std::size_t resource, const failover::World& world) {
+  const failover::NodeNumber owner = group.place.owner();
+  const char* lack = " is not in its subnet.";
+  if (failover::awaits_other_owner(group, resource, owner))
+    lack = failover::can_run_on(group.resources[resource], owner) ? " is not a possible owner of its providers."
+                                                                  : " is not a possible owner of it.";
   return "Resource " + in_quotes(group.resources[resource].name) + " stays offline, because " +
-         name_of_node(world, group.place.owner()) + " is not in its subnet. Move group " + in_quotes(group.name) +
-         " to a node that is.";
+         name_of_node(world, owner) + lack + " Move group " + in_quotes(group.name) + " to a node that is.";
 }
 
 std::string why_not_on(const failover::Group& group, const failover::World& world, failover::NodeNumber node) {

@@ -180,6 +180,8 @@ Prospect Prospects::of_offline_resource(const failover::Group& group, std::size_
   const failover::Resource& it = group.resources[resource];
   if (it.state == ResourceState::Failed) return {Error::ResourceFailed, why_failed(it, world_)};
   if (it.lacks_required) return {Error::DependencyNotFound, why_lacking(group, resource)};
+  if (failover::awaits_other_owner(group, resource, group.place.owner()))
+    return {Error::NodeCannotHost, why_on_standby(group, resource, world_)};
   if (failover::on_standby(group)[resource])
     return {failover::kNetworkNotAvailable, why_on_standby(group, resource, world_)};
   if (!it.wanted)

@@ -55,7 +55,17 @@ bool Rest::rests_above(const std::string& id) {
 bool Rest::holds_in_offline_group() const { return holds_ && noted_state(group_row_) == GroupState::Offline; }
 
 bool Rest::holds_with(const std::vector<std::string>& others) const {
-  return holds_ && std::all_of(others.begin(), others.end(), [this](const std::string& each) { return rests(each); });
+  return holds_ && std::all_of(others.begin(), others.end(), [this](const std::string& each) { return rests(each); }) &&
+         !may_decide_place(others);
+}
+
+bool Rest::may_decide_place(const std::vector<std::string>& providers) const {
+  const DependencyGraph graph(tx_, cluster_id_, kResourceDependencies);
+  const auto below = [&](const std::string& at) { return at == id_ ? providers : graph.providers(at); };
+  const auto has_list = [this](const std::string& at) {
+    return at != id_ && !tx_.read(keys::reg_resource(cluster_id_, at)).value_or(Record{}).list("PossibleOwners").empty();
+  };
+  return find_nearest(id_, below, has_list).has_value();
 }
 
 // Another resource has to keep the group from being online. A scenario that the group keeps may name this one.
@@ -63,7 +73,11 @@ bool Rest::allows_deletion() {
   if (!holds_ || (context_.simulation && !context_.simulation->scenario.empty())) return false;
   const auto key = tx_.read(keys::reg_resource(cluster_id_, id_));
   if (!key || !key->list("PossibleOwners").empty() || !dependents_.of(id_).empty()) return false;
-  if (!holds_with(DependencyGraph(tx_, cluster_id_, kResourceDependencies).providers(id_))) return false;
+  const auto providers = DependencyGraph(tx_, cluster_id_, kResourceDependencies).providers(id_);
+  if (!std::ranges::all_of(providers, [this](const std::string& each) { return rests(each); })) return false;
+  // One that nothing else needs does not become an alternative, so it opens no node to the group.
+  const auto is_shared = [this](const std::string& each) { return dependents_.of(each).size() > 1; };
+  if (may_decide_place(providers) && std::ranges::any_of(providers, is_shared)) return false;
   auto others = tx_.read(keys::reg_group(cluster_id_, group_id_)).value_or(Record{}).list("Contains");
   return std::erase(others, id_) != 0 && !others.empty() && rests_above(others.back());
 }

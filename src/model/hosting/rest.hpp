@@ -20,6 +20,10 @@ class Rest {
   bool holds_in_offline_group() const;
   bool holds_with(const std::vector<std::string>& others) const;
 
+  // Returns whether one of these, or of their providers, has a list of possible owners. A dependency on it then decides
+  // where the group can run.
+  bool may_decide_place(const std::vector<std::string>& providers) const;
+
   // Returns whether it rests with all that need it, directly or through others. What it needs of resources that rest
   // then decides neither a start nor the state of the group.
   bool holds_above() { return holds_ && rests_above(id_); }

@@ -208,7 +208,8 @@ Status set_dependency_expression(Context context, const std::string& cluster_id,
     for (const auto& on : names_in(*dependency))
       if (const Error objection = graph.objection(id, on); objection != Error::None) return objection;
     if (graph.would_be_too_deep(id, names_in(*dependency), rest.dependents())) return refuse_depth();
-    needs_look = !rest.holds_with(names_in_one(graph.of(id), *dependency)) || !rest.holds_above();
+    needs_look = !rest.holds_with(names_in_one(graph.of(id), *dependency)) || !rest.holds_above() ||
+                 rest.may_decide_place(names_in(*dependency));
     graph.set(id, *dependency);
     return graph.would_stop(id) ? Error::ResourceOnline : Error::None;
   });

@@ -11,6 +11,7 @@
 #include "membership.hpp"
 #include "model/names.hpp"
 #include "model/state/resources/standard_types.hpp"
+#include "possible_owners.hpp"
 #include "registry.hpp"
 #include "settings.hpp"
 #include "values.hpp"
@@ -139,8 +140,8 @@ void check_quorum(const Index& index, Object& cluster) {
     refuse(cluster.place_of("folder"), "only a Physical Disk has a folder");
 }
 
-void check_owner(const Object& group) {
-  if (!group.node.empty() && !can_run_on(group, group.node))
+void check_owner(const Object& cluster, const Object& group) {
+  if (!group.node.empty() && !can_run_on(cluster, group, group.node))
     refuse(group.place_of("node"), group.node + " is not among the possible owners of all its resources");
 }
 
@@ -182,7 +183,7 @@ void check_file(Object& cluster) {
   walk(cluster, [&](Object& object, Object&) {
     check_settings(object, Scope::Common, object.common);
     check_settings(object, Scope::Private, object.own);
-    check_owner(object);
+    check_owner(cluster, object);
   });
 }
 

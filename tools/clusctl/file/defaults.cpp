@@ -11,6 +11,7 @@
 #include "model/state/objects/plan.hpp"
 #include "model/state/objects/standard_objects.hpp"
 #include "model/state/resources/standard_types.hpp"
+#include "possible_owners.hpp"
 #include "property_list/property_list.hpp"
 #include "releases.hpp"
 #include "settings.hpp"
@@ -206,7 +207,7 @@ void condense(Object& cluster) {
   drop_implied_versions(cluster);
   for (Objects* owned : {&cluster.groups, &cluster.volumes})
     for (Object& each : *owned)
-      if (each.node == default_node(cluster, each) || !can_run_on(each, each.node)) each.node.clear();
+      if (each.node == default_node(cluster, each) || !can_run_on(cluster, each, each.node)) each.node.clear();
   walk(cluster, [&](Object& object, Object& container) {
     drop_implied_properties(cluster, object);
     drop_keys_on_the_way(object.registry);
@@ -231,11 +232,6 @@ Object default_network() {
 
 std::string default_adapter(std::size_t network) { return model::adapter_name(network); }
 
-bool can_run_on(const Object& group, const std::string& node) {
-  const auto may = [&](const Object& resource) { return resource.owners.empty() || has_name(resource.owners, node); };
-  return group.sort == Sort::Volume ? may(group) : std::all_of(group.resources.begin(), group.resources.end(), may);
-}
-
 std::string default_node(const Object& cluster, const Object& group) {
   std::vector<const Object*> candidates;
   if (group.sort == Sort::Group)
@@ -244,7 +240,7 @@ std::string default_node(const Object& cluster, const Object& group) {
   for (const Object& node : cluster.nodes) candidates.push_back(&node);
   for (const bool has_to_be_up : {true, false})
     for (const Object* node : candidates)
-      if ((node->state.empty() || !has_to_be_up) && can_run_on(group, node->name)) return node->name;
+      if ((node->state.empty() || !has_to_be_up) && can_run_on(cluster, group, node->name)) return node->name;
   return candidates.empty() ? std::string() : candidates.front()->name;
 }
 

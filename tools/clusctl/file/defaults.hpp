@@ -20,7 +20,6 @@ Object default_network();
 std::string default_adapter(std::size_t network);
 
 // Of a group or a shared volume.
-bool can_run_on(const Object& group, const std::string& node);
 std::string default_node(const Object& cluster, const Object& group);
 
 }  // namespace clusctl::file

@@ -10,6 +10,7 @@
 #include "defaults.hpp"
 #include "membership.hpp"
 #include "model/state/resources/standard_types.hpp"
+#include "possible_owners.hpp"
 #include "settings.hpp"
 #include "values.hpp"
 
@@ -201,8 +202,8 @@ class Merge {
     if (asked && !stays_down) return;
     group.node = default_node(wanted_, group);
     if (!old || !named(wanted_.nodes, old->node)) return;
-    const bool has_to_leave = can_run_on(*old, old->node) && !can_run_on(group, old->node);
-    if (!has_to_leave || !can_run_on(group, group.node)) group.node = old->node;
+    const bool has_to_leave = can_run_on(present_, *old, old->node) && !can_run_on(present_, group, old->node);
+    if (!has_to_leave || !can_run_on(present_, group, group.node)) group.node = old->node;
   }
 
   // What holds for the file alone need not hold together with what stays, or without what goes.

@@ -13,6 +13,7 @@
 #include "model/dependency.hpp"
 #include "model/state/objects/standard_objects.hpp"
 #include "perform.hpp"
+#include "possible_owners.hpp"
 #include "property_list/property_list.hpp"
 #include "values.hpp"
 
@@ -322,7 +323,7 @@ void Performance::start(const Object& group) {
   }
   for (const Object& each : resources) {
     at(each);
-    if (each.offline) continue;
+    if (each.offline || is_for_other_node(wanted_, group, each)) continue;
     const Handle resource = open_resource(cluster_, each.name);
     const DWORD result = OnlineClusterResource(resource.resource());
     if (result != ERROR_NETWORK_NOT_AVAILABLE) warn_unless_begun(result);  // else it is for another subnet
@@ -368,7 +369,8 @@ void Performance::set_states() {
     at(group, "node");
     move_group(name, group.node);
   });
-  walk(wanted_, [&](const Object& object, const Object&) {
+  walk(wanted_, [&](const Object& object, const Object& group) {
+    if (is_for_other_node(wanted_, group, object)) stop(Opened(cluster_, Sort::Resource, object.name));
     if (object.sort == Sort::Resource || object.sort == Sort::Volume) set_owners(object, false);
   });
   if (manner_.is_rehearsal) return;
