@@ -525,8 +525,8 @@ typedef DWORD(WINAPI *PCLUSAPI_GET_CLUSTER_QUORUM_RESOURCE)(HCLUSTER hCluster, L
                                                             LPDWORD lpdwMaxQuorumLogSize);
 
 /* Makes a resource the quorum resource, or, with CLUS_NODE_MAJORITY_QUORUM, the present one an ordinary resource again. It
- * moves to the core group and stays there, online; while it is the quorum resource it is not deleted (ERROR_QUORUM_RESOURCE)
- * and not taken offline (ERROR_INVALID_OPERATION_ON_QUORUM). Taking it away where its vote is needed takes the quorum away.
+ * moves to the core group and stays there; while it is the quorum resource it is not deleted (ERROR_QUORUM_RESOURCE).
+ * Taking it away where its vote is needed takes the quorum away.
  *   hResource        online; a Physical Disk, File Share Witness or Cloud Witness. Stays open.
  *   lpszDeviceName   folder on the disk, UTF-16, with or without its drive or volume. Null, empty, or a drive or volume
  *                    alone: the former folder, else \MSCS\. A drive or volume must be that of the disk. Ignored for other

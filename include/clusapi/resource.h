@@ -479,7 +479,8 @@ DWORD WINAPI OnlineClusterResourceEx2(HRESOURCE hResource, DWORD dwOnlineFlags, 
 /* Takes a resource offline, and first all that need it; from now on it is not wanted online. One that has failed is offline then.
  *   dwOfflineFlags  Ex: CLUSAPI_RESOURCE_OFFLINE_DO_NOT_UPDATE_PERSISTENT_STATE, _FORCE_WITH_TERMINATION (offline at
  *                   once), _IGNORE_RESOURCE_STATUS (as in OnlineClusterResourceEx); the others change nothing.
- * Returns ERROR_SUCCESS, ERROR_IO_PENDING (997), ERROR_INVALID_OPERATION_ON_QUORUM (5068: the quorum resource),
+ * Returns ERROR_SUCCESS, ERROR_IO_PENDING (997), ERROR_INVALID_OPERATION_ON_QUORUM (5068: a quorum resource whose vote
+ * is needed, or that of a real cluster),
  * ERROR_RESOURCE_NOT_FOUND, ERROR_INVALID_PARAMETER, ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (a handle for reading),
  * RPC_S_SERVER_UNAVAILABLE, ERROR_INVALID_STATE (5023: it is pending).
  * Source: Microsoft Learn, "OfflineClusterResource function", "OfflineClusterResourceEx function". */

@@ -39,7 +39,6 @@ Result<NodeNumber> destination(const Group& group, const World& world, const Des
 // What has failed begins anew, once nothing is left of it.
 void want(Running& running, Group& group, std::size_t at, bool wanted, bool lasts) {
   Resource& resource = group.resources[at];
-  if (!wanted && resource.is_witness) return;
   resource.wanted = wanted;
   if (lasts) resource.persistent_state = wanted ? kStarted : kStopped;
   if (resource.state == ResourceState::Failed) running.terminate(at);
@@ -48,7 +47,8 @@ void want(Running& running, Group& group, std::size_t at, bool wanted, bool last
 void want_all(Group& group, const World& world, bool wanted) {
   Running running(group, world);
   group.persistent_state = wanted ? kStarted : kStopped;
-  for (std::size_t i = 0; i < group.resources.size(); ++i) want(running, group, i, wanted, true);
+  for (std::size_t i = 0; i < group.resources.size(); ++i)
+    if (wanted || !group.resources[i].is_witness) want(running, group, i, wanted, true);
 }
 
 bool lock_at_or_below(const Group& group, std::size_t resource) {
@@ -175,7 +175,6 @@ Error start(Group& group, std::size_t resource, const World& world, const Wish& 
 }
 
 Error stop(Group& group, std::size_t resource, const World& world, const Wish& wish) {
-  if (group.resources[resource].is_witness) return Error::InvalidOperationOnQuorum;
   if (is_pending(group.resources[resource].state)) return Error::InvalidState;
   if (!wish.ignores_locks && lock_at_or_above(group, resource)) return Error::ResourceLocked;
   Running running(group, world);
@@ -190,7 +189,7 @@ Error stop(Group& group, std::size_t resource, const World& world, const Wish& w
     for (const auto& part : each.needs)
       for (const std::size_t provider : part) needs_it[i] = needs_it[i] || needs_it[provider];
     const bool served = has_what_it_needs(each, wanted);
-    if (each.wanted && !served && needs_it[i]) want(running, group, i, false, wish.lasts);
+    if (each.wanted && !each.is_witness && !served && needs_it[i]) want(running, group, i, false, wish.lasts);
     wanted[i] = each.wanted && served && !standby[i];
     if (wish.terminates && (i == resource || (!served && needs_it[i]))) ended.push_back(i);
   }

@@ -98,7 +98,7 @@ struct Resource {
   std::vector<std::vector<std::size_t>> needs;      // every part of it, and of each part one: positions within the group
   bool lacks_required = false;                      // something that its type cannot do without: it cannot come online
   std::uint32_t persistent_state = kStopped;
-  bool is_witness = false;                          // the quorum resource: it is always wanted
+  bool is_witness = false;                          // the quorum resource: it stops only by a command of its own
   bool is_locked = false;                           // locked mode, as during a backup
   RestartAction action = RestartAction::Failover;
   std::uint32_t restarts = 1;                       // RestartThreshold
@@ -146,7 +146,7 @@ struct Group {
 };
 
 inline bool persists(const Group& group, const Resource& resource) {
-  if (resource.is_witness || resource.persistent_state == kStarted) return true;
+  if ((resource.is_witness && resource.wanted) || resource.persistent_state == kStarted) return true;
   return resource.persistent_state != kStopped && group.persistent_state == kStarted;
 }
 

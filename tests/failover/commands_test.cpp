@@ -90,12 +90,13 @@ TEST_F(Command, start_begins_anew_with_what_has_failed) {
   EXPECT_EQ(states(), States{S::Online});
 }
 
-TEST_F(Command, stop_never_reaches_the_quorum_resource) {
+TEST_F(Command, stop_reaches_the_quorum_resource_only_by_its_name) {
   add("a", {}, S::Online);
   add("witness", {}, S::Online).is_witness = true;
-  EXPECT_EQ(stop(group_, 1, world_, {}), Error::InvalidOperationOnQuorum);
   stop(group_, world_);
   EXPECT_EQ(wanted(), (std::vector<bool>{false, true}));
+  EXPECT_EQ(stop(group_, 1, world_, {}), Error::None);
+  EXPECT_EQ(wanted(), (std::vector<bool>{false, false}));
 }
 
 TEST_F(Command, start_releases_a_group_that_waits_to_be_told) {

@@ -466,7 +466,8 @@ class GroupsRun {
       const std::string witness = model::witness_of(tx, id_);
       if (witness.empty() || !model::witness_votes(tx, id_)) return {};
       const auto row = tx.read(model::keys::run_quorum(id_)), resource = tx.read(model::keys::run_resource(id_, witness));
-      const bool failed = resource->number(model::value::kState) == static_cast<std::uint32_t>(ResourceState::Failed);
+      const bool failed = resource->number(model::value::kState) == static_cast<std::uint32_t>(ResourceState::Failed) ||
+                          resource->number(model::value::kWanted) == 0;
       total += 1;
       up += (view.quorum ? failed : row->number(model::value::kWitnessLost) != 0) ? 0 : 1;
       return {};

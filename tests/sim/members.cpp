@@ -158,10 +158,11 @@ class MembersRun {
     if (roll < 51) return set_service("release", model::release_nodes, node, Service::Started, {.released = node});
     if (roll < 60) return restore();
     if (roll < 62) return cut();
-    if (roll < 72) return switch_link(node);
-    if (roll < 77) return switch_witness();
-    if (roll < 80) return add_node();
-    if (roll < 83) return evict(node);
+    if (roll < 70) return switch_link(node);
+    if (roll < 74) return stop_or_start_witness();
+    if (roll < 78) return switch_witness();
+    if (roll < 81) return add_node();
+    if (roll < 84) return evict(node);
     if (roll < 92) return move_groups(node, roll);
     pass(random_.chance(30) ? kCalm_ms : random_.between(1, 90'000));
   }
@@ -255,6 +256,25 @@ class MembersRun {
     judge({.concerns_witness = true});
   }
 
+  bool is_witness_stopped() const { return !witness_.empty() && !rows_.find(witness_)->resource.wanted; }
+
+  void stop_or_start_witness() {
+    if (witness_.empty()) return;
+    if (is_witness_stopped()) {
+      said("start the witness", model::online_resource(context(), id_, witness_, {}));
+      return judge({.concerns_witness = true});
+    }
+    int lead = seen_.witness_votes ? -1 : 0;
+    for (const membership::NodeFacts& node : seen_.nodes)
+      if (node.vote != 0) lead += node.is_member ? 1 : -1;
+    const bool had_quorum = seen_.has_quorum;
+    const bool stopped = said("stop the witness", model::offline_resource(context(), id_, witness_, {}));
+    judge({.concerns_witness = true});
+    world_.check(stopped == (had_quorum && lead > 0), "the stop of the witness does not go by the votes");
+    world_.check(seen_.has_quorum == had_quorum, "the stop of the witness costs the quorum");
+    world_.check(stopped == is_witness_stopped(), "the stop of the witness is forgotten");
+  }
+
   // A new node is on the side of the members.
   void add_node() {
     std::uint32_t node = 1;
@@ -345,6 +365,7 @@ class MembersRun {
     if (world_.tracing()) trace(now);
     if (!is_witness_steady()) licence.concerns_witness = true;
     rules_.judge(seen_, now, licence);
+    if (is_witness_stopped()) world_.check(!now.witness.up && !is_online(witness_), "a stopped witness serves");
     judge_connections();
     judge_role(now);
     seen_ = now;

@@ -128,7 +128,8 @@ void GroupStore::load_resources(Group& group, std::vector<std::string> ids) {
       resource.action = failover::RestartAction::None;
     }
     dispatch_.load(resource.id, std::move(errand));
-    if (resource.id == witness) resource.wanted = resource.is_witness = true;
+    resource.is_witness = resource.id == witness;
+    if (resource.is_witness) resource.wanted = !is_stopped_witness(running);
   }
 }
 
@@ -199,6 +200,7 @@ void GroupStore::save_row(const Resource& resource, ResourceState before) {
   const Record stored = tx_.read(key).value_or(Record{});
   Record row = stored;
   write_running(row, resource);
+  put_stopped_witness(row, resource.is_witness && !resource.wanted);
   write_order(row, resource, dispatch_.errand_of(resource.id));
   if (resource.state != before) put_time(row, value::kStateSince, world_.now_ms);
   if (row != stored) tx_.write(key, row);

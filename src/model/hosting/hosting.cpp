@@ -123,11 +123,15 @@ bool Hosting::is_barred_by_rival(const Group& group) {
 struct Hosting::Outline {
   explicit Outline(const Group& group) : owner(group.place.owner()), is_active(failover::is_active(group)) {
     states.reserve(group.resources.size());
-    for (const Resource& resource : group.resources) states.push_back(resource.state);
+    for (const Resource& resource : group.resources) {
+      states.push_back(resource.state);
+      if (resource.is_witness) wants_witness = resource.wanted;
+    }
   }
 
   NodeNumber owner;
   bool is_active;
+  bool wants_witness = false;
   std::vector<ResourceState> states;
 };
 
@@ -169,7 +173,7 @@ void Hosting::tell_related(const Outline& before, const Group& group) {
 }
 
 // Some resources mean something to the whole cluster: its name comes into effect when it is online, and the witness votes
-// unless it has failed.
+// unless it has failed or was stopped.
 void Hosting::react(const Outline& before, const Group& group) {
   bool witness_changed = false;
   for (std::size_t i = 0; i < group.resources.size(); ++i) {
@@ -179,7 +183,8 @@ void Hosting::react(const Outline& before, const Group& group) {
       follow_address(tx_, cluster_id_, resource.id);  // who changed it may not have kept the index
     if (is == ResourceState::Online && was != is && is_core(tx_, cluster_id_, resource.id))
       take_new_name(tx_, cluster_id_, resource.id);
-    const bool other_vote = (was == ResourceState::Failed) != (is == ResourceState::Failed);
+    const bool other_vote =
+        (was == ResourceState::Failed) != (is == ResourceState::Failed) || before.wants_witness != resource.wanted;
     witness_changed = witness_changed || (other_vote && resource.is_witness);
   }
   if (!witness_changed) return;

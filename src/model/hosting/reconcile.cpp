@@ -10,7 +10,6 @@
 #include "model/state/nodes/resiliency.hpp"
 #include "model/state/nodes/witness.hpp"
 #include "model/state/objects/objects.hpp"
-#include "model/state/resources/resource_rows.hpp"
 
 namespace clus::model {
 namespace {
@@ -57,6 +56,7 @@ void try_witness(MembershipRows& rows, Context context, membership::Occasion occ
   if (node != 0) {
     row.remove(value::kWitnessLost);
     rows.facts().witness.up = true;
+    if (!witness->resource().wanted) want_witness(tx, rows.cluster_id(), witness->resource().id);  // its vote counts
   } else if (witness && witness->resource().retry_ms != failover::kUnlimited) {
     row.set_big(value::kDue, static_cast<std::uint64_t>(hoped.now_ms) + std::max(witness->resource().retry_ms, 1U));
   }
@@ -89,13 +89,9 @@ membership::Derived votes_are_changed(Transaction& tx, Context context, const st
   membership::Derived derived = reconcile(rows, hosting, {OccasionKind::Decision});
   // The witness is to be online, however it was chosen, and stays so when it is none any more.
   const std::string witness = witness_of(tx, cluster_id);
-  auto row = witness.empty() ? std::nullopt : tx.read(keys::run_resource(cluster_id, witness));
-  if (row) {
-    if (row->number(value::kWanted) == 0) {  // its stop has not begun yet
-      row->set_number(value::kWanted, 1);
-      tx.write(keys::run_resource(cluster_id, witness), *row);
-    }
-    set_persistent_state(tx, keys::reg_resource(cluster_id, witness), true);
+  const auto row = witness.empty() ? std::nullopt : tx.read(keys::run_resource(cluster_id, witness));
+  if (row && !is_stopped_witness(*row)) {
+    want_witness(tx, cluster_id, witness);
     hosting.put_on_agenda(row->text(value::kGroup));
   }
   return derived;

@@ -13,6 +13,7 @@
 #include "model/keys.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/groups/group_rows.hpp"
+#include "model/state/nodes/quorum.hpp"
 #include "model/state/nodes/release_defaults.hpp"
 #include "model/state/nodes/releases.hpp"
 #include "model/state/objects/object_names.hpp"
@@ -49,8 +50,8 @@ Status change_resource(Context context, const std::string& cluster_id, const std
 // The same for a command to the planner, whose answer gets its cause.
 template <class Body>
 Status command_resource(Context context, const std::string& cluster_id, const std::string& id, Body&& body) {
-  return change_resource(context, cluster_id, id, [&](Transaction&, Hosting& hosting, HostedResource& member) {
-    const Error answer = body(hosting, member);
+  return change_resource(context, cluster_id, id, [&](Transaction& tx, Hosting& hosting, HostedResource& member) {
+    const Error answer = body(tx, hosting, member);
     return with_cause(answer, member.group, member.at, hosting.world());
   });
 }
@@ -176,7 +177,7 @@ Status delete_resource(Context context, const std::string& cluster_id, const std
 
 Status online_resource(Context context, const std::string& cluster_id, const std::string& id,
                        const failover::Wish& wish) {
-  return command_resource(context, cluster_id, id, [&](Hosting& hosting, HostedResource& member) {
+  return command_resource(context, cluster_id, id, [&](Transaction&, Hosting& hosting, HostedResource& member) {
     const Error refused = failover::start(member.group, member.at, hosting.world(), wish);
     if (refused != Error::None) return refused;
     hosting.advance(member.group);
@@ -186,8 +187,9 @@ Status online_resource(Context context, const std::string& cluster_id, const std
 
 Status offline_resource(Context context, const std::string& cluster_id, const std::string& id,
                         const failover::Wish& wish) {
-  return command_resource(context, cluster_id, id, [&](Hosting& hosting, HostedResource& member) {
-    const Error refused = failover::stop(member.group, member.at, hosting.world(), wish);
+  return command_resource(context, cluster_id, id, [&](Transaction& tx, Hosting& hosting, HostedResource& member) {
+    Error refused = member.resource().is_witness ? objection_to_stop_of_witness(tx, cluster_id) : Error::None;
+    if (refused == Error::None) refused = failover::stop(member.group, member.at, hosting.world(), wish);
     if (refused != Error::None) return refused;
     hosting.advance(member.group);
     return failover::outcome_of_stop(member.group, member.at);
@@ -195,7 +197,7 @@ Status offline_resource(Context context, const std::string& cluster_id, const st
 }
 
 Status fail_resource(Context context, const std::string& cluster_id, const std::string& id, Error status) {
-  return command_resource(context, cluster_id, id, [&](Hosting& hosting, HostedResource& member) {
+  return command_resource(context, cluster_id, id, [&](Transaction&, Hosting& hosting, HostedResource& member) {
     const Error refused = failover::fail(member.group, member.at, status, hosting.world());
     if (refused == Error::None) hosting.advance(member.group);
     return refused;
@@ -203,7 +205,7 @@ Status fail_resource(Context context, const std::string& cluster_id, const std::
 }
 
 Status restart_resource(Context context, const std::string& cluster_id, const std::string& id) {
-  return command_resource(context, cluster_id, id, [&](Hosting& hosting, HostedResource& member) {
+  return command_resource(context, cluster_id, id, [&](Transaction&, Hosting& hosting, HostedResource& member) {
     const Error refused = failover::restart(member.group, member.at, hosting.world());
     if (refused != Error::None) return refused;
     hosting.advance(member.group);

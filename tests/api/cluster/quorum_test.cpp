@@ -84,9 +84,9 @@ TEST_F(QuorumResource, is_not_deleted_while_it_is_one) {
   EXPECT_EQ(DeleteClusterResource(disk_.get()), kSuccess);
 }
 
-TEST_F(QuorumResource, is_not_taken_offline_nor_from_a_node) {
+TEST_F(QuorumResource, that_decides_alone_is_not_taken_offline_nor_from_a_node) {
   const Node second = node("N2");
-  ASSERT_EQ(choose(disk_, CLUS_HYBRID_QUORUM), kSuccess);
+  ASSERT_EQ(choose(disk_, CLUS_LEGACY_QUORUM), kSuccess);
   EXPECT_EQ(OfflineClusterResource(disk_.get()), DWORD{ERROR_INVALID_OPERATION_ON_QUORUM});
   EXPECT_EQ(OfflineClusterResourceEx(disk_.get(), CLUSAPI_RESOURCE_OFFLINE_DO_NOT_UPDATE_PERSISTENT_STATE, nullptr, 0),
             DWORD{ERROR_INVALID_OPERATION_ON_QUORUM});

@@ -132,8 +132,8 @@ void check_quorum(const Index& index, Object& cluster) {
     return;
   }
   const Object& witness = *index.find(Sort::Resource, cluster.witness);
-  if (index.container_of(witness).type != kCoreType || witness.offline)
-    refuse(cluster.place_of("witness"), "a witness has to be online, and in the core group, Cluster Group");
+  if (index.container_of(witness).type != kCoreType)
+    refuse(cluster.place_of("witness"), "a witness has to be in the core group, Cluster Group");
   if (witness.core) refuse(witness.place_of("core"), "a witness is always a core resource; leave it out");
   if (!cluster.folder.starts_with('\\')) cluster.folder.insert(0, 1, '\\');
   if (witness.type != kDiskType && cluster.places.contains("folder"))

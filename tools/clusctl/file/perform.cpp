@@ -310,6 +310,8 @@ void Performance::choose_witness() {
   tasks::set_witness(task_caller(), tasks::Handle(cluster_),
                      {tasks::WitnessRequest::Kind::Resource, wanted_.witness, wanted_.folder, wanted_.witness_only,
                       tasks::Defaults::Minimal});
+  if (Index(wanted_).find(Sort::Resource, wanted_.witness)->offline)
+    stop(Opened(cluster_, Sort::Resource, wanted_.witness));
 }
 
 void Performance::retire_nodes() {

@@ -252,7 +252,8 @@ class Survey {
     resource.type = opened.ask_text(CLCTL_GET_RESOURCE_TYPE);
     const bool is_wanted = number_of(read_object(opened, resource), "PersistentState") != 0;
     const auto state = GetClusterResourceState(opened.resource(), nullptr, nullptr, nullptr, nullptr);
-    resource.offline = is_offline(is_wanted, state, may_start) && !same_name(name, cluster_.witness);
+    resource.offline = same_name(name, cluster_.witness) ? !is_wanted && state == ClusterResourceOffline
+                                                         : is_offline(is_wanted, state, may_start);
     resource.is_failed = state == ClusterResourceFailed;
     resource.owners = owners_unless_all(opened.resource());
     return resource;

@@ -75,13 +75,15 @@ void MembershipRows::read_site_votes() {
   for (Node& node : facts_.nodes) node.weight = node.vote = site->weight_of(node.number);
 }
 
-// A witness that is only offline, as everything is without quorum, is there to be taken.
+// A witness that is only offline, as everything is without quorum, is there to be taken. One that a caller has stopped
+// counts as a failed one does.
 void MembershipRows::read_witness(const Record& quorum_row) {
   const std::string id = witness_of(tx_, cluster_id_);
   const auto resource = id.empty() ? std::nullopt : tx_.read(keys::run_resource(cluster_id_, id));
   if (!resource) return;
   const bool has_failed = resource->number(value::kState) == static_cast<std::uint32_t>(ResourceState::Failed);
-  facts_.witness = {true, facts_.has_quorum ? !has_failed : quorum_row.number(value::kWitnessLost) == 0};
+  const bool serves = !has_failed && !is_stopped_witness(*resource);
+  facts_.witness = {true, facts_.has_quorum ? serves : quorum_row.number(value::kWitnessLost) == 0};
   witness_due_ms_ = time_in(*resource, value::kDue);
   if (const auto group = tx_.read(keys::run_group(cluster_id_, resource->text(value::kGroup))))
     facts_.witness_owner = group->number(value::kOwner);

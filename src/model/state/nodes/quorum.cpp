@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "base/cause.hpp"
 #include "model/keys.hpp"
 #include "model/state/nodes/membership_rows.hpp"
+#include "model/state/nodes/shifts.hpp"
 #include "model/state/nodes/site_voters.hpp"
 #include "model/state/nodes/witness.hpp"
 #include "model/state/objects/objects.hpp"
@@ -60,6 +62,19 @@ bool decides_votes(std::string_view path, std::string_view value) {
          path.find('\\', cut + 1) == std::string_view::npos && same_name(value, kNodeWeight);
 }
 
+// The message of the error forbids every stop, but lab 3 of Microsoft's course AZ-801 takes a disk witness offline.
+Error objection_to_stop_of_witness(Transaction& tx, const std::string& cluster_id) {
+  if (is_real(tx, cluster_id))
+    return cause::keep(Error::InvalidOperationOnQuorum,
+                       "The witness of a real cluster is online while its machine votes. Stop the daemon there instead.");
+  MembershipRows rows(tx, cluster_id);
+  rows.facts().witness.up = false;
+  if (membership::members_decide(rows.facts())) return Error::None;
+  return cause::keep(Error::InvalidOperationOnQuorum,
+                     "The cluster would lose its quorum without the witness. Start more nodes, or choose another quorum type.");
+}
+
+// Source: the message of ERROR_CLUSTER_INVALID_NODE_WEIGHT.
 Error objection_to_weight(Transaction& tx, const std::string& cluster_id, const Record& before, const Record& after) {
   const std::uint32_t weight = after.number(kNodeWeight, 1);
   if (weight == before.number(kNodeWeight, 1) || SiteVotes::read(tx, cluster_id)) return Error::None;

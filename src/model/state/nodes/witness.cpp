@@ -1,6 +1,9 @@
 #include "model/state/nodes/witness.hpp"
 
 #include "model/keys.hpp"
+#include "model/state/groups/group_rows.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/resources/resource_rows.hpp"
 #include "model/state/resources/standard_types.hpp"
 
 namespace clus::model {
@@ -9,6 +12,8 @@ namespace {
 using quorum_key::kDevicePath;
 using quorum_key::kResource;
 using quorum_key::kType;
+
+constexpr char kWitnessStopped[] = "WitnessStopped";
 
 }  // namespace
 
@@ -41,6 +46,22 @@ std::string witness_of(Transaction& tx, const std::string& cluster_id) {
 
 bool is_witness(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
   return witness_of(tx, cluster_id) == resource_id;
+}
+
+bool is_stopped_witness(const Record& row) {
+  return row.number(kWitnessStopped) != 0 && row.number(value::kWanted) == 0;
+}
+
+void put_stopped_witness(Record& row, bool is_stopped) { put_number(row, kWitnessStopped, is_stopped ? 1 : 0); }
+
+void want_witness(Transaction& tx, const std::string& cluster_id, const std::string& witness_id) {
+  const std::string key = keys::run_resource(cluster_id, witness_id);
+  if (auto row = tx.read(key); row && row->number(value::kWanted) == 0) {
+    row->set_number(value::kWanted, 1);
+    put_stopped_witness(*row, false);
+    tx.write(key, *row);
+  }
+  set_persistent_state(tx, keys::reg_resource(cluster_id, witness_id), true);
 }
 
 }  // namespace clus::model

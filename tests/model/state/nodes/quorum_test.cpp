@@ -269,10 +269,35 @@ TEST_F(ClusterQuorum, key_of_the_registry_is_what_was_chosen) {
   set_text("Quorum", "Resource", witness);
   EXPECT_EQ(quorum_choice(context_, c_)->resource, "R");
   EXPECT_EQ(votes(), "110");
-  EXPECT_EQ(offline_resource(context_, c_, witness, {}).error(), Error::InvalidOperationOnQuorum);
+  EXPECT_EQ(delete_resource(context_, c_, witness).error(), Error::QuorumResource);
   set_text("Quorum", "Resource", "no such");
   EXPECT_EQ(votes(), "100");
   EXPECT_EQ(offline_resource(context_, c_, witness, {}).error(), Error::None);
+}
+
+TEST_F(ClusterQuorum, stopped_witness_stays_offline_and_hands_over_its_vote) {
+  const std::string witness = make_witness();
+  ASSERT_EQ(*add_member(context_, c_, "attempt", "N4"), 4u);
+  ASSERT_TRUE(member_up(context_, c_, "attempt", 4));
+  ASSERT_EQ(offline_resource(context_, c_, witness, {}).error(), Error::None);
+  EXPECT_EQ(votes(), "1110");
+  set_value("", kYieldingNode, 2);
+  EXPECT_EQ(after_down({1}), "0111");
+  EXPECT_EQ(after_up({1}), "1011");
+  EXPECT_EQ(resource_status(context_, c_, witness)->state, ResourceState::Offline);
+  ASSERT_EQ(online_resource(context_, c_, witness, {}).error(), Error::None);
+  EXPECT_EQ(votes(), "1111");
+}
+
+TEST_F(ClusterQuorum, stopped_witness_saves_no_quorum_and_starts_when_the_cluster_forms_again) {
+  const std::string witness = make_witness();
+  EXPECT_EQ(after_down({3}), "110");
+  ASSERT_EQ(offline_resource(context_, c_, witness, {}).error(), Error::None);
+  EXPECT_EQ(after_down({2}), "110 lost");
+  EXPECT_EQ(after_up({2}), "110");
+  EXPECT_EQ(resource_status(context_, c_, witness)->state, ResourceState::Online);
+  EXPECT_EQ(after_down({2}), "110");
+  EXPECT_EQ(offline_resource(context_, c_, witness, {}).error(), Error::InvalidOperationOnQuorum);
 }
 
 TEST_F(ClusterQuorum, witness_stays_online_when_its_group_goes_offline) {
