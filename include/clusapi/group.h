@@ -291,10 +291,10 @@ typedef DWORD(WINAPI *PCLUSAPI_CLUSTER_GROUP_CLOSE_ENUM)(HGROUPENUM hGroupEnum);
 
 /* The nodes that a group prefers, in place of those it preferred so far.
  *   NodeCount  of NodeList; 0: it prefers none any more.
- *   NodeList   handles of nodes of the group's cluster, the best first, none twice; they stay open. May be null with a
- *              count of 0.
- * Returns ERROR_SUCCESS, ERROR_INVALID_PARAMETER (a null list with a count, more than the cluster has nodes, a node
- * twice or of another cluster), ERROR_CLUSTER_NODE_NOT_FOUND (5042: evicted meanwhile), ERROR_GROUP_NOT_FOUND,
+ *   NodeList   handles of nodes of the group's cluster, the best first; they stay open. A repeated node keeps its first
+ *              place. May be null with a count of 0.
+ * Returns ERROR_SUCCESS, ERROR_INVALID_PARAMETER (a null list with a count, more than twice the cluster's nodes, a node
+ * of another cluster), ERROR_CLUSTER_NODE_NOT_FOUND (5042: evicted meanwhile), ERROR_GROUP_NOT_FOUND,
  * ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (a group opened for reading), RPC_S_SERVER_UNAVAILABLE,
  * ERROR_INVALID_STATE, or what the state folder says. Nothing moves for it. Ex: the reason goes to the log. From any
  * thread.

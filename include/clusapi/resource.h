@@ -502,11 +502,11 @@ typedef DWORD(WINAPI *PCLUSAPI_FAIL_CLUSTER_RESOURCE_EX)(HRESOURCE hResource, LP
 
 /* Takes a resource, with all that need it, offline, and online again unless its persistent state is offline.
  *   dwFlags  reserved and ignored.
- * Returns ERROR_SUCCESS, ERROR_IO_PENDING (997), ERROR_INVALID_STATE (5023: it is not online), ERROR_RESOURCE_FAILED (5038: it did not come online
+ * Returns ERROR_SUCCESS, ERROR_IO_PENDING (997), ERROR_INVALID_STATE (5023: it is pending), ERROR_RESOURCE_FAILED (5038: it did not come online
  * again), ERROR_SHARING_PAUSED (70: it would not start there again), ERROR_RESOURCE_NOT_FOUND, ERROR_INVALID_HANDLE,
  * ERROR_ACCESS_DENIED (a handle for reading),
  * RPC_S_SERVER_UNAVAILABLE, ERROR_INVALID_STATE.
- * Source: Microsoft Learn, "RestartClusterResource function". Silent there: flags and codes. */
+ * Source: Microsoft Learn, "RestartClusterResource function"; MS-CMRP 3.1.4.2.142. Silent there: flags and codes. */
 DWORD WINAPI RestartClusterResource(HRESOURCE hResource, DWORD dwFlags);
 typedef DWORD(WINAPI *PCLUSAPI_RESTART_CLUSTER_RESOURCE)(HRESOURCE hResource, DWORD dwFlags);
 DWORD WINAPI RestartClusterResourceEx(HRESOURCE hResource, DWORD dwFlags, LPCWSTR lpszReason);

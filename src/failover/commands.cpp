@@ -12,7 +12,9 @@
 namespace clus::failover {
 namespace {
 
-// None: the group can go there.
+// Sources: a section such as .53 is MS-CMRP 3.1.4.2.53, and "message" is the text of the error in winerror.h.
+
+// None: the group can go there. All are in .53, but for links (ours, in real clusters) and rules (.50).
 Error objection(const Group& group, const World& world, NodeNumber node, bool ignores_rules) {
   if (!world.find(node)) return Error::NodeNotFound;
   if (!world.is_up(node)) return Error::HostNodeNotAvailable;
@@ -84,6 +86,7 @@ Result<NodeNumber> node_for_alternative(const Group& group, std::size_t resource
 
 // ---- a group --------------------------------------------------------------------------------------------------------
 
+// Sources: .50; GroupMoving by its message. The page of OnlineClusterGroup lets it fail for a node that does not suit.
 Error start(Group& group, const World& world, const Destination& to) {
   Place& place = group.place;
   if (place.is_moving()) return Error::GroupMoving;
@@ -115,6 +118,7 @@ void terminate(Group& group, const World& world) {
     if (!group.resources[*i].is_stuck) running.terminate(*i);
 }
 
+// Sources: .52 and .131; GroupMoving by its message. LockedFromMoving refuses what its name says.
 Error move(Group& group, const World& world, const Destination& to) {
   Place& place = group.place;
   if (place.is_moving()) return Error::GroupMoving;
@@ -134,6 +138,7 @@ Error move(Group& group, const World& world, const Destination& to) {
   return Error::None;
 }
 
+// Source: .133.
 Error cancel(Group& group) {
   if (!group.place.is_moving()) return Error::InvalidState;
   group.place.give_up();
@@ -143,6 +148,7 @@ Error cancel(Group& group) {
 
 // ---- a resource -----------------------------------------------------------------------------------------------------
 
+// Sources: .18; .25 for the owners. A start without its network or a required provider could only fail.
 Error start(Group& group, std::size_t resource, const World& world, const Wish& wish) {
   Place& place = group.place;
   if (is_going_offline(group.resources[resource])) return Error::InvalidState;
@@ -174,6 +180,7 @@ Error start(Group& group, std::size_t resource, const World& world, const Wish& 
   return Error::None;
 }
 
+// Source: .19.
 Error stop(Group& group, std::size_t resource, const World& world, const Wish& wish) {
   if (is_pending(group.resources[resource].state)) return Error::InvalidState;
   if (!wish.ignores_locks && lock_at_or_above(group, resource)) return Error::ResourceLocked;
@@ -198,14 +205,18 @@ Error stop(Group& group, std::size_t resource, const World& world, const Wish& w
   return Error::None;
 }
 
+// By .142, it is a stop and a return to the persistent state, so it has only the refusals of those.
 Error restart(Group& group, std::size_t resource, const World& world) {
-  if (group.resources[resource].state != ResourceState::Online) return Error::InvalidState;
+  if (is_pending(group.resources[resource].state)) return Error::InvalidState;
   if (!persists(group, group.resources[resource])) return stop(group, resource, world, Wish{.lasts = false});
+  if (group.resources[resource].state != ResourceState::Online)
+    return start(group, resource, world, Wish{.lasts = false});
   if (!may_start_on(group.resources[resource], world, group.place.owner())) return Error::SharingPaused;
   group.resources[resource].restarting = true;
   return Error::None;
 }
 
+// Source: .17.
 Error fail(Group& group, std::size_t resource, Error status, const World& world) {
   const ResourceState state = group.resources[resource].state;
   if (!is_active(state)) return Error::InvalidState;

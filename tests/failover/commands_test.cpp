@@ -127,6 +127,14 @@ TEST_F(Command, restart_is_also_of_all_that_need_it) {
   EXPECT_EQ(states(), (States{S::Online, S::Online, S::Online, S::Online}));
 }
 
+TEST_F(Command, restart_brings_a_failed_resource_to_its_persistent_state) {
+  add("a", {}, S::Failed).action = RestartAction::None;
+  add("b", {}, S::Failed).persistent_state = kStopped;
+  for (const std::size_t each : {0U, 1U}) EXPECT_EQ(restart(group_, each, world_), Error::None);
+  play();
+  EXPECT_EQ(states(), (States{S::Online, S::Offline}));
+}
+
 // ---- what is refused ------------------------------------------------------------------------------------------------
 
 // By the state of the resource that a command is for, as the protocol has it.
@@ -138,8 +146,8 @@ struct Answers {
 void PrintTo(const Answers& row, std::ostream* out) { *out << row.name; }
 const Answers kAnswers[] = {
     {"online", S::Online, Error::None, Error::None, Error::None, Error::None},
-    {"offline", S::Offline, Error::None, Error::None, Error::InvalidState, Error::InvalidState},
-    {"failed", S::Failed, Error::None, Error::None, Error::InvalidState, Error::InvalidState},
+    {"offline", S::Offline, Error::None, Error::None, Error::InvalidState, Error::None},
+    {"failed", S::Failed, Error::None, Error::None, Error::InvalidState, Error::None},
     {"coming_online", S::OnlinePending, Error::None, Error::InvalidState, Error::None, Error::InvalidState},
     {"going_offline", S::OfflinePending, Error::InvalidState, Error::InvalidState, Error::None, Error::InvalidState},
 };

@@ -9,12 +9,12 @@ using namespace clus::api;
 
 namespace {
 
-// No node counts twice, so no list is longer than the cluster has nodes; nothing is read behind that.
+// A list may name the best nodes, and then all of them. A count beyond that is taken for a mistake, and nothing is read.
 Result<std::vector<std::uint32_t>> read_nodes(const ClusterObject& cluster, DWORD count, HNODE* nodes) {
   if (count != 0 && !nodes) return Error::InvalidParameter;
   const auto view = cluster.look();
   if (!view) return view.error();
-  if (count > (*view)->nodes.size()) return Error::InvalidParameter;
+  if (count > 2 * (*view)->nodes.size()) return Error::InvalidParameter;
   std::vector<std::uint32_t> numbers;
   for (DWORD i = 0; i < count; ++i) {
     const auto node = node_of(nodes[i]);

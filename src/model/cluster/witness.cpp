@@ -32,6 +32,7 @@ bool is_disk(std::string_view type_name) {
   return type && type->resource_class == ResourceClass::Storage;
 }
 
+// Sources: MS-CMRP 3.1.4.2.7, and for a resource with providers 3.1.4.2.20.
 Error objection(const HostedResource& chosen) {
   if (!can_be_witness(chosen.resource().type)) return Error::NotQuorumCapable;
   if (chosen.resource().state != ResourceState::Online) return Error::ResourceNotOnline;
@@ -156,6 +157,7 @@ Result<QuorumChoice> quorum_choice(Context context, const std::string& cluster_i
   return found;
 }
 
+// Source of the refusals: MS-CMRP 3.1.4.2.7. A shared volume cannot leave its group for the core group (3.1.4.2.26).
 Status choose_quorum(Context context, const std::string& cluster_id, const std::string& resource_id,
                      const std::optional<std::string>& path, std::uint32_t type) {
   const Status chosen = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {

@@ -46,6 +46,7 @@ bool is_draining(Transaction& tx, const std::string& cluster_id, std::uint32_t n
   });
 }
 
+// Sources of the refusals: MS-CMRP 3.1.4.2.70, 125 and 126.
 Status pause_node(Context context, const std::string& cluster_id, std::uint32_t number, const Drain& drain) {
   const Status paused = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     if (const auto cluster = complete_cluster(tx, cluster_id); !cluster) return cluster.error();
@@ -75,6 +76,7 @@ Status pause_node(Context context, const std::string& cluster_id, std::uint32_t 
   return paused && drain.wanted ? left_in_doubt(settled(context, cluster_id, number).error()) : paused;
 }
 
+// Source of the refusals: MS-CMRP 3.1.4.2.127.
 Status resume_node(Context context, const std::string& cluster_id, std::uint32_t number, DrainedGroups groups) {
   const Status resumed = run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     if (const auto cluster = complete_cluster(tx, cluster_id); !cluster) return cluster.error();

@@ -48,7 +48,7 @@ Status change(Context context, const std::string& cluster_id, const GroupOrSet& 
 }
 
 // What speaks against the dependencies as they are now, with those of `dependent` changed. A set waits through its
-// groups.
+// groups. Source: MS-CMRP 3.1.4.2.153 and 157.
 Error objection(GroupGraph& graph, const GroupOrSet& dependent) {
   if (!dependent.is_set) return graph.is_in_circle(dependent.id) ? Error::CircularDependency : Error::None;
   const auto is_empty = [&](const std::string& id) {
@@ -86,6 +86,7 @@ std::string with_round_brackets(std::string text) {
 
 }  // namespace
 
+// Sources: MS-CMRP 3.1.4.2.154, and the page of AddClusterGroupSetDependency, which allows one provider set.
 Status add_group_dependency(Context context, const std::string& cluster_id, const GroupOrSet& dependent,
                             const GroupOrSet& provider) {
   return change(context, cluster_id, dependent, Providers::AreAdded, [&](Transaction& tx, GroupGraph& graph) -> Status {

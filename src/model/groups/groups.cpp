@@ -210,6 +210,7 @@ Status online_with_providers(Context context, const std::string& cluster_id, con
   return begun;
 }
 
+// Source of the refusals: MS-CMRP 3.1.4.2.51.
 Status offline_group(Context context, const std::string& cluster_id, const std::string& id, bool ignores_locks) {
   return begin(context, cluster_id, id, 0, [&](Transaction& tx, Hosting& hosting, Group& group) -> Error {
     if (is_special_group(tx, cluster_id, id)) return refusal::kSpecialGroup;

@@ -68,16 +68,18 @@ Status change_possible(Context context, const std::string& cluster_id, const std
 
 }  // namespace
 
+// MS-CMRP 3.1.4.2.55 refuses a special group and an unknown node, and accepts any other list.
 Status set_preferred_owners(Context context, const std::string& cluster_id, const std::string& group_id,
                             const std::vector<std::uint32_t>& nodes) {
-  if (std::set(nodes.begin(), nodes.end()).size() != nodes.size()) return Error::InvalidParameter;
   return change_conditions(context, cluster_id, [&](Transaction& tx, Hosting& hosting) -> Status {
     const std::string key = keys::reg_group(cluster_id, group_id);
     auto group = tx.read(key);
     if (!group) return refusal::kGroupGone;
     if (group->number("GroupType") == kGroupTypeSharedVolume) return refusal::kSpecialGroup;
     Nodes list;
+    std::set<std::uint32_t> seen;
     for (const std::uint32_t node : nodes) {
+      if (!seen.insert(node).second) continue;
       list.push_back(std::to_string(node));
       if (!tx.read(node_key(cluster_id, list.back()))) return Error::NodeNotFound;
     }
@@ -88,6 +90,7 @@ Status set_preferred_owners(Context context, const std::string& cluster_id, cons
   });
 }
 
+// Source: MS-CMRP 3.1.4.2.24.
 Status add_possible_owner(Context context, const std::string& cluster_id, const std::string& resource_id,
                           std::uint32_t node) {
   const std::string added = std::to_string(node);
@@ -99,6 +102,8 @@ Status add_possible_owner(Context context, const std::string& cluster_id, const 
   });
 }
 
+// Sources: MS-CMRP 3.1.4.2.25, and the message of InvalidOperationOnQuorum. None covers the last owner, whose removal
+// would do the opposite: an empty list allows every node.
 Status remove_possible_owner(Context context, const std::string& cluster_id, const std::string& resource_id,
                              std::uint32_t node) {
   const std::string removed = std::to_string(node);

@@ -9,7 +9,7 @@
 
 namespace clus::model {
 
-// The best first; none: the group prefers none. GroupNotFound, NodeNotFound; InvalidParameter: one of them twice.
+// The best first; none: the group prefers none. A repeated node keeps its first place. GroupNotFound, NodeNotFound.
 Status set_preferred_owners(Context context, const std::string& cluster_id, const std::string& group_id,
                             const std::vector<std::uint32_t>& nodes);
 

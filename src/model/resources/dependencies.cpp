@@ -72,7 +72,7 @@ class Graph : public DependencyGraph {
     return find_nearest(id, [this](const std::string& at) { return providers(at); }, wanted);
   }
 
-  // None: `id` may depend on `on`.
+  // None: `id` may depend on `on`. Source: MS-CMRP 3.1.4.2.20, 22 and 109.
   Error objection(const std::string& id, const std::string& on) {
     const std::string witness = witness_of(tx_, cluster_id_);
     if (id == witness || on == witness) return Error::DependencyNotAllowed;
@@ -80,7 +80,7 @@ class Graph : public DependencyGraph {
     return group_of(id) == group_of(on) ? Error::None : Error::InvalidParameter;
   }
 
-  // It is online, and would have to stop for what it is to depend on.
+  // It is online, and would have to stop for what it is to depend on (MS-CMRP 3.1.4.2.20 and 109).
   bool would_stop(const std::string& id) {
     if (state_of(id) == ResourceState::OnlinePending) return true;
     if (state_of(id) != ResourceState::Online) return false;
@@ -229,6 +229,7 @@ Status add_dependency(Context context, const std::string& cluster_id, const std:
   });
 }
 
+// Source of the refusals: MS-CMRP 3.1.4.2.21.
 Status remove_dependency(Context context, const std::string& cluster_id, const std::string& id, const std::string& on) {
   return change_graph(context, cluster_id, id, [&](Graph& graph, Rest& rest, bool& needs_look) -> Status {
     if (!graph.resource(on)) return refusal::kResourceGone;

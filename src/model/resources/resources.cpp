@@ -206,8 +206,12 @@ Status fail_resource(Context context, const std::string& cluster_id, const std::
 
 Status restart_resource(Context context, const std::string& cluster_id, const std::string& id) {
   return command_resource(context, cluster_id, id, [&](Transaction&, Hosting& hosting, HostedResource& member) {
+    const bool was_online = member.resource().state == ResourceState::Online;
     const Error refused = failover::restart(member.group, member.at, hosting.world());
     if (refused != Error::None) return refused;
+    if (!was_online)
+      context.strict.advise("RestartClusterResource", "Resource \"" + member.resource().name + "\" is not online.",
+                            "Use OnlineClusterResource for such a resource.");
     hosting.advance(member.group);
     if (!member.resource().wanted) return failover::outcome_of_stop(member.group, member.at);
     return failover::outcome_of_start(member.group, member.at, hosting.world());
@@ -216,6 +220,8 @@ Status restart_resource(Context context, const std::string& cluster_id, const st
 
 // ---- to another group -----------------------------------------------------------------------------------------------------
 
+// Sources: MS-CMRP 3.1.4.2.26; the page of ChangeClusterResourceGroup, which asks for one owner of both groups in every
+// state; the message of GroupMoving. docs/reference/setup-refusals.md has that of the core resources.
 Status change_resource_group(Context context, const std::string& cluster_id, const std::string& id, const std::string& group_id,
                              NewGroup kind) {
   return change_resource(context, cluster_id, id, [&](Transaction& tx, Hosting& hosting, HostedResource& member) {

@@ -57,14 +57,17 @@ TEST_F(Owners, preferred_ones_come_in_their_order) {
   EXPECT_EQ(GetLastError(), kUntouched);
 }
 
+TEST_F(Owners, repeated_preferred_one_keeps_its_first_place) {
+  EXPECT_EQ(prefer({node(2), node(1), node(2), node(3)}), DWORD{ERROR_SUCCESS});
+  EXPECT_EQ(preferred(), (Names{"N2", "N1", "N3"}));
+}
+
 TEST_F(Owners, preferred_ones_that_cannot_be_are_refused) {
   const Cluster other = create("C2", {"M1"});
   const Node stranger = open_node(other, "M1");
   HNODE list[] = {node(1), node(2), node(3), node(1)};
-  EXPECT_EQ(SetClusterGroupNodeList(group_.get(), 4, list), DWORD{ERROR_INVALID_PARAMETER});
   EXPECT_EQ(SetClusterGroupNodeList(group_.get(), 0xFFFFFFFF, list), DWORD{ERROR_INVALID_PARAMETER});
   EXPECT_EQ(SetClusterGroupNodeList(group_.get(), 1, nullptr), DWORD{ERROR_INVALID_PARAMETER});
-  EXPECT_EQ(prefer({node(1), node(1)}), DWORD{ERROR_INVALID_PARAMETER});
   EXPECT_EQ(prefer({stranger.get()}), DWORD{ERROR_INVALID_PARAMETER});
   EXPECT_EQ(prefer({nullptr}), DWORD{ERROR_INVALID_HANDLE});
   EXPECT_EQ(prefer({reinterpret_cast<HNODE>(group_.get())}), DWORD{ERROR_INVALID_HANDLE});

@@ -217,7 +217,8 @@ TEST_F(ResourceOperation, restarts_with_what_needs_it) {
   make_web();
   const Resource app = new_resource(web_, "App"), disk = new_resource(web_, "Disk");
   depend(app, disk);
-  EXPECT_EQ(RestartClusterResource(disk.get(), 0), DWORD{ERROR_INVALID_STATE});
+  EXPECT_EQ(RestartClusterResource(disk.get(), 0), kSuccess);
+  EXPECT_EQ(state(disk), ClusterResourceOffline) << "its persistent state";
   ASSERT_EQ(OnlineClusterResource(app.get()), kSuccess);
   EXPECT_EQ(RestartClusterResourceEx(disk.get(), 0, nullptr), kPending);
   EXPECT_EQ(state(app), ClusterResourceOfflinePending);

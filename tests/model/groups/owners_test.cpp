@@ -59,7 +59,6 @@ TEST_F(Owners, preferred_ones_are_kept_in_their_order_until_there_are_others) {
 TEST_F(Owners, preferred_ones_that_cannot_be_change_nothing) {
   ASSERT_TRUE(prefer({1}));
   const auto before = everything();
-  EXPECT_EQ(prefer({1, 2, 1}).error(), Error::InvalidParameter);
   EXPECT_EQ(prefer({2, 9}).error(), Error::NodeNotFound);
   EXPECT_EQ(set_preferred_owners(context_, plan_.cluster_id, "no-such-group", {1}).error(), refusal::kGroupGone);
   EXPECT_EQ(set_preferred_owners(context_, "no-cluster", "g", {1}).error(), Error::RpcServerUnavailable);
