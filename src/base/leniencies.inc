@@ -24,7 +24,7 @@
  "It lists that cluster",
  "It omits it"},
 {"early-add",
- "`AddClusterNode` within 30 seconds of `CreateCluster`, except by `clusctl` or PowerShell",
+ "`AddClusterNode` within 30 seconds of `CreateCluster`, except by `clusctl` or PowerShell, or in a cluster that `clusctl` or a fixture created",
  "`ERROR_CLUSTER_JOIN_IN_PROGRESS`",
  "Succeeds with an advisory"},
 {"eviction-error",

@@ -31,7 +31,7 @@ model::Plan with_ids(model::Plan plan, const Environment& environment, const std
     plan.release = environment.config.release;
   }
   model::complete_plan(plan, environment.clock, environment.random);
-  plan.created_ms = environment.clock.now();
+  plan.created_ms = environment.clock.now() - plan.age_ms;
   plan.attempt_id = attempt_id;
   plan.of_machines = environment.of_machines;
   return plan;

@@ -20,8 +20,8 @@ std::string hint_at_wide_literal(const std::string& text) {
 }
 
 // With the text that the member has.
-Error refuse_text(Error error, const std::string& member, const std::string& text, const std::string& reason) {
-  return refuse(error, member + " is \"" + text + "\"", reason + hint_at_wide_literal(text));
+Error refuse_text(const CreateRequest& request, Error error, const std::string& member, const std::string& text, const std::string& reason) {
+  return refuse(error, member + " is \"" + text + "\"", request.is_of_tool ? reason : reason + hint_at_wide_literal(text));
 }
 
 std::string indexed(const char* member, std::size_t index) {
@@ -30,7 +30,7 @@ std::string indexed(const char* member, std::size_t index) {
 
 Error check_nodes(const CreateRequest& request, model::Plan& plan) {
   if (const auto wrong = find_wrong_node(request.nodes, plan.name))
-    return refuse_text(Error::InvalidName, indexed("ppszNodeNames", wrong->at), request.nodes[wrong->at], wrong->reason);
+    return refuse_text(request, Error::InvalidName, indexed("ppszNodeNames", wrong->at), request.nodes[wrong->at], wrong->reason);
   for (const std::string& node : request.nodes) plan.nodes.emplace_back(first_label(node));
   return Error::None;
 }
@@ -40,9 +40,9 @@ Error check_addresses(const CreateRequest& request, model::Plan& plan) {
   for (std::size_t i = 0; i < request.addresses.size(); ++i) {
     std::string reason;
     auto address = parse_address(request.addresses[i], reason);
-    if (!address) return refuse_text(address.error(), indexed("pIpEntries", i), request.addresses[i].text, reason);
+    if (!address) return refuse_text(request, address.error(), indexed("pIpEntries", i), request.addresses[i].text, reason);
     if (!seen.insert(address->text).second)
-      return refuse_text(Error::InvalidParameter, indexed("pIpEntries", i), address->text, "the address is given twice; remove this entry");
+      return refuse_text(request, Error::InvalidParameter, indexed("pIpEntries", i), address->text, "the address is given twice; remove this entry");
     plan.addresses.push_back(std::move(*address));
   }
   return Error::None;
@@ -139,7 +139,7 @@ Result<model::Plan> validate(const CreateRequest& request, const StrictMode& str
   model::Plan plan;
   std::string reason;
   auto name = model::check_name(request.name, reason);
-  if (!name) return refuse_text(name.error(), "lpszClusterName", request.name, reason);
+  if (!name) return refuse_text(request, name.error(), "lpszClusterName", request.name, reason);
   plan.name = *name;
   Error error = check_management(request, strict);
   if (error == Error::None) error = check_nodes(request, plan);
@@ -147,6 +147,7 @@ Result<model::Plan> validate(const CreateRequest& request, const StrictMode& str
   if (error != Error::None) return error;
   if (request.without_name) plan.addresses.clear();
   plan.domain = domain_of_request(request);
+  if (request.is_supplied) plan.age_ms = kSettlingTime_ms;
   plan.name_resource = name_resource_of(request, cloud);
   plan.cloud = static_cast<std::uint32_t>(cloud);
   plan.declines_name = request.without_name || (request.management_point == kManagementPointNone && request.addresses.empty());

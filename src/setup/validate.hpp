@@ -15,6 +15,9 @@ struct IpEntry {
   std::uint32_t prefix = 0;
 };
 
+// AddClusterNode has to wait so long after CreateCluster, says the page of the latter.
+inline constexpr std::int64_t kSettlingTime_ms = 30'000;
+
 struct CreateRequest {
   std::string name;
   std::vector<std::string> nodes;          // none: an empty cluster
@@ -23,6 +26,8 @@ struct CreateRequest {
   std::uint32_t management_point = 1;      // CLUSTER_MGMT_POINT_TYPE
   std::uint32_t management_resource = 0;   // CLUSTER_MGMT_POINT_RESTYPE
   std::string default_domain{};         // for names that have none
+  bool is_of_tool = false;                 // clusctl, a cmdlet or WMI asks, not a program's own call
+  bool is_supplied = false;                // by the test kit: it stands for an existing cluster, and has settled
 };
 
 // Returns the domain in the name of the cluster, or else of the first node that has one, or else the default.

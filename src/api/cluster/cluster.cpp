@@ -58,6 +58,8 @@ Result<void*> create(const CREATE_CLUSTER_CONFIG* config, Naming naming, const s
   const auto domain = domain_of_caller();
   if (!domain) return domain.error();
   request->default_domain = *domain;
+  request->is_of_tool = (*engine)->played_computers().is_direct();
+  request->is_supplied = (*engine)->played_computers().of_this_thread() == "";  // only clusctl is on no computer
   setup::Environment environment = (*engine)->setup();
   environment.is_administrator = is_administrator(setup::domain_of_request(*request));
   const auto link = setup::make_link((*engine)->setup());

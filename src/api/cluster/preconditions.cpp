@@ -12,8 +12,6 @@
 namespace clus::api {
 namespace {
 
-constexpr Millis kSettlingTime = 30'000;
-
 Status object_to(engine::Engine& engine, Violation violation) {
   violation.kind = WarningKind::Advisory;
   return engine.config().strict_mode().refuse(violation);
@@ -53,7 +51,7 @@ Status check_com(engine::Engine& engine) {
 }
 
 Status check_age(engine::Engine& engine, const model::ClusterView& view) {
-  if (engine.clock().now() - view.created_ms >= kSettlingTime || engine.played_computers().is_direct()) return {};
+  if (engine.clock().now() - view.created_ms >= setup::kSettlingTime_ms || engine.played_computers().is_direct()) return {};
   return object_to(engine, {Leniency{"early-add"}, Error::JoinInProgress, "AddClusterNode",
                             "less than 30 seconds after the cluster was created.",
                             "Wait that long, or pass the node to CreateCluster. A test can advance the clock."});

@@ -65,6 +65,7 @@ struct Plan {
   bool is_refused = false;                  // a phase after its last commit is going to fail the call
   ManagementPoint management_point = ManagementPoint::Cno;
   std::int64_t created_ms = 0;
+  std::int64_t age_ms = 0;  // so much earlier it counts as created
 
   struct Network { std::string id, address; std::uint32_t prefix = 0; bool v6 = false; bool dhcp = false; std::string name{};
                    bool is_for_clients = true; };
