@@ -212,7 +212,7 @@ typedef DWORD(WINAPI *PCLUSAPI_RESUME_CLUSTER_NODE)(HNODE hNode);
  *   bDrainNode        TRUE: each of them moves to another node, as MoveClusterGroup does.
  *   dwPauseFlags      CLUSAPI_NODE_PAUSE_REMAIN_ON_PAUSED_NODE_ON_MOVE_ERROR: a group that could not be moved stays.
  *                     Without it the group leaves even so, and may be offline on its new node.
- *                     CLUSAPI_NODE_AVOID_PLACEMENT and CLUSAPI_NODE_PAUSE_RETRY_DRAIN_ON_FAILURE change nothing.
+ *                     CLUSAPI_NODE_AVOID_PLACEMENT and CLUSAPI_NODE_PAUSE_RETRY_DRAIN_ON_FAILURE only cause an advisory.
  *   hNodeDrainTarget  where they go; null: each to its best node. It needs full access.
  * Returns ERROR_SUCCESS, ERROR_IO_PENDING (997: groups are on their way),
  * ERROR_CLUSTER_NODE_DOWN (5050: also a drain, and no other node is up and not paused),
@@ -233,7 +233,7 @@ typedef DWORD(WINAPI *PCLUSAPI_PAUSE_CLUSTER_NODE_EX2)(HNODE hNode, BOOL bDrainN
  *   eResumeFailbackType    DoNotFailbackGroups, FailbackGroupsImmediately, or FailbackGroupsPerPolicy: as AutoFailbackType
  *                          and their preferred owners say, whatever their failback window. Then the groups of other paused
  *                          nodes come, too.
- *   dwResumeFlagsReserved  any of the CLUSAPI_NODE_RESUME_FAILBACK flags; they change nothing.
+ *   dwResumeFlagsReserved  any of the CLUSAPI_NODE_RESUME_FAILBACK flags; they only cause an advisory.
  * Returns ERROR_SUCCESS, ERROR_CLUSTER_NODE_NOT_PAUSED (5058), ERROR_CLUSTER_NODE_NOT_FOUND, ERROR_INVALID_PARAMETER (another type,
  * unknown flags), ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (a handle for reading), RPC_S_SERVER_UNAVAILABLE,
  * ERROR_INVALID_STATE. Ex2: the reason goes to the log.

@@ -49,6 +49,7 @@ std::string key_of_rule(const Violation& violation) {
 }
 
 std::string text_of_warning(const Violation& violation) {
+  if (violation.call.empty()) return printable(violation.remedy);  // of advise_of_no_effect()
   const std::string verdict = violation.kind == WarningKind::Advisory
                                   ? "Windows may fail " + violation.call
                                   : "Windows would fail " + violation.call + " with " + error_in_words(violation.error);
@@ -85,6 +86,10 @@ void StrictMode::warn(const Violation& violation) const {
 
 void StrictMode::advise(const std::string& call, const std::string& reason, const std::string& remedy) const {
   warn({.call = call, .reason = reason, .remedy = remedy, .kind = WarningKind::Advisory});
+}
+
+void StrictMode::advise_of_no_effect(const std::string& setting, const std::string& why) const {
+  advise({}, {}, setting + " has no effect, because " + why + ".");
 }
 
 std::vector<StrictWarning> read_strict_warnings(std::string_view state_dir, WarningKind kind) {

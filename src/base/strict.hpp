@@ -41,6 +41,9 @@ struct StrictMode {
 
   // Records an advisory in either mode, for a call that Windows is only suspected to refuse.
   void advise(const std::string& call, const std::string& reason, const std::string& remedy) const;
+
+  // Records an advisory in either mode: "SETTING has no effect, because WHY."
+  void advise_of_no_effect(const std::string& setting, const std::string& why) const;
 };
 
 struct StrictWarning {

@@ -58,7 +58,7 @@ clus_model_room(state
           nodes/real_networks.cpp nodes/releases.cpp nodes/votes.cpp nodes/shifts.cpp nodes/witness.cpp
           nodes/resiliency.cpp nodes/node_facts.cpp
           nodes/network_members.cpp nodes/site_voters.cpp nodes/fences.cpp nodes/agent_probes.cpp
-          objects/key_values.cpp objects/object_names.cpp objects/objects.cpp
+          objects/key_values.cpp objects/object_names.cpp objects/objects.cpp objects/unsimulated.cpp
           objects/private_values.cpp objects/status.cpp resources/backup_mode.cpp
           resources/order_rows.cpp resources/poll_intervals.cpp resources/real_rows.cpp resources/requirements.cpp
           resources/resource_rows.cpp resources/virtual_disks.cpp

@@ -138,6 +138,11 @@ Status pause(HNODE hNode, bool drain, DWORD flags, HNODE target) {
   const auto number = node_in(cluster, target);
   if (!number) return number.error();
   if (const auto view = cluster.look(); !view) return view.error();
+  const StrictMode strict = cluster.engine->config().strict_mode();
+  if ((flags & CLUSAPI_NODE_AVOID_PLACEMENT) != 0)
+    strict.advise_of_no_effect("CLUSAPI_NODE_AVOID_PLACEMENT (-AvoidPlacement)", "a paused node never takes a group");
+  if (drain && (flags & CLUSAPI_NODE_PAUSE_RETRY_DRAIN_ON_FAILURE) != 0)
+    strict.advise_of_no_effect("CLUSAPI_NODE_PAUSE_RETRY_DRAIN_ON_FAILURE (-RetryDrainOnFailure)", "a drain tries each group once");
   const bool forced = (flags & CLUSAPI_NODE_PAUSE_REMAIN_ON_PAUSED_NODE_ON_MOVE_ERROR) == 0;
   return model::pause_node(cluster.engine->model(), cluster.id(), (*node)->number, {drain, *number, forced});
 }
@@ -150,6 +155,10 @@ Status resume(HNODE hNode, std::uint32_t groups, DWORD flags) {
   const auto& cluster = *(*node)->cluster;
   if ((flags & ~kMask) != 0 || groups > FailbackGroupsPerPolicy) return Error::InvalidParameter;
   if (const auto view = cluster.look(); !view) return view.error();
+  if (flags != 0)
+    cluster.engine->config().strict_mode().advise_of_no_effect(
+        "A CLUSAPI_NODE_RESUME_FAILBACK flag (-FailbackStorage, -FailbackVMs, -FailbackPinnedVMsOnly)",
+        "only the failback type selects the groups that return");
   return model::resume_node(cluster.engine->model(), cluster.id(), (*node)->number, static_cast<model::DrainedGroups>(groups));
 }
 

@@ -12,6 +12,7 @@
 #include "model/state/groups/group_set.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "model/state/objects/objects.hpp"
+#include "model/state/objects/unsimulated.hpp"
 #include "model/state/refusals.hpp"
 
 namespace clus::model {
@@ -84,6 +85,7 @@ Result<std::string> create_availability_set(Context context, const std::string& 
     key.set_number("FaultDomains", domains.fault);
     key.set_number("UpdateDomains", domains.update);
     key.set_number("ReserveSpareNode", reserve_spare_node ? 1 : 0);
+    advise_of_unsimulated(context.strict, ObjectKind::GroupSet, {}, key);
   });
 }
 

@@ -19,6 +19,7 @@
 #include "model/state/objects/objects.hpp"
 #include "model/state/objects/private_properties.hpp"
 #include "model/state/objects/private_values.hpp"
+#include "model/state/objects/unsimulated.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/resources/property_rules.hpp"
 #include "model/state/resources/virtual_disks.hpp"
@@ -188,6 +189,17 @@ bool put_into(Record& record, const std::vector<Value>& values) {
 
 bool sets(const std::vector<Value>& values, std::string_view name) {
   return std::any_of(values.begin(), values.end(), [&](const Value& value) { return same_name(value.name, name); });
+}
+
+// A program that writes back the DefaultOwner that it has read changes nothing, although the key lacked it.
+Record as_read(Transaction& tx, Context context, const std::string& cluster_id, const Target& target, Record key,
+               const std::vector<Value>& set) {
+  constexpr char kDefaultOwner[] = "DefaultOwner";
+  if (!sets(set, kDefaultOwner)) return key;
+  PresentValues present(tx, context, cluster_id);
+  const ListedProperty read = listed(present, target, key, *find_property(common_properties(target.kind), kDefaultOwner));
+  if (const auto value = registry_value(read.name, read.values.front())) put_into(key, {*value});
+  return key;
 }
 
 // The cluster chooses the metric of a network until somebody sets it, and again when AutoMetric is set to 1.
@@ -403,6 +415,7 @@ Status set_properties(Context context, const std::string& cluster_id, const Targ
     for (const Value& value : *values) effects.note(common ? path_of(target) : private_path(target), value.name);
     if (const Status allowed = effects.check(tx, cluster_id); !allowed) return allowed;
     effects.take(tx, context, cluster_id);
+    if (common && !only_check) advise_of_unsimulated(context.strict, target.kind, as_read(tx, context, cluster_id, target, before, *values), record);
     would_do = only_check;
     return only_check ? Error::Aborted : Error::None;      // after an error nothing has been written
   });
