@@ -44,6 +44,8 @@ const char* missed_type(const Json& value, Parameter::Type type) {
       return is_array_of(value, is_dword_argument) ? nullptr : "an array of numbers";
     case Type::Texts:
       return is_array_of(value, is_text_argument) ? nullptr : "an array of strings";
+    case Type::TextOrTexts:
+      return is_text_argument(value) || is_array_of(value, is_text_argument) ? nullptr : "one string or an array of them";
     case Type::NamedObjects:
       return value.is_object() && std::all_of(value.begin(), value.end(), std::mem_fn(&Json::is_object))
                  ? nullptr
@@ -52,6 +54,12 @@ const char* missed_type(const Json& value, Parameter::Type type) {
       break;
   }
   return is_array_of(value, [](const Json& each) { return each.is_object(); }) ? nullptr : "an array of objects";
+}
+
+std::string list_of_known(const std::vector<std::string_view>& names) {
+  std::string list;
+  for (const std::string_view each : names) list.append(list.empty() ? "" : ", ").append(each);
+  return list.empty() ? list : " The known ones are: " + list + ".";
 }
 
 // Checks the syntax and the size of a request without keeping any of it. A value is copied by recursion, and a member is
@@ -120,7 +128,7 @@ Status check_members(Json& object, const Parameters& parameters) {
   for (const auto& member : object.items())
     if (std::find(known.begin(), known.end(), member.key()) == known.end())
       return refuse_argument("There is no argument " + quoted_name(member.key()) + "." +
-                             suggestion_for(member.key(), known));
+                             suggestion_for(member.key(), known) + list_of_known(known));
   for (const Parameter& each : parameters) {
     const std::string name(each.name);
     if (!object.contains(name) || object[name].is_null()) {

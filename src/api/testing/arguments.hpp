@@ -13,7 +13,7 @@ using Json = nlohmann::ordered_json;
 
 struct Parameter {
   // A Number has 32 bits and a Revision 63; neither is negative. A Code is a Number or a Text.
-  enum class Type { Flag, Number, Revision, Code, Text, Numbers, Texts, Objects, NamedObjects };
+  enum class Type { Flag, Number, Revision, Code, Text, Numbers, Texts, TextOrTexts, Objects, NamedObjects };
   std::string_view name;
   Type type;
   bool is_required = false;

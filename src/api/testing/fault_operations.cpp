@@ -1,6 +1,7 @@
 // Operations that take nodes and the quorum away, and those on stored faults.
 #include <charconv>
 #include <map>
+#include <sstream>
 #include <utility>
 
 #include "api/testing/named_computer.hpp"
@@ -124,7 +125,43 @@ Status resolve_name(Json& fault, const char* member, std::optional<std::uint32_t
   return {};
 }
 
+Json nodes_in(const Json& lists) {
+  Json nodes = Json::array();
+  for (const Json& each : lists.is_array() ? lists : Json::array({lists})) {
+    std::istringstream list(each.get<std::string>());
+    for (std::string node; std::getline(list >> std::ws, node, ',');) nodes.push_back(node);
+  }
+  return nodes;
+}
+
+// Replaces the keys of clusctl and of cluster files with those that "fault list" returns.
+Status translate_keys(Json& fault) {
+  const auto refuse_targets = [] {
+    return refuse_argument(R"(A fault needs exactly one target: "resource", "type", "interface", "network", "call" or )"
+                           R"("function", or else "kind" with "name".)");
+  };
+  for (const auto& kind : faults::kKindWords) {
+    if (!fault.contains(kind.word)) continue;
+    if (fault.contains("kind") || fault.contains("name")) return refuse_targets();
+    fault.update({{"kind", kind.word}, {"name", fault.at(kind.word)}});
+    fault.erase(kind.word);
+  }
+  if (!fault.contains("kind") || !fault.contains("name")) return refuse_targets();
+  if (fault.contains("node")) {
+    fault["node"] = nodes_in(fault["node"]);
+    if (fault["node"].empty()) return refuse_argument(R"(The argument "node" needs the name of a node.)");
+  }
+  for (const auto& [given, listed] : {std::pair("node", "nodes"), std::pair("delay", "delayMs")}) {
+    if (!fault.contains(given)) continue;
+    if (!fault.emplace(listed, Json(fault.at(given))).second)
+      return refuse_argument("Give either " + quoted_name(given) + " or " + quoted_name(listed) + ".");
+    fault.erase(given);
+  }
+  return {};
+}
+
 Result<faults::Fault> fault_in_arguments(Json arguments, bool includes_later_forms) {
+  if (const Status translated = translate_keys(arguments); !translated) return translated.error();
   if (const Status named = resolve_name(arguments, "error", code_called); !named) return named.error();
   if (const Status named = resolve_name(arguments, "phase", phase_called); !named) return named.error();
   if (const Status named = resolve_name(arguments, "code", trace::control_code_called); !named) return named.error();
@@ -258,13 +295,12 @@ Result<Json> clear_stored_faults(const TestRequest& request) {
 /// - resource release: as in `clusctl`
 /// - fault clear: clears the faults with these `numbers`, or `all`. If any number is unknown, it clears none
 ///
-/// `kind` is `resource`, `type`, `interface`, `network`, `call` or `function`, and `name` is the target. The other
-/// arguments and their defaults follow [`clusctl fault add`](../guides/fault-injection.md). `error`, `phase` and `code`
-/// take a number or a name. An entry of `fault list` can be added again; `number`, `hits` and `description` are
-/// ignored.
+/// `fault add` takes the [keys of a fault in a cluster file](file-keys.md#faults). It also takes an entry of
+/// `fault list`, which has `kind` and `name` for the target, `nodes` and `delayMs`. Its `number`, `hits` and
+/// `description` are ignored.
 ///
 /// ```json
-/// {"kind": "function", "name": "MoveClusterGroup", "error": "ERROR_INVALID_STATE", "times": 2}
+/// {"function": "MoveClusterGroup", "error": "ERROR_INVALID_STATE", "times": 2}
 /// ```
 Operations fault_operations() {
   using Type = Parameter::Type;
@@ -280,16 +316,24 @@ Operations fault_operations() {
       {"quorum restore", {{"force", Type::Flag}, administrator}, restore_the_quorum},
       {"cluster discard", {}, discard_the_cluster},
       {"fault add",
-       {{"kind", Type::Text, true},
-        {"name", Type::Text, true},
+       {{"resource", Type::Text},
+        {"type", Type::Text},
+        {"interface", Type::Text},
+        {"network", Type::Text},
+        {"call", Type::Text},
+        {"function", Type::Text},
+        {"kind", Type::Text},
+        {"name", Type::Text},
         {"at", Type::Text},
         {"phase", Type::Code},
         {"error", Type::Code},
         {"hang", Type::Flag},
         {"lostReply", Type::Flag},
         {"hits", Type::Revision},
+        {"delay", Type::Number},
         {"delayMs", Type::Number},
         {"times", Type::Number},
+        {"node", Type::TextOrTexts},
         {"nodes", Type::Texts},
         {"program", Type::Text},
         {"object", Type::Text},
