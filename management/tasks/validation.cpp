@@ -178,6 +178,7 @@ Validation validate(const Caller& caller, std::optional<Handle> cluster, const V
   Validation done{request.nodes};
   if (cluster && done.nodes.empty()) done.nodes = sorted_names(cluster->list(CLUSTER_ENUM_NODE));
   if (done.nodes.empty()) refuse_argument("Name the nodes or the cluster to validate.");
+  done.nodes = test_request({}, "computer resolve", {{"names", done.nodes}}).get<Texts>();
   if (!cluster) {
     cluster = cluster_of_any(done.nodes);
     if (cluster) done.nodes = with_running_nodes(done.nodes, *cluster);

@@ -1,4 +1,5 @@
 // Operations on simulated computers. They need no cluster.
+#include <set>
 #include <utility>
 
 #include "api/cluster/domain.hpp"
@@ -242,26 +243,54 @@ Json validation_as_json(const model::Validation& found) {
           {"disks", disks_as_json(found.disks.shared)}};
 }
 
-Status check_as_request(const TestRequest& request, const std::vector<std::string>& names) {
-  if (const auto wrong = setup::find_wrong_node(names))
-    return cause::keep(Error::InvalidName,
-                       "Cannot validate " + quoted_name(names[wrong->at]) + ": " + wrong->reason + ".");
-  if (names.size() <= setup::kMaxSupportedNodes) return {};
+Status check_count(const TestRequest& request, bool is_for_cluster) {
+  const std::size_t count = request.arguments.at("names").size();
+  if (count <= setup::kMaxSupportedNodes) return {};
   const Violation violation{Leniency{"too-many-nodes"},
                             Error::TooManyNodes,
                             "a validation",
-                            "It names " + std::to_string(names.size()) + " nodes.",
+                            "It names " + std::to_string(count) + " nodes.",
                             "Use at most 64.",
                             WarningKind::Advisory};
-  if (names.size() > setup::kMaxNodes) return cause::keep(violation.error, violation.cause());
-  return request.engine().config().strict_mode().refuse(violation);
+  if (count > setup::kMaxNodes) return cause::keep(violation.error, violation.cause());
+  return is_for_cluster ? request.engine().config().strict_mode().refuse(violation) : Error::None;
+}
+
+// An address that no computer has stands for an undescribed one, as an unknown name does.
+Result<std::string> computer_behind(const TestRequest& request, const std::string& given) {
+  std::string name = request.engine().node_name(given == "." ? "localhost" : given);
+  if (!parse_ip(name)) return name;
+  const auto named = named_computer(request, name);
+  if (!named) return named.error();
+  if (named->is_simulated) return named->status.computer.name;
+  request.engine().config().strict_mode().advise("a validation", "No simulated computer has the address " + name + ".",
+                                                 "Name the computer.");
+  return name;
+}
+
+// Only a name that is written twice is a mistake. An alias may stand for a computer that is named, too.
+Result<Json> resolve_computers(const TestRequest& request) {
+  if (const Status fits = check_count(request, true); !fits) return fits.error();
+  std::vector<std::string> written, resolved;
+  std::set<std::string> seen;
+  for (const std::string& each : request.arguments.at("names").get<std::vector<std::string>>()) {
+    if (each != "." && !parse_ip(each)) written.push_back(each);
+    const auto name = computer_behind(request, each);
+    if (!name) return name.error();
+    if (seen.insert(parse_ip(*name) ? *name : model::name_key(*name)).second) resolved.push_back(*name);
+  }
+  if (const auto wrong = setup::find_wrong_node(written))
+    return cause::keep(Error::InvalidName,
+                       "Cannot validate " + quoted_name(written[wrong->at]) + ": " + wrong->reason + ".");
+  return Json(resolved);
 }
 
 Result<Json> validate_computers(const TestRequest& request) {
+  if (const Status fits = check_count(request, false); !fits) return fits.error();
+  const auto given = request.flag("checkNames") ? resolve_computers(request) : Result<Json>(request.arguments.at("names"));
+  if (!given) return given.error();
   std::vector<std::string> names;
-  for (const Json& each : request.arguments.at("names")) names.push_back(request.engine().node_name(each));
-  if (const Status valid = request.flag("checkNames") ? check_as_request(request, names) : Status(); !valid)
-    return valid.error();
+  for (const Json& each : *given) names.push_back(request.engine().node_name(each));
   const auto id =
       request.flag("existing") ? request.engine().find(request.cluster) : Result<std::string>(std::string());
   if (!id) return id.error();
@@ -297,7 +326,9 @@ Result<Json> validate_computers(const TestRequest& request) {
 ///   `cluster`, and `retired` if a cluster left it disabled). With `quiet`, it lists nothing
 /// - computer validate: for a new cluster, or the request's existing one: `problems` (`computer`, `subject`, `error`,
 ///   `text`), `networks` (`subnet`, `clients`, `dhcp`), shared `disks`, and whether they form a `workgroup` and the
-///   caller is their `administrator`. `checkNames` refuses the names that `CreateCluster` refuses
+///   caller is their `administrator`. `checkNames` first applies `computer resolve`
+/// - computer resolve: an array that has each of these computers once, with names in place of `.`, `localhost` and
+///   addresses. It refuses invalid and repeated names, and too many
 ///
 /// These operations on [simulated computers](computers.md) need no cluster.
 ///
@@ -329,6 +360,7 @@ Operations computer_operations() {
         {"quiet", Type::Flag},
         {"all", Type::Flag}},
        change_and_list_accounts},
+      {"computer resolve", {{"names", Type::Texts, true}}, resolve_computers},
       {"computer validate",
        {{"names", Type::Texts, true}, {"existing", Type::Flag}, {"checkNames", Type::Flag}},
        validate_computers}};
