@@ -138,7 +138,7 @@ CODE(CLCTL_STORAGE_GET_AVAILABLE_DISKS_EX, kType, available_disks_ex, "",
      "as `GET_AVAILABLE_DISKS`, with `CLUSPROP_PARTITION_INFO_EX`")
 CODE(CLCTL_STORAGE_GET_AVAILABLE_DISKS_EX2_INT, kType, available_disks_by_pool,
      "`CLUSCTL_RESOURCE_TYPE_STORAGE_GET_AVAILABLE_DISKS_EX2_INPUT`, or nothing",
-     "as `GET_AVAILABLE_DISKS_EX`; an empty list for a storage pool")
+     "as `GET_AVAILABLE_DISKS_EX`, on request with the disks that only some nodes see; an empty list for a storage pool")
 CODE(CLCTL_SET_CLUSTER_S2D_ENABLED, kCluster, set_storage_spaces_direct, "a `DWORD`: the new value of `S2DEnabled`, 0 or 1", "")
 CODE(CLCTL_QUERY_MAINTENANCE_MODE, kResource, query_maintenance, "",
      "`CLUS_MAINTENANCE_MODE_INFOEX` if the buffer holds it, else `CLUS_MAINTENANCE_MODE_INFO`")

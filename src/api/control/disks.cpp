@@ -155,14 +155,14 @@ Bytes info_of_disk(const Request& request, Partition partition) {
 }
 
 // Those that all nodes see, and that are no resource.
-Bytes disks_without_resource(const Request& request, Partition partition) {
+Bytes disks_without_resource(const Request& request, Partition partition, bool only_shared = true) {
   if (const Status right = check_type(request); !right) return right.error();
   const auto disks = request.disks();
   if (!disks) return disks.error();
   std::vector<model::ListedValue> values;
   const auto seen = disks_of_nodes(request);
   if (!seen) return seen.error();
-  for (const DiskId& id : seen->shared) {
+  for (const DiskId& id : only_shared ? seen->shared : seen->visible) {
     VirtualDisk disk;
     disk.id = id;
     if (std::any_of((*disks)->begin(), (*disks)->end(), [&](const VirtualDisk& other) { return other.id == disk.id; })) continue;
@@ -223,7 +223,8 @@ Bytes available_disks_ex(const Request& request) { return disks_without_resource
 Bytes available_disks_by_pool(const Request& request) {
   const auto wanted = request.as<CLUSCTL_RESOURCE_TYPE_STORAGE_GET_AVAILABLE_DISKS_EX2_INPUT>();
   const bool by_pool = wanted && (wanted->dwFlags & CLUSCTL_RESOURCE_TYPE_STORAGE_GET_AVAILABLE_DISKS_EX2_FLAG_FILTER_BY_POOL) != 0;
-  const auto disks = available_disks_ex(request);
+  const bool all = wanted && (wanted->dwFlags & CLUSCTL_RESOURCE_TYPE_STORAGE_GET_AVAILABLE_DISKS_EX2_FLAG_INCLUDE_NON_SHARED_DISKS) != 0;
+  const auto disks = disks_without_resource(request, extended, !all);
   return disks && by_pool ? Bytes(model::write_value_list({})) : disks;
 }
 

@@ -131,8 +131,11 @@ SeenDisks disks_seen_by(const std::vector<Computer>& computers, const std::vecto
       ++count->second;
       if (is_new) disks.known.push_back(id);
     }
-  for (const DiskId& id : disks.known)
-    if (viewers[disk_id_text(id)] == computers.size()) disks.shared.push_back(id);
+  for (const DiskId& id : disks.known) {
+    const std::size_t count = viewers[disk_id_text(id)];
+    if (count == computers.size()) disks.shared.push_back(id);
+    if (count != 0) disks.visible.push_back(id);
+  }
   return disks;
 }
 
@@ -140,7 +143,7 @@ Result<SeenDisks> disks_of_nodes(Context context, const std::string& cluster_id,
                                  const std::vector<DiskId>& configured) {
   const auto is_any = has_computers(context);
   if (!is_any) return is_any.error();
-  if (!*is_any) return SeenDisks{configured, configured};
+  if (!*is_any) return SeenDisks{configured, configured, configured};
   return look<SeenDisks>(context, cluster_id, [&](Transaction& tx) -> Result<SeenDisks> {
     std::vector<Computer> all, up;
     for (const auto& [key, row] : tx.list(keys::run_nodes(cluster_id))) {
@@ -149,7 +152,9 @@ Result<SeenDisks> disks_of_nodes(Context context, const std::string& cluster_id,
       if (state_of(row) == NodeState::Up) up.push_back(all.back());
     }
     // The numbers of disks must not change when a node goes down.
-    return SeenDisks{disks_seen_by(all, configured).known, disks_seen_by(up, configured).shared};
+    SeenDisks seen = disks_seen_by(up, configured);
+    seen.known = disks_seen_by(all, configured).known;
+    return seen;
   });
 }
 
