@@ -74,7 +74,7 @@ std::vector<Address> plan_cluster_addresses(const ClusterRequest& request, const
   if (request.name_type == CLUSTER_MGMT_POINT_RESTYPE_DNN || std::ranges::any_of(addresses, is_misplaced))
     return addresses;
   for (const Network& each : networks) {
-    if (!each.is_for_clients || contains_any(each.subnet, addresses) || contains_any(each.subnet, ignored)) continue;
+    if (!each.is_for_clients || contains_any(each.subnet, addresses) || is_left_out(each, ignored)) continue;
     if (!each.has_dhcp && !each.subnet.network.v6) refuse_unconfigured(each.subnet);
     addresses.push_back(read_address(each.subnet.text()));
   }

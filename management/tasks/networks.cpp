@@ -50,6 +50,20 @@ std::vector<Network> networks_of_computers(const Texts& names) {
   return found;
 }
 
+// Source: Microsoft, "Add-ClusterFileServerRole", -IgnoreNetwork: a network with DHCP is always included.
+bool is_left_out(const Network& network, const std::vector<Address>& ignored) {
+  if (!contains_any(network.subnet, ignored)) return false;
+  if (!network.has_dhcp) return true;
+  if (is_selected(Leniency{"ignored-dhcp-network"})) return false;
+  test_request({}, "warning add",
+               {{"code", 0},
+                {"call", "to ignore a network"},
+                {"reason", network.subnet.text() + " has DHCP, so Windows leases an address there anyway."},
+                {"remedy", "Remove that address resource afterward."},
+                {"advisory", true}});
+  return true;
+}
+
 const Network* client_network_of(const std::vector<Network>& networks, const IpAddress& address) {
   const Network* best = nullptr;
   for (const Network& each : networks)

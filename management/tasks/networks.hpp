@@ -36,6 +36,9 @@ std::vector<Network> networks_of_computers(const Texts& names);
 const Network* client_network_of(const std::vector<Network>& networks, const IpAddress& address);
 bool contains_any(const Subnet& subnet, const std::vector<Address>& addresses);
 
+// Returns whether a client network gets no address, because one of `ignored` lies on it.
+bool is_left_out(const Network& network, const std::vector<Address>& ignored);
+
 [[noreturn]] void refuse_unconfigured(const Subnet& subnet);
 
 }  // namespace clus::tasks

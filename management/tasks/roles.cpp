@@ -50,14 +50,19 @@ PlannedResource plan_minimal_address(const std::string& role, const std::string&
   return plan_static_address(role + " IP Address " + address.text, address, *network);
 }
 
+std::set<std::string> networks_with_dhcp(const Handle& cluster) {
+  std::set<std::string> names;
+  for (const std::string& name : cluster.list(CLUSTER_ENUM_NETINTERFACE))
+    if (const Properties each(cluster.open(CLUS_OBJECT_NETINTERFACE, name)); each.number("DhcpEnabled") != 0)
+      names.insert(each.text("Network"));
+  return names;
+}
+
 // Machines report neither DHCP nor gateways, and each of their bridges is a client network. Their runners lease one
 // address from the allowlist.
 void keep_leasable(const Handle& cluster, std::vector<Network>& open, bool has_static) {
   if (is_real(cluster)) return open.resize(has_static ? 0 : 1);
-  std::set<std::string> with_dhcp;
-  for (const std::string& name : cluster.list(CLUSTER_ENUM_NETINTERFACE))
-    if (const Properties each(cluster.open(CLUS_OBJECT_NETINTERFACE, name)); each.number("DhcpEnabled") != 0)
-      with_dhcp.insert(each.text("Network"));
+  const std::set<std::string> with_dhcp = networks_with_dhcp(cluster);
   for (const Network& each : open)
     if (!with_dhcp.contains(each.name) && each.subnet.text() != kDefaultNetwork) refuse_unconfigured(each.subnet);
 }
@@ -78,8 +83,11 @@ std::vector<PlannedResource> plan_windows_addresses(const Handle& cluster, const
   }
 
   const std::vector<Address> ignored = read_addresses(request.ignored_networks);
-  for (const Network& each : networks)
-    if (contains_any(each.subnet, ignored)) served.insert(each.name);
+  const auto with_dhcp = ignored.empty() || has_placeholder ? std::set<std::string>() : networks_with_dhcp(cluster);
+  for (Network each : networks) {
+    each.has_dhcp = with_dhcp.contains(each.name);
+    if (each.is_for_clients && !served.contains(each.name) && is_left_out(each, ignored)) served.insert(each.name);
+  }
   std::vector<Network> open;
   for (const Network& each : networks)
     if (each.is_for_clients && !each.subnet.network.v6 && served.insert(each.name).second) open.push_back(each);
