@@ -135,7 +135,7 @@ void perform_without_answer(const std::string& task, const Request& it) {
   if (task == "witness set")
     return set_witness(it.caller, cluster,
                        {static_cast<WitnessRequest::Kind>(it.number("kind")), it.text("target"), it.text("endpoint"),
-                        it.flag("only")});
+                        it.flag("only"), Defaults::Windows, it.text("container")});
   if (task == "domain edit") return edit_fault_domain(it);
   if (task == "topology set") return set_fault_domain_xml(cluster, it.text("xml"));
   if (task == "s2d set") return set_storage_spaces(cluster, cache_settings_in(it));

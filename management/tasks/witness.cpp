@@ -69,9 +69,10 @@ Handle start_cloud_witness(const Caller& caller, const Handle& cluster, const Wi
     caller.refuse(Leniency{"early-cloud-witness"}, ERROR_CLUSTER_RESOURCE_TYPE_NOT_FOUND,
                   "A cloud witness needs Windows Server 2016.",
                   std::string("Use a file share or disk witness.") + kCodeIsOurs);
-  return start_new_witness(
-      caller, cluster, kCloudType,
-      {{"AccountName", request.target}, {"EndpointInfo", request.path.empty() ? "core.windows.net" : request.path}});
+  Settings settings{{"AccountName", request.target},
+                    {"EndpointInfo", request.path.empty() ? "core.windows.net" : request.path}};
+  if (!request.container.empty()) settings.emplace_back("ContainerName", request.container);
+  return start_new_witness(caller, cluster, kCloudType, settings);
 }
 
 void retire_witness(const Caller& caller, const Handle& witness) {

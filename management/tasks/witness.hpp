@@ -14,6 +14,7 @@ struct WitnessRequest {
   bool is_only_vote = false;
   // Windows deletes a previous share or cloud witness, and returns a disk to Available Storage.
   Defaults defaults = Defaults::Windows;
+  std::string container{};  // in the storage account
 };
 
 void set_witness(const Caller& caller, const Handle& cluster, const WitnessRequest& request);

@@ -22,6 +22,12 @@ public abstract class CimClusterCommand : ClusterCommand
     [Parameter]
     public SwitchParameter AsJob { get; set; }
 
+    private protected override void WarnOfIgnoredParameters()
+    {
+        WarnOfNoEffect("the cmdlet completes at once, and returns its result instead of a job", nameof(AsJob));
+        WarnOfNoEffect("no flag is simulated", "Flags");
+    }
+
     private protected override void Process()
     {
         foreach (var name in CimSession?.Select(session => NameOf(session, "ComputerName")) ?? new string?[] { null })

@@ -33,7 +33,7 @@ public sealed class ClearClusterNodeCommand : ClusterCommand
         foreach (var name in names)
         {
             if (!Confirmed(name, $"Are you sure you want to clear the cluster configuration of node {name}?", Force)) continue;
-            if (CleanupDisks) WarnOfNoEffect("simulated nodes have no drives of their own", nameof(CleanupDisks));
+            WarnOfNoEffect("simulated nodes have no drives of their own", nameof(CleanupDisks));
             Attempt($"clearing the node '{name}'", () => ClearNode(name));
         }
     }

@@ -41,6 +41,7 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
     {
         HiddenModule.WarnOnce(Host);
         if (ArgumentChecks.Refusal(this) is { } refusal) ThrowTerminatingError(refusal);
+        WarnOfIgnoredParameters();
     }
 
     protected sealed override void ProcessRecord()
@@ -54,6 +55,11 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
     protected override void StopProcessing() => stopped.Set();
 
     private protected abstract void Process();
+
+    /// <summary>Runs once, however many objects the pipeline has.</summary>
+    private protected virtual void WarnOfIgnoredParameters()
+    {
+    }
 
     /// <summary>The rest of the pipeline runs inside this call, and is the script's code.</summary>
     private protected new void WriteObject(object? value)
@@ -151,10 +157,7 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
     }
 
     /// <summary>For parameters whose subject is not simulated.</summary>
-    private protected void WarnOfNoEffect(string why, params string[] parameters)
-    {
-        foreach (var name in Array.FindAll(parameters, IsGiven)) this.WriteAdvisory($"-{name} has no effect, because {why}.");
-    }
+    private protected void WarnOfNoEffect(string why, params string[] parameters) => this.AdviseOfNoEffect(why, parameters);
 
     private bool Asks(string question)
     {

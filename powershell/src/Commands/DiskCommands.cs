@@ -14,7 +14,7 @@ public sealed class GetClusterAvailableDiskCommand : ClusterObjectCommand
     [Parameter(Position = 0)]
     public override string? Cluster { get; set; }
 
-    /// <summary>Taken and without effect: the disks of this computer are none of a virtual cluster.</summary>
+    /// <summary>PowerShell binds each object of the pipeline both to this and to InputObject.</summary>
     [Parameter(ValueFromPipeline = true)]
     public PSObject? Disk { get; set; }
 
@@ -23,13 +23,27 @@ public sealed class GetClusterAvailableDiskCommand : ClusterObjectCommand
 
     private protected override void Process(Connection connection, ClusterObject? input)
     {
-        foreach (var disk in Available(connection)) WriteObject(disk);
+        var numbers = Disk is null || (MyInvocation.ExpectingInput && NumberOf(Disk) is null && ReferenceEquals(Unwrap(Disk), Unwrap(InputObject))) ? null
+            : (LanguagePrimitives.GetEnumerable(Disk)?.Cast<object?>() ?? [Disk])
+                .Select(each => NumberOf(each) ?? throw Errors.Argument($"'{each}' is not a disk. Pass an object of Get-Disk.")).ToList();
+        foreach (var disk in Available(connection, All, each => numbers?.Contains(each.Number) != false)) WriteObject(disk);
     }
 
-    internal static IEnumerable<ClusterDiskInfo> Available(Connection connection)
+    private protected override ClusterObject Convert(object? input) =>
+        input is not ClusterDiskInfo && NumberOf(Disk) != null && ReferenceEquals(Unwrap(Disk), input) ? Connect(Cluster).Cluster : base.Convert(input);
+
+    /// <summary>What the Storage module's Get-Disk returns is known by its number.</summary>
+    internal static uint? NumberOf(object? disk) =>
+        disk != null && PSObject.AsPSObject(disk).Properties["Number"]?.Value is { } value && LanguagePrimitives.TryConvertTo(value, out uint number) ? number : null;
+
+    internal static IEnumerable<ClusterDiskInfo> Available(Connection connection, bool includesUnshared, Func<ClusterDiskInfo, bool>? isWanted = null)
     {
+        const uint IncludeNonSharedDisks = 4;
         using var type = new ResourceTypeReference(connection.Handle, AddClusterDiskCommand.ResourceType);
-        var disks = ClusterDiskInfo.Read(connection.Cluster, type.Ask(Control.GetAvailableDisks)).ToList();
+        var list = includesUnshared
+            ? type.Ask(Control.GetAvailableDisksByFlags, [.. BitConverter.GetBytes(IncludeNonSharedDisks), .. Guid.Empty.ToByteArray()])
+            : type.Ask(Control.GetAvailableDisks);
+        var disks = ClusterDiskInfo.Read(connection.Cluster, list).Where(each => isWanted?.Invoke(each) != false).ToList();
         var names = ClusterTask.Texts(new ClusterTask(connection).Run("disk names", ("count", disks.Count)));
         for (var index = 0; index < disks.Count; ++index) disks[index].Name = names[index];
         return disks;
@@ -56,10 +70,9 @@ public sealed class AddClusterDiskCommand : ClusterCommand
             {
                 var listed = input?.BaseObject as ClusterDiskInfo;
                 var connection = listed is null ? Connect(Cluster) : Reconnect(listed.Cluster);
-                // What the Storage module's Get-Disk returns is known by its number.
-                var number = input?.Properties["Number"]?.Value;
-                var disk = GetClusterAvailableDiskCommand.Available(connection)
-                    .FirstOrDefault(item => listed is null ? LanguagePrimitives.Equals(item.Number, number) : item.Id == listed.Id);
+                bool IsMeant(ClusterDiskInfo item) => listed is null ? item.Number == GetClusterAvailableDiskCommand.NumberOf(input) : item.Id == listed.Id;
+                var disk = GetClusterAvailableDiskCommand.Available(connection, includesUnshared: false).FirstOrDefault(IsMeant)
+                    ?? (listed is null ? null : GetClusterAvailableDiskCommand.Available(connection, includesUnshared: true).FirstOrDefault(IsMeant));
                 if (disk is null) throw Errors.Argument($"'{input}' is not a disk that is available to the cluster. Use Get-ClusterAvailableDisk.");
                 var name = listed != null && Kinds.Resource.Find(connection, listed.Name) is null ? listed.Name : disk.Name;
                 var added = Perform(connection, "disk add", ("id", disk.IsGpt ? disk.Id : $"{Convert.ToUInt32(disk.Id, 16)}"), ("name", name));

@@ -61,6 +61,10 @@ public sealed class GetClusterLogCommand : ClusterObjectCommand
     [Parameter]
     public SwitchParameter ClusWmi { get; set; }
 
+    private protected override void WarnOfIgnoredParameters() => WarnOfNoEffect(
+        "only the cluster log is simulated", nameof(PerformanceHistoryTimeFrame), nameof(Health), nameof(Netft), nameof(ExportClusterPerformanceHistory),
+        nameof(NetworkDiagnostics), nameof(NetworkDiagnosticsLevel), nameof(NoCollateLogs), nameof(ClusWmi));
+
     private protected override void Process(Connection connection, ClusterObject? input)
     {
         var folder = Destination is null ? Path.GetTempPath() : GetUnresolvedProviderPathFromPSPath(Destination);

@@ -31,6 +31,12 @@ public sealed class NewClusterNameAccountCommand : ClusterObjectCommand
     [Parameter(ValueFromPipeline = true, ParameterSetName = Piped)]
     public override object? InputObject { get; set; }
 
+    private protected override void WarnOfIgnoredParameters()
+    {
+        WarnOfNoEffect("the account is created in the domain of the nodes, without a logon", nameof(Credentials), nameof(Domain));
+        WarnOfNoEffect("simulated roles have no accounts", nameof(UpgradeVCOs));
+    }
+
     private protected override void Process(Connection connection, ClusterObject? input) => Attempt($"creating the name account '{Name}'", () =>
     {
         using var memory = new NativeMemory();

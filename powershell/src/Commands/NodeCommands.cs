@@ -73,7 +73,7 @@ public sealed class SuspendClusterNodeCommand : NodeCommand
         using var target = TargetNode is null ? null : Win32.Check(ClusApi.OpenClusterNode(connection.Handle, TargetNode));
         var drain = Drain || ForceDrain || TargetNode != null;
         var flags = (ForceDrain ? 0 : StayOnError) | (AvoidPlacement ? NoPlacement : 0) | (RetryDrainOnFailure ? RetryOnFailure : 0);
-        Win32.CheckStarted(ClusApi.PauseClusterNodeEx2(handle, drain ? 1 : 0, drain ? flags : 0, target ?? NodeHandle.None, Reason));
+        Win32.CheckStarted(ClusApi.PauseClusterNodeEx2(handle, drain ? 1 : 0, drain ? flags : flags & NoPlacement, target ?? NodeHandle.None, Reason));
         if (drain && Wait && Await(connection, handle, Goal.Drained, NoLimit) is { IsHopeless: true } outcome)
         {
             // For Windows, a drain is complete even if a role does not start on its new node.
@@ -149,7 +149,7 @@ public sealed class RemoveClusterNodeCommand : NodeCommand
         if (!Confirmed(node.Name, $"Are you sure you want to evict node {node.Name}?", Force)) return;
         var asks = !Force && !IgnoreStorageConnectivityLoss && connection.Cluster.S2DEnabled != 0;
         if (asks && !ConfirmedStrictly($"Storage Spaces Direct will lose the storage of node {node.Name}.")) return;
-        if (CleanupDisks) WarnOfNoEffect("simulated nodes have no drives of their own", nameof(CleanupDisks));
+        WarnOfNoEffect("simulated nodes have no drives of their own", nameof(CleanupDisks));
         var groups = GroupsOf(connection, node);
         Evict(connection, node, Wait, Reason);
         WaitForGroups(connection, groups, Wait);

@@ -67,6 +67,7 @@ public sealed class SetClusterQuorumCommand : ClusterObjectCommand
         }
 
         if (CloudWitness && string.IsNullOrEmpty(AccountName)) throw Errors.Argument("A cloud witness needs -AccountName.");
+        if (!CloudWitness) WarnOfNoEffect("it needs -CloudWitness", nameof(AccountName), nameof(Endpoint), nameof(ContainerName));
         var (kind, target) = NoWitness ? (Witness.None, null)
             : FileShareWitness != null ? (Witness.FileShare, FileShareWitness)
             : CloudWitness ? (Witness.Cloud, AccountName)
@@ -75,7 +76,8 @@ public sealed class SetClusterQuorumCommand : ClusterObjectCommand
         var firstOwner = CloudWitness ? Core().OwnerNode.Name : null; // A witness that fails moves its group.
         try
         {
-            Perform(connection, "witness set", ("kind", (int)kind), ("target", target), ("endpoint", CloudWitness ? Endpoint : null), ("only", DiskOnly != null));
+            Perform(connection, "witness set", ("kind", (int)kind), ("target", target), ("endpoint", CloudWitness ? Endpoint : null), ("only", DiskOnly != null),
+                ("container", ContainerName));
         }
         catch (Win32Failure failure) when (failure.Kind != TaskError.Call)
         {

@@ -65,6 +65,7 @@ public sealed class StartClusterNodeCommand : ClusterObjectCommand
 
     private void StartWithoutQuorum(string? cluster, string name)
     {
+        WarnOfNoEffect("a simulated node forms the cluster as soon as it has a majority", nameof(PreventQuorum));
         try
         {
             TestInterface.RequestAsAccount(cluster, "node up", ("node", name), ("force", ForceQuorum.IsPresent), ("clearQuarantine", ClearQuarantine.IsPresent));

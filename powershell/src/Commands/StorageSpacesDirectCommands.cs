@@ -10,6 +10,13 @@ public abstract class StorageSpacesDirectCommand : CimClusterCommand
     private protected const string Noun = "ClusterStorageSpacesDirect";
     private protected const string Usual = "DefaultParameterSet";
 
+    private protected override void WarnOfIgnoredParameters()
+    {
+        base.WarnOfIgnoredParameters();
+        WarnOfNoEffect("simulated drives have neither models nor encryption", "CacheDeviceModel", "SedProtectionState", "UseSedExclusively");
+        WarnOfNoEffect("the settings apply to the whole cluster", "Nodes");
+    }
+
     /// <summary>The node that answers: the one that is named, or this computer, or any that is up.</summary>
     private protected static string Answering(Connection connection, string? node) => node != null
         ? One(connection, Kinds.Node, node).Name

@@ -42,7 +42,11 @@ public abstract class PowerCommand : SystemCommand
             Attempt(name, () =>
             {
                 if (SimulatedComputer.Find(name) is not { } computer) real.Add(UnlessHostOfTest(name));
-                else if (ShouldProcess(computer.Name)) Act(LogOn(computer.Reach(ErrorId)));
+                else if (ShouldProcess(computer.Name))
+                {
+                    this.AdviseOfNoEffect("a simulated computer returns no job", nameof(AsJob));
+                    Act(LogOn(computer.Reach(ErrorId)));
+                }
             });
         }
 

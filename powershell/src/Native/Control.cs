@@ -46,6 +46,7 @@ internal static class Control
     internal const uint RegisterDnsRecords = 0x00000172;
     internal const uint GetDiskInfo = 0x000001F1;
     internal const uint GetAvailableDisks = 0x000001F5;
+    internal const uint GetAvailableDisksByFlags = 0x00001FE1;
     internal const uint SetMaintenanceMode = 0x004001E6;
     internal const uint GetSharedVolumeInfo = 0x00000225;
     internal const uint EnableDirectIo = 0x0040028A;

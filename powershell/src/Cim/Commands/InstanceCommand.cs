@@ -58,6 +58,8 @@ public abstract class InstanceCommand : CimCommand
     {
         if (isOurs)
         {
+            this.AdviseOfNoEffect("instances of derived classes are always returned whole", "Shallow", "DirectRead");
+            this.AdviseOfNoEffect("the classes have no localized qualifiers", "Amended");
             if (Array.Find(unsupported, IsGiven) is not string parameter) return true;
             Gaps.NoteMissing($"{CommandName} -{parameter}");
             throw new CimException(CimStatus.NotSupported, $"-{parameter} is not supported for {Schema.Namespace}. Leave it out.");
