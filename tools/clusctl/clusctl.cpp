@@ -27,6 +27,14 @@ bool only_sets_up(const Command& command) {
   return command.words == "apply" || command.carries || (asked != nullptr && std::string(asked) == "1");
 }
 
+void advise_of_wine_path() {
+#if !defined(_WIN32)
+  const char* const folder = std::getenv("CLUSAPI_STATE_DIR");
+  if (folder != nullptr && folder[0] != '\0' && folder[1] == ':')
+    advise("CLUSAPI_STATE_DIR begins with a drive, which on Linux is a folder name. A Linux path also works in Wine.");
+#endif
+}
+
 int perform(const CommandLine& line) {
   if (line.version) {
     std::printf("clusctl %s\n", clus_version_text());
@@ -39,6 +47,7 @@ int perform(const CommandLine& line) {
   bypass_faults(only_sets_up(*line.call.command) ? "all" : "reads");
   const auto action = line.call.command->run;
   if (line.call.command->carries || action == complete || action == completion) return action(line.call);
+  advise_of_wine_path();
   const ScenarioWarnings warnings(ScenarioWarnings::Of::Command);
   return action(line.call);
 }

@@ -10,6 +10,7 @@
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
+#include <fstream>
 #include <thread>
 
 #include "base/descriptor.hpp"
@@ -17,6 +18,7 @@
 #include "base/text.hpp"
 #include "child_environment.hpp"
 #include "failure.hpp"
+#include "launch/children.hpp"
 #include "launch/libraries_posix.hpp"
 #include "launch/processes_posix.hpp"
 #include "process.hpp"
@@ -39,6 +41,11 @@ sigset_t& mask_before() {
 }
 
 [[noreturn]] void fail(const std::string& what) { throw Failure{kFailed, what + ": " + std::strerror(errno), {}}; }
+
+bool is_windows_binary(const std::string& path) {
+  std::ifstream file(path, std::ios::binary);
+  return file.get() == 'M' && file.get() == 'Z';
+}
 
 // ---- the one who deletes the folder ---------------------------------------------------------------------------------
 
@@ -178,14 +185,20 @@ int OwnStateFolder::run(std::vector<std::string> command, Preload preload, const
   const auto has_extension = [&](const char* extension) { return program.ends_with(clus::fold_case(extension)); };
   if (environment && clus::launch::is_under_wsl() && (has_extension(".exe") || has_extension(".com")))
     command.insert(command.begin(), {"/bin/sh", "-c", R"(exec "$0" "$@")"});  // this process has no hooks to guard it
+  // A search would hand the binary to sh, unless the kernel can run it.
+  const std::string path = has_extension(".exe") ? clus::launch::locate_program(command[0]) : std::string();
+  const bool is_for_windows = is_windows_binary(path);
+  if (is_for_windows) command[0] = path;
   const auto [child, why] = sandbox::spawn_with_host_name(
-      command, {.searches_path = true, .inherits_files = true, .signal_mask = mask_before()});
+      command, {.searches_path = !is_for_windows, .inherits_files = true, .signal_mask = mask_before()});
   keeper_->ending = child == 0 ? Ending::NotStarted : Ending::ByItself;
   keeper_->has_ended_by_signal = false;
   if (child == 0) {
     errno = why.code;
     if (why.step != clus::SpawnFailure::kProgram) fail("Cannot start a process");
     std::fprintf(stderr, "clusctl: %s: %s\n", one_line(command[0]).c_str(), std::strerror(why.code));
+    if (is_for_windows)
+      std::fputs("This is a Windows program. Use the Windows package under Wine: wine clusctl.exe run ...\n", stderr);
     return why.code == ENOENT ? 127 : 126;
   }
   sigset_t set = passed_on();

@@ -18,6 +18,7 @@
 #include "scenario_warnings.hpp"
 #include "session.hpp"
 #include "text.h"
+#include "text.hpp"
 extern "C" {
 #include "error_text.h"
 }
@@ -31,6 +32,17 @@ void warn_of_unguarded_powershell(const Call& call) {
     warn(
         "The PowerShell module was not found. Until the script imports it, commands such as Invoke-Command are not "
         "simulated. Add its parent folder to PSModulePath.");
+}
+
+void advise_of_unused_options(const Call& call) {
+  const bool creates = call.has("--from") || !call.list("--node").empty();
+  for (const std::string option : {"--ip", "--windows-defaults", "--cluster"})
+    if (!creates && call.has(option))
+      advise(option + " has no effect, because only --node and --from create a cluster.");
+  for (const Option& option : call.command->options)
+    for (const std::string& value : option.repeated ? std::vector<std::string>() : call.texts(option.name))
+      if (value != call.text(option.name))
+        advise(option.name + ' ' + for_shell(value) + " has no effect, because only the last one counts.");
 }
 
 }  // namespace
@@ -56,6 +68,7 @@ int run_in_own_folder(const Call& call, const std::function<int(const OwnStateFo
   if (!find_own_function("ClusapiGetErrorCause"))
     throw Failure{kFailed, "clusctl loaded the clusapi.dll of Windows, which manages production clusters",
                   "Copy the DLLs of the package into the folder of clusctl.exe."};
+  advise_of_unused_options(call);
   hold_signals();
   leave_trace_to_command();
   if (call.has("--instant")) set_variable("CLUSAPI_INSTANT", "1");

@@ -60,6 +60,16 @@ void warn_of_untriggered_faults() {
   }
 }
 
+// "show" fails unless it is clear which cluster is meant.
+const char* command_to_inspect() try {
+  const Session session;
+  session.request("scenario begin");
+  const std::size_t clusters = session.request("cluster list").size();
+  return clusters == 1 ? "show" : clusters == 0 ? "computer list" : "cluster list";
+} catch (const Failure&) {  // the command has damaged its state folder, and "show" says how
+  return "show";
+}
+
 void tell_of_kept(const std::string& folder) {
 #if defined(_WIN32)
   const std::string setting = "$env:CLUSAPI_STATE_DIR = " + for_shell(folder) + ";";
@@ -67,7 +77,7 @@ void tell_of_kept(const std::string& folder) {
   const std::string setting = "CLUSAPI_STATE_DIR=" + for_shell(folder);
 #endif
   print_safe_line(stderr, "clusctl: The state folder is kept until you delete it. Inspect it with:");
-  print_safe_line(stderr, "  %s clusctl show", setting.c_str());
+  print_safe_line(stderr, "  %s clusctl %s", setting.c_str(), command_to_inspect());
 }
 
 }  // namespace
