@@ -88,6 +88,22 @@ public sealed class FaultOptions
     /// <summary>It does not trigger in the later forms of the function, such as its Ex form.</summary>
     public bool Exact { get; set; }
 
+    /// <summary><see cref="ResourceType"/> by its key in a cluster file.</summary>
+    public string? Type { get => ResourceType; set => ResourceType = value; }
+
+    /// <summary><see cref="NetworkInterface"/> by its key in a cluster file.</summary>
+    public string? Interface { get => NetworkInterface; set => NetworkInterface = value; }
+
+    /// <summary><see cref="ObjectName"/> by its key in a cluster file.</summary>
+    [System.Diagnostics.CodeAnalysis.SuppressMessage("Naming", "CA1720", Justification = "All fixtures have this key.")]
+    public string? Object { get => ObjectName; set => ObjectName = value; }
+
+    /// <summary><see cref="ControlCode"/> by its key in a cluster file.</summary>
+    public uint? Code { get => ControlCode; set => ControlCode = value; }
+
+    /// <summary><see cref="Nodes"/> by its key in a cluster file.</summary>
+    public string[]? Node { get => Nodes?.ToArray(); set => Nodes = value; }
+
     internal (string, object?)[] Arguments(Func<object, long> milliseconds)
     {
         var targets = new (string Kind, string? Name)[]

@@ -26,10 +26,17 @@ public partial class TestCluster : IDisposable
     private string? lastLog;
     private int disposed;
 
+    /// <summary>Forms the cluster C1 of N1, N2 and N3.</summary>
+    public TestCluster()
+        : this(new TestClusterOptions())
+    {
+    }
+
     /// <summary>Forms the cluster C1 of the given nodes, or else of N1, N2 and N3.</summary>
     public TestCluster(params string[] nodes)
         : this(new TestClusterOptions { Nodes = nodes.Length > 0 ? nodes : null })
     {
+        if (nodes.Length == 0) AdviseOfUnused("An empty array of nodes", "only TestClusterOptions.Nodes = [] starts without a cluster");
     }
 
     /// <summary>Forms the cluster that the options describe.</summary>
@@ -252,7 +259,10 @@ public partial class TestCluster : IDisposable
         string[] defaults = options.WindowsDefaults ? ["--windows-defaults"] : [];
         if (options.File != null) SetUp(["apply", .. defaults, "--", options.File]);
         else if (nodes.Count > 0) SetUp(["cluster", "create", .. defaults, .. nodes, .. options.Addresses.Select(each => "--ip=" + each), "--", Name]);
+        if (options.WindowsDefaults && !Send("cluster list").HasElements) AdviseOfUnused(nameof(options.WindowsDefaults), "the fixture creates no cluster");
     }
+
+    private void AdviseOfUnused(string setting, string why) => Send("warning unused", ("setting", setting), ("why", why));
 
     private void PrepareChildren()
     {

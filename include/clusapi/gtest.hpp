@@ -40,10 +40,28 @@
 
 namespace clusapi {
 
+// An optional list to which `= {}` assigns an empty list. std::nullopt restores the default.
+class NodeList : public std::optional<std::vector<std::string>> {
+  using Base = std::optional<std::vector<std::string>>;
+  struct Nothing {
+    explicit Nothing(Nothing*) {}
+  };
+
+ public:
+  using Base::Base;
+  NodeList() = default;
+  template <class Names>
+  NodeList(const std::optional<Names>& names) : Base(names) {}
+  NodeList& operator=(std::initializer_list<Nothing>) {
+    emplace();
+    return *this;
+  }
+};
+
 // A setting without a value keeps that of its environment variable.
 struct ClusterOptions {
   std::string name;                               // default: that of the file, or C1; without nodes, the program's
-  std::optional<std::vector<std::string>> nodes;  // default: N1, N2 and N3. An empty list creates no cluster
+  NodeList nodes;  // default: N1, N2 and N3. An empty list creates no cluster
   std::vector<std::string> addresses;             // such as 10.0.0.10/24
   std::string file;                               // a cluster file, instead of nodes and addresses
   std::optional<bool> instant, strict;
@@ -264,7 +282,11 @@ class TestState {
     if (!options_.file.empty()) create.insert(create.end(), {"--", options_.file});
     if (!nodes.empty() || !options_.file.empty()) Ctl(create);
     PrepareChildren();
+    if (options_.environment.count("CLUSAPI_STATE_DIR") != 0)
+      Request("warning unused", {{"setting", "CLUSAPI_STATE_DIR"}, {"why", "a fixture has its own state folder"}});
     if (Request("cluster list").empty()) {
+      if (options_.windows_defaults)
+        Request("warning unused", {{"setting", "windows_defaults"}, {"why", "the fixture creates no cluster"}});
       follows_ = options_.name.empty();
       if (follows_) name_ = "C1";
       Name();
@@ -462,7 +484,7 @@ class BasicClusterTest : public ::testing::Test {
     Request("node up", {{"node", node}, {"clearQuarantine", clear_quarantine}});
   }
 
-  // Takes the arguments of "fault add", and returns the number of the fault.
+  // Takes the keys of a fault in a cluster file, such as {{"resource", "Web"}, {"times", 1}}. Returns its number.
   int AddFault(const Json& fault) { return Request("fault add", fault).at("number"); }
   int Hits(int fault) { return Request("fault hits", {{"number", fault}}).at("hits"); }
   void ClearFault(int fault) { Request("fault end", {{"number", fault}}); }

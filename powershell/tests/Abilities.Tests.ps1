@@ -92,6 +92,19 @@ Describe 'The fixture' {
         $fault.Hits, $cluster.Calls('PauseClusterNodeEx').Function | Should -Be 1, PauseClusterNodeEx2
     }
 
+    It 'takes the fault keys of a cluster file' {
+        $cluster = New-VirtualClusterFixture
+        $fault = $cluster.AddFault(@{ type = 'Generic Service'; node = 'N2'; delay = '1ms' })
+        $cluster.AddGroup('Spared', 'N1')
+        $cluster.AddGroup('Delayed', 'N2')
+        $fault.Hits | Should -Be 1
+    }
+
+    It 'advises of an unused option' {
+        $null = New-VirtualClusterFixture -Node @() -WindowsDefaults -FailOnWarnings
+        Remove-VirtualClusterFixture 3>&1 | Should -BeLike 'WindowsDefaults has no effect*'
+    }
+
     It 'stamps calls and log with computer and clock' {
         $cluster = New-VirtualClusterFixture -ComputerName N2
         $cluster.Advance('3653d')

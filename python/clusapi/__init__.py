@@ -21,7 +21,7 @@ import re
 import sys
 from typing import Any, Dict, Mapping, Optional, Sequence, Union
 
-from . import _installation, _meanings, _places, _process_copy, _windows_search, errors
+from . import _installation, _meanings, _places, _process_copy, _windows_search, constants, errors
 
 __all__ = ["load", "Library", "ClusterError", "TextBuffer", "errors", "CREATE_CLUSTER_CONFIG", "CLUSTER_IP_ENTRY",
            "NOTIFY_FILTER_AND_TYPE", "GUID", "PCLUSTER_SETUP_PROGRESS_CALLBACK", "PCLUSTER_UPGRADE_PROGRESS_CALLBACK",
@@ -144,9 +144,11 @@ class CREATE_CLUSTER_CONFIG(ctypes.Structure):
 
     @classmethod
     def of(cls, name: str, nodes: Sequence[str], addresses: Optional[Mapping[str, int]] = None) -> CREATE_CLUSTER_CONFIG:
-        """A cluster with a name, nodes, and IP addresses with the length of their network prefix."""
+        """A cluster with a name and an account, one or more nodes, and IP addresses with the length of their network prefix."""
+        nodes = [nodes] if isinstance(nodes, str) else nodes
         entries = [CLUSTER_IP_ENTRY(LPCWSTR(address), prefix) for address, prefix in (addresses or {}).items()]
-        return cls(dwVersion=0x600, lpszClusterName=LPCWSTR(name),
+        return cls(dwVersion=constants.CLUSAPI_VERSION, lpszClusterName=LPCWSTR(name),
+                   managementPointType=constants.CLUSTER_MGMT_POINT_TYPE_CNO,
                    cNodes=len(nodes), ppszNodeNames=(LPCWSTR * len(nodes))(*map(LPCWSTR, nodes)),
                    cIpEntries=len(entries), pIpEntries=(CLUSTER_IP_ENTRY * len(entries))(*entries))
 

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import os
+import sys
 from typing import Any, Generator, Iterator
 
 import pytest
@@ -13,6 +14,7 @@ from . import _turn
 from .testing import Cluster
 
 _HAS_PASSED = pytest.StashKey[bool]()
+_HAS_CLUSTER = pytest.StashKey[bool]()
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -22,6 +24,7 @@ def pytest_configure(config: pytest.Config) -> None:
 @pytest.fixture
 def cluster(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
     """A cluster of N1, N2 and N3 for this test alone. The marker `cluster` takes the arguments of Cluster."""
+    request.node.stash[_HAS_CLUSTER] = True
     options: dict[str, Any] = {"folder": tmp_path_factory.mktemp("cluster")}
     for marker in reversed(list(request.node.iter_markers("cluster"))):  # that of the test overrides that of its module
         if marker.args:
@@ -53,8 +56,21 @@ def pytest_fixture_setup() -> Generator[None, Any, None]:
 
 
 @pytest.hookimpl(hookwrapper=True)  # type: ignore[misc]
-def pytest_runtest_call() -> Generator[None, Any, None]:
+def pytest_runtest_call(item: pytest.Item) -> Generator[None, Any, None]:
     yield from _abandon_cluster_after_failure()
+    _advise_of_unused_marker(item)
+
+
+def _advise_of_unused_marker(item: pytest.Item) -> None:
+    """The marker does not request the fixture itself, because the test may open a Cluster of its own."""
+    is_used = _HAS_CLUSTER in item.stash or "cluster" in getattr(item, "fixturenames", ())
+    if is_used or not any(each.args or each.kwargs for each in item.iter_markers("cluster")):
+        return
+    text = 'The marker "cluster" has no effect, because the test lacks the argument "cluster". Add it to isolate the test.'
+    try:
+        item.warn(pytest.PytestWarning(text))
+    except pytest.PytestWarning:  # a filter turns warnings into errors
+        print("Warning:", text, file=sys.stderr)
 
 
 def _abandon_cluster_after_failure() -> Generator[None, Any, None]:

@@ -194,7 +194,7 @@ class Cluster:
     computers         descriptions by name, as in a cluster file; they exist before the cluster is created
     name              of the cluster; the default is that of the file, or C1. Without nodes and a name, the
                       fixture follows the cluster that the program creates
-    instant           nothing takes time, so nothing is pending
+    instant           nothing takes time, so nothing is pending; the default is that of the environment
     strict            whether calls fail as on Windows instead of warning; the default is that of the environment
     release           of Windows Server, such as 2019
     computer_name     the node on which this process and its children run
@@ -205,7 +205,7 @@ class Cluster:
     """
 
     def __init__(self, nodes: Names = _DEFAULT_NODES, *, addresses: Names = (), file: Optional[Path] = None,
-                 name: Optional[str] = None, instant: bool = False, config: Optional[Mapping[str, Any]] = None,
+                 name: Optional[str] = None, instant: Optional[bool] = None, config: Optional[Mapping[str, Any]] = None,
                  folder: Optional[Path] = None, computers: Optional[Mapping[str, Mapping[str, Any]]] = None,
                  strict: Optional[bool] = None, release: Union[int, str, None] = None,
                  computer_name: Optional[str] = None, fail_on_warnings: bool = False,
@@ -232,8 +232,8 @@ class Cluster:
         self._turn = Turn(self._discard)
         try:
             self.folder.mkdir(mode=0o700, parents=True, exist_ok=not self._is_temporary)
-            self._begin(config, INSTANT=1 if instant else None, STRICT=None if strict is None else int(strict),
-                        RELEASE=release, COMPUTER_NAME=computer_name)
+            self._begin(config, INSTANT=None if instant is None else int(bool(instant)),
+                        STRICT=None if strict is None else int(strict), RELEASE=release, COMPUTER_NAME=computer_name)
             for each, description in (computers or {}).items():
                 self.computer(each).set(**description)
             defaults = ["--windows-defaults"] if windows_defaults else []
@@ -246,6 +246,8 @@ class Cluster:
                 self.name, self.handle = opened["name"], HCLUSTER(opened["handle"])
             elif not name:
                 self._name, self._follows = "C1", True
+            if windows_defaults and not self.handle:
+                self.request("warning unused", {"setting": "windows_defaults", "why": "the fixture creates no cluster"})
             children = self.request("test environment", {"clusctl": self._clusctl})
             self._set_variables({each["name"]: each["value"] or None for each in children["variables"]})
             self._warn(children["warnings"])
@@ -550,7 +552,8 @@ class Cluster:
 
     def fault(self, **options: Any) -> Fault:
         """Stores a fault. The keywords are the options of `clusctl fault add`: resource="App", error=1067, times=2."""
-        return Fault(self, int(self.ctl("fault", "add", *_options(**options))))
+        words = _options(lost_reply=options.pop("lostReply", None)) + _options(**options)  # as in a cluster file
+        return Fault(self, int(self.ctl("fault", "add", *words)))
 
     def faults(self) -> List[Dict[str, Any]]:
         """Returns the faults that are not used up."""

@@ -111,6 +111,14 @@ class Fixture(unittest.TestCase):
             self.assertRegex(said, "3 failed, 1 passed, 2 skipped, .*1 error in")
             self.assertIn("test_block[fail] - Failed: early", said)
 
+    def test_marker_without_the_fixture_warns_and_fails_nothing(self):
+        with tempfile.TemporaryDirectory() as folder:
+            pathlib.Path(folder, "test_it.py").write_text('import pytest\n@pytest.mark.cluster([])\ndef test_it(): pass\n')
+            for action in "default", "error::pytest.PytestWarning":
+                done = subprocess.run(["pytest-3", "-s", "-p", "clusapi.pytest_plugin", "-W", action], cwd=folder,
+                                      stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=True)
+                self.assertIn('The marker "cluster" has no effect', done.stdout)
+
     def test_cluster_comes_from_a_file_beside_the_test(self):
         with tempfile.TemporaryDirectory() as folder:
             tests = pathlib.Path(folder, "tests")

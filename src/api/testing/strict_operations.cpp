@@ -40,6 +40,13 @@ Result<Json> add_strict_warning(const TestRequest& request) {
   return Json::object();
 }
 
+Result<Json> advise_of_unused_setting(const TestRequest& request) {
+  if (request.text("setting").size() + request.text("why").size() > cause::kMost)
+    return refuse_argument("This advisory has at most " + std::to_string(cause::kMost) + " bytes.");
+  request.engine().config().strict_mode().advise_of_no_effect(request.text("setting"), request.text("why"));
+  return Json::object();
+}
+
 // explore must not blame a script for missing an error that a lenient front end would not give it.
 bool is_needed_by_explore(std::string_view rule) {
   if (rule != "incomplete-move") return false;
@@ -80,6 +87,7 @@ Result<Json> connect_directly(const TestRequest& request) {
 /// - warning list: `warnings`, each with `code` and `text`: what [strict mode](configuration.md#strict-mode) would have
 ///   rejected; and `advisories`
 /// - warning add: records such a warning
+/// - warning unused: records the advisory that a `setting` has no effect, and `why`
 /// - strict check: returns `selected`, which is true if the library behaves like Windows for that
 ///   [rule](strict-mode.md)
 /// - connect directly: until the session ends, this thread has the same [exemptions from strict mode](strict-mode.md)
@@ -94,6 +102,7 @@ Operations strict_operations() {
             {"remedy", Type::Text, true},
             {"advisory", Type::Flag}},
            add_strict_warning},
+          {"warning unused", {{"setting", Type::Text, true}, {"why", Type::Text, true}}, advise_of_unused_setting},
           {"strict check", {{"rule", Type::Text, true}}, check_leniency},
           {"connect directly", {}, connect_directly}};
 }
