@@ -26,7 +26,7 @@ find_readers_of_code() {
     powershell/tests/Abilities.Tests.ps1) readers='quick front-ends powershell wine-pwsh compare' ;;
     tests/fixtures/*.cs) readers='quick front-ends packages' ;;
     powershell/tests/*.Tests.ps1) readers='powershell wine-pwsh compare' ;;
-    powershell/* | dotnet/src/* | examples/suite/*) readers='quick front-ends install powershell wine-pwsh packages package-docs long-site explore compare'
+    powershell/* | dotnet/src/* | examples/@(suite|installer)/*) readers='quick front-ends install powershell wine-pwsh packages package-docs long-site explore compare'
       readers+=' released earlier-release' ;;
     dotnet/* | packaging/* | pyproject.toml) readers='quick front-ends packages package-docs released earlier-release' ;;
     tests/released/*) readers='quick front-ends powershell released earlier-release' ;;

@@ -15,6 +15,7 @@ public sealed class RecordedCall
         Outputs = MembersOf(json.Element("outputs"));
         Result = TextOf(json.Element("result"));
         Error = unchecked((int)((long?)json.Element("error")?.Element("value") ?? 0));
+        Cause = json.Member("cause") ?? "";
         ProcessId = (int)json.Element("process");
         Computer = json.Member("computer") ?? "";
         Time = (DateTimeOffset)json.Element("time");
@@ -34,6 +35,9 @@ public sealed class RecordedCall
 
     /// <summary>Its Win32 code, or 0.</summary>
     public int Error { get; }
+
+    /// <summary>Why it has failed, if the library knows; otherwise empty.</summary>
+    public string Cause { get; }
 
     /// <summary>The caller.</summary>
     public int ProcessId { get; }

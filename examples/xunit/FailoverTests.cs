@@ -4,12 +4,15 @@ using System.Text;
 using Clusapi.Testing;
 using Xunit;
 
-public class FailoverTests
+public class FailoverTests(ITestOutputHelper output)
 {
     [Fact]
     public void GroupLeavesANodeThatIsLost()
     {
-        using var cluster = new TestCluster(new TestClusterOptions { Nodes = ["N1", "N2", "N3"], Strict = true, FailOnWarnings = true });
+        using var cluster = new TestCluster(new TestClusterOptions
+        {
+            Nodes = ["N1", "N2", "N3"], Strict = true, FailOnWarnings = true, Output = output.WriteLine,
+        });
         cluster.AddGroup("Web", owner: "N1");
 
         cluster.NodeDown("N1");

@@ -87,6 +87,7 @@ struct RecordedCall {
   DWORD error = ERROR_SUCCESS;
   DWORD process = 0;
   std::string computer{}, time{};  // the time is that of the cluster, in UTC
+  std::string cause{};             // of the error
 };
 
 namespace detail {
@@ -240,7 +241,7 @@ class TestState {
              {{"function", function.empty() ? Json() : Json(function)}, {"since", since}, {"changes", only_changes}}))
       calls.push_back({each["function"].get<std::string>(), each["arguments"], each["result"], each["outputs"],
                        each.contains("error") ? each["error"]["value"].get<DWORD>() : 0, each["process"].get<DWORD>(),
-                       each.value("computer", ""), each.value("time", "")});
+                       each.value("computer", ""), each.value("time", ""), each.value("cause", "")});
     return calls;
   }
 

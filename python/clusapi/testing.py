@@ -83,6 +83,7 @@ class Call:
     process: int
     computer: str = ""
     time: Optional[datetime.datetime] = None  # by the clock of the cluster, in UTC
+    cause: str = ""  # of the error
 
 
 class Fault:
@@ -506,7 +507,7 @@ class Cluster:
     def _calls(self, **selection: Any) -> List[Call]:
         return [Call(each["function"], each["arguments"], each["result"], each.get("error", {}).get("value", 0),
                      each.get("outputs", {}), each["process"], each.get("computer", ""),
-                     datetime.datetime.fromisoformat(each["time"].replace("Z", "+00:00")))
+                     datetime.datetime.fromisoformat(each["time"].replace("Z", "+00:00")), each.get("cause", ""))
                 for each in self.request("calls list", selection)]
 
     # ---- computers ---------------------------------------------------------------------------------------------------

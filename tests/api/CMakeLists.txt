@@ -56,7 +56,8 @@ if(TARGET clusctl)
     set(under ${clus_installed} sh -c [[LD_LIBRARY_PATH=$CLUS_LIBRARIES exec "$0"]])
   endif()
   clus_test(gtest_fixture_tests SOURCES testing/gtest_fixture_test.cpp ../fixtures/abilities_test.cpp
-    ${example}/web_test.cpp USES clusapi deps::json UNDER ${under})
+    ${example}/web_test.cpp ${example}/../installer/installer_test.cpp
+    USES clusapi deps::json $<$<BOOL:${WIN32}>:ole32> UNDER ${under})
   if(NOT clus_installed)
     target_compile_definitions(gtest_fixture_tests PRIVATE CLUSAPI_CLUSCTL="$<$<BOOL:${CMAKE_CROSSCOMPILING}>:Z:>$<TARGET_FILE:clusctl>")
   endif()

@@ -70,6 +70,13 @@ class NuGet(Consumer):
     def test_suite_example_passes(self):
         self.assertRegex(self.dotnet("test", self.copy_example("suite") / "Web.csproj"), r"Failed: +0, Passed: +2,")
 
+    def test_installer_example_passes_and_explains_a_failure(self):
+        project = self.copy_example("installer") / "Installer.csproj"
+        self.assertRegex(self.dotnet("test", project), r"Failed: +0, Passed: +1,")
+        source = project.with_name("InstallerTests.cs")
+        source.write_text(source.read_text().replace("Times = 1", "Times = 2"))
+        self.assertRegex(self.dotnet("test", project, status=1), r"(?s)Error Message:\s+[^\n]*fault 1.*Cluster log:")
+
     def test_xunit_example_passes_under_wine(self):
         self.dotnet("build", self.xunit_project(), "-p:RuntimeIdentifier=win-x64", "-p:SelfContained=true")
         shown = self.call(WINE, "out/Failover.exe", "-noColor", DOTNET_EnableWriteXorExecute="0")  # for Wine 8
