@@ -92,6 +92,8 @@ void update(const Object& wanted, Manner manner) {
 
 // A cluster that cannot be completed is taken back, unless it only takes its time.
 void create(Object file, Manner manner, bool has_windows_defaults = false) {
+  if (file.nodes.empty() && has_windows_defaults)
+    advise("--windows-defaults has no effect, because the file has no nodes.");
   if (file.nodes.empty()) return describe_computers(file);
   const Progress progress("Creating the cluster");
   prepare_computers(file);
