@@ -7,7 +7,7 @@ BeforeAll {
 
 Describe 'the job on a free computer' {
     BeforeAll {
-        $done = Invoke-UnderWine $job results, -DisposableComputer, -SecondComputer, OTHER '--from computers.json --as CMP-NODE'
+        $done = Invoke-UnderWine $job results, -DisposableComputer, -SecondComputer, OTHER, -WitnessShare, '\\FILES\witness' '--from computers.json --as CMP-NODE'
         $done.Status | Should -Be 1 -Because $done.Text
         $recording = Get-Content -Raw "$TestDrive/results/system.tsv"
     }
@@ -23,6 +23,7 @@ Describe 'the job on a free computer' {
         'two nodes.call.order.Start 1, End 1, Start 100, Start 100', 'two nodes.call.reports 300 to 302.True'
         'CreateCluster.call.reports 300 to 302.False', 'core resources.IP Address.is core.True'
         'IP Address.removal.dependencies: 0, move: 0, deletion: 0', 'read before the move.OwnerNode follows.True'
+        'for each node.group.moves.True', 'for each node.dependent.after the move.state 2', 'offline witness.call.result.0'
     ) { $recording | Should -Match $_ }
 
     It 'provokes the error <Code> by <Cause>' -ForEach @(

@@ -10,16 +10,20 @@ Receives the recordings system.tsv and simulated.tsv.
 Confirms that this computer may become a cluster node.
 .PARAMETER SecondComputer
 Another disposable computer. The two also form a cluster, which shows the phases of several nodes, and a move.
+.PARAMETER WitnessShare
+A file share that both computers can write. It becomes their witness, which is then taken offline.
 .PARAMETER Inside
 Marks the script's own call under "clusctl run".
 #>
-param([Parameter(Mandatory)] [string] $Folder, [switch] $DisposableComputer, [int] $TimeoutSeconds = 300, [string] $SecondComputer, [switch] $Inside)
+param([Parameter(Mandatory)] [string] $Folder, [switch] $DisposableComputer, [int] $TimeoutSeconds = 300, [string] $SecondComputer,
+    [string] $WitnessShare, [switch] $Inside)
 
 function Invoke-SimulatedSide {
     $release = @{ 14393 = '2016'; 17763 = '2019'; 26100 = '2025' }[[Environment]::OSVersion.Version.Build]
     $options = '--strict', '--from', "$PSScriptRoot/computers.json", '--as', 'CMP-NODE', '--release', $(if ($release) { $release } else { '2022' })
     $arguments = $Folder, '-DisposableComputer', '-Inside', '-TimeoutSeconds', $TimeoutSeconds
     if ($SecondComputer) { $arguments += '-SecondComputer', 'CMP-SECOND' }
+    if ($WitnessShare) { $arguments += '-WitnessShare', '\\CMP-FILES\witness' }
     $run = Invoke-Simulated $options (Get-ScriptCommand $PSCommandPath $arguments) (10 * $TimeoutSeconds)
     if ($run.Failure) { throw "The simulation failed ($($run.Failure)). $($run.Errors)" }
 }
@@ -38,14 +42,15 @@ try {
     try { if (-not $Inside) { Invoke-SimulatedSide } } catch { $failure = $_ }
 
     $recording = New-Recording
-    try { Invoke-Experiments $recording $TimeoutSeconds $SecondComputer }
+    try { Invoke-Experiments $recording $TimeoutSeconds $SecondComputer $WitnessShare }
     finally { Save-Recording $recording (Join-Path $Folder $(if ($Inside) { 'simulated.tsv' } else { 'system.tsv' })) }
     if ($Inside) { exit 0 }
     if ($failure) { throw $failure }
 
     "Left: this computer's $($recording.Source) cluster. Right: the simulation, in strict mode."
     Compare-Recording (Read-Recording "$Folder/system.tsv") (Read-Recording "$Folder/simulated.tsv") | Write-Report 'same', 'differs'
-    if (-not $SecondComputer) { $OutOfReach['the phases of several nodes; OwnerNode of a kept group'] = '-SecondComputer' }
+    if (-not $SecondComputer) { $OutOfReach['the phases of several nodes; OwnerNode of a kept group; one alternative for each node'] = '-SecondComputer' }
+    if (-not ($SecondComputer -and $WitnessShare)) { $OutOfReach['an offline witness'] = '-SecondComputer and -WitnessShare' }
     foreach ($each in $OutOfReach.GetEnumerator()) { "Not tried: $($each.Key). That needs $($each.Value)." }
     exit $ReportStatus
 } catch {

@@ -134,6 +134,27 @@ function Add-KeptGroup([hashtable] $Recording, [object] $Own) {
     Add-Fact $Recording 'kept group' 'first read after it' 'OwnerNode follows' ($unread.OwnerNode.Name -ne $before)
 }
 
+function Add-Alternatives([hashtable] $Recording, [object] $Own) {
+    $group = $Own.AddGroup('Either')
+    foreach ($name in 'First', 'Second', 'Dependent') {
+        $resource = $Own.AddResource($group, $name, 'Generic Application')
+        $null = $Own.SetPrivate($resource, @{ CommandLine = 'ping.exe -t 127.0.0.1'; CurrentDirectory = 'C:\' })
+    }
+    $Own.SetAlternatives($resource, ('First', 'Second'))
+    $probe = 'one alternative for each node'
+    Add-Fact $Recording $probe 'dependent' 'before the move' ($Own.Start($resource, 'Dependent') -replace '^start: \d+, ')
+    Add-Fact $Recording $probe 'group' 'moves' $Own.Move($group, 'Either')
+    Add-Fact $Recording $probe 'dependent' 'after the move' ($Own.Start($resource, 'Dependent') -replace '^start: \d+, ')
+}
+
+function Add-OfflineWitness([hashtable] $Recording, [object] $Own, [string] $Share) {
+    $witness = $Own.AddResource($Own.AddGroup('Votes'), 'Witness', 'File Share Witness')
+    $null = $Own.SetPrivate($witness, @{ SharePath = $Share }), $Own.Start($witness, 'Witness')
+    Add-Fact $Recording 'offline witness' 'call' 'result' $Own.StopAsWitness($witness)
+    Add-Fact $Recording 'offline witness' 'witness' 'State' (Get-OwnObject 'resource' | Where-Object { $_.Name -eq 'Witness' }).State
+    Add-Fact $Recording 'offline witness' 'nodes' 'DynamicWeight' "$((Get-OwnObject 'node').DynamicWeight | Sort-Object)"
+}
+
 # Records a creation that differs from the plain one by Changes. Examine gets the recording and the cluster, if there is one.
 function Add-Creation([hashtable] $Recording, [string] $Probe, [hashtable] $Changes, [scriptblock] $Examine = {}) {
     $request = @{ Name = 'CMP{0:X8}' -f (Get-Random); Node = $env:COMPUTERNAME; AccessPoint = $AccessPoint.None; Address = '' }
@@ -150,7 +171,7 @@ function Add-Creation([hashtable] $Recording, [string] $Probe, [hashtable] $Chan
     }
 }
 
-function Invoke-Experiments([hashtable] $Recording, [int] $Seconds, [string] $SecondComputer) {
+function Invoke-Experiments([hashtable] $Recording, [int] $Seconds, [string] $SecondComputer, [string] $WitnessShare) {
     $name = 'CMP{0:X8}' -f (Get-Random)
     $own = [ClusapiCompare.OwnCluster]::new($name, $env:COMPUTERNAME, $AccessPoint.None, '')
     try {
@@ -164,5 +185,11 @@ function Invoke-Experiments([hashtable] $Recording, [int] $Seconds, [string] $Se
     }
     foreach ($probe in $WrongClusters.Keys) { Add-Creation $Recording $probe $WrongClusters[$probe] }
     Add-Creation $Recording 'setup: leased address' @{ AccessPoint = $AccessPoint.Dns; Address = "$subnet" } ${function:Add-CoreResources}
-    if ($SecondComputer) { Add-Creation $Recording 'setup: two nodes' @{ Node = $env:COMPUTERNAME, $SecondComputer } ${function:Add-KeptGroup} }
+    if (-not $SecondComputer) { return }
+    Add-Creation $Recording 'setup: two nodes' @{ Node = $env:COMPUTERNAME, $SecondComputer } {
+        param($Recording, $Own)
+        Add-KeptGroup $Recording $Own
+        Add-Alternatives $Recording $Own
+        if ($WitnessShare) { Add-OfflineWitness $Recording $Own $WitnessShare }
+    }
 }

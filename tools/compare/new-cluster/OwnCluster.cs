@@ -148,6 +148,28 @@ namespace ClusapiCompare
             }
         }
 
+        // Lets a resource depend on any of the others, of which each may run on one node only.
+        public void SetAlternatives(IntPtr dependent, string[] names)
+        {
+            ClusterReader.Check(SetClusterResourceDependencyExpression(dependent, "[" + string.Join("] or [", names) + "]"));
+            for (int index = 0; index < names.Length; index++)
+            {
+                IntPtr resource = ClusterReader.Valid(OpenClusterResource(cluster, names[index]));
+                foreach (string other in nodes.Where(each => each != nodes[index]))
+                    ClusterReader.Check(RemoveClusterResourceNode(resource, ClusterReader.Valid(OpenClusterNode(cluster, other))));
+            }
+        }
+
+        // Makes an online resource the witness, and returns the result of taking it offline.
+        public int StopAsWitness(IntPtr resource)
+        {
+            const int HybridQuorum = 0x400, InvalidState = 5023;
+            ClusterReader.Check(SetClusterQuorumResource(resource, "", HybridQuorum));
+            int status = 0;
+            WaitFor(() => (status = OfflineClusterResource(resource)) != IoPending && status != InvalidState);
+            return status;
+        }
+
         // Stops a core resource, removes its dependencies, and describes the attempts to move and to delete it.
         public string TryToRemove(string name, IntPtr otherGroup)
         {
@@ -263,6 +285,9 @@ namespace ClusapiCompare
         [DllImport(Dll, CharSet = CharSet.Unicode, SetLastError = true)] static extern IntPtr OpenClusterResource(IntPtr cluster, string name);
         [DllImport(Dll, CharSet = CharSet.Unicode)] static extern int SetClusterResourceDependencyExpression(IntPtr resource, string expression);
         [DllImport(Dll)] static extern int ChangeClusterResourceGroup(IntPtr resource, IntPtr group);
+        [DllImport(Dll, CharSet = CharSet.Unicode, SetLastError = true)] static extern IntPtr OpenClusterNode(IntPtr cluster, string name);
+        [DllImport(Dll)] static extern int RemoveClusterResourceNode(IntPtr resource, IntPtr node);
+        [DllImport(Dll, CharSet = CharSet.Unicode)] static extern int SetClusterQuorumResource(IntPtr resource, string path, int type);
         [DllImport(Dll)] static extern int DeleteClusterResource(IntPtr resource);
         [DllImport(Dll)] static extern int OfflineClusterResource(IntPtr resource);
         [DllImport(Dll)] static extern int OnlineClusterResource(IntPtr resource);
