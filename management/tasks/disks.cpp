@@ -1,5 +1,11 @@
 #include "tasks/disks.hpp"
 
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "base/guid_text.hpp"
+#include "base/text.hpp"
+#include "client/test_session.hpp"
 #include "property_list/property_list.hpp"
 #include "tasks/parts.hpp"
 
@@ -9,6 +15,19 @@ namespace {
 Settings settings_of_disk(const std::string& id) {
   const bool is_gpt = id.find('-') != std::string::npos;
   return {{"DiskIdType", is_gpt ? "1" : "0"}, {is_gpt ? "DiskIdGuid" : "DiskSignature", id}};
+}
+
+Handle create_disk(const Handle& storage, const std::string& id, const std::string& name) {
+  return create_resource(storage, kDiskType, name, settings_of_disk(id));
+}
+
+// Only a computer whose disks are described can lack one.
+bool owner_lacks_disk(const Handle& group, const std::string& id) {
+  if (!client::has_test_interface() || is_real(group)) return false;
+  const std::string owner = client::group_state(group.group()).second, key = plain_guid(id).value_or(id);
+  const auto described = test_request({}, "computer show", {{"name", owner}}).at("description");
+  const auto is_it = [&](const std::string& each) { return same_folded(each, key); };
+  return described.contains("disks") && std::ranges::none_of(described.at("disks").get<Texts>(), is_it);
 }
 
 }  // namespace
@@ -22,9 +41,13 @@ Texts free_disk_names(const Handle& cluster, std::size_t count) {
 }
 
 Handle add_disk(const Caller& caller, const Handle& cluster, const std::string& id, const std::string& name) {
-  Handle disk =
-      create_resource(system_group(cluster, ClusGroupTypeAvailableStorage), kDiskType, name, settings_of_disk(id));
-  start_resource(caller, disk);
+  const Handle storage = system_group(cluster, ClusGroupTypeAvailableStorage);
+  const bool stays_offline = owner_lacks_disk(storage, id);
+  Handle disk = create_disk(storage, id, name);
+  if (stays_offline)
+    caller.warn(name + " stays offline, because the owner of " + storage.name() + " does not see it.");
+  else
+    start_resource(caller, disk);
   return disk;
 }
 
@@ -38,7 +61,8 @@ void add_available_disks(const Caller& caller, const Handle& cluster) {
     if (syntax == CLUSPROP_SYNTAX_DISK_GUID) ids.push_back(client::decode_text(data));
   }
   const Texts names = free_disk_names(cluster, ids.size());
-  for (std::size_t i = 0; i < ids.size(); ++i) add_disk(caller, cluster, ids[i], names[i]);
+  for (std::size_t i = 0; i < ids.size(); ++i)
+    start_resource(caller, create_disk(system_group(cluster, ClusGroupTypeAvailableStorage), ids[i], names[i]));
 }
 
 void attach_disk(const Handle& resource, const std::string& id) { set_private(resource, settings_of_disk(id)); }

@@ -10,7 +10,8 @@ inline constexpr char kDiskType[] = "Physical Disk";
 // Returns the names that so many new disks get.
 Texts free_disk_names(const Handle& cluster, std::size_t count);
 
-// Puts a disk into Available Storage, and starts it. `id` is its GUID, or its signature in decimal.
+// Puts a disk into Available Storage, and starts it if the owner sees it.
+// `id` is its GUID, or its signature in decimal.
 Handle add_disk(const Caller& caller, const Handle& cluster, const std::string& id, const std::string& name);
 // Does that with each disk that all nodes see, and that is no resource yet. Those before a failure stay.
 void add_available_disks(const Caller& caller, const Handle& cluster);

@@ -27,7 +27,7 @@ Describe 'a setting' {
     It 'adds the disks that only one node sees' {
         $null = New-TwoNodes @{ disks = , '101' } @{ disks = , '201' } -Strict
         Get-ClusterAvailableDisk | Should -BeNullOrEmpty
-        Get-ClusterAvailableDisk -All | Add-ClusterDisk -ErrorAction Stop -WarningAction SilentlyContinue | Should -HaveCount 2
+        (Get-ClusterAvailableDisk -All | Add-ClusterDisk -ErrorAction Stop -WarningAction SilentlyContinue).State | Should -Be Online, Offline
     }
 
     It 'ignores a network with DHCP, except in strict mode: <_>' -ForEach $false, $true {
