@@ -45,6 +45,18 @@ Describe 'a setting' {
     }
 }
 
+Describe 'the witness' {
+    AfterEach { Remove-VirtualClusterFixture }
+
+    It 'stops on request, but not for a deletion that is refused' {
+        $null = New-TwoNodes @{} -Strict
+        $name = (Set-ClusterQuorum -FileShareWitness '\\files\votes').QuorumResource.Name
+        { Remove-ClusterResource $name -Force -ErrorAction Stop } | Should -Throw
+        (Get-ClusterResource $name).State | Should -Be Online
+        (Stop-ClusterResource $name).State | Should -Be Offline
+    }
+}
+
 Describe 'a setting without an effect' {
     BeforeAll {
         $lab = New-VirtualClusterFixture -ComputerName N1 -Instant

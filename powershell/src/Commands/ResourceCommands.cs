@@ -212,7 +212,9 @@ public sealed class RemoveClusterResourceCommand : ClusterObjectCommand
             Attempt($"removing the cluster resource '{resource.Name}'", () =>
             {
                 using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, resource.Key));
-                DeleteResource(connection, handle, Reason);
+                // A refused deletion must not leave the witness offline.
+                if (resource.IsCoreResource && resource.Equals(new ClusterQuorumSettings(connection).QuorumResource)) Win32.Check(ClusApi.DeleteClusterResourceEx(handle, Reason));
+                else DeleteResource(connection, handle, Reason);
             });
         }
     }
