@@ -66,7 +66,7 @@ def _advise_of_unused_marker(item: pytest.Item) -> None:
     is_used = _HAS_CLUSTER in item.stash or "cluster" in getattr(item, "fixturenames", ())
     if is_used or not any(each.args or each.kwargs for each in item.iter_markers("cluster")):
         return
-    text = 'The marker "cluster" has no effect, because the test lacks the argument "cluster". Add it to isolate the test.'
+    text = 'The marker "cluster" has no effect, because the test lacks the argument "cluster".'
     try:
         item.warn(pytest.PytestWarning(text))
     except pytest.PytestWarning:  # a filter turns warnings into errors

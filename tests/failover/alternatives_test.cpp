@@ -16,7 +16,8 @@ class Alternatives : public Stage {
   void expect_online_on(NodeNumber node) {
     play();
     EXPECT_EQ(group_.place.owner(), node);
-    EXPECT_EQ(states(), (std::vector{node == 1 ? S::Online : S::Offline, node == 2 ? S::Online : S::Offline, S::Online}));
+    EXPECT_EQ(states(),
+              (std::vector{node == 1 ? S::Online : S::Offline, node == 2 ? S::Online : S::Offline, S::Online}));
     EXPECT_EQ(outcome(group_, world_), Error::None);
   }
 };

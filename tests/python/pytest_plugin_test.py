@@ -113,7 +113,8 @@ class Fixture(unittest.TestCase):
 
     def test_marker_without_the_fixture_warns_and_fails_nothing(self):
         with tempfile.TemporaryDirectory() as folder:
-            pathlib.Path(folder, "test_it.py").write_text('import pytest\n@pytest.mark.cluster([])\ndef test_it(): pass\n')
+            pathlib.Path(folder, "test_it.py").write_text(
+                'import pytest\n@pytest.mark.cluster([])\ndef test_it(): pass\n')
             for action in "default", "error::pytest.PytestWarning":
                 done = subprocess.run(["pytest-3", "-s", "-p", "clusapi.pytest_plugin", "-W", action], cwd=folder,
                                       stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=True)

@@ -45,7 +45,8 @@ const char* missed_type(const Json& value, Parameter::Type type) {
     case Type::Texts:
       return is_array_of(value, is_text_argument) ? nullptr : "an array of strings";
     case Type::TextOrTexts:
-      return is_text_argument(value) || is_array_of(value, is_text_argument) ? nullptr : "one string or an array of them";
+      return is_text_argument(value) || is_array_of(value, is_text_argument) ? nullptr
+                                                                             : "one string or an array of them";
     case Type::NamedObjects:
       return value.is_object() && std::all_of(value.begin(), value.end(), std::mem_fn(&Json::is_object))
                  ? nullptr

@@ -246,12 +246,9 @@ Json validation_as_json(const model::Validation& found) {
 Status check_count(const TestRequest& request, bool is_for_cluster) {
   const std::size_t count = request.arguments.at("names").size();
   if (count <= setup::kMaxSupportedNodes) return {};
-  const Violation violation{Leniency{"too-many-nodes"},
-                            Error::TooManyNodes,
-                            "a validation",
-                            "It names " + std::to_string(count) + " nodes.",
-                            "Use at most 64.",
-                            WarningKind::Advisory};
+  const Violation violation{
+      Leniency{"too-many-nodes"}, Error::TooManyNodes,  "a validation", "It names " + std::to_string(count) + " nodes.",
+      "Use at most 64.",          WarningKind::Advisory};
   if (count > setup::kMaxNodes) return cause::keep(violation.error, violation.cause());
   return is_for_cluster ? request.engine().config().strict_mode().refuse(violation) : Error::None;
 }
@@ -287,7 +284,8 @@ Result<Json> resolve_computers(const TestRequest& request) {
 
 Result<Json> validate_computers(const TestRequest& request) {
   if (const Status fits = check_count(request, false); !fits) return fits.error();
-  const auto given = request.flag("checkNames") ? resolve_computers(request) : Result<Json>(request.arguments.at("names"));
+  const auto given =
+      request.flag("checkNames") ? resolve_computers(request) : Result<Json>(request.arguments.at("names"));
   if (!given) return given.error();
   std::vector<std::string> names;
   for (const Json& each : *given) names.push_back(request.engine().node_name(each));

@@ -34,7 +34,8 @@ bool remove_from_lists(Transaction& tx, const std::string& prefix, const char* l
 }
 
 // What could run only there may run anywhere.
-bool forget_owner(Transaction& tx, const std::string& cluster_id, failover::NodeNumber node, const OnEmptied& on_freed) {
+bool forget_owner(Transaction& tx, const std::string& cluster_id, failover::NodeNumber node,
+                  const OnEmptied& on_freed) {
   const auto remove = [&](ObjectKind kind, const char* list, const OnEmptied& on_emptied = {}) {
     return remove_from_lists(tx, keys::reg_objects(cluster_id, kind), list, std::to_string(node), on_emptied);
   };

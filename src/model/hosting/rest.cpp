@@ -63,7 +63,8 @@ bool Rest::may_decide_place(const std::vector<std::string>& providers) const {
   const DependencyGraph graph(tx_, cluster_id_, kResourceDependencies);
   const auto below = [&](const std::string& at) { return at == id_ ? providers : graph.providers(at); };
   const auto has_list = [this](const std::string& at) {
-    return at != id_ && !tx_.read(keys::reg_resource(cluster_id_, at)).value_or(Record{}).list("PossibleOwners").empty();
+    return at != id_ &&
+           !tx_.read(keys::reg_resource(cluster_id_, at)).value_or(Record{}).list("PossibleOwners").empty();
   };
   return find_nearest(id_, below, has_list).has_value();
 }

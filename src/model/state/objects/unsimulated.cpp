@@ -6,9 +6,9 @@ namespace clus::model {
 namespace {
 
 struct Unsimulated {
-  ObjectKind kind;
-  const char* name;
-  const char* why;
+  ObjectKind kind{};
+  const char* name{};
+  const char* why{};
   bool is_zero_true = false;  // 0 asks for what happens here anyway
 };
 
