@@ -75,7 +75,7 @@ class NuGet(Consumer):
         self.assertRegex(self.dotnet("test", project), r"Failed: +0, Passed: +1,")
         source = project.with_name("InstallerTests.cs")
         source.write_text(source.read_text().replace("Times = 1", "Times = 2"))
-        self.assertRegex(self.dotnet("test", project, status=1), r"(?s)Error Message:\s+[^\n]*fault 1.*Cluster log:")
+        self.assertRegex(self.dotnet("test", project, status=1), r"(?s)Error Message:\s+[^\n]*Fault 1.*Cluster log:")
 
     def test_xunit_example_passes_under_wine(self):
         self.dotnet("build", self.xunit_project(), "-p:RuntimeIdentifier=win-x64", "-p:SelfContained=true")
