@@ -193,7 +193,7 @@ KNOWN(ERROR_CLUSTER_NODE_ALREADY_MEMBER, "The node is already a member of a clus
 KNOWN(ERROR_CLUSTER_LAST_INTERNAL_NETWORK, "The nodes would have no network left to reach each other."),
 KNOWN(ERROR_CLUSTER_NETWORK_HAS_DEPENDENTS, "IP address resources use the network, so it must allow client access."),
 KNOWN(ERROR_INVALID_OPERATION_ON_QUORUM, "The operation is not allowed on the witness."),
-  /* The witness cannot go offline or lose a possible owner. */
+  /* The witness cannot lose a possible owner, or [go offline](clusters.md#the-witness) now. */
 KNOWN(ERROR_DEPENDENCY_NOT_ALLOWED, "The resource may not depend on the other one."),
   /* The witness cannot have providers or dependents. */
 KNOWN(ERROR_NODE_CANT_HOST_RESOURCE, "A resource may not run on this node."),
