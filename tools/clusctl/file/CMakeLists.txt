@@ -7,6 +7,5 @@ add_library(clusctl_file OBJECT
   fault_entries.cpp files.cpp format.cpp json_tree.cpp merge.cpp opened.cpp perform.cpp perform_order.cpp
   perform_resources.cpp reader.cpp registry.cpp rehearsal.cpp releases.cpp schema.cpp settings.cpp survey.cpp values.cpp
   lists.cpp membership.cpp possible_owners.cpp suspects.cpp writer.cpp)
-target_link_libraries(clusctl_file PUBLIC tools_views clus_catalog clus_tasks clus_config clus_failover clus_faults clus_options
-  clus_launch clus_property_list deps::json)
+target_link_libraries(clusctl_file PUBLIC tools_views clus_catalog clus_tasks clus_config clus_faults clus_launch clus_options clus_property_list deps::json)
 target_compile_options(clusctl_file PRIVATE ${clus_warnings})

@@ -1,10 +1,10 @@
 #include "possible_owners.hpp"
 
 #include <algorithm>
-#include <map>
+#include <set>
+#include <utility>
 
 #include "base/text.hpp"
-#include "failover/candidates.hpp"
 
 namespace clusctl::file {
 
@@ -12,22 +12,19 @@ bool can_run_on(const Object& cluster, const Object& group, const std::string& n
   const auto may = [&](const Object& resource) { return resource.owners.empty() || has_name(resource.owners, node); };
   if (group.sort == Sort::Volume) return may(group);
   if (std::ranges::all_of(group.resources, may)) return true;
+  if (cluster.is_real || (cluster.present && cluster.present->is_real)) return false;
 
-  constexpr clus::failover::NodeNumber kThisNode = 1, kOtherNode = 2;
-  std::map<std::string, std::size_t> positions;
-  for (std::size_t i = 0; i < group.resources.size(); ++i) positions[clus::fold_case(group.resources[i].name)] = i;
-  clus::failover::Group planned;
-  planned.is_real = cluster.is_real || (cluster.present && cluster.present->is_real);
-  for (const Object& each : group.resources) {
-    clus::failover::Resource& resource = planned.resources.emplace_back();
-    resource.possible = {may(each) ? kThisNode : kOtherNode};
-    for (const Names& any_of : each.needs) {
-      auto& part = resource.needs.emplace_back();
-      for (const std::string& name : any_of)
-        if (const auto at = positions.find(clus::fold_case(name)); at != positions.end()) part.push_back(at->second);
-    }
-  }
-  return clus::failover::can_host(planned, kThisNode);
+  std::set<std::string> barred, needed;  // folded names
+  const auto is_barred = [&](const std::string& name) { return barred.contains(clus::fold_case(name)); };
+  const auto is_lost = [&](const Names& any_of) { return std::ranges::all_of(any_of, is_barred); };
+  for (bool grows = true; std::exchange(grows, false);)
+    for (const Object& each : group.resources)
+      if (!may(each) || std::ranges::any_of(each.needs, is_lost))
+        grows = barred.insert(clus::fold_case(each.name)).second || grows;
+  for (const Object& each : group.resources)
+    for (const Names& any_of : each.needs)
+      for (const std::string& name : any_of) needed.insert(clus::fold_case(name));
+  return std::ranges::includes(needed, barred);  // no top-level resource is barred
 }
 
 bool is_for_other_node(const Object& cluster, const Object& group, const Object& resource) {

@@ -1,5 +1,6 @@
 #pragma once
-// Asks the planner what the possible owners in a description mean for a group or a volume.
+// What the possible owners in a description mean for a group or a volume, before there is a cluster to ask. The
+// library has the last word: see src/failover/subnets.hpp.
 #include <string>
 
 #include "description.hpp"
