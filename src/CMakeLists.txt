@@ -1,3 +1,7 @@
+if(CLUSAPI_COVERAGE)
+  add_compile_options(--coverage -fprofile-update=atomic)
+endif()
+
 # The layers, each a folder, from the bottom up.
 if(CMAKE_SYSTEM_NAME STREQUAL Linux)
   add_subdirectory(baseline)
