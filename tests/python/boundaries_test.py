@@ -1,4 +1,4 @@
-"""CreateCluster on both sides of each limit, with names in each letter case and length, and with nodes in each state."""
+"""CreateCluster on both sides of each limit, with names of each case and length, and with nodes in each state."""
 import unittest
 
 import clusapi
