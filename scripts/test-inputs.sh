@@ -29,7 +29,7 @@ find_readers_of_code() {
     powershell/* | dotnet/src/* | examples/@(suite|installer)/*) readers='quick front-ends install powershell wine-pwsh packages package-docs long-site explore compare'
       readers+=' released earlier-release' ;;
     dotnet/* | packaging/* | pyproject.toml) readers='quick front-ends packages package-docs released earlier-release' ;;
-    tests/released/*) readers='quick front-ends powershell released earlier-release' ;;
+    tests/released/*) readers='quick front-ends powershell released released-api earlier-release' ;;
     tests/packages/*) readers='packages package-docs' ;;
     tests/consumers/*) readers='install consumers' ;;
     tests/sim/*) readers='sim simulators more-asan more-wine' ;;
@@ -56,6 +56,7 @@ declare -A subjects=(
   [explore]='src/@(api/trace|faults|launch)/* tests/tools/explore/*'
   [compare]='src/base/leniencies.inc'
   [old-library]='src/@(model|store)/* tests/@(old_version|campaign)/*'
+  [released-api]='src/@(api|engine|failover|membership|model|notify|resutils|setup)/* *exports.def'
   [earlier-release]='src/@(engine|faults|launch|setup|api/testing)/* include/* python/*'
   [more-browser]='tests/tools/ui/*'
   [asan]='src/* fuzz/* tests/@(api|store|stress)/*'

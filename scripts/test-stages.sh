@@ -6,8 +6,8 @@ first_ring=(quick)
 second_ring=(lint wine-build docs front-ends sim install powershell released wine site)
 # Stages with the same preset are adjacent, so that the rest of an interrupted run needs few builds.
 third_ring=(simulators consumers analyzer workflows release asan more-asan tsan system-sqlite more-wine newer-wine wine-pwsh
-  compare wmi msvc-abi x86 packages package-docs mixed processes explore more-browser earlier-release old-library
-  site-docs long-site newer-etcd)
+  compare wmi msvc-abi x86 packages package-docs mixed processes explore more-browser released-api earlier-release
+  old-library site-docs long-site newer-etcd)
 # These only compute, and no result of theirs depends on time. They use what the other stages leave of the processors.
 background_stages=(wine-build simulators consumers analyzer)
 # These run in real time, so they wait until the background is done.
@@ -34,7 +34,7 @@ needs_of() {
 
 # A stage takes the tests that match such a pattern, and another stage the rest.
 wine_first='^(.*exports_test|function_test_.*|not_implemented_test|(api|resutils)_tests|c_caller_.*|test_interface_.*|old_caller_test|left_open_test'
-wine_first+='|trace_test|lifecycle_tests|create_contract_tests|docs\.(c_programs|first_steps))$'
+wine_first+='|trace_test|lifecycle_tests|create_contract_tests|docs\.(c_programs|demo_folder|first_steps))$'
 asan_first='^(api_tests|state_folder_tests|store_tests|fuzz\..*|stress\..*)$'
 site_first='^(site\..*|(keeper|runner_core|runner_processes)_tests)$'
 simulators='^sim\.' long_site='^(site\.|store_etcd_|net_etcd_)' old_library='^old_version' consumers='^consumers\.'
@@ -47,10 +47,14 @@ etcd_update='^site\.etcd_update$'  # takes two versions of etcd
 # Adds the PowerShell module to the linux build, once in a run.
 build_module() { ((${has_module-0})) || { prepare powershell/test --build && has_module=1; }; }
 
+last_release=adbdb89c
+
+# test_release COMMIT [--api]
 test_release() {
   git cat-file -e "$1^{commit}" 2>/dev/null || { skip "the tests of release $1, which this tree's history lacks"; return; }
   powershell/tests/isolate true || { skip "the tests of release $1, which need namespaces"; return; }
   build linux quick_tests || return
+  if [[ ${2-} == --api ]]; then run_counting tests/released/run --api "$1"; return; fi
   if command -v dotnet >/dev/null; then build_module || return; else skip "Pester and xUnit, which need the .NET SDK"; fi
   run_counting tests/released/run "$1"
 }
@@ -75,7 +79,7 @@ stage_powershell() {
     check tests/installed build/linux python3 -B tests/released/released_test.py PowerShell
 }
 
-stage_released() { test_release adbdb89c; }
+stage_released() { test_release $last_release; }
 
 stage_site() {
   build linux quick_tests installed runner_core_tests runner_processes_tests keeper_tests site_program skewed_clock \
@@ -90,6 +94,7 @@ stage_release() { build release api_tests unload_test && run_tests release -R '^
 stage_processes() { build linux && run_tests long -E "$simulators|$long_site|$old_library|$consumers|^browser\."; }
 stage_simulators() { build release cluster_sim && run_tests release -L long -R "$simulators"; }
 stage_site-docs() { build linux && run_tests long -R "$site_docs"; }
+stage_released-api() { test_release $last_release --api; }
 stage_earlier-release() { test_release 3dfd5bd && test_release 8d835bab; }
 stage_old-library() { build linux && run_tests long -R "$old_library"; }
 stage_consumers() { build linux quick_tests && run_tests long -R "$consumers"; }

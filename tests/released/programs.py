@@ -17,6 +17,7 @@ ROOT = Path(__file__).resolve().parents[2]
 PREFIX, LIBRARIES = Path(os.environ["CLUS_PREFIX"]), Path(os.environ["CLUS_LIBRARIES"])
 # preload.posix needs a clusctl that was installed without the PowerShell module.
 FRONT_ENDS = r"^(python_test|clusctl\.|programs\.|preload\.(agents|node|power|resolver)$|sandbox$)"
+API = r"^((api|create_contract|real_cluster|resutils|state_folder)_tests|c_caller_test)$"
 HELPER_FOLDERS = "tests/preload/programs", "tests/tools/clusctl/file/microsoft_names"
 LINK = '-I"$CLUS_PREFIX/include" -L"$CLUS_LIBRARIES" -Wl,-rpath,"$CLUS_LIBRARIES" -lclusapi'
 # The tests observe these programs, so they are compiled from the release's source.
@@ -55,20 +56,35 @@ def replace_product(tree: Path) -> None:
         subprocess.run(script("cc", f'cc -gdwarf-4 "$1" -o "$2" {LINK}', tree / source, build / program).command,
                        check=True)
     link_missing(PREFIX / "bin", build / "bin")
-    link_missing(LIBRARIES, build / "bin")
+    replace_libraries(tree)
     link_missing(ROOT / "build/linux/bin", build / "bin")
+
+
+def replace_libraries(tree: Path) -> None:
+    build = tree / "build/linux"
+    for name in "clusapi", "resutils":
+        for file in build.glob(f"bin/lib{name}.so*"):
+            file.unlink()
+    link_missing(LIBRARIES, build / "bin")
     version = re.findall(r"project\(clusapi VERSION (\S+)", (tree / "CMakeLists.txt").read_text())[0]
     if not (library := build / f"bin/libclusapi.so.{version}").exists():
         library.symlink_to("libclusapi.so.1")
 
 
-def listed_programs(tree: Path) -> Iterator[Program]:
-    listed = subprocess.check_output(["ctest", "--preset=quick", "--show-only=json-v1", "-R", FRONT_ENDS,
-                                      "-LE", "^(long|site|install|mixed|packages)$"], cwd=tree)
+def build_against_own_headers(tree: Path, programs: list[Program]) -> None:
+    """The tests inject faults with the release's own engine, so its library is built too, and then replaced."""
+    subprocess.run([tree / "scripts/build", "linux", *(each.name for each in programs)], check=True)
+    replace_libraries(tree)
+
+
+def listed_programs(tree: Path, pattern: str) -> Iterator[Program]:
+    listed = subprocess.check_output(["ctest", "--preset=quick", "--show-only=json-v1", "-R", pattern,
+                                      "-FA", ".", "-LE", "^(long|site|install|mixed|packages)$"], cwd=tree)
     for test in json.loads(listed)["tests"]:
         properties = {each["name"]: each["value"] for each in test["properties"]}
         variables = dict(each.split("=", 1) for each in properties.get("ENVIRONMENT", []))
-        yield Program(test["name"], test["command"], variables)
+        unbuilt = [str(tree / "build/linux/bin" / test["name"])]  # CTest lists no command for it
+        yield Program(test["name"], test.get("command", unbuilt), variables)
 
 
 def compiled_programs() -> Iterator[Program]:
@@ -105,9 +121,25 @@ def run(program: Program, tree: Path, logs: Path) -> outcomes.Outcome:
     log, start = logs / f"{program.name}.log", time.monotonic()
     with log.open("w") as output:
         status = subprocess.call(["timeout", "3000", *program.command], cwd=tree, stdin=subprocess.DEVNULL,
-                                 stdout=output, stderr=output, env={**os.environ, "NO_COLOR": "1", **program.variables})
+                                 stdout=output, stderr=output,
+                                 env={**os.environ, "NO_COLOR": "1", "GTEST_BRIEF": "0", **program.variables})
         print(f"\nStatus {status} after {time.monotonic() - start:.0f} s", file=output)
     return outcomes.read(program.name, status, log.read_text(errors="replace"))
+
+
+def report(results: dict[str, outcomes.Outcome], allowed: set[outcomes.Failure]) -> int:
+    failures = [failure for each in results.values() for failure in each.failures]
+    breaks, unused = outcomes.judge(failures, allowed)
+    for name, outcome in results.items():
+        if outcome.skipped:
+            print(f"skipped: {name} ({outcome.skipped})")
+    for each in failures:
+        print(f"FAILED: {each.case}\n{each.message[-4000:]}" if each in breaks else f"allowed: {each.case}")
+    for each in unused:
+        print(f"FAILED: allowed-failures.tsv lists a failure that did not occur: {each.case}: {each.message}")
+    passed, failed = sum(each.passed for each in results.values()), len({each.case for each in breaks + unused})
+    print(f"{passed} passed, {failed} failed, {sum(each.skipped for each in results.values())} skipped")
+    return int(failed > 0 or passed == 0)
 
 
 def main() -> int:
@@ -116,32 +148,27 @@ def main() -> int:
     parser.add_argument("tree", type=Path)
     for option in "--only", "--pwsh", "--pester":
         parser.add_argument(option, default="")
+    parser.add_argument("--api", action="store_true")
     options = parser.parse_args()
     logs = ROOT / f"build/logs/released-{options.commit}"
     logs.mkdir(parents=True, exist_ok=True)
-    replace_product(options.tree)
-    longest = dotnet_programs(options.pwsh, options.pester) if options.pwsh else iter(())
-    programs = [each for each in (*longest, *compiled_programs(), *listed_programs(options.tree))
-                if re.search(options.only, each.name)]
-    allowed = outcomes.allowed_failures(options.commit)
-    unused = set(allowed)
-    passed = failed = 0
+    of_api = list(listed_programs(options.tree, API))
+    if options.api:
+        build_against_own_headers(options.tree, of_api)
+    else:
+        replace_product(options.tree)
+    of_dotnet = list(dotnet_programs(options.pwsh, options.pester))
+    others = [*compiled_programs(), *listed_programs(options.tree, FRONT_ENDS)]
+    programs = of_api if options.api else of_dotnet + others if options.pwsh else others
+    programs = [each for each in programs if re.search(options.only, each.name)]
     with concurrent.futures.ThreadPoolExecutor(4) as pool:
-        for program, outcome in zip(programs, pool.map(lambda each: run(each, options.tree, logs), programs)):
-            breaks = [case for case in outcome.failures if allowed.isdisjoint((case, case.split(" [")[0]))]
-            passed, failed = passed + outcome.passed, failed + len(breaks)
-            if breaks:
-                print((logs / f"{program.name}.log").read_text(errors="replace")[-8000:])
-            if outcome == outcomes.SKIPPED:
-                print("skipped:", program.name)
-            for case in outcome.failures:
-                print("FAILED:" if case in breaks else "allowed:", case, flush=True)
-                unused -= {case, case.split(" [")[0]}
-            if outcome != outcomes.SKIPPED:
-                for case in sorted(each for each in unused if each.split(": ")[0] == program.name):
-                    print("listed in allowed-failures.tsv, but did not fail:", case)
-    print(f"The output of each program is in {logs}.\n{passed} passed, {failed} failed")
-    return int(failed > 0 or passed == 0)
+        results = {program.name: outcome for program, outcome in
+                   zip(programs, pool.map(lambda each: run(each, options.tree, logs), programs))}
+    not_run = {each.name for each in of_api + of_dotnet + others
+               if results.get(each.name, outcomes.SKIPPED) is outcomes.SKIPPED}
+    allowed = {each for each in outcomes.allowed_failures(options.commit) if each.case.split(": ")[0] not in not_run}
+    print(f"The output of each program is in {logs}.")
+    return report(results, allowed)
 
 
 if __name__ == "__main__":

@@ -79,16 +79,35 @@ class Files(unittest.TestCase):
 class Outcomes(unittest.TestCase):
     def test_a_failed_case_is_named_and_does_not_hide_a_crash(self):
         output = "[-] a node.is up 12ms (9ms|3ms)\n"
-        self.assertEqual(outcomes.read("p", 1, output + "4 passed, 1 failed\n"), (4, ["p: a node.is up"]))
-        self.assertIn("p", outcomes.read("p", 1, output).failures)
-        self.assertIn("p", outcomes.read("p", -11, output + "4 passed, 1 failed\n").failures)
+        for status, summary, cases in ((1, "4 passed, 1 failed\n", ["p: a node.is up"]), (1, "", ["p"]),
+                                       (-11, "4 passed, 1 failed\n", ["p: a node.is up", "p"])):
+            self.assertEqual([each.case for each in outcomes.read("p", status, output + summary).failures], cases)
 
-    def test_a_failure_is_allowed_for_its_releases_and_needs_a_reason(self):
+    def test_a_skipped_case_has_not_passed(self):
+        for output in ("Ran 5 tests in 1s\n\nOK (skipped=2)\n",
+                       "[====] 5 tests from 1 test suite ran.\n[  PASSED  ] 3 tests.\n[  SKIPPED ] 2 tests, listed\n",
+                       " Web Total: 5, Errors: 0, Failed: 0, Skipped: 1, Not Run: 1, Time: 1s\n"):
+            self.assertEqual(outcomes.read("p", 0, output), (3, [], 2), output)
+
+    def test_a_line_excuses_only_its_message_in_its_case_and_must_be_needed(self):
+        failures = outcomes.read("p", 1, "[-] a\n got\n 108\n[-] b\n got 5\n0 passed, 2 failed\n").failures
+        right, wrong = outcomes.Failure("p: a", "got 108"), outcomes.Failure("p: a", "got 5")
+        self.assertEqual(outcomes.judge(failures, {right}), (failures[1:], []))
+        self.assertEqual(outcomes.judge(failures, {wrong}), (failures, [wrong]))
+
+    def test_an_allowed_expectation_does_not_hide_the_next_of_its_case(self):
+        output = ("[ RUN      ] A.ok\n[       OK ] A.ok\n[ RUN      ] All/A.b/1\na.cpp:1: Failure\none\n"
+                  "a.cpp:2: Failure\ntwo\n[  FAILED  ] All/A.b/1, where\n[====] 2 tests from 1 test suite ran.\n")
+        passed, failures, _ = outcomes.read("p", 1, output)
+        self.assertEqual((passed, *outcomes.judge(failures, {outcomes.Failure("p: All/A.b/1", "one")})),
+                         (1, [("p: All/A.b/1", "\ntwo\n")], []))
+
+    def test_a_failure_is_allowed_for_its_releases_and_needs_a_reason_and_a_message(self):
         with tempfile.TemporaryDirectory() as folder:
             file = Path(folder, "allowed")
-            file.write_text("a b\tone\twording\twhy\na\ttwo\tcorrected\twhy\n")
-            self.assertEqual(outcomes.allowed_failures("b", file), {"one"})
-            for line in "a\tone\twording\t", "a\tone\tflaky\twhy":
+            file.write_text("a b\tone\twording\twhy\tsaid\na\ttwo\tcorrected\twhy\tsaid\n")
+            self.assertEqual(outcomes.allowed_failures("b", file), {("one", "said")})
+            for line in "a\tone\twording\t\tsaid", "a\tone\tflaky\twhy\tsaid", "a\tone\twording\twhy":
                 file.write_text(line)
                 self.assertRaises(ValueError, outcomes.allowed_failures, "a", file)
 

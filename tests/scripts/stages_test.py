@@ -50,7 +50,7 @@ class Stages(unittest.TestCase):
         rings = self.stages() + self.stages("wider")
         self.assertIn("more-browser", self.affected_by("tools/clusctl/ui/page/app.js"))
         self.assertLess({"wmi", "long-site", "site-docs"}, set(self.affected_by("management/tasks/roles.cpp")))
-        self.assertEqual(self.affected_by("src/api/registry/key.cpp"), rings + ["analyzer", "asan"])
+        self.assertEqual(self.affected_by("src/api/registry/key.cpp"), rings + ["analyzer", "asan", "released-api"])
         for name, stage in (("tests/sim/world.cpp", "simulators"), ("clusnode/runner/core/shift.cpp", "simulators"),
                             ("src/engine/engine.cpp", "long-site"), ("src/base/text.cpp", "release")):
             self.assertIn(stage, self.affected_by(name), name)
