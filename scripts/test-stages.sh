@@ -36,7 +36,7 @@ needs_of() {
 wine_first='^(.*exports_test|function_test_.*|not_implemented_test|(api|resutils)_tests|c_caller_.*|test_interface_.*|old_caller_test|left_open_test'
 wine_first+='|trace_test|lifecycle_tests|create_contract_tests|docs\.(c_programs|demo_folder|first_steps))$'
 asan_first='^(api_tests|state_folder_tests|store_tests|fuzz\..*|stress\..*)$'
-site_first='^(site\..*|(keeper|runner_core|runner_processes)_tests)$'
+site_first='^(site\..*|runner_(core|processes)_tests)$'
 simulators='^sim\.' long_site='^(site\.|store_etcd_|net_etcd_)' old_library='^old_version' consumers='^consumers\.'
 # The tests that read the manual. Name a new one docs.*.
 docs='^(docs\..*|every_function_is_tested_and_on_its_page|clusctl\.(pages_are_.*|file\.schema)|host_contract_tests|host\.page_.*'
@@ -82,8 +82,8 @@ stage_powershell() {
 stage_released() { test_release $last_release; }
 
 stage_site() {
-  build linux quick_tests installed runner_core_tests runner_processes_tests keeper_tests site_program skewed_clock \
-    slewed_clock && run_tests site -R "$site_first"
+  build linux quick_tests installed runner_core_tests runner_processes_tests site_program skewed_clock slewed_clock &&
+    run_tests site -R "$site_first"
 }
 
 stage_lint() { check scripts/lint; }

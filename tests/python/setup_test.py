@@ -160,6 +160,39 @@ class Accounts(Lab):
         config = NameAccount(constants.CLUSAPI_VERSION_RS3, f"{name}\0".encode("utf-16-le"), **members)
         return self.api.CreateClusterNameAccount(self.handle, ctypes.byref(config), self.callback(), None)
 
+    def test_the_right_to_create_one_can_be_restored(self):
+        for creation, code in ("denied", errors.ERROR_ACCESS_DENIED), ("allowed", 0):
+            self.accounts("--creation", creation)
+            self.assertEqual(code, self.create())
+
+    def test_a_name_account_needs_a_free_name_and_a_client_network(self):
+        self.create(addresses={})
+        self.assertEqual(errors.ERROR_OBJECT_ALREADY_EXISTS, self.create_account("N2"))
+        self.lab.add_group("Role", {"Cluster Name": "Generic Service"})
+        self.assertEqual(errors.ERROR_OBJECT_ALREADY_EXISTS, self.create_account())
+        self.assertIn("Another resource is named Cluster Name", self.api.error().cause)
+        self.lab.ctl("group", "delete", "Role", "--force")
+        self.lab.ctl("network", "set", "Cluster Network 1", "Role=1")
+        self.assertEqual((errors.ERROR_CLUSTER_NETWORK_NOT_FOUND, {}), (self.create_account(), self.accounts()))
+
+    def test_a_name_account_does_not_take_one_that_appears_during_the_call(self):
+        self.create(addresses={})
+
+        @clusapi.PCLUSTER_SETUP_PROGRESS_CALLBACK
+        def progress(argument, phase, kind, *_):
+            if (phase, kind) == (106, constants.ClusterSetupPhaseEnd):
+                self.accounts("C1")
+            return True
+        self.callback = lambda: progress
+        self.assertEqual(errors.ERROR_OBJECT_ALREADY_EXISTS, self.create_account())
+        self.assertEqual({"C1": "Enabled"}, self.accounts())
+
+    def test_its_password_cannot_be_repaired(self):
+        self.create()
+        config = ctypes.byref(NameAccount(constants.CLUSAPI_VERSION))
+        self.assertEqual(errors.ERROR_NO_SUCH_DOMAIN,
+                         self.api.RepairClusterNameAccount(self.handle, config, None, None))
+
     def begin_beside_a_cluster(self, strict):
         self.begin(strict=strict)
         self.assertEqual(0, self.create(["M1"], {"10.2.0.9": 24}, "SQLCLUSTER-PROD-01.corp.example"))

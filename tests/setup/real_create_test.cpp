@@ -3,6 +3,7 @@
 #include "model/hosting/network_changes.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/state/nodes/daemon_mark.hpp"
+#include "model/state/nodes/site_voters.hpp"
 #include "real_fixture.hpp"
 
 namespace clus::setup::test {
@@ -86,6 +87,15 @@ TEST_F(RealCreate, the_cluster_has_its_hold_time_and_is_closed_to_released_libra
   EXPECT_EQ(root.number("SameSubnetThreshold"), 10U);
   EXPECT_EQ(model::stage_of(cluster_row()), model::Stage::Complete);
   EXPECT_EQ(cluster_row().number(model::value::kStage), static_cast<std::uint32_t>(model::Stage::Formed));
+}
+
+TEST_F(RealCreate, the_last_phase_names_the_witness_and_warns_of_a_voter_that_is_down) {
+  model::Record voters;
+  model::put_voters(voters, {{"A", "B", "C"}, {"C"}});
+  put(std::string(model::keys::kVoters), model::encode(voters));
+  ASSERT_EQ(create_with(address_, recorder(), {"A", "B"}), Error::None);
+  EXPECT_TRUE(reported("report 206 File Share Witness represents the vote of C."));
+  EXPECT_TRUE(was_told("report 206", "it needs 2 of 3. Bring back C. warning"));
 }
 
 TEST_F(RealCreate, runners_of_other_machines_leave_it_simulated_and_one_commit) {
