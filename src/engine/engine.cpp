@@ -161,7 +161,7 @@ Result<std::shared_ptr<const model::ClusterView>> Engine::settle_and_view(model:
     const Status settled = settle(views.cluster_id());
     if (settled.error() == Error::Unavailable) return Error::Unavailable;
     if (settled) view = views.get(model());
-    else if (settled.error() != Error::AccessDenied)     // who may only read leaves it to others
+    else if (settled.error() != Error::AccessDenied && log::is_news("pending changes"))     // who may only read leaves it to others
       log::warning("cannot apply pending changes: " + error_in_words(settled.error()));
     if (!settled) cause::forget();
   }

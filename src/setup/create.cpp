@@ -258,7 +258,7 @@ std::string CreateCall::why(Error status) const {
   if (status == Error::ClusterNameExists && !is_by_fault)
     return "A cluster named " + plan_.name + " already exists, or is being created. Choose another name, or destroy that cluster." +
            (environment_.config.engine == config::Engine::Embedded
-                ? " To remove all clusters, close their programs and delete the state folder " + environment_.config.state_dir + "."
+                ? " To remove all clusters, close their programs and delete cluster.db* in the state folder " + environment_.config.state_dir + "."
                 : "");
   if (status == Error::Timeout && !is_by_fault)
     return "No majority of the " + std::to_string(plan_.nodes.size()) + " nodes joined in time. timeouts.create_ms allows " +

@@ -256,6 +256,27 @@ class Accounts(Lab):
                 self.assertTrue(all(self.api.OpenCluster(each) for each in addresses))
                 self.assertEqual(errors.ERROR_OBJECT_ALREADY_EXISTS, self.create_account())
 
+    def create_partially(self, fault, addresses=ADDRESS):
+        self.lab.ctl("--cluster", "C1", "fault", "add", "--call", "create", *fault.split())
+        self.assertEqual(0, self.create(["N1"], addresses))
+        self.lab.ctl("fault", "clear", "--all")
+
+    def test_a_name_account_leaves_a_cluster_alone_that_was_repaired_by_hand(self):
+        self.create_partially("--phase 204 --at create --times 1", {**ADDRESS, "10.1.0.51": 24})
+        self.lab.ctl("resource", "create", "Other", "--group", "Cluster Group", "--type", "IP Address")
+        self.lab.ctl("resource", "set", "Other", "--private", "Address=10.1.0.60", "SubnetMask=255.255.255.0",
+                     "Network=Cluster Network 1")
+        self.lab.ctl("resource", "online", "Other")
+        self.assertEqual(errors.ERROR_OBJECT_ALREADY_EXISTS, self.create_account())
+
+    def test_a_name_account_leases_an_address_if_the_missing_one_was_taken(self):
+        self.describe("N1", adapters={"Lan": {**SERVER["adapters"]["Lan"], "dhcp": True}})
+        self.create_partially("--phase 204 --at create")
+        self.lab.ctl("cluster", "create", "C2", "--node", "N2", "--ip", "10.1.0.50/24")
+        self.assertEqual(0, self.create_account())
+        self.assertIn("10.1.0.50 is in use", self.advisories())
+        self.assertEqual("Online", self.lab.json("--cluster", "C1", "resource", "show", "Cluster Name")["state"])
+
     def test_a_name_account_logs_a_start_that_fails_again(self):
         self.begin(config={"scenario": {"resources": {"Cluster IP Address": {"status": 5057}}}})
         self.create()

@@ -51,6 +51,27 @@ void plan_leased_addresses(Transaction& tx, Plan& plan) {
   }
 }
 
+// An address that the user has added stands for a missing one of its subnet. Returns whether there was one.
+bool replace_missing(std::map<std::string, std::string>& missing, const std::string& address) {
+  const auto ip = parse_ip(address);
+  const auto found = std::ranges::find_if(missing, [&](const auto& each) {
+    const auto subnet = parse_subnet(each.second);
+    return ip && subnet && subnet->contains(*ip);
+  });
+  if (found == missing.end()) return false;
+  missing.erase(found);
+  return true;
+}
+
+// Returns the address, or nothing, for a lease, if another has taken it since the creation.
+std::string address_if_free(Transaction& tx, const std::string& address) {
+  if (AddressBook(tx).holders(parse_ip(address).value_or(IpAddress{})).empty()) return address;
+  tx.context().strict.advise("CreateClusterNameAccount",
+                             "The cluster's address " + address + " is in use, so another is leased.",
+                             "To choose one, create its resource in the core group first.");
+  return {};
+}
+
 // Plans the addresses that the creation has omitted. Those that exist are in the plan with is_omitted, so that they are
 // not written again. Their `v6` only tells address_resource_name() whether the plain name is taken.
 void plan_addresses_of_creation(Transaction& tx, const Record& cluster, Plan& plan) {
@@ -60,10 +81,9 @@ void plan_addresses_of_creation(Transaction& tx, const Record& cluster, Plan& pl
        tx.read(keys::reg_group(plan.cluster_id, plan.core_group_id)).value_or(Record{}).list("Contains")) {
     const Record key = tx.read(keys::reg_resource(plan.cluster_id, id)).value_or(Record{});
     if (!is_address_type(key.text("Type"))) continue;
-    const bool was_missing =
-        missing.erase(tx.read(keys::reg_parameters(plan.cluster_id, id)).value_or(Record{}).text("Address")) != 0;
-    if (!was_missing && tx.read(keys::run_resource(plan.cluster_id, id)).value_or(Record{}).number(value::kCore) == 0)
-      continue;
+    const std::string address = tx.read(keys::reg_parameters(plan.cluster_id, id)).value_or(Record{}).text("Address");
+    const bool is_core = tx.read(keys::run_resource(plan.cluster_id, id)).value_or(Record{}).number(value::kCore) != 0;
+    if (missing.erase(address) == 0 && !is_core && !replace_missing(missing, address)) continue;
     plan.addresses.push_back(
         {.text = {}, .network = {}, .v6 = !same_name(key.text("Name"), kAddressResource), .is_omitted = true});
     plan.address_ids.push_back(id);
@@ -73,7 +93,7 @@ void plan_addresses_of_creation(Transaction& tx, const Record& cluster, Plan& pl
     for (const auto& [address, with_prefix] : missing) {
       if (!subnet || parse_subnet(with_prefix) != subnet) continue;
       const bool is_leased = address == ip_text(subnet->network) && subnet->prefix < subnet->network.bits();
-      plan_address(tx.context(), network, *subnet, is_leased ? std::string() : address, plan);
+      plan_address(tx.context(), network, *subnet, is_leased ? std::string() : address_if_free(tx, address), plan);
     }
   }
 }
@@ -162,6 +182,18 @@ Status take_name_and_account(Transaction& tx, const std::string& cluster_id, con
   return renamed.error() == Error::ResourcePropertiesStored ? Status() : renamed;
 }
 
+// A repair by other means leaves the mark in the cluster's row.
+bool is_still_partial(Transaction& tx, const std::string& cluster_id, const Record& cluster,
+                      const std::string& name_id) {
+  if (cluster.number(kPartialSuccess) == 0) return false;
+  const auto is_online = [&](const std::string& id) {
+    const auto row = tx.read(keys::run_resource(cluster_id, id));
+    return row && resource_state(*row) == ResourceState::Online;
+  };
+  return name_id.empty() || !is_online(name_id) ||
+         !std::ranges::all_of(plan_missing_resources(tx, cluster_id, cluster, {}, name_id).address_ids, is_online);
+}
+
 void forget_partial_success(Transaction& tx, const std::string& cluster_id) {
   Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
   for (const char* each : {kPartialSuccess, kOmittedAddresses}) cluster.remove(each);
@@ -174,7 +206,7 @@ Result<AccessPointStart> change_access_point(Transaction& tx, const std::string&
   if (!cluster) return cluster.error();
   const Record root = tx.read(keys::reg(cluster_id, "")).value_or(Record{});
   const ManagementPoint present = access_point_in(root);
-  const bool is_partial = cluster->number(kPartialSuccess) != 0;
+  const bool is_partial = is_still_partial(tx, cluster_id, *cluster, root.text(kNameResourceValue));
   if (is_partial && present == wanted.kind && name_key(wanted.name) == name_key(cluster->text(value::kName))) {
     tx.context().strict.advise("CreateClusterNameAccount", "Cluster " + wanted.name + " already has its name resource.",
                                "Create missing addresses with CreateClusterResource, and start the core group.");
