@@ -43,11 +43,14 @@ void want_substitutes(Group& group) {
   std::vector<Resource>& all = group.resources;
   const std::vector<bool> standby = on_standby(group);
   if (group.is_real || !contains(standby, true)) return;
-  const auto is_wanted = [&](std::size_t each) { return all[each].wanted; };
+  const auto is_replaced = [&](std::size_t each) {
+    return all[each].wanted && standby[each] && awaits_other_owner(group, each, group.place.owner());
+  };
   const auto is_wanted_here = [&](std::size_t each) { return all[each].wanted && !standby[each]; };
   for (std::size_t i = 0; i < all.size(); ++i) {
     for (const auto& any_of : all[i].needs) {
-      if (!is_wanted_here(i) || std::ranges::none_of(any_of, is_wanted) || std::ranges::any_of(any_of, is_wanted_here))
+      if (!is_wanted_here(i) || std::ranges::any_of(any_of, is_wanted_here) ||
+          std::ranges::none_of(any_of, is_replaced))
         continue;
       for (const std::size_t substitute : any_of) {
         if (standby[substitute]) continue;

@@ -22,8 +22,9 @@ inline std::vector<bool> on_standby(const Group& group) { return on_standby(grou
 // Returns whether the resource is on standby there, and the node may not own it or one that it needs.
 bool awaits_other_owner(const Group& group, std::size_t resource, NodeNumber node);
 
-// Where all wanted alternatives of a wanted resource are on standby, wants the others: one of each set has to come
-// online (MS-CMRP 3.1.4.2.18). A real cluster never starts what its operator has left offline.
+// Where all wanted alternatives of a wanted resource are on standby, and one awaits another owner, wants the others:
+// one of each set has to come online (MS-CMRP 3.1.4.2.18). A real cluster never starts what its
+// operator has left offline.
 void want_substitutes(Group& group);
 
 }  // namespace clus::failover

@@ -66,6 +66,17 @@ TEST_F(Alternatives, start_one_that_was_offline_where_no_other_can_run) {
   EXPECT_TRUE(is_offline(group_));
 }
 
+TEST_F(Alternatives, stay_offline_if_only_their_subnets_differ) {
+  for (const NodeNumber each : {0U, 1U}) {
+    group_.resources[each].possible = {1, 2};
+    group_.resources[each].off_network = {2 - each};
+  }
+  ASSERT_EQ(stop(group_, 1, world_, {}), Error::None);
+  ASSERT_EQ(move(group_, world_, {2}), Error::None);
+  play();
+  EXPECT_EQ(states()[1], S::Offline);
+}
+
 TEST_F(Alternatives, take_only_an_offline_group_to_their_node) {
   EXPECT_EQ(start(group_, 1, world_, {}), Error::NodeCannotHost);
   stop(group_, world_);

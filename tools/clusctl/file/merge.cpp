@@ -41,6 +41,7 @@ class Merge {
     for (Objects* owned : {&wanted_.groups, &wanted_.volumes})
       for (Object& each : *owned) fill_place(each);
     check_ties();
+    if (present_.is_real) check_for_real_cluster();
   }
 
  private:
@@ -223,6 +224,16 @@ class Merge {
       refuse(object.place_of("private").member("Network", setting_in(object.own, "Network")->line),
              '"' + network + "\" is not a known network; expected one of " + joined(index.names(Sort::Network), ", "));
     });
+  }
+
+  // The trial run is simulated, so it would accept these.
+  void check_for_real_cluster() const {
+    const Object* const witness = Index(wanted_).find(Sort::Resource, wanted_.witness);
+    if (witness && witness->place.line != 0 && witness->offline)
+      refuse(witness->place, "the witness of a real cluster has to be online");
+    for (const Object& group : wanted_.groups)
+      if (group.places.contains("node") && !can_run_on(present_, group, group.node))
+        refuse(group.place_of("node"), group.node + " is not among the possible owners of all its resources");
   }
 
   Object& wanted_;
