@@ -28,7 +28,7 @@ bool Install() {  // the code under test
 
 struct Installer : clusapi::ClusterTest {
   Installer() {
-    options.nodes = {};  // no cluster yet
+    options.nodes.emplace();  // no cluster yet
     options.strict = options.fail_on_warnings = true;
   }
 };

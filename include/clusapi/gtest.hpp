@@ -40,30 +40,12 @@
 
 namespace clusapi {
 
-// An optional list to which `= {}` assigns an empty list. std::nullopt restores the default.
-class NodeList : public std::optional<std::vector<std::string>> {
-  using Base = std::optional<std::vector<std::string>>;
-  struct Nothing {
-    explicit Nothing(Nothing*) {}
-  };
-
- public:
-  using Base::Base;
-  NodeList() = default;
-  template <class Names>
-  NodeList(const std::optional<Names>& names) : Base(names) {}  // NOLINT(google-explicit-constructor)
-  NodeList& operator=(std::initializer_list<Nothing>) {
-    emplace();
-    return *this;
-  }
-};
-
 // A setting without a value keeps that of its environment variable.
 struct ClusterOptions {
-  std::string name;                    // default: that of the file, or C1; without nodes, the program's
-  NodeList nodes;                      // default: N1, N2 and N3. An empty list creates no cluster
-  std::vector<std::string> addresses;  // such as 10.0.0.10/24
-  std::string file;                    // a cluster file, instead of nodes and addresses
+  std::string name;                               // default: that of the file, or C1; without nodes, the program's
+  std::optional<std::vector<std::string>> nodes;  // default: N1, N2 and N3, also after `= {}`. emplace(): no cluster
+  std::vector<std::string> addresses;             // such as 10.0.0.10/24
+  std::string file;                               // a cluster file, instead of nodes and addresses
   std::optional<bool> instant, strict;
   std::string release, computer_name;
   std::map<std::string, std::string> environment;     // further variables, such as CLUSAPI_ACCOUNT

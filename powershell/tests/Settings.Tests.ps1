@@ -21,7 +21,8 @@ Describe 'a setting' {
         (Get-Cluster | Get-ClusterAvailableDisk -Disk $disks[0, 1]).Number | Should -Be 1, 2
         Get-ClusterAvailableDisk -Disk $disks[1] | Add-ClusterDisk | Should -HaveCount 1
         (Get-ClusterAvailableDisk).Number | Should -Be 1, 3
-        { Get-ClusterAvailableDisk -Disk second -ErrorAction Stop } | Should -Throw '*not a disk*'
+        (Get-ClusterAvailableDisk -Disk second -WarningVariable said -WarningAction SilentlyContinue).Number | Should -Be 1, 3
+        "$said" | Should -BeLike '*not a disk*'
     }
 
     It 'adds the disks that only one node sees' {

@@ -61,10 +61,17 @@ def pytest_runtest_call(item: pytest.Item) -> Generator[None, Any, None]:
     _advise_of_unused_marker(item)
 
 
+def pytest_itemcollected(item: pytest.Item) -> None:
+    """The marker of a class or module has an effect if any of its tests has the fixture."""
+    if "cluster" in getattr(item, "fixturenames", ()):
+        for node in item.listchain():
+            node.stash[_HAS_CLUSTER] = True
+
+
 def _advise_of_unused_marker(item: pytest.Item) -> None:
     """The marker does not request the fixture itself, because the test may open a Cluster of its own."""
-    is_used = _HAS_CLUSTER in item.stash or "cluster" in getattr(item, "fixturenames", ())
-    if is_used or not any(each.args or each.kwargs for each in item.iter_markers("cluster")):
+    marked = [node for node, each in item.iter_markers_with_node("cluster") if each.args or each.kwargs]
+    if _HAS_CLUSTER in item.stash or all(_HAS_CLUSTER in node.stash for node in marked):
         return
     text = 'The marker "cluster" has no effect, because the test lacks the argument "cluster".'
     try:

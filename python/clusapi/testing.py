@@ -195,7 +195,7 @@ class Cluster:
     computers         descriptions by name, as in a cluster file; they exist before the cluster is created
     name              of the cluster; the default is that of the file, or C1. Without nodes and a name, the
                       fixture follows the cluster that the program creates
-    instant           nothing takes time, so nothing is pending; the default is that of the environment
+    instant           nothing takes time, so nothing is pending; CLUSAPI_INSTANT also turns it on
     strict            whether calls fail as on Windows instead of warning; the default is that of the environment
     release           of Windows Server, such as 2019
     computer_name     the node on which this process and its children run
@@ -233,8 +233,10 @@ class Cluster:
         self._turn = Turn(self._discard)
         try:
             self.folder.mkdir(mode=0o700, parents=True, exist_ok=not self._is_temporary)
-            self._begin(config, INSTANT=None if instant is None else int(bool(instant)),
-                        STRICT=None if strict is None else int(strict), RELEASE=release, COMPUTER_NAME=computer_name)
+            self._begin(config, INSTANT=1 if instant else None, STRICT=None if strict is None else int(strict),
+                        RELEASE=release, COMPUTER_NAME=computer_name)
+            if instant is False and os.environ.get("CLUSAPI_INSTANT", "") not in ("", "0"):
+                self.request("warning unused", {"setting": "instant=False", "why": "CLUSAPI_INSTANT is set"})
             for each, description in (computers or {}).items():
                 self.computer(each).set(**description)
             defaults = ["--windows-defaults"] if windows_defaults else []

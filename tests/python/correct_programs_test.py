@@ -104,10 +104,11 @@ class Settings(Base):
         self.api.CloseCluster(self.api.CreateCluster(config, None, None))
         self.assertEqual({"SRV": "Up"}, self.nodes())
 
-    def test_instant_false_overrides_the_environment(self):
+    def test_instant_false_says_that_the_environment_wins(self):
         self.lab.close()
-        with mock.patch.dict(os.environ, CLUSAPI_INSTANT="1"), Cluster([], instant=False):
-            self.assertEqual("0", os.environ["CLUSAPI_INSTANT"])
+        with mock.patch.dict(os.environ, CLUSAPI_INSTANT="1"), Cluster([], instant=False) as self.lab:
+            self.assertEqual("1", os.environ["CLUSAPI_INSTANT"])
+            self.assertIn("instant=False has no effect", str(self.advisories()))
 
     def said_by(self, line, **variables):
         return subprocess.run(["clusctl", *shlex.split(line)], capture_output=True, text=True, cwd=self.lab.folder,

@@ -120,6 +120,13 @@ class Fixture(unittest.TestCase):
                                       stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=True)
                 self.assertIn('The marker "cluster" has no effect', done.stdout)
 
+    def test_marker_of_a_module_is_silent_if_one_of_its_tests_uses_it(self):
+        with tempfile.TemporaryDirectory() as folder:
+            pathlib.Path(folder, "test_it.py").write_text(
+                'import pytest\npytestmark = pytest.mark.cluster([])\ndef test_a(): pass\ndef test_b(cluster): pass\n')
+            said = subprocess.check_output(["pytest-3", "-p", "clusapi.pytest_plugin", "--basetemp=kept"], cwd=folder)
+            self.assertNotIn(b"has no effect", said)
+
     def test_cluster_comes_from_a_file_beside_the_test(self):
         with tempfile.TemporaryDirectory() as folder:
             tests = pathlib.Path(folder, "tests")

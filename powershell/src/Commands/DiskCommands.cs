@@ -24,8 +24,12 @@ public sealed class GetClusterAvailableDiskCommand : ClusterObjectCommand
     private protected override void Process(Connection connection, ClusterObject? input)
     {
         var numbers = Disk is null || (MyInvocation.ExpectingInput && NumberOf(Disk) is null && ReferenceEquals(Unwrap(Disk), Unwrap(InputObject))) ? null
-            : (LanguagePrimitives.GetEnumerable(Disk)?.Cast<object?>() ?? [Disk])
-                .Select(each => NumberOf(each) ?? throw Errors.Argument($"'{each}' is not a disk. Pass an object of Get-Disk.")).ToList();
+            : (LanguagePrimitives.GetEnumerable(Disk)?.Cast<object?>() ?? [Disk]).Select(NumberOf).ToList();
+        if (numbers?.Contains(null) == true)
+        {
+            this.WriteAdvisory("-Disk has no effect, because it is not a disk with a Number, as Get-Disk returns.");
+            numbers = null;
+        }
         foreach (var disk in Available(connection, All, each => numbers?.Contains(each.Number) != false)) WriteObject(disk);
     }
 
