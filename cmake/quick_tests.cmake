@@ -1,5 +1,5 @@
-# The targets quick_tests and site_tests, which the stages of those names build: every target of the programs
-# and the tests, but for the folders whose label gives their tests to another stage. See CONTRIBUTING.md.
+# The targets quick_tests, for ring 1, and front_end_tests: every target of the programs
+# and the tests, but for the folders and targets whose label gives their tests to another stage. See CONTRIBUTING.md.
 # Without CLUSAPI_ALL_TESTS, the default target and CTest leave out the tests of later stages, too.
 function(clus_add_to_tests tests later_labels folder)
   get_property(labels DIRECTORY ${folder} PROPERTY LABELS)
@@ -12,7 +12,8 @@ function(clus_add_to_tests tests later_labels folder)
   get_property(targets DIRECTORY ${folder} PROPERTY BUILDSYSTEM_TARGETS)
   foreach(target IN LISTS targets)
     get_target_property(on_request ${target} EXCLUDE_FROM_ALL)
-    if(NOT on_request)
+    get_target_property(labels ${target} LABELS)
+    if(NOT on_request AND NOT "${labels}" MATCHES "${later_labels}")
       add_dependencies(${tests} ${target})
     endif()
   endforeach()
@@ -24,12 +25,12 @@ endfunction()
 
 set(clus_later_labels "front-end|sim|long|site|install|mixed|packages|msvc")
 add_custom_target(quick_tests)
-add_custom_target(site_tests)
+add_custom_target(front_end_tests)
 get_property(folders DIRECTORY PROPERTY SUBDIRECTORIES)
 list(FILTER folders EXCLUDE REGEX "/(src|management|clusnode|bench)$")
 foreach(folder IN LISTS folders)
   clus_add_to_tests(quick_tests ${clus_later_labels} ${folder})
-  clus_add_to_tests(site_tests "sim|long" ${folder})
+  clus_add_to_tests(front_end_tests "sim|long|site" ${folder})
 endforeach()
 
 if(CLUSAPI_ALL_TESTS)

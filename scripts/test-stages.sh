@@ -66,8 +66,8 @@ stage_quick() { build linux quick_tests && run_tests quick -E "$docs"; }
 # ---- the second ring: every submission -------------------------------------------------------------------------------
 
 stage_docs() { build linux quick_tests && run_tests docs -R "$docs"; }
-stage_front-ends() { build linux quick_tests && run_tests front-ends -E "$docs"; }
-stage_sim() { build linux cluster_sim && run_tests sim; }
+stage_front-ends() { build linux front_end_tests && run_tests front-ends -E "$docs"; }
+stage_sim() { build linux cluster_sim same_tests state_campaign && run_tests sim; }
 stage_install() { build linux quick_tests && run_tests install; }
 
 stage_wine-build() { build mingw64-debug library_tests lifecycle_tests old_caller_test left_open_test demo demo_tools; }

@@ -1,3 +1,5 @@
+set_directory_properties(PROPERTIES LABELS sim)
+
 # Processes that share a state folder and are killed. A few seconds here; scripts/campaign takes as long as it is told. The
 # thread sanitizer does not follow locks into the child of a fork.
 if(WIN32 OR CMAKE_CXX_FLAGS MATCHES "sanitize=thread")

@@ -65,6 +65,7 @@ clus_test(lifecycle_tests SOURCES ${sources} USES clusapi lifecycle_measure deps
 clus_test(kill_tests SOURCES ../child.cpp kill_test.cpp USES clusapi lifecycle_measure)
 clus_test(follow_tests SOURCES ../child.cpp follow_test.cpp USES clusapi lifecycle_measure)
 set_tests_properties(kill_tests follow_tests PROPERTIES LABELS "long")
+set_target_properties(kill_tests follow_tests PROPERTIES LABELS long)
 clus_mixed_test(lifecycle_tests)
 clus_mixed_test(follow_tests)
 foreach(tests lifecycle_tests kill_tests follow_tests)

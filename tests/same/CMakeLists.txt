@@ -1,3 +1,5 @@
+set_directory_properties(PROPERTIES LABELS sim)
+
 # One script gives the same cluster in every run, also beside other programs.
 add_executable(same_reader reader.cpp)
 target_link_libraries(same_reader PRIVATE clusapi clus_options Threads::Threads)
