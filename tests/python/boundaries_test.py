@@ -8,17 +8,19 @@ from computers_test import ADDRESS, SERVER, THREE, Lab
 
 class Creation(Lab):
     def callback(self):
-        self.percents = []
+        self.percents, self.reports = [], []
 
         @clusapi.PCLUSTER_SETUP_PROGRESS_CALLBACK
         def progress(argument, phase, kind, severity, percent, name, status):
             if kind == constants.ClusterSetupPhaseEnd:
                 self.percents.append((phase, percent))
+            if kind == constants.ClusterSetupPhaseReport:
+                self.reports.append((phase, name.value))
             return True
         return progress
 
-    def fault(self, phase, *options):
-        self.lab.ctl("--cluster", "C1", "fault", "add", "--call", "create", "--phase", str(phase), *options)
+    def fault(self, phase, *options, call="create"):
+        self.lab.ctl("--cluster", "C1", "fault", "add", "--call", call, "--phase", str(phase), *options)
 
     def accounts(self, *changes):
         listed = self.lab.json("computer", "account", "--all", *changes)["accounts"]
@@ -59,6 +61,24 @@ class Limits(Creation):
                 self.assertEqual(mask, self.lab.get_property("resource", "Cluster IP Address", "SubnetMask",
                                                              private=True))
 
+    def test_an_undescribed_node_gets_the_networks_of_the_others(self):
+        self.describe("N1", **SERVER)
+        self.assertEqual((0, {"Lan": "10.1.0.0/24"}), (self.create(["N1", "M1"]), self.subnets("M1")))
+
+
+class Faults(Creation):
+    def test_one_of_an_address_triggers_once_and_is_named_in_the_log(self):
+        self.fault(204, "--times", "2")
+        self.assertEqual(0, self.create())
+        self.assertEqual(1, self.lab.request("fault hits", {"number": 1})["hits"])
+        self.assertRegex(self.lab.log(), r"204.*Cluster IP Address.*[Ff]ault 1")
+
+    def test_nodes_that_do_not_come_up_in_time_name_the_timeout(self):
+        self.begin(config={"timeouts": {"create_ms": 200, "grace_ms": 1}})
+        self.fault("NodeUp", "--delay", "600000")
+        self.assertEqual(errors.ERROR_TIMEOUT, self.create())
+        self.assertIn("timeouts.create_ms allows 200 ms", self.reports[0][1])
+
 
 class Names(Creation):
     def test_a_node_cannot_have_the_name_of_its_cluster_in_any_case(self):
@@ -83,6 +103,15 @@ class Names(Creation):
             self.assertTrue(self.api.CreateCluster(config, None, None))
             self.assertEqual({"C1": holder}, self.accounts())
 
+    def test_the_cluster_of_a_file_is_advised_of_an_account_that_another_has(self):
+        self.assertEqual(0, self.create(["N1"], name="SQLCLUSTER-PROD-01.corp.example"))
+        file = self.export()
+        self.begin()
+        self.assertEqual(0, self.create(["N2"], {"10.7.0.9": 24}, "SQLCLUSTER-PROD-02.corp.example"))
+        self.lab.name = file["name"]
+        self.apply(file)
+        self.assertIn("which cluster SQLCLUSTER-PROD-02", str(self.lab.request("warning list")["advisories"]))
+
 
 class Percentages(Creation):
     def test_sixteen_phases_count_whether_the_account_is_created_or_validated_or_both(self):
@@ -95,6 +124,15 @@ class Percentages(Creation):
             self.assertEqual(phases, [phase for phase, _ in self.percents if phase in (107, 108)])
             self.assertEqual(steps, sorted({percent for _, percent in self.percents}))
             self.assertEqual([(109, 93), (206, 100)], self.percents[-2:])
+
+    def test_a_destruction_that_leaves_a_node_behind_counts_its_phases(self):
+        for code in 0, errors.ERROR_TIMEOUT:
+            self.begin(config={"timeouts": {"grace_ms": 1}})
+            self.assertEqual(0, self.create())
+            if code:
+                self.fault(404, "--node", "N2", "--delay", "600000", call="destroy")
+            self.assertEqual(code, self.api.DestroyCluster(self.handle, self.callback(), None, False))
+            self.assertEqual([(402, 88), (406, 100)], self.percents[-2:])
 
 
 class Votes(Creation):
