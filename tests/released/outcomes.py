@@ -31,7 +31,7 @@ def below_headings(heading: str) -> Reader:
 
 def of_googletest(output: str) -> Iterator[Failure]:
     """A case goes on after a failed expectation, so each is a failure of its own."""
-    for text, case in re.findall(r"(?m)^\[ RUN +\].*\n((?:(?!\[ RUN ).*\n)*?)\[  FAILED  \] ([\w/.]+)", output):
+    for case, text in re.findall(r"(?m)^\[ RUN +\] (.*)\n((?:(?!\[ RUN ).*\n)*?)\[  FAILED  \] \1\b", output):
         for message in re.split(r"(?m)^.*: Failure$", text)[1:] or [text]:
             yield Failure(case, message)
 

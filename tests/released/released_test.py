@@ -97,10 +97,11 @@ class Outcomes(unittest.TestCase):
 
     def test_an_allowed_expectation_does_not_hide_the_next_of_its_case(self):
         output = ("[ RUN      ] A.ok\n[       OK ] A.ok\n[ RUN      ] All/A.b/1\na.cpp:1: Failure\none\n"
-                  "a.cpp:2: Failure\ntwo\n[  FAILED  ] All/A.b/1, where\n[====] 2 tests from 1 test suite ran.\n")
+                  "a.cpp:2: Failure\ntwo\n[  FAILED  ] All/A.b/1, where\n[ RUN      ] A.last\n[       OK ] A.last\n"
+                  "[====] 3 tests from 1 test suite ran.\n[  FAILED  ] 1 test, listed\n[  FAILED  ] All/A.b/1\n")
         passed, failures, _ = outcomes.read("p", 1, output)
         self.assertEqual((passed, *outcomes.judge(failures, {outcomes.Failure("p: All/A.b/1", "one")})),
-                         (1, [("p: All/A.b/1", "\ntwo\n")], []))
+                         (2, [("p: All/A.b/1", "\ntwo\n")], []))
 
     def test_a_failure_is_allowed_for_its_releases_and_needs_a_reason_and_a_message(self):
         with tempfile.TemporaryDirectory() as folder:
