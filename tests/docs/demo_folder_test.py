@@ -142,7 +142,7 @@ class DemoFolder(unittest.TestCase):
         self.call()
         self.assertIn("trace.log cannot be written", self.take_log())
 
-    @unittest.skipIf(UNDER_WINE, "Windows records the full path of a DLL")
+    @unittest.skipIf(UNDER_WINE, "not applicable: Windows records the full path of a DLL")
     def test_the_file_is_read_late_and_found_after_a_change_of_folder(self):
         script = ("import ctypes, os, pathlib; api = ctypes.CDLL('./libclusapi.so');"
                   "pathlib.Path('clusapi.json').write_text('{}'); os.chdir('..'); api.OpenCluster(None)")
@@ -151,4 +151,4 @@ class DemoFolder(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1])
+    unittest.main(argv=sys.argv[:1], verbosity=2)
