@@ -35,7 +35,7 @@ class KernelAndSite final : public NetworkFacts {
   }
   std::set<IpAddress> local_addresses() override {
     std::set<IpAddress> all;
-    for (const auto& each : runner::network::Netlink().assignments()) all.insert(each.address);
+    for (const auto& each : runner::network::Netlink().addresses()) all.insert(each.address);
     return all;
   }
   bool is_alive(const std::string& machine) override {

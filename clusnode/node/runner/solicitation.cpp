@@ -10,9 +10,9 @@ namespace {
 
 void solicit_from(const runner::Ip& own, const std::vector<runner::Ip>& hosts) {
   runner::network::Netlink netlink;
-  const auto assignments = netlink.assignments();
-  const auto beside = std::ranges::find(assignments, own, &runner::network::Assignment::address);
-  if (beside == assignments.end()) return;
+  const auto addresses = netlink.addresses();
+  const auto beside = std::ranges::find(addresses, own, &runner::network::InterfaceAddress::address);
+  if (beside == addresses.end()) return;
   auto entries = netlink.neighbours();
   std::erase_if(entries, [&](const auto& each) { return each.link != beside->link; });
   for (const runner::Ip& host : hosts) {

@@ -34,13 +34,13 @@ Outcome held_by_another(const Ip& address) {
           "Another resource has " + address.text() + " on this machine. Take that offline, or choose another address."};
 }
 
-bool is_beside(const Assignment& own, const Subnet& subnet) { return own.is_own && own.subnet() == subnet; }
+bool is_beside(const InterfaceAddress& own, const Subnet& subnet) { return own.is_own && own.subnet() == subnet; }
 
 std::optional<Outcome> obstacle(const Tables& tables, const Place& place) {
   const Ip& address = place.floating.address;
   const Subnet subnet = place.floating.subnet();
-  const auto has = [&](const auto& fits) { return std::ranges::any_of(tables.assignments, fits); };
-  if (has([&](const Assignment& one) { return one.address == address && !one.is_floating; }))
+  const auto has = [&](const auto& fits) { return std::ranges::any_of(tables.addresses, fits); };
+  if (has([&](const InterfaceAddress& one) { return one.address == address && !one.is_floating; }))
     return Outcome{Error::AddressInUse, "This machine has " + address.text() + " outside the cluster. " +
                                             "Remove it from the machine, or choose another address."};
   const Link* const link = tables.link(place.link.index);
@@ -48,7 +48,7 @@ std::optional<Outcome> obstacle(const Tables& tables, const Place& place) {
     return Outcome{kNetworkNotAvailable, "The interface " + link->name +
                                              " is down or has no carrier, so it cannot have " + address.text() +
                                              ". Set it up, and check its cable."};
-  if (!link || !has([&](const Assignment& one) { return one.link == link->index && is_beside(one, subnet); }))
+  if (!link || !has([&](const InterfaceAddress& one) { return one.link == link->index && is_beside(one, subnet); }))
     return outside_subnets(address, subnet);
   return std::nullopt;
 }
@@ -111,7 +111,7 @@ std::variant<Place, Outcome> FloatingAddresses::locate(const AddressGrant& grant
   const std::lock_guard lock(mutex_);
   const Tables tables = netlink_.tables();
   Outcome refusal = outside_subnets(address, subnet);
-  for (const Assignment& own : tables.assignments) {
+  for (const InterfaceAddress& own : tables.addresses) {
     const Link* const link = tables.link(own.link);
     if (!is_beside(own, subnet) || !link || link->is_loopback) continue;
     Place place{*link, {.link = own.link, .address = address, .prefix = own.prefix, .scope = own.scope}};
@@ -155,10 +155,10 @@ Outcome FloatingAddresses::release(const Ip& address, const Voice& holder) {
     if (entry->second.holder != &holder) return {};
     held_.erase(entry);
   }
-  const auto is_it = [&](const Assignment& one) { return one.is_floating && one.address == address; };
-  for (const Assignment& one : netlink_.assignments())
+  const auto is_it = [&](const InterfaceAddress& one) { return one.is_floating && one.address == address; };
+  for (const InterfaceAddress& one : netlink_.addresses())
     if (is_it(one)) netlink_.remove(one);
-  if (std::ranges::none_of(netlink_.assignments(), is_it)) return {};
+  if (std::ranges::none_of(netlink_.addresses(), is_it)) return {};
   return {Error::GenFailure, "This machine still has " + address.text() + ". Remove it with \"ip address delete\"."};
 }
 
@@ -212,10 +212,10 @@ void FloatingAddresses::review() {
     if (held.failure) continue;
     const bool was_set = held.is_set;
     const auto found =
-        std::ranges::find_if(tables.assignments, [&floating = held.place.floating](const Assignment& one) {
+        std::ranges::find_if(tables.addresses, [&floating = held.place.floating](const InterfaceAddress& one) {
           return one.is_floating && one.link == floating.link && one.address == floating.address;
         });
-    if (found == tables.assignments.end()) held.is_set = false;
+    if (found == tables.addresses.end()) held.is_set = false;
     if (auto why_not = obstacle(tables, held.place)) {
       fail(held, std::move(*why_not));
       continue;

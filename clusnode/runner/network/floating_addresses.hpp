@@ -23,7 +23,7 @@ namespace clus::runner::network {
 
 struct Place {
   Link link{};
-  Assignment floating{};
+  InterfaceAddress floating{};
 };
 
 Outcome refusal_of_kernel(const Ip& address, const std::system_error& error);

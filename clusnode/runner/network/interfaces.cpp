@@ -19,11 +19,11 @@ Error unreadable(const std::string& what, const std::system_error& error) {
 
 Result<std::vector<Interface>> read_interfaces() try {
   network::Tables tables = network::Netlink().tables();
-  std::ranges::sort(tables.assignments, {}, [](const network::Assignment& one) {
+  std::ranges::sort(tables.addresses, {}, [](const network::InterfaceAddress& one) {
     return std::tuple(one.link, one.address.v6, one.is_secondary, one.address, one.prefix);
   });
   std::vector<Interface> interfaces;
-  for (const network::Assignment& one : tables.assignments) {
+  for (const network::InterfaceAddress& one : tables.addresses) {
     const network::Link* const link = tables.link(one.link);
     if (one.is_own && link && !link->is_loopback)
       interfaces.push_back({link->name, link->index, one.address, one.subnet(), link->has_carrier});

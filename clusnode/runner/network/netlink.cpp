@@ -84,7 +84,7 @@ void read_link(const nlmsghdr& message, std::vector<Link>& links) {
   links.push_back(std::move(link));
 }
 
-void read_assignment(const nlmsghdr& message, std::vector<Assignment>& assignments) {
+void read_interface_address(const nlmsghdr& message, std::vector<InterfaceAddress>& addresses) {
   const auto header = value_of<ifaddrmsg>(payload_of(message));
   const Bytes attributes = after(payload_of(message), sizeof header);
   const Bytes local = attribute(attributes, IFA_LOCAL);  // beside it, IFA_ADDRESS may be a peer
@@ -93,13 +93,13 @@ void read_assignment(const nlmsghdr& message, std::vector<Assignment>& assignmen
   const bool is_floating = value_of<std::uint32_t>(attribute(attributes, IFA_RT_PRIORITY)) == kFloatingMetric;
   const bool is_unfit = address->v6 ? (header.ifa_flags & (IFA_F_TEMPORARY | IFA_F_DADFAILED)) != 0
                                     : address->bytes[0] == 169 && address->bytes[1] == 254;
-  assignments.push_back({.link = static_cast<int>(header.ifa_index),
-                         .address = *address,
-                         .prefix = header.ifa_prefixlen,
-                         .scope = header.ifa_scope,
-                         .is_floating = is_floating,
-                         .is_secondary = !address->v6 && (header.ifa_flags & IFA_F_SECONDARY) != 0,
-                         .is_own = !is_floating && !is_unfit && header.ifa_scope < RT_SCOPE_LINK});
+  addresses.push_back({.link = static_cast<int>(header.ifa_index),
+                       .address = *address,
+                       .prefix = header.ifa_prefixlen,
+                       .scope = header.ifa_scope,
+                       .is_floating = is_floating,
+                       .is_secondary = !address->v6 && (header.ifa_flags & IFA_F_SECONDARY) != 0,
+                       .is_own = !is_floating && !is_unfit && header.ifa_scope < RT_SCOPE_LINK});
 }
 
 void read_hop(Bytes attributes, std::vector<Ip>& gateways) {
@@ -187,9 +187,11 @@ std::vector<Row> Netlink::dump(std::uint16_t type, std::size_t header_size,
 }
 
 // The links come first: reading them waits until a change that has just been told is complete.
-Tables Netlink::tables() { return {dump(RTM_GETLINK, sizeof(ifinfomsg), read_link), assignments()}; }
+Tables Netlink::tables() { return {dump(RTM_GETLINK, sizeof(ifinfomsg), read_link), addresses()}; }
 
-std::vector<Assignment> Netlink::assignments() { return dump(RTM_GETADDR, sizeof(ifaddrmsg), read_assignment); }
+std::vector<InterfaceAddress> Netlink::addresses() {
+  return dump(RTM_GETADDR, sizeof(ifaddrmsg), read_interface_address);
+}
 
 std::set<Ip> Netlink::gateways() {
   const std::vector<Ip> all = dump(RTM_GETROUTE, sizeof(rtmsg), read_route);
@@ -216,7 +218,7 @@ void Netlink::solicit(int link, const Ip& address, const Neighbour* entry) {
   exchange({});
 }
 
-nlmsghdr* Netlink::begin(std::uint16_t type, int flags, const Assignment& floating) {
+nlmsghdr* Netlink::begin(std::uint16_t type, int flags, const InterfaceAddress& floating) {
   nlmsghdr* const request = begin(type, NLM_F_ACK | flags);
   *static_cast<ifaddrmsg*>(mnl_nlmsg_put_extra_header(request, sizeof(ifaddrmsg))) = {
       .ifa_family = static_cast<std::uint8_t>(floating.address.v6 ? AF_INET6 : AF_INET),
@@ -229,7 +231,7 @@ nlmsghdr* Netlink::begin(std::uint16_t type, int flags, const Assignment& floati
   return request;
 }
 
-void Netlink::set(int flags, const Assignment& floating, std::uint32_t lifetime_s) {
+void Netlink::set(int flags, const InterfaceAddress& floating, std::uint32_t lifetime_s) {
   nlmsghdr* const request = begin(RTM_NEWADDR, flags, floating);
   const bool v6 = floating.address.v6;
   // The machine's own connections start from no secondary address of IPv4, and from no deprecated one of IPv6.
@@ -240,20 +242,20 @@ void Netlink::set(int flags, const Assignment& floating, std::uint32_t lifetime_
   if (const int code = exchange({})) throw_netlink(code);
 }
 
-void Netlink::add(const Assignment& floating, std::uint32_t lifetime_s) {
+void Netlink::add(const InterfaceAddress& floating, std::uint32_t lifetime_s) {
   set(NLM_F_CREATE | NLM_F_EXCL, floating, lifetime_s);
 }
 
-void Netlink::prolong(const Assignment& floating, std::uint32_t lifetime_s) {
+void Netlink::prolong(const InterfaceAddress& floating, std::uint32_t lifetime_s) {
   set(NLM_F_REPLACE, floating, lifetime_s);
 }
 
 void Netlink::remove_all_floating() {
-  for (const Assignment& one : assignments())
+  for (const InterfaceAddress& one : addresses())
     if (one.is_floating) remove(one);
 }
 
-void Netlink::remove(const Assignment& floating) {
+void Netlink::remove(const InterfaceAddress& floating) {
   begin(RTM_DELADDR, 0, floating);
   const int code = exchange({});
   if (code != 0 && code != EADDRNOTAVAIL && code != ENODEV && code != ENXIO) throw_netlink(code);

@@ -27,7 +27,7 @@ struct Link {
 };
 
 // An address as a link has it.
-struct Assignment {
+struct InterfaceAddress {
   int link = 0;
   Ip address{};
   std::uint8_t prefix = 0;
@@ -50,7 +50,7 @@ struct Neighbour {
 
 struct Tables {
   std::vector<Link> links{};
-  std::vector<Assignment> assignments{};
+  std::vector<InterfaceAddress> addresses{};
 
   const Link* link(int index) const;
 };
@@ -63,7 +63,7 @@ class Netlink {
   Netlink();
 
   Tables tables();
-  std::vector<Assignment> assignments();
+  std::vector<InterfaceAddress> addresses();
   std::set<Ip> gateways();
   std::vector<Neighbour> neighbours();  // the last confirmed first; without permanent ones
 
@@ -71,17 +71,17 @@ class Netlink {
   void solicit(int link, const Ip& address, const Neighbour* entry);
 
   // All three are for floating addresses. The kernel lets prolong() add one that is missing.
-  void add(const Assignment& floating, std::uint32_t lifetime_s);
-  void prolong(const Assignment& floating, std::uint32_t lifetime_s);
-  void remove(const Assignment& floating);  // one that is gone is no failure
+  void add(const InterfaceAddress& floating, std::uint32_t lifetime_s);
+  void prolong(const InterfaceAddress& floating, std::uint32_t lifetime_s);
+  void remove(const InterfaceAddress& floating);  // one that is gone is no failure
   void remove_all_floating();
 
  private:
   using Reader = std::function<void(const nlmsghdr&)>;
 
   nlmsghdr* begin(std::uint16_t type, int flags);
-  nlmsghdr* begin(std::uint16_t type, int flags, const Assignment& floating);
-  void set(int flags, const Assignment& floating, std::uint32_t lifetime_s);
+  nlmsghdr* begin(std::uint16_t type, int flags, const InterfaceAddress& floating);
+  void set(int flags, const InterfaceAddress& floating, std::uint32_t lifetime_s);
   int exchange(const Reader& read);
   template <class Row>
   std::vector<Row> dump(std::uint16_t type, std::size_t header_size, void (*read)(const nlmsghdr&, std::vector<Row>&));

@@ -36,7 +36,8 @@ class Address : public TwoMachines, public testing::WithParamInterface<std::stri
   static int lifetime_s(int number) { return std::stoi(shown(number).substr(shown(number).find("valid_lft") + 9)); }
 
   static bool has(int number) {
-    return std::ranges::count(network::Netlink().assignments(), ip(host(number)), &network::Assignment::address) > 0;
+    return std::ranges::count(network::Netlink().addresses(), ip(host(number)), &network::InterfaceAddress::address) >
+           0;
   }
 
   std::unique_ptr<Driver> drive(int number, bool probes = false) {
@@ -237,7 +238,7 @@ using KernelsClock = TwoMachines;
 TEST_F(KernelsClock, EndsAddressesThatNobodyProlongs) {
   network::Netlink netlink;
   const auto floating = [&] {
-    return std::ranges::count(netlink.assignments(), true, &network::Assignment::is_floating);
+    return std::ranges::count(netlink.addresses(), true, &network::InterfaceAddress::is_floating);
   };
   netlink.add({.link = 7, .address = ip("10.9.0.50"), .prefix = 24}, 1);
   netlink.add({.link = 7, .address = ip("fd09::50"), .prefix = 64}, 1);
