@@ -18,11 +18,11 @@ struct SnapshotFact {
 Result<std::vector<SnapshotFact>> read_snapshot(Context context, const std::string& cluster_id);
 
 // What it would mean to take a node down now.
-struct NodeDuties {
+struct NodeImpact {
   std::vector<std::string> roles;              // that run there, and are neither starting nor failed
   std::map<std::string, std::string> unready;  // other nodes, each with a predicate such as "is down"
 };
 
-Result<NodeDuties> read_node_duties(Context context, const std::string& cluster_id, const std::string& node);
+Result<NodeImpact> read_node_impact(Context context, const std::string& cluster_id, const std::string& node);
 
 }  // namespace clus::model

@@ -3,7 +3,7 @@
 #include "base/cause.hpp"
 #include "keeper/keeper.hpp"
 #include "model/groups/groups.hpp"
-#include "model/hosting/duties.hpp"
+#include "model/hosting/assignments.hpp"
 #include "model/resources/resources.hpp"
 
 namespace clus::keeper {
@@ -71,8 +71,8 @@ class RealKeeper : public setup::test::MachinesTest {
     for (int i = 0; i < 100; ++i) step(100);
     return members(id_);
   }
-  std::vector<model::Duty> duties(const std::string& machine, const std::string& life = "1") {
-    return model::read_duties(context_, shift(machine, life))->duties;
+  std::vector<model::Assignment> assignments(const std::string& machine, const std::string& life = "1") {
+    return model::read_assignments(context_, shift(machine, life))->assignments;
   }
 
   std::string app_;
@@ -81,10 +81,10 @@ class RealKeeper : public setup::test::MachinesTest {
 };
 
 TEST_F(RealKeeper, a_closed_shift_gives_its_orders_to_another_in_the_same_round) {
-  ASSERT_EQ(duties("A").size(), 1U);
+  ASSERT_EQ(assignments("A").size(), 1U);
   close("A");
   EXPECT_EQ(step(), kOthers);
-  EXPECT_EQ(duties("B").size() + duties("C").size(), 1U);
+  EXPECT_EQ(assignments("B").size() + assignments("C").size(), 1U);
   EXPECT_EQ(wait_long(), kOthers);
   EXPECT_EQ(model::bring_nodes_up(context_, id_, {1}).error(), Error::NodeUnreachable);
   EXPECT_NE(cause::kept_for(Error::NodeUnreachable).find("runner of A"), std::string::npos);
@@ -102,7 +102,7 @@ TEST_F(RealKeeper, a_replaced_shift_is_down_and_then_up_without_a_rest) {
   EXPECT_EQ(step(), kOthers);
   EXPECT_EQ(keeper_.rest_ms(), 0);
   EXPECT_EQ(step(), kEverybody);
-  EXPECT_TRUE(duties("A", "2").empty());
+  EXPECT_TRUE(assignments("A", "2").empty());
   step();
   EXPECT_GT(keeper_.rest_ms(), 0);
 }
@@ -112,7 +112,7 @@ TEST_F(RealKeeper, shifts_that_are_closed_together_take_the_quorum) {
   close("B");
   EXPECT_EQ(step(), "1 A Down, 2 B Down, 3 C Up");
   EXPECT_FALSE(model::read_view(context_, id_)->quorum);
-  EXPECT_TRUE(duties("C").empty());
+  EXPECT_TRUE(assignments("C").empty());
 }
 
 TEST_F(RealKeeper, a_node_that_was_taken_down_stays_so_in_a_new_shift_until_its_machine_reboots) {
@@ -140,14 +140,14 @@ TEST_F(RealKeeper, a_machine_without_a_runner_follows_its_alive_key) {
 
 TEST_F(RealKeeper, a_restart_is_ordered_at_its_time) {
   for (const Error status : {Error::GenFailure, Error::None}) {
-    const model::Duty duty = duties("A").at(0);
-    ASSERT_TRUE(model::answer(context_, shift("A"), duty, {{duty.order, status}}));
+    const model::Assignment assignment = assignments("A").at(0);
+    ASSERT_TRUE(model::answer(context_, shift("A"), assignment, {{assignment.order, status}}));
   }
   step(130);
   EXPECT_EQ(keeper_.rest_ms(), 370);
-  EXPECT_TRUE(duties("A").empty());
+  EXPECT_TRUE(assignments("A").empty());
   step(370);
-  EXPECT_EQ(duties("A").size(), 1U);
+  EXPECT_EQ(assignments("A").size(), 1U);
 }
 
 TEST_F(RealKeeper, renewals_make_it_read_nothing) {

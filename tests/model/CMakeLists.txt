@@ -3,7 +3,7 @@ clus_test(model_tests
           copy_test.cpp faults/faults_test.cpp
           groups/affinity_test.cpp groups/group_dependencies_test.cpp groups/group_sets_test.cpp
           groups/owners_test.cpp groups/wake_test.cpp hosting/answers_test.cpp hosting/group_history_test.cpp hosting/clock_steps_test.cpp
-          hosting/duties_test.cpp hosting/effects_test.cpp
+          hosting/assignments_test.cpp hosting/effects_test.cpp
           hosting/group_events_test.cpp hosting/journal_test.cpp hosting/network_changes_test.cpp
           hosting/overtaken_orders_test.cpp hosting/prospects_test.cpp hosting/reports_test.cpp hosting/rest_test.cpp
           hosting/runners/machine_test.cpp hosting/same_commands_test.cpp hosting/runners/simulated_test.cpp

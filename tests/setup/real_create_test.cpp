@@ -21,9 +21,9 @@ class RealCreate : public RealTest {
   }
 
   Texts addresses_of_name(const std::string& machine) {
-    const auto asked = model::read_duties(context_, shift(machine));
-    for (const model::Duty& duty : asked->duties)
-      if (duty.wish.type == "Network Name") return duty.wish.name.addresses;
+    const auto asked = model::read_assignments(context_, shift(machine));
+    for (const model::Assignment& assignment : asked->assignments)
+      if (assignment.wish.type == "Network Name") return assignment.wish.name.addresses;
     return {};
   }
 
@@ -38,10 +38,11 @@ class RealCreate : public RealTest {
     });
   }
 
-  void fail_addresses(const std::function<bool(const std::string& machine, const model::Duty&)>& where, Error status) {
-    start_ = [where, status](const std::string& machine, const model::Duty& duty, model::Answer& answer) {
-      if (duty.wish.type != "Network Name" && where(machine, duty))
-        answer.report = {duty.order, status, "Run clusnode allow on " + machine + "."};
+  void fail_addresses(const std::function<bool(const std::string& machine, const model::Assignment&)>& where,
+                      Error status) {
+    start_ = [where, status](const std::string& machine, const model::Assignment& assignment, model::Answer& answer) {
+      if (assignment.wish.type != "Network Name" && where(machine, assignment))
+        answer.report = {assignment.order, status, "Run clusnode allow on " + machine + "."};
       return true;
     };
   }
@@ -185,8 +186,9 @@ TEST_F(RealCreate, an_address_that_comes_online_after_a_failover_is_no_warning) 
 }
 
 TEST_F(RealCreate, a_name_that_fails_has_its_own_status) {
-  start_ = [](auto&&, const model::Duty& duty, model::Answer& answer) {
-    if (duty.wish.type == "Network Name") answer.report = {duty.order, Error::AccessDenied, "No such name."};
+  start_ = [](auto&&, const model::Assignment& assignment, model::Answer& answer) {
+    if (assignment.wish.type == "Network Name")
+      answer.report = {assignment.order, Error::AccessDenied, "No such name."};
     return true;
   };
   ASSERT_EQ(create_with(address_, recorder()), Error::None);
@@ -214,9 +216,11 @@ TEST_F(RealCreate, a_callback_that_throws_during_the_wait_leaves_no_cluster) {
 
 TEST_F(RealCreate, the_address_of_the_other_site_is_offline_until_the_group_moves_there) {
   publish("C", {on("eth0", "10.0.1.3")});
-  fail_addresses([](const std::string& machine,
-                    const model::Duty& duty) { return (machine == "C") != (duty.wish.network == "10.0.1.0/24"); },
-                 Error::NetworkNotFound);
+  fail_addresses(
+      [](const std::string& machine, const model::Assignment& assignment) {
+        return (machine == "C") != (assignment.wish.network == "10.0.1.0/24");
+      },
+      Error::NetworkNotFound);
   ASSERT_EQ(create_with({{"10.0.0.100", 24}, {"10.0.1.100", 24}}, recorder()), Error::None);
   EXPECT_TRUE(reported("end 204 Cluster IP Address"));
   EXPECT_TRUE(reported("end 204 Cluster IP Address 10.0.1.100"));
@@ -252,10 +256,10 @@ TEST_F(RealCreate, an_address_gets_the_real_subnet_around_it_or_no_network) {
 }
 
 TEST_F(RealCreate, a_leased_address_is_the_one_that_the_runner_picks) {
-  start_ = [](auto&&, const model::Duty& duty, model::Answer& answer) {
-    if (duty.wish.type == "Network Name") return true;
-    EXPECT_EQ(duty.wish.leased, "");
-    EXPECT_EQ(duty.wish.network, "10.0.0.0/24");
+  start_ = [](auto&&, const model::Assignment& assignment, model::Answer& answer) {
+    if (assignment.wish.type == "Network Name") return true;
+    EXPECT_EQ(assignment.wish.leased, "");
+    EXPECT_EQ(assignment.wish.network, "10.0.0.0/24");
     answer.results["Address"] = "10.0.0.77";
     return true;
   };

@@ -1,7 +1,7 @@
 #pragma once
 // Machines that have a runner and interfaces. The runners answer whenever a call waits, and time never does.
 #include "machines_fixture.hpp"
-#include "model/hosting/duties.hpp"
+#include "model/hosting/assignments.hpp"
 #include "model/state/nodes/machine_interfaces.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "model/state/objects/status.hpp"
@@ -60,13 +60,13 @@ class RealTest : public MachinesTest {
 
   void let_runners_answer() {
     for (const char* machine : {"A", "B", "C"}) {
-      const auto asked = model::read_duties(context_, shift(machine));
+      const auto asked = model::read_assignments(context_, shift(machine));
       ASSERT_TRUE(asked);
-      for (const model::Duty& duty : asked->duties) {
-        if (duty.task == failover::Task::None) continue;
-        model::Answer answer{{duty.order}};
-        if (duty.task == failover::Task::Start && !start_(machine, duty, answer)) continue;
-        ASSERT_TRUE(model::answer(context_, shift(machine), duty, answer));
+      for (const model::Assignment& assignment : asked->assignments) {
+        if (assignment.task == failover::Task::None) continue;
+        model::Answer answer{{assignment.order}};
+        if (assignment.task == failover::Task::Start && !start_(machine, assignment, answer)) continue;
+        ASSERT_TRUE(model::answer(context_, shift(machine), assignment, answer));
       }
     }
   }
@@ -116,7 +116,7 @@ class RealTest : public MachinesTest {
   }
 
   // Returns whether the runner reports.
-  std::function<bool(const std::string& machine, const model::Duty&, model::Answer&)> start_ = [](auto&&...) {
+  std::function<bool(const std::string& machine, const model::Assignment&, model::Answer&)> start_ = [](auto&&...) {
     return true;
   };
   std::function<void()> meanwhile_;

@@ -144,9 +144,9 @@ struct Machine {
   bool is_sick = false;  // nothing can be stopped until it reboots
   runner::Closer closer;
   std::shared_ptr<Process> process;
-  std::map<std::string, model::Duty> duties;
+  std::map<std::string, model::Assignment> assignments;
   std::set<std::string> used;        // the things of which it has anything
-  std::set<std::string> unreleased;  // the duties that have had a call since the site last heard of their end
+  std::set<std::string> unreleased;  // the assignments that have had a call since the site last heard of their end
   std::uint32_t orders = 0;
 };
 
@@ -189,8 +189,8 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
     poke();
   }
 
-  Result<Claim> claim(const model::Duty& duty) override {
-    const Thing& thing = thing_of(duty.resource_id);
+  Result<Claim> claim(const model::Assignment& assignment) override {
+    const Thing& thing = thing_of(assignment.resource_id);
     const bool is_watched = thing.lingers && machine_.has_watchdog;
     if (!has_swept_ || (is_watched && has_leftover_)) return Claim{Claim::Kind::Waits, {.why = "waits"}};
     holdings_.insert(thing.id);
@@ -208,42 +208,42 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
     return Claim{Claim::Kind::Waits, {.why = "waits"}};
   }
 
-  Status release(const model::Duty& duty) override {
-    const auto lock = runner::read_lock(machine_.line, thing_of(duty.resource_id).lock);
-    const bool is_left = *lock && duty.resource_id == (*lock)->name && (*lock)->revision == left_revision_;
-    const bool is_held = *lock && (*lock)->is_of(tenure_.shift()) && (*lock)->resource_id == duty.resource_id;
+  Status release(const model::Assignment& assignment) override {
+    const auto lock = runner::read_lock(machine_.line, thing_of(assignment.resource_id).lock);
+    const bool is_left = *lock && assignment.resource_id == (*lock)->name && (*lock)->revision == left_revision_;
+    const bool is_held = *lock && (*lock)->is_of(tenure_.shift()) && (*lock)->resource_id == assignment.resource_id;
     if (const Status freed = is_left || is_held ? runner::free_lock(machine_.line, **lock) : Status{}; !freed)
       return freed;
-    holdings_.erase(duty.resource_id);
-    machine_.unreleased.erase(duty.resource_id);
+    holdings_.erase(assignment.resource_id);
+    machine_.unreleased.erase(assignment.resource_id);
     return {};
   }
 
-  Status report(const model::Duty& duty, const Outcome& outcome, bool releases) override {
-    const Thing& thing = thing_of(duty.resource_id);
+  Status report(const model::Assignment& assignment, const Outcome& outcome, bool releases) override {
+    const Thing& thing = thing_of(assignment.resource_id);
     const bool succeeds = outcome.status == Error::None;
-    stage_.trace(machine_.name, duty.resource_id + (succeeds ? " reports success" : " reports failure"));
-    if (succeeds && (duty.task == Task::Start) != started_.contains(thing.id))
+    stage_.trace(machine_.name, assignment.resource_id + (succeeds ? " reports success" : " reports failure"));
+    if (succeeds && (assignment.task == Task::Start) != started_.contains(thing.id))
       throw Violation(machine_.name + " reports a success of " + thing.id + " that is none");
     if (machine_.line.is_cut()) return Error::Unavailable;
-    if (const Status freed = releases ? release(duty) : Status{}; !freed) return freed;
-    const auto asked = machine_.duties.find(thing.id);
-    if (asked == machine_.duties.end() || asked->second.order != duty.order) return {};
-    if (succeeds && duty.task == Task::Start)
+    if (const Status freed = releases ? release(assignment) : Status{}; !freed) return freed;
+    const auto asked = machine_.assignments.find(thing.id);
+    if (asked == machine_.assignments.end() || asked->second.order != assignment.order) return {};
+    if (succeeds && assignment.task == Task::Start)
       asked->second.task = Task::None;
-    else if (succeeds || duty.task == Task::Terminate)
-      machine_.duties.erase(asked);
+    else if (succeeds || assignment.task == Task::Terminate)
+      machine_.assignments.erase(asked);
     else
       machine_.order(thing, Task::Terminate);
     poke(1);
     return {};
   }
 
-  Status note_wait(const model::Duty&, const std::string&) override { return {}; }
-  bool has_alternative(const model::Duty&, const Outcome&) override { return stage_.faults(10); }
+  Status note_wait(const model::Assignment&, const std::string&) override { return {}; }
+  bool has_alternative(const model::Assignment&, const Outcome&) override { return stage_.faults(10); }
 
-  void begin(const model::Duty& duty, Call call) override {
-    const std::string id = duty.resource_id;
+  void begin(const model::Assignment& assignment, Call call) override {
+    const std::string id = assignment.resource_id;
     stage_.trace(machine_.name, id + " call " + std::to_string(static_cast<int>(call)));
     if (call == Call::Start) {
       stage_.begin_use(machine_, thing_of(id));
@@ -265,9 +265,9 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
     });
   }
 
-  void cancel(const model::Duty& duty) override {
-    calls_[duty.resource_id] = 0;
-    later(1, [this, id = duty.resource_id] { end(id, stage_.random.chance(50) ? Error::None : Error::Aborted); });
+  void cancel(const model::Assignment& assignment) override {
+    calls_[assignment.resource_id] = 0;
+    later(1, [this, id = assignment.resource_id] { end(id, stage_.random.chance(50) ? Error::None : Error::Aborted); });
   }
 
  private:
@@ -320,7 +320,7 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
     runner::Fences::Round round{.executing = executing_, .now_ms = machine_.clock()};
     for (const auto& [lock, until_ms] : awaited_until_ms_)
       if (stage_.now_ms < until_ms) round.wanted.push_back({.machine = lock.first, .lock = lock.second});
-    for (const model::Duty& stuck : foreman_.stuck_since(machine_.clock())) {
+    for (const model::Assignment& stuck : foreman_.stuck_since(machine_.clock())) {
       if (stopped_.contains(stuck.resource_id))
         throw Violation(machine_.name + " wants its fence for " + stuck.resource_id + ", which it has stopped");
       for (const runner::Lock& lock : view->locks_of(machine_.name))
@@ -404,9 +404,9 @@ class Process final : public runner::Hands, public std::enable_shared_from_this<
       sweep();
       sweeps_at_ms_ = stage_.now_ms + (has_swept_ ? 2'000 : 0);
     }
-    std::vector<model::Duty> duties;
-    for (const auto& [id, duty] : machine_.duties) duties.push_back(duty);
-    if (!machine_.line.is_cut()) foreman_.assign(duties);
+    std::vector<model::Assignment> assignments;
+    for (const auto& [id, assignment] : machine_.assignments) assignments.push_back(assignment);
+    if (!machine_.line.is_cut()) foreman_.assign(assignments);
     const Millis next_ms = foreman_.work(machine_.clock());
     if (!foreman_.has_wound_up()) return poke(machine_.time_until(std::min(next_ms, machine_.clock() + 1'000)));
     if (foreman_.is_machine_clear()) (void)machine_.line.txn(tenure_.closing());
@@ -479,12 +479,12 @@ void Machine::watch_pulses() {
 
 void Machine::order(const Thing& thing, Task task) {
   stage.trace(name, std::string(thing.id) + " gets the task " + std::to_string(static_cast<int>(task)));
-  duties[thing.id] = {.resource_id = thing.id,
-                      .order = ++orders,
-                      .task = task,
-                      .looks_alive_ms = 4'000,
-                      .pending_ms = 3'000,
-                      .deadlock_ms = 3'000};
+  assignments[thing.id] = {.resource_id = thing.id,
+                           .order = ++orders,
+                           .task = task,
+                           .looks_alive_ms = 4'000,
+                           .pending_ms = 3'000,
+                           .deadlock_ms = 3'000};
   if (process) process->poke(1);
 }
 
@@ -532,7 +532,7 @@ void disturb(Stage& stage) {
   else if (what < 65)
     machine.order(thing, Task::Terminate);
   else if (what < 70)
-    machine.duties.erase(thing.id);
+    machine.assignments.erase(thing.id);
   else if (what < 78)
     machine.line.cut_until_ms = stage.now_ms + random.between(100, 9'000);
   else if (what < 83)
@@ -564,12 +564,12 @@ void play(Stage& stage, Millis time_ms) {
 bool plan_calmly(Stage& stage, Machine& owner) {
   bool is_done = true;
   for (Machine& machine : *stage.machines) {
-    if (&machine != &owner) machine.duties.clear();
-    machine.duties.erase(kThings[2].id);
+    if (&machine != &owner) machine.assignments.clear();
+    machine.assignments.erase(kThings[2].id);
   }
   for (const Thing& thing : {kThings[0], kThings[1]}) {
-    if (!owner.duties.contains(thing.id)) owner.order(thing, Task::Start);
-    is_done = is_done && owner.duties[thing.id].task == Task::None && owner.runs(thing) && owner.process;
+    if (!owner.assignments.contains(thing.id)) owner.order(thing, Task::Start);
+    is_done = is_done && owner.assignments[thing.id].task == Task::None && owner.runs(thing) && owner.process;
   }
   return is_done;
 }

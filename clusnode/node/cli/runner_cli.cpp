@@ -33,9 +33,9 @@ void confirm_off(const Files& files, const std::string& machine) {
 
 void clear_failures(const Files& files, const std::string& resource) {
   SiteLine site(files);
-  const model::Duty duty = site.find_resource(resource);
-  must(model::clear_failures(site.context(), duty.cluster_id, duty.resource_id));
-  say("The failed starts and fences of resource \"" + printable(duty.name) + "\" are cleared.");
+  const model::Assignment assignment = site.find_resource(resource);
+  must(model::clear_failures(site.context(), assignment.cluster_id, assignment.resource_id));
+  say("The failed starts and fences of resource \"" + printable(assignment.name) + "\" are cleared.");
 }
 
 void declare_resource_command(CommandLine& line, const char* name, const char* help,

@@ -19,13 +19,13 @@ constexpr Millis kToKillAgent_ms = 1'000, kConfirmationLasts_ms = 60'000;
 constexpr std::ptrdiff_t kMostRoutineProbes = 2, kMostProbes = 16;
 
 // PendingTimeout covers the start and the stop. DeadlockTimeout covers a check, and the stop of a termination.
-Status store_advised_timeouts(model::Context context, const model::Duty& duty, const runner::Grant& grant) {
+Status store_advised_timeouts(model::Context context, const model::Assignment& assignment, const runner::Grant& grant) {
   const auto advised = runner::processes::ask_for_timeouts(grant);
   const auto for_both = [](Millis a_ms, Millis b_ms, Millis default_ms) {
     return std::max(a_ms == 0 ? default_ms : a_ms, b_ms == 0 ? default_ms : b_ms);
   };
-  return model::adopt_timeouts(context, duty, for_both(advised.start_ms, advised.stop_ms, duty.pending_ms),
-                               for_both(advised.monitor_ms, advised.stop_ms, duty.deadlock_ms));
+  return model::adopt_timeouts(context, assignment, for_both(advised.start_ms, advised.stop_ms, assignment.pending_ms),
+                               for_both(advised.monitor_ms, advised.stop_ms, assignment.deadlock_ms));
 }
 
 void distrust_absence(runner::AgentState& state) {
@@ -71,11 +71,11 @@ void AgentProber::note_start(const std::string& lock) {
   changed_.notify_one();
 }
 
-std::vector<model::Duty> AgentProber::stuck_since(Millis time_ms) {
+std::vector<model::Assignment> AgentProber::stuck_since(Millis time_ms) {
   const std::lock_guard lock(mutex_);
-  std::vector<model::Duty> stuck;
+  std::vector<model::Assignment> stuck;
   for (const auto& [id, job] : jobs_)
-    if (job.stuck_ms && *job.stuck_ms <= time_ms) stuck.push_back(job.duty);
+    if (job.stuck_ms && *job.stuck_ms <= time_ms) stuck.push_back(job.assignment);
   return stuck;
 }
 
@@ -111,8 +111,8 @@ void AgentProber::round() try {
   running_ = std::ranges::count_if(jobs_, [](const auto& each) {
     return is_running(each.second.monitor.result) && each.second.monitor.is_in_time();
   });
-  for (const model::Duty& duty : agents_)
-    tend(duty, locks, awaited.contains(duty.resource_id) ? &awaited.at(duty.resource_id) : nullptr);
+  for (const model::Assignment& assignment : agents_)
+    tend(assignment, locks, awaited.contains(assignment.resource_id) ? &awaited.at(assignment.resource_id) : nullptr);
   for (auto& [id, job] : jobs_) {
     if (!awaited.contains(id)) job.stuck_ms.reset();
     if (!job.stop.is_in_time()) job.stop.cancel.request_stop();
@@ -145,22 +145,23 @@ void AgentProber::read_agents(const std::vector<runner::Lock>& locks) {
   store::Revision newest = newest_lock_;
   for (const runner::Lock& lock : locks) newest = std::max(newest, lock.revision);
   if (newest == newest_lock_ && boot_ms() < agents_due_ms_) return;
-  agents_ = must(model::read_possible_duties(site_.context(), shift_.machine));
-  std::erase_if(agents_, [](const model::Duty& each) { return each.wish.type != "Generic Script"; });
+  agents_ = must(model::read_possible_assignments(site_.context(), shift_.machine));
+  std::erase_if(agents_, [](const model::Assignment& each) { return each.wish.type != "Generic Script"; });
   newest_lock_ = newest;
   agents_due_ms_ = boot_ms() + kBetweenAgentLists_ms;
   auto before = std::exchange(found_.by_resource, {});
-  for (const model::Duty& duty : agents_) found_.by_resource[duty.resource_id] = before[duty.resource_id];
+  for (const model::Assignment& assignment : agents_)
+    found_.by_resource[assignment.resource_id] = before[assignment.resource_id];
 }
 
 // Returns, by id, the resources whose unknown state on this machine holds up a start. One that was seen running is
 // left alone, because somebody may be using it.
 std::map<std::string, model::TrackRecord> AgentProber::read_awaited() {
   std::map<std::string, model::TrackRecord> awaited;
-  for (const model::Duty& duty : agents_) {
-    const model::AgentProbe& probe = found_.by_resource[duty.resource_id];
-    if (probe.is_unknown && !probe.runs && must(model::has_waiting_start(site_.context(), duty)))
-      awaited[duty.resource_id] = must(model::read_track_record(site_.context(), duty));
+  for (const model::Assignment& assignment : agents_) {
+    const model::AgentProbe& probe = found_.by_resource[assignment.resource_id];
+    if (probe.is_unknown && !probe.runs && must(model::has_waiting_start(site_.context(), assignment)))
+      awaited[assignment.resource_id] = must(model::read_track_record(site_.context(), assignment));
   }
   return awaited;
 }
@@ -206,7 +207,7 @@ void AgentProber::collect(Job& job, model::AgentProbe& probe) {
   if (has_result(job.stop.result)) {
     const runner::Outcome outcome = job.stop.result.get();
     if (outcome.status == Error::None) return note_stopped(job, probe, job.stop.answers);
-    log::warning("Resource \"" + job.duty.name + "\" was not stopped. " + outcome.why);
+    log::warning("Resource \"" + job.assignment.name + "\" was not stopped. " + outcome.why);
     job.stop.due_ms = boot_ms() + kBetweenUnsettledProbes_ms;
   } else if (!job.stop.result.valid() || job.stop.is_in_time()) {
     return;
@@ -224,14 +225,14 @@ bool AgentProber::is_excused(const Job& job, const model::AgentProbe& probe) con
   });
 }
 
-void AgentProber::tend(const model::Duty& duty, const std::vector<runner::Lock>& locks,
+void AgentProber::tend(const model::Assignment& assignment, const std::vector<runner::Lock>& locks,
                        const model::TrackRecord* awaited) {
-  Job& job = jobs_[duty.resource_id];
-  model::AgentProbe& probe = found_.by_resource[duty.resource_id];
-  job.duty = duty;
+  Job& job = jobs_[assignment.resource_id];
+  model::AgentProbe& probe = found_.by_resource[assignment.resource_id];
+  job.assignment = assignment;
   bool is_held_elsewhere = false, is_held_here = false, stays = false;
   for (const runner::Lock& lock : locks) {
-    const bool is_own = same_folded(lock.machine, shift_.machine), is_its = lock.resource_id == duty.resource_id;
+    const bool is_own = same_folded(lock.machine, shift_.machine), is_its = lock.resource_id == assignment.resource_id;
     if (is_its) job.asked = std::max(job.asked, lock.revision);
     is_held_elsewhere = is_held_elsewhere || (is_its && !is_own);
     is_held_here = is_held_here || (is_own && (is_its || lock.name == job.lock));
@@ -239,10 +240,10 @@ void AgentProber::tend(const model::Duty& duty, const std::vector<runner::Lock>&
   }
   collect(job, probe);
   if (is_excused(job, probe)) probe.is_unknown = probe.owes_stop = false;
-  if (probe.may_run() && take_stop_confirmation(files_, duty.resource_id) && !probe.trouble.empty()) {
+  if (probe.may_run() && take_stop_confirmation(files_, assignment.resource_id) && !probe.trouble.empty()) {
     job.confirmed_ms = boot_ms();
-    log::warning("Resource \"" + duty.name + "\" counts as stopped. " + runner::kConfirmedByRoot);
-    if (probe.owes_stop) forgiven_.push_back(duty);
+    log::warning("Resource \"" + assignment.name + "\" counts as stopped. " + runner::kConfirmedByRoot);
+    if (probe.owes_stop) forgiven_.push_back(assignment);
   }
   if (job.confirmed_ms && boot_ms() - *job.confirmed_ms < kConfirmationLasts_ms) note_stopped(job, probe, job.asked);
   const bool needs_stop = awaited != nullptr && is_held_elsewhere && !is_held_here && probe.is_unknown && !probe.runs &&
@@ -251,7 +252,8 @@ void AgentProber::tend(const model::Duty& duty, const std::vector<runner::Lock>&
   if (job.monitor.is_in_time() || job.stop.is_in_time()) return;
   if (!needs_stop || job.stop.result.valid() || boot_ms() < job.stop.due_ms) return probe_if_due(job, probe, locks);
   if (!std::exchange(probe.owes_stop, true)) job.excusers_of_stop = job.excusers;
-  if (published_.machine.empty() || !published_.by_resource[duty.resource_id].owes_stop) return;  // for the next runner
+  if (published_.machine.empty() || !published_.by_resource[assignment.resource_id].owes_stop)
+    return;  // for the next runner
   job.stop.due_ms = boot_ms() + kBetweenUnsettledProbes_ms;
   if (const auto grant = grant_for(job, probe)) launch_stop(job, *grant);
 }
@@ -263,11 +265,11 @@ void AgentProber::probe_if_due(Job& job, model::AgentProbe& probe, const std::ve
   job.monitor.due_ms = boot_ms() + kBetweenUnsettledProbes_ms;
   const auto grant = grant_for(job, probe);
   if (!grant) return;
-  if (job.duty.lacks_timeouts && !is_running(job.timeouts))
-    job.timeouts = std::async(std::launch::async, store_advised_timeouts, site_.context(), job.duty, *grant);
+  if (job.assignment.lacks_timeouts && !is_running(job.timeouts))
+    job.timeouts = std::async(std::launch::async, store_advised_timeouts, site_.context(), job.assignment, *grant);
   const auto is_own = [&](const runner::Lock& lock) {
     return same_folded(lock.machine, shift_.machine) &&
-           (lock.name == grant->lock || lock.resource_id == job.duty.resource_id);
+           (lock.name == grant->lock || lock.resource_id == job.assignment.resource_id);
   };
   if (std::ranges::none_of(locks, is_own)) return launch_monitor(job, *grant);
   const auto is_started = [&](const runner::Lock& lock) { return is_own(lock) && started_.contains(lock.name); };
@@ -277,7 +279,7 @@ void AgentProber::probe_if_due(Job& job, model::AgentProbe& probe, const std::ve
 
 // Answers the question itself if the agent may not run. The inspector reports that.
 std::optional<runner::Grant> AgentProber::grant_for(Job& job, model::AgentProbe& probe) {
-  const runner::Verdict verdict = permissions_->judge(job.duty, {}, [](const runner::Grant&) { return false; });
+  const runner::Verdict verdict = permissions_->judge(job.assignment, {}, [](const runner::Grant&) { return false; });
   if (const auto* const grant = std::get_if<runner::Grant>(&verdict)) return *grant;
   const auto& refusal = std::get<runner::Outcome>(verdict);
   job.is_absent = false;
@@ -288,15 +290,15 @@ std::optional<runner::Grant> AgentProber::grant_for(Job& job, model::AgentProbe&
 }
 
 void AgentProber::launch_monitor(Job& job, const runner::Grant& grant) {
-  const Millis timeout_ms = probe_timeout_of(job.duty);
+  const Millis timeout_ms = probe_timeout_of(job.assignment);
   job.lock = grant.lock;
   job.lingers = grant.lingers;
   job.monitor = {
       .answers = job.asked, .due_ms = job.monitor.due_ms, .overdue_ms = boot_ms() + timeout_ms + kToKillAgent_ms};
-  const auto monitor = [this, grant, timeout_ms, duty = job.duty](const std::stop_token& token) {
+  const auto monitor = [this, grant, timeout_ms, assignment = job.assignment](const std::stop_token& token) {
     Monitored found{processes_.probe(grant, timeout_ms, token)};
     if (!found.state.is_unknown || found.state.has_timed_out) return found;
-    if (const auto needed = model::read_needed_resources(site_.context(), duty)) found.excusers = *needed;
+    if (const auto needed = model::read_needed_resources(site_.context(), assignment)) found.excusers = *needed;
     return found;
   };
   job.monitor.result = std::async(std::launch::async, monitor, job.monitor.cancel.get_token());
@@ -304,9 +306,9 @@ void AgentProber::launch_monitor(Job& job, const runner::Grant& grant) {
 }
 
 void AgentProber::launch_stop(Job& job, const runner::Grant& grant) {
-  log::warning("Stopping resource \"" + job.duty.name +
+  log::warning("Stopping resource \"" + job.assignment.name +
                "\", because its probe fails and another node waits to start it.");
-  const runner::Timing timing{.pending_ms = job.duty.deadlock_ms};
+  const runner::Timing timing{.pending_ms = job.assignment.deadlock_ms};
   job.lock = grant.lock;
   job.stop = {.answers = job.asked, .overdue_ms = boot_ms() + timing.pending_ms};
   const auto stop = [this, grant, timing](const std::stop_token& token) {
@@ -317,9 +319,9 @@ void AgentProber::launch_stop(Job& job, const runner::Grant& grant) {
 
 void AgentProber::publish() {
   if (found_ == published_) return;
-  for (const model::Duty& duty : agents_)
-    if (found_.by_resource[duty.resource_id].runs && !published_.by_resource[duty.resource_id].runs)
-      log::warning("Resource \"" + duty.name + "\" is running on this machine outside the cluster's control.");
+  for (const model::Assignment& assignment : agents_)
+    if (found_.by_resource[assignment.resource_id].runs && !published_.by_resource[assignment.resource_id].runs)
+      log::warning("Resource \"" + assignment.name + "\" is running on this machine outside the cluster's control.");
   published_.machine.clear();  // a write that fails may still be made
   const std::string key = model::keys::agent_probes(shift_.machine);
   const auto stored = must(site_.origin().range({.key = key, .keys_only = true})).kvs;

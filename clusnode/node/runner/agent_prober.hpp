@@ -29,7 +29,9 @@
 
 namespace clus::node {
 
-inline Millis probe_timeout_of(const model::Duty& duty) { return std::min<Millis>(duty.deadlock_ms, 60'000); }
+inline Millis probe_timeout_of(const model::Assignment& assignment) {
+  return std::min<Millis>(assignment.deadlock_ms, 60'000);
+}
 
 class AgentProber {
  public:
@@ -44,7 +46,7 @@ class AgentProber {
   void note_start(const std::string& lock);
 
   // Returns the resources of unknown state whose stops have failed since that time or longer, while a start waits.
-  std::vector<model::Duty> stuck_since(Millis time_ms);
+  std::vector<model::Assignment> stuck_since(Millis time_ms);
 
   // Root's word that a resource has stopped. It answers for the agent for a minute, and spares the machine a fence until
   // the agent works again.
@@ -68,7 +70,7 @@ class AgentProber {
   };
 
   struct Job {
-    model::Duty duty{};
+    model::Assignment assignment{};
     bool lingers = false;
     std::string lock{};
     store::Revision asked = 0;
@@ -93,7 +95,8 @@ class AgentProber {
   static void note_stopped(Job& job, model::AgentProbe& probe, store::Revision question);
   static void collect(Job& job, model::AgentProbe& probe);
   bool is_excused(const Job& job, const model::AgentProbe& probe) const;
-  void tend(const model::Duty& duty, const std::vector<runner::Lock>& locks, const model::TrackRecord* awaited);
+  void tend(const model::Assignment& assignment, const std::vector<runner::Lock>& locks,
+            const model::TrackRecord* awaited);
   void probe_if_due(Job& job, model::AgentProbe& probe, const std::vector<runner::Lock>& locks);
   std::optional<runner::Grant> grant_for(Job& job, model::AgentProbe& probe);
   void launch_monitor(Job& job, const runner::Grant& grant);
@@ -105,11 +108,11 @@ class AgentProber {
   const model::Shift shift_;
   runner::Processes& processes_;
   const std::unique_ptr<runner::Permissions> permissions_;
-  std::vector<model::Duty> agents_;
+  std::vector<model::Assignment> agents_;
   store::Revision newest_lock_ = 0;  // when they were read
   Millis agents_due_ms_ = 0;
   model::AgentProbes found_, published_;
-  std::vector<model::Duty> forgiven_;  // by root, and not yet in the history
+  std::vector<model::Assignment> forgiven_;  // by root, and not yet in the history
 
   std::mutex mutex_;  // of what follows
   std::condition_variable changed_;

@@ -23,8 +23,8 @@ Outcome perform(runner::Driver& driver, Call call, const std::stop_token& token)
   }
 }
 
-void tell_failure(const model::Duty& duty, const std::string& what, const Outcome& outcome) {
-  log::warning("Resource \"" + duty.name + "\" " + what + " with " + error_in_words(outcome.status) + ". " +
+void tell_failure(const model::Assignment& assignment, const std::string& what, const Outcome& outcome) {
+  log::warning("Resource \"" + assignment.name + "\" " + what + " with " + error_in_words(outcome.status) + ". " +
                outcome.why);
 }
 
@@ -32,17 +32,18 @@ bool is_forgiven(Call call, const Outcome& outcome) {
   return (call == Call::Stop || call == Call::Terminate) && outcome.status == Error::None && !outcome.why.empty();
 }
 
-void tell_outcome(const model::Duty& duty, Call call, const Outcome& outcome) {
+void tell_outcome(const model::Assignment& assignment, Call call, const Outcome& outcome) {
   const bool has_failed = outcome.status != Error::None;
   if (call == Call::LooksAlive || call == Call::IsAlive || call == Call::CheckAfterMaintenance) {
-    if (has_failed) tell_failure(duty, "failed its health check", outcome);
+    if (has_failed) tell_failure(assignment, "failed its health check", outcome);
     return;
   }
   const std::string done = call == Call::Start ? "started" : call == Call::Stop ? "stopped" : "terminated";
-  if (has_failed) return tell_failure(duty, "was not " + done + ": the call failed", outcome);
+  if (has_failed) return tell_failure(assignment, "was not " + done + ": the call failed", outcome);
   if (is_forgiven(call, outcome))
-    return log::warning("Resource \"" + duty.name + "\" counts as stopped, although its stop failed. " + outcome.why);
-  log::info("Resource \"" + duty.name + "\" is " + done + ".");
+    return log::warning("Resource \"" + assignment.name + "\" counts as stopped, although its stop failed. " +
+                        outcome.why);
+  log::info("Resource \"" + assignment.name + "\" is " + done + ".");
 }
 
 }  // namespace
@@ -58,36 +59,38 @@ std::unique_ptr<runner::Driver> Calls::drive(const runner::Grant& grant, runner:
                                    std::chrono::milliseconds(timing.first_check_ms));
 }
 
-runner::Voice Calls::voice_of(const model::Duty& duty, std::uint64_t number) {
-  const auto is_current = [this, id = duty.resource_id, number] {
+runner::Voice Calls::voice_of(const model::Assignment& assignment, std::uint64_t number) {
+  const auto is_current = [this, id = assignment.resource_id, number] {
     const auto found = driven_.find(id);
     return found != driven_.end() && found->second.number == number;
   };
-  const auto fails = [this, duty, is_current](const Outcome& outcome) {
-    inbox_.post([duty, is_current, outcome](runner::Foreman& foreman) {
+  const auto fails = [this, assignment, is_current](const Outcome& outcome) {
+    inbox_.post([assignment, is_current, outcome](runner::Foreman& foreman) {
       if (!is_current()) return;
-      tell_failure(duty, "failed", outcome);
-      foreman.fail(duty.resource_id, outcome);
+      tell_failure(assignment, "failed", outcome);
+      foreman.fail(assignment.resource_id, outcome);
     });
   };
-  const auto finds = [this, duty, is_current](const model::PropertyTexts& values) {
-    inbox_.post([this, duty, is_current, values](runner::Foreman&) {
-      if (is_current()) findings_.insert_or_assign(duty.resource_id, Finding{duty, values});
+  const auto finds = [this, assignment, is_current](const model::PropertyTexts& values) {
+    inbox_.post([this, assignment, is_current, values](runner::Foreman&) {
+      if (is_current()) findings_.insert_or_assign(assignment.resource_id, Finding{assignment, values});
     });
   };
   return {fails, finds};
 }
 
-void Calls::begin(const model::Duty& duty, const runner::Grant& grant, Call call) {
-  const auto post = [this, duty, call](const Outcome& outcome) {
-    inbox_.post([this, duty, call, outcome](runner::Foreman& foreman) { end(duty, call, outcome, foreman); });
+void Calls::begin(const model::Assignment& assignment, const runner::Grant& grant, Call call) {
+  const auto post = [this, assignment, call](const Outcome& outcome) {
+    inbox_.post(
+        [this, assignment, call, outcome](runner::Foreman& foreman) { end(assignment, call, outcome, foreman); });
   };
-  Driven& driven = driven_[duty.resource_id];
-  driven.timing = {duty.pending_ms, duty.deadlock_ms, duty.looks_alive_ms, duty.is_alive_ms, duty.first_check_ms};
+  Driven& driven = driven_[assignment.resource_id];
+  driven.timing = {assignment.pending_ms, assignment.deadlock_ms, assignment.looks_alive_ms, assignment.is_alive_ms,
+                   assignment.first_check_ms};
   try {
     if (!driven.driver) {
       driven.number = ++count_;
-      driven.driver = drive(grant, voice_of(duty, driven.number), driven.timing);
+      driven.driver = drive(grant, voice_of(assignment, driven.number), driven.timing);
     }
     driven.call = std::jthread(
         [post, call, &driver = *driven.driver](const std::stop_token& token) { post(perform(driver, call, token)); });
@@ -104,14 +107,14 @@ runner::Driver* Calls::driver_of(const std::string& resource_id) {
 }
 
 // A call that was cancelled counts as failed, so terminate() follows on the same driver.
-void Calls::end(const model::Duty& duty, Call call, const Outcome& outcome, runner::Foreman& foreman) {
-  if (std::jthread& thread = driven_.at(duty.resource_id).call; thread.joinable()) thread.join();
-  if (is_forgiven(call, outcome)) forgiven_stops_.push_back({duty, outcome.why});
-  tell_outcome(duty, call, outcome);
-  foreman.end_call(duty.resource_id, outcome, boot_ms());
-  if (foreman.is_on_machine(duty.resource_id)) return;
-  driven_.erase(duty.resource_id);
-  findings_.erase(duty.resource_id);
+void Calls::end(const model::Assignment& assignment, Call call, const Outcome& outcome, runner::Foreman& foreman) {
+  if (std::jthread& thread = driven_.at(assignment.resource_id).call; thread.joinable()) thread.join();
+  if (is_forgiven(call, outcome)) forgiven_stops_.push_back({assignment, outcome.why});
+  tell_outcome(assignment, call, outcome);
+  foreman.end_call(assignment.resource_id, outcome, boot_ms());
+  if (foreman.is_on_machine(assignment.resource_id)) return;
+  driven_.erase(assignment.resource_id);
+  findings_.erase(assignment.resource_id);
 }
 
 }  // namespace clus::node

@@ -16,20 +16,20 @@ class Calls {
   Calls(runner::Network& network, runner::Processes& processes, runner::Dlls& dlls, Inbox& inbox)
       : network_(network), processes_(processes), dlls_(dlls), inbox_(inbox) {}
 
-  void begin(const model::Duty& duty, const runner::Grant& grant, runner::Call call);
+  void begin(const model::Assignment& assignment, const runner::Grant& grant, runner::Call call);
   void cancel(const std::string& resource_id);
   runner::Driver* driver_of(const std::string& resource_id);  // null: it has none
 
-  // What drivers have found, with the duties of their starts. The caller erases what it has stored.
+  // What drivers have found, with the assignments of their starts. The caller erases what it has stored.
   struct Finding {
-    model::Duty duty;
+    model::Assignment assignment;
     model::PropertyTexts values;
   };
   std::map<std::string, Finding>& findings() { return findings_; }
 
   // Failed stops that drivers have forgiven, oldest first. The caller erases what it has stored.
   struct ForgivenStop {
-    model::Duty duty;
+    model::Assignment assignment;
     std::string why;
   };
   std::vector<ForgivenStop>& forgiven_stops() { return forgiven_stops_; }
@@ -42,9 +42,10 @@ class Calls {
     std::jthread call{};
   };
 
-  runner::Voice voice_of(const model::Duty& duty, std::uint64_t number);
+  runner::Voice voice_of(const model::Assignment& assignment, std::uint64_t number);
   std::unique_ptr<runner::Driver> drive(const runner::Grant& grant, runner::Voice voice, const runner::Timing& timing);
-  void end(const model::Duty& duty, runner::Call call, const runner::Outcome& outcome, runner::Foreman& foreman);
+  void end(const model::Assignment& assignment, runner::Call call, const runner::Outcome& outcome,
+           runner::Foreman& foreman);
 
   runner::Network& network_;
   runner::Processes& processes_;

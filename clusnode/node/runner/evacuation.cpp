@@ -18,16 +18,17 @@ bool may_move_later(Error refusal) {
 
 }  // namespace
 
-bool Evacuation::advance(model::Context context, const model::Shift& shift, const std::vector<model::Duty>& stuck) {
+bool Evacuation::advance(model::Context context, const model::Shift& shift,
+                         const std::vector<model::Assignment>& stuck) {
   context.only_looks = true;
-  const model::Duties running = must(model::read_duties(context, shift));
+  const model::Assignments running = must(model::read_assignments(context, shift));
   std::map<std::string, Millis> stops_ms;
   std::map<std::string, bool> is_changing;
-  for (const model::Duty& duty : running.duties) {
-    stops_ms[duty.group_id] += duty.pending_ms;
-    if (duty.task != failover::Task::None) is_changing[duty.group_id] = true;
+  for (const model::Assignment& assignment : running.assignments) {
+    stops_ms[assignment.group_id] += assignment.pending_ms;
+    if (assignment.task != failover::Task::None) is_changing[assignment.group_id] = true;
   }
-  for (const model::Duty& duty : stuck) stops_ms.erase(duty.group_id);
+  for (const model::Assignment& assignment : stuck) stops_ms.erase(assignment.group_id);
   bool waits = false;
   for (const auto& [group_id, time_ms] : stops_ms) {
     Leaver& leaver = leavers_.try_emplace(group_id, Leaver{boot_ms() + time_ms}).first->second;
@@ -44,7 +45,7 @@ bool Evacuation::advance(model::Context context, const model::Shift& shift, cons
 }
 
 void wake_waiting_groups(model::Context context, const model::Shift& shift) {
-  const std::string cluster_id = must(model::read_duties(context, shift)).cluster_id;
+  const std::string cluster_id = must(model::read_assignments(context, shift)).cluster_id;
   if (cluster_id.empty()) return;
   must(model::change_on_time(context, cluster_id, [&](model::Transaction& tx, model::Context looking) -> Status {
     if (model::complete_cluster(tx, cluster_id)) model::Hosting(tx, looking, cluster_id).put_waiting_on_agenda();

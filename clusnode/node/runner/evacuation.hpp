@@ -6,14 +6,14 @@
 // calls it in its own thread.
 #include <map>
 
-#include "model/hosting/duties.hpp"
+#include "model/hosting/assignments.hpp"
 
 namespace clus::node {
 
 class Evacuation {
  public:
   // Returns whether no role is still on its way out. `stuck`: their roles stay. Throws a Refusal.
-  bool advance(model::Context context, const model::Shift& shift, const std::vector<model::Duty>& stuck);
+  bool advance(model::Context context, const model::Shift& shift, const std::vector<model::Assignment>& stuck);
 
  private:
   struct Leaver {

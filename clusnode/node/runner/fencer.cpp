@@ -16,24 +16,24 @@ namespace {
 constexpr Millis kFenceGrace_ms = 3'000, kFenceGraceOfNewShift_ms = 20'000;
 constexpr Millis kRequestLasts_ms = 2'500;
 
-model::Fence fence_for(const std::string& machine, model::Fence::Cause cause, const model::Duty& duty) {
+model::Fence fence_for(const std::string& machine, model::Fence::Cause cause, const model::Assignment& assignment) {
   return {.machine = machine,
           .cause = cause,
-          .cluster_id = duty.cluster_id,
-          .resource_id = duty.resource_id,
-          .resource = duty.name};
+          .cluster_id = assignment.cluster_id,
+          .resource_id = assignment.resource_id,
+          .resource = assignment.name};
 }
 
 }  // namespace
 
-std::string Fencer::request(const runner::Lock& awaited, const model::Duty& duty) {
-  model::Fence fence = fence_for(awaited.machine, model::Fence::Cause::Lost, duty);
+std::string Fencer::request(const runner::Lock& awaited, const model::Assignment& assignment) {
+  model::Fence fence = fence_for(awaited.machine, model::Fence::Cause::Lost, assignment);
   fence.lock = awaited.revision;
   return note_need(fence);
 }
 
-std::string Fencer::request_for_stray(const std::string& machine, const model::Duty& duty) {
-  return note_need(fence_for(machine, model::Fence::Cause::Stray, duty));
+std::string Fencer::request_for_stray(const std::string& machine, const model::Assignment& assignment) {
+  return note_need(fence_for(machine, model::Fence::Cause::Stray, assignment));
 }
 
 std::string Fencer::note_need(const model::Fence& fence) {
@@ -47,7 +47,7 @@ std::string Fencer::note_need(const model::Fence& fence) {
   return devices_.entry_of(fence.machine) ? fence.machine + " will be fenced unless it returns." : devices_.mistake();
 }
 
-void Fencer::set_stuck(std::vector<model::Duty> stuck) {
+void Fencer::set_stuck(std::vector<model::Assignment> stuck) {
   const std::lock_guard lock(mutex_);
   stuck_ = std::move(stuck);
 }
@@ -120,7 +120,7 @@ std::vector<model::Fence> Fencer::wanted_for_starts(const runner::FenceView& vie
 }
 
 // A request that nobody could carry out would move the other roles for nothing.
-bool Fencer::fences_for(const runner::FenceView& view, const model::Duty& stuck) {
+bool Fencer::fences_for(const runner::FenceView& view, const model::Assignment& stuck) {
   if (!devices_.permits_own_fence() ||
       !is_offered(view, fence_for(shift_.machine, model::Fence::Cause::FailedStop, stuck)) ||
       !runner::keeps_majority(view, shift_.machine, stored_voters(site_.store())))
@@ -129,8 +129,8 @@ bool Fencer::fences_for(const runner::FenceView& view, const model::Duty& stuck)
   return record.justifies_fence(view.holds(shift_.machine, stuck.resource_id));
 }
 
-std::string Fencer::announce(const model::Duty& duty) try {
-  if (!fences_for(must(runner::read_fence_view(site_.store())), duty)) return {};
+std::string Fencer::announce(const model::Assignment& assignment) try {
+  if (!fences_for(must(runner::read_fence_view(site_.store())), assignment)) return {};
   return " If it cannot be terminated, " + shift_.machine + " will be powered off as soon as " +
          std::to_string(kFenceAfterStuck_ms / 1'000) + " seconds after the first attempt, by fencing.";
 } catch (const Refusal&) {
@@ -140,15 +140,15 @@ std::string Fencer::announce(const model::Duty& duty) try {
 // The roles leave only once the request is stored, so that everybody can see why.
 std::optional<model::Fence> Fencer::wanted_for_stops(const runner::FenceView& view) {
   std::unique_lock lock(mutex_);
-  const std::vector<model::Duty> all_stuck = stuck_;
+  const std::vector<model::Assignment> all_stuck = stuck_;
   lock.unlock();
-  std::vector<model::Duty> stuck = all_stuck;
-  std::erase_if(stuck, [&](const model::Duty& each) { return !fences_for(view, each); });
+  std::vector<model::Assignment> stuck = all_stuck;
+  std::erase_if(stuck, [&](const model::Assignment& each) { return !fences_for(view, each); });
   if (stuck.empty()) return std::nullopt;
   const auto* const row = view.find(shift_.machine);
   const bool is_open = row != nullptr && row->fence.is_open();
   const auto named =
-      is_open ? std::ranges::find(stuck, row->fence.resource_id, &model::Duty::resource_id) : stuck.end();
+      is_open ? std::ranges::find(stuck, row->fence.resource_id, &model::Assignment::resource_id) : stuck.end();
   const bool is_stored = named != stuck.end();
   model::Fence fence = fence_for(shift_.machine, model::Fence::Cause::FailedStop, is_stored ? *named : stuck.front());
   if (!is_stored) evacuation_ = {};

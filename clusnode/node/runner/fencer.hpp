@@ -22,18 +22,18 @@ class Fencer {
   Fencer(const Files& files, SiteLine& site, const model::Shift& shift)
       : site_(site), shift_(shift), devices_(files, site), fences_(site.origin(), shift) {}
 
-  // To be called each second while the start of a duty waits for that lock, whose machine has no open shift.
+  // To be called each second while the start of an assignment waits for that lock, whose machine has no open shift.
   // Returns what is being done, in whole sentences; empty: nothing.
-  std::string request(const runner::Lock& awaited, const model::Duty& duty);
+  std::string request(const runner::Lock& awaited, const model::Assignment& assignment);
 
   // The same for a lost machine on which the resource may run without a lock.
-  std::string request_for_stray(const std::string& machine, const model::Duty& duty);
+  std::string request_for_stray(const std::string& machine, const model::Assignment& assignment);
 
   // Sets all resources that have been stuck on this machine for kFenceAfterStuck_ms.
-  void set_stuck(std::vector<model::Duty> stuck);
+  void set_stuck(std::vector<model::Assignment> stuck);
 
   // Returns a sentence to append to the error of a failed stop; empty: no fence would follow.
-  std::string announce(const model::Duty& duty);
+  std::string announce(const model::Assignment& assignment);
 
   void describe(model::Readiness& readiness) { devices_.describe(readiness); }
 
@@ -55,7 +55,7 @@ class Fencer {
   void follow_own_request();
   bool has_work();
   std::vector<model::Fence> wanted_for_starts(const runner::FenceView& view);
-  bool fences_for(const runner::FenceView& view, const model::Duty& stuck);
+  bool fences_for(const runner::FenceView& view, const model::Assignment& stuck);
   std::optional<model::Fence> wanted_for_stops(const runner::FenceView& view);
   bool is_offered(const runner::FenceView& view, const model::Fence& fence);
   void execute(const model::Fence& fence);
@@ -73,7 +73,7 @@ class Fencer {
 
   std::mutex mutex_;                                           // of the next two
   std::map<std::pair<std::string, std::string>, Need> needs_;  // by machine and resource
-  std::vector<model::Duty> stuck_;
+  std::vector<model::Assignment> stuck_;
 
   Rounds rounds_{std::chrono::seconds(1), [this] { round(); }};
 };

@@ -43,10 +43,10 @@ void Inspector::round() try {
   const Millis began_ms = boot_ms();
   const bool is_edited = allowlist_time(files_) != inspected_.allowlist_time, is_due = began_ms >= due_ms_;
   if (is_edited || (began_ms >= rests_until_ms_ && (has_site_changed_.exchange(false) || is_due))) {
-    const auto duties = must(model::read_possible_duties(site_.context(), site_.self().name));
-    const Millis read_ms = std::min<Millis>(boot_ms() - began_ms, std::ssize(duties));  // the rest was waiting
+    const auto assignments = must(model::read_possible_assignments(site_.context(), site_.self().name));
+    const Millis read_ms = std::min<Millis>(boot_ms() - began_ms, std::ssize(assignments));  // the rest was waiting
     rests_until_ms_ = boot_ms() + kRestPerWork * read_ms;
-    if (is_edited || is_due || duties != duties_) inspect(duties);
+    if (is_edited || is_due || assignments != assignments_) inspect(assignments);
   }
   publish();
   probe_one_address();
@@ -54,13 +54,13 @@ void Inspector::round() try {
   log::debug(refusal.what());
 }
 
-void Inspector::inspect(const std::vector<model::Duty>& duties) {
+void Inspector::inspect(const std::vector<model::Assignment>& assignments) {
   const std::string& machine = site_.self().name;
   model::Readiness found{.machine = machine, .allowlist_time = allowlist_time(files_)};
   const runner::Reserved reserved = must(read_reserved(site_.context()));
   const Millis began_ms = boot_ms();
   try {
-    foresee_all(duties, reserved, found);
+    foresee_all(assignments, reserved, found);
     const std::set<std::string> units = permissions_->listed_units();
     for (const std::string& unit : units)
       for (const std::string& danger : forecaster_.dangers_of(unit, units))
@@ -70,33 +70,34 @@ void Inspector::inspect(const std::vector<model::Duty>& duties) {
   }
   std::ranges::sort(found.lingering);
   inspected_ = std::move(found);
-  duties_ = duties;
+  assignments_ = assignments;
   const bool has_findings = !inspected_.obstacles.empty() || !inspected_.warnings.empty();
   const Millis least_ms = has_findings ? kAfterFinding_ms : kBetweenInspections_ms;
   due_ms_ = boot_ms() + std::clamp(kRestPerWork * (boot_ms() - began_ms), least_ms, kLongestRest_ms);
 }
 
 // The files of an application may be on a disk that its role mounts first.
-void Inspector::foresee_all(const std::vector<model::Duty>& duties, const runner::Reserved& reserved,
+void Inspector::foresee_all(const std::vector<model::Assignment>& assignments, const runner::Reserved& reserved,
                             model::Readiness& found) {
   const bool has_watchdog = permissions_->watchdog().has_value();
   std::set<std::string> may_mount;  // ids of groups
-  std::vector<const model::Duty*> without_files;
-  for (const model::Duty& duty : duties) {
-    const auto [start, lingers] = foresee(duty, reserved);
-    if (start.status != Error::None) found.obstacles[duty.resource_id] = start.why;
-    if (start.status == Error::FileNotFound && duty.wish.type == "Generic Application") without_files.push_back(&duty);
-    if (lingers) may_mount.insert(duty.group_id);
-    if (lingers && !has_watchdog) found.lingering.push_back(duty.resource_id);
+  std::vector<const model::Assignment*> without_files;
+  for (const model::Assignment& assignment : assignments) {
+    const auto [start, lingers] = foresee(assignment, reserved);
+    if (start.status != Error::None) found.obstacles[assignment.resource_id] = start.why;
+    if (start.status == Error::FileNotFound && assignment.wish.type == "Generic Application")
+      without_files.push_back(&assignment);
+    if (lingers) may_mount.insert(assignment.group_id);
+    if (lingers && !has_watchdog) found.lingering.push_back(assignment.resource_id);
   }
-  for (const model::Duty* duty : without_files)
-    if (may_mount.contains(duty->group_id)) found.obstacles.erase(duty->resource_id);
+  for (const model::Assignment* assignment : without_files)
+    if (may_mount.contains(assignment->group_id)) found.obstacles.erase(assignment->resource_id);
 }
 
 // A lost carrier is the planner's business, which knows of it sooner.
-runner::processes::Forecast Inspector::foresee(const model::Duty& duty, const runner::Reserved& reserved) {
+runner::processes::Forecast Inspector::foresee(const model::Assignment& assignment, const runner::Reserved& reserved) {
   constexpr Error kNoCarrier = from_win32(5035);  // ERROR_NETWORK_NOT_AVAILABLE
-  const runner::Verdict verdict = permissions_->judge(duty, reserved, [](const runner::Grant&) { return false; });
+  const runner::Verdict verdict = permissions_->judge(assignment, reserved, [](const runner::Grant&) { return false; });
   const auto* const grant = std::get_if<runner::Grant>(&verdict);
   if (grant == nullptr) return {std::get<runner::Outcome>(verdict)};
   const auto* const address = std::get_if<runner::AddressGrant>(&grant->what);

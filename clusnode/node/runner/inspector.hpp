@@ -28,9 +28,10 @@ class Inspector {
   };
 
   void round();
-  void inspect(const std::vector<model::Duty>& duties);
-  void foresee_all(const std::vector<model::Duty>& duties, const runner::Reserved& reserved, model::Readiness& found);
-  runner::processes::Forecast foresee(const model::Duty& duty, const runner::Reserved& reserved);
+  void inspect(const std::vector<model::Assignment>& assignments);
+  void foresee_all(const std::vector<model::Assignment>& assignments, const runner::Reserved& reserved,
+                   model::Readiness& found);
+  runner::processes::Forecast foresee(const model::Assignment& assignment, const runner::Reserved& reserved);
   void probe_one_address();
   void publish();
 
@@ -43,7 +44,7 @@ class Inspector {
   runner::processes::Forecaster forecaster_;
   std::optional<model::Readiness> earlier_;  // of the last shift, for its counts
   model::Readiness inspected_;
-  std::vector<model::Duty> duties_;  // that were inspected
+  std::vector<model::Assignment> assignments_;  // that were inspected
   std::map<runner::Ip, Rivalry> rivalries_;
   std::uint32_t lapses_ = 0;
   std::string published_;

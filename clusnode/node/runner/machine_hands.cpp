@@ -30,59 +30,62 @@ MachineHands::MachineHands(const Files& files, SiteLine& site, const model::Shif
       dlls_(site.context(), shift.machine, {files.permissions(), files.runner_logs(), files.configuration()}),
       calls_(tools.network, tools.processes, dlls_, inbox) {}
 
-bool MachineHands::is_taken(const runner::Grant& grant, const model::Duty& duty) {
+bool MachineHands::is_taken(const runner::Grant& grant, const model::Assignment& assignment) {
   const auto answered = answered_ms_.find(grant.lock);
   if (answered != answered_ms_.end() && boot_ms() - answered->second < kTakenFor_ms) return true;
   const auto lock = runner::read_lock(site_.store(), grant.lock);
-  if (!lock || !*lock || (*lock)->resource_id == duty.resource_id) return false;
+  if (!lock || !*lock || (*lock)->resource_id == assignment.resource_id) return false;
   const auto obstacle = locks_.obstacle_in(**lock, raw_ms());
   return !obstacle || *obstacle;
 }
 
-Result<runner::Hands::Claim> MachineHands::claim(const model::Duty& duty) {
+Result<runner::Hands::Claim> MachineHands::claim(const model::Assignment& assignment) {
   if (!has_swept_) return Error::Aborted;  // what earlier shifts have left is not known yet
   const auto all = read_reserved(site_.context());
   if (!all) return all.error();
   runner::Verdict verdict =
-      permissions_->judge(duty, *all, [&](const runner::Grant& grant) { return is_taken(grant, duty); });
+      permissions_->judge(assignment, *all, [&](const runner::Grant& grant) { return is_taken(grant, assignment); });
   if (auto* const grant = std::get_if<runner::Grant>(&verdict)) {
     const std::optional<bool> lingers = tools_.processes.lingers(*grant);
     if (!lingers) return Error::Aborted;
     grant->lingers = *lingers;
-    if (std::holds_alternative<runner::ScriptGrant>(grant->what)) return claim_agent(duty, *grant);
-    return claim_lock(duty, *grant);
+    if (std::holds_alternative<runner::ScriptGrant>(grant->what)) return claim_agent(assignment, *grant);
+    return claim_lock(assignment, *grant);
   }
   const auto& refusal = std::get<runner::Outcome>(verdict);
-  log::warning("Resource \"" + duty.name + "\" is refused. " + refusal.why);
+  log::warning("Resource \"" + assignment.name + "\" is refused. " + refusal.why);
   return Claim{Kind::Refused, refusal};
 }
 
 // The lock is taken twice: to ask the other nodes, and directly before the start, as for any resource.
-Result<runner::Hands::Claim> MachineHands::claim_agent(const model::Duty& duty, runner::Grant grant) {
-  const auto held = holdings_.find(duty.resource_id);
+Result<runner::Hands::Claim> MachineHands::claim_agent(const model::Assignment& assignment, runner::Grant grant) {
+  const auto held = holdings_.find(assignment.resource_id);
   auto inquiry = held != holdings_.end() && held->second.grant.lock == grant.lock ? held->second.inquiry : std::nullopt;
-  if (!inquiry || inquiry->order != duty.order) {
-    if (auto claim = claim_lock(duty, grant); !claim || claim->kind != Kind::Granted) return claim;
+  if (!inquiry || inquiry->order != assignment.order) {
+    if (auto claim = claim_lock(assignment, grant); !claim || claim->kind != Kind::Granted) return claim;
     const auto lock = runner::read_lock(site_.store(), grant.lock);
     if (!lock || !*lock) return lock ? Error::Aborted : lock.error();
     tools_.prober.make_way(grant.lock);
-    inquiry = holdings_.at(duty.resource_id).inquiry = StartInquiry{duty.order, (*lock)->revision, boot_ms()};
+    inquiry = holdings_.at(assignment.resource_id).inquiry =
+        StartInquiry{assignment.order, (*lock)->revision, boot_ms()};
   }
-  const auto wait = inquiry->wait_of(site_, tools_.prober, tools_.fencer, duty, grant);
+  const auto wait = inquiry->wait_of(site_, tools_.prober, tools_.fencer, assignment, grant);
   if (!wait) return wait.error();
   if (*wait) return Claim{Kind::Waits, {.why = **wait}};
   auto own = model::read_agent_probes(site_.store(), shift_.machine);  // the start takes the finding over
   if (!own) return own.error();
-  const model::AgentProbe& found = own->by_resource[duty.resource_id];
+  const model::AgentProbe& found = own->by_resource[assignment.resource_id];
   std::get<runner::ScriptGrant>(grant.what).was_found =
       own->boot == boot_of("/proc") && (found.runs || found.owes_stop);
-  return claim_lock(duty, grant);
+  return claim_lock(assignment, grant);
 }
 
 // Others count on the watchdog of an earlier shift. So it is not fed again until what that has left is gone.
-Result<runner::Hands::Claim> MachineHands::claim_lock(const model::Duty& duty, const runner::Grant& grant) {
-  runner::Lock wanted{
-      .name = grant.lock, .cluster_id = duty.cluster_id, .resource_id = duty.resource_id, .lingers = grant.lingers};
+Result<runner::Hands::Claim> MachineHands::claim_lock(const model::Assignment& assignment, const runner::Grant& grant) {
+  runner::Lock wanted{.name = grant.lock,
+                      .cluster_id = assignment.cluster_id,
+                      .resource_id = assignment.resource_id,
+                      .lingers = grant.lingers};
   if (const auto watchdog = grant.lingers ? permissions_->watchdog() : std::nullopt) {
     if (is_watched_for_leftovers_)
       return Claim{Kind::Waits, {.why = shift_.machine + " first cleans up what its previous runner left running."}};
@@ -92,29 +95,29 @@ Result<runner::Hands::Claim> MachineHands::claim_lock(const model::Duty& duty, c
       return Claim{Kind::Refused, {Error::BadConfiguration, refusal.what()}};
     }
   }
-  holdings_.insert_or_assign(duty.resource_id, Holding{grant, duty.wish});
+  holdings_.insert_or_assign(assignment.resource_id, Holding{grant, assignment.wish});
   const auto obstacle = locks_.take(wanted, raw_ms());
   if (!obstacle) return obstacle.error();
   if (!*obstacle) return Claim{};
-  holdings_.erase(duty.resource_id);
-  return face(**obstacle, duty, grant);
+  holdings_.erase(assignment.resource_id);
+  return face(**obstacle, assignment, grant);
 }
 
-Result<runner::Hands::Claim> MachineHands::face(const runner::Locks::Obstacle& obstacle, const model::Duty& duty,
-                                                const runner::Grant& grant) {
+Result<runner::Hands::Claim> MachineHands::face(const runner::Locks::Obstacle& obstacle,
+                                                const model::Assignment& assignment, const runner::Grant& grant) {
   const runner::Lock& lock = obstacle.lock;
   const auto waits = [&](const std::string& why) {
     return Claim{Kind::Waits, {.why = "It waits for the lock " + lock.name + ". " + why}};
   };
   if (!obstacle.has_runner) {
     const std::string watchdog = lock.watchdog_ms == 0 ? "" : ", or its watchdog has expired";
-    const std::string fencing = tools_.fencer.request(lock, duty);
+    const std::string fencing = tools_.fencer.request(lock, assignment);
     return waits("The runner of " + lock.machine + " was lost, and the resource may have left something there. " +
                  fencing + (fencing.empty() ? "" : " ") + "The lock is free once a runner there has stopped it" +
                  watchdog + ". If that machine is off, " + "confirm that as root: clusnode confirm-off " +
                  lock.machine);
   }
-  if (lock.resource_id != duty.resource_id) {
+  if (lock.resource_id != assignment.resource_id) {
     const auto is_online = model::is_online(site_.context(), lock.cluster_id, lock.resource_id);
     if (!is_online) return is_online.error();
     const bool is_address = std::holds_alternative<runner::AddressGrant>(grant.what);
@@ -143,53 +146,55 @@ Status MachineHands::free_holding(const std::string& resource_id) {
   return {};
 }
 
-Status MachineHands::release(const model::Duty& duty) { return free_holding(duty.resource_id); }
+Status MachineHands::release(const model::Assignment& assignment) { return free_holding(assignment.resource_id); }
 
-Status MachineHands::report(const model::Duty& duty, const runner::Outcome& outcome, bool releases) {
+Status MachineHands::report(const model::Assignment& assignment, const runner::Outcome& outcome, bool releases) {
   if (releases) record_forgiven_stops();  // before the move that the report may cause
-  model::Answer answer{{duty.order, outcome.status, outcome.why}};
-  answer.is_refusal = duty.task == failover::Task::Start && releases;
-  if (duty.task == failover::Task::Start && outcome.status == Error::None)
-    tools_.prober.set_confirmed(duty.resource_id, false);
-  if (duty.is_to_stop() && !releases && !tools_.prober.is_confirmed(duty.resource_id))
-    answer.report.why += tools_.fencer.announce(duty);
-  model::Duty as_started = duty;
-  if (const auto holding = holdings_.find(duty.resource_id); holding != holdings_.end()) {
+  model::Answer answer{{assignment.order, outcome.status, outcome.why}};
+  answer.is_refusal = assignment.task == failover::Task::Start && releases;
+  if (assignment.task == failover::Task::Start && outcome.status == Error::None)
+    tools_.prober.set_confirmed(assignment.resource_id, false);
+  if (assignment.is_to_stop() && !releases && !tools_.prober.is_confirmed(assignment.resource_id))
+    answer.report.why += tools_.fencer.announce(assignment);
+  model::Assignment as_started = assignment;
+  if (const auto holding = holdings_.find(assignment.resource_id); holding != holdings_.end()) {
     as_started.wish = holding->second.wish;
     const runner::Grant& grant = holding->second.grant;
     const auto* const address = std::get_if<runner::AddressGrant>(&grant.what);
     if (releases)
-      answer.beside = [&](model::Transaction& tx) { runner::free_lock(tx, shift_, grant.lock, duty.resource_id); };
+      answer.beside = [&](model::Transaction& tx) {
+        runner::free_lock(tx, shift_, grant.lock, assignment.resource_id);
+      };
     else if (address != nullptr && outcome.status == Error::None && model::wants_lease(as_started.wish))
       answer.results = {{"Address", address->address.text()}};
   }
   const Status answered = model::answer(site_.context(), shift_, as_started, answer);
-  if (answered && releases) holdings_.erase(duty.resource_id);
+  if (answered && releases) holdings_.erase(assignment.resource_id);
   if (!answered && answered.error() != Error::Unavailable)
     tell_once("Cannot report a result. " + in_words(answered.error()));
   return answered;
 }
 
-Status MachineHands::note_wait(const model::Duty& duty, const std::string& why) {
-  if (!why.empty()) log::info("Resource \"" + duty.name + "\" cannot start yet. " + why);
-  return model::note_wait(site_.context(), duty, why);
+Status MachineHands::note_wait(const model::Assignment& assignment, const std::string& why) {
+  if (!why.empty()) log::info("Resource \"" + assignment.name + "\" cannot start yet. " + why);
+  return model::note_wait(site_.context(), assignment, why);
 }
 
-void MachineHands::begin(const model::Duty& duty, runner::Call call) {
-  const runner::Grant& grant = holdings_.at(duty.resource_id).grant;
+void MachineHands::begin(const model::Assignment& assignment, runner::Call call) {
+  const runner::Grant& grant = holdings_.at(assignment.resource_id).grant;
   if (call == runner::Call::Start && std::holds_alternative<runner::ScriptGrant>(grant.what))
     tools_.prober.note_start(grant.lock);
-  calls_.begin(duty, grant, call);
+  calls_.begin(assignment, grant, call);
 }
 
-bool MachineHands::has_alternative(const model::Duty& duty, const runner::Outcome& failure) {
-  if (failure.status != Error::AddressInUse || !model::wants_lease(duty.wish)) return false;
-  answered_ms_[holdings_.at(duty.resource_id).grant.lock] = boot_ms();
+bool MachineHands::has_alternative(const model::Assignment& assignment, const runner::Outcome& failure) {
+  if (failure.status != Error::AddressInUse || !model::wants_lease(assignment.wish)) return false;
+  answered_ms_[holdings_.at(assignment.resource_id).grant.lock] = boot_ms();
   return true;
 }
 
-bool MachineHands::is_blocked(const model::Duty& duty) {
-  runner::Driver* const driver = calls_.driver_of(duty.resource_id);
+bool MachineHands::is_blocked(const model::Assignment& assignment) {
+  runner::Driver* const driver = calls_.driver_of(assignment.resource_id);
   return driver != nullptr && driver->is_blocked();
 }
 
@@ -202,8 +207,8 @@ void MachineHands::resolve(const std::vector<model::HostName>& names) {
   if (const Status written = tools_.network.resolve(permitted); !written) tell_once(in_words(written.error()));
 }
 
-void MachineHands::follow_dlls(const model::Duties& duties, bool reads_file) {
-  dlls_.follow(duties, reads_file ? permissions_->listed_dlls() : std::vector<runner::DllGrant>());
+void MachineHands::follow_dlls(const model::Assignments& assignments, bool reads_file) {
+  dlls_.follow(assignments, reads_file ? permissions_->listed_dlls() : std::vector<runner::DllGrant>());
 }
 
 void MachineHands::sweep(runner::Foreman& foreman) {
@@ -225,18 +230,18 @@ void MachineHands::sweep(runner::Foreman& foreman) {
     }
     if (std::holds_alternative<runner::ServiceGrant>(grant->what)) grant->lingers = true;  // or the lock were free
     holdings_.emplace(lock.name, Holding{*std::move(grant), {}, lock});
-    foreman.adopt(duty_to_clean_up(lock));
+    foreman.adopt(assignment_to_clean_up(lock));
   }
 }
 
-// It goes by the name of its lock, because its resource may have a duty of its own, or be gone.
-model::Duty MachineHands::duty_to_clean_up(const runner::Lock& left) {
-  model::Duty duty{.cluster_id = left.cluster_id, .name = left.name, .deadlock_ms = kLeftoverLimit_ms};
-  if (const auto all = model::read_possible_duties(site_.context(), shift_.machine))
-    for (const model::Duty& each : *all)
-      if (each.resource_id == left.resource_id) duty = each;
-  duty.resource_id = left.name;
-  return duty;
+// It goes by the name of its lock, because its resource may have an assignment of its own, or be gone.
+model::Assignment MachineHands::assignment_to_clean_up(const runner::Lock& left) {
+  model::Assignment assignment{.cluster_id = left.cluster_id, .name = left.name, .deadlock_ms = kLeftoverLimit_ms};
+  if (const auto all = model::read_possible_assignments(site_.context(), shift_.machine))
+    for (const model::Assignment& each : *all)
+      if (each.resource_id == left.resource_id) assignment = each;
+  assignment.resource_id = left.name;
+  return assignment;
 }
 
 // Only a process that has the device open can disarm it.
@@ -253,37 +258,38 @@ void MachineHands::disarm_left_watchdog() {
 
 void MachineHands::tidy(runner::Foreman& foreman) {
   std::erase_if(calls_.findings(), [&](const auto& each) {
-    return foreman.is_online(each.first) && model::note_results(site_.context(), each.second.duty, each.second.values);
+    return foreman.is_online(each.first) &&
+           model::note_results(site_.context(), each.second.assignment, each.second.values);
   });
   if (std::ranges::none_of(holdings_, [](const auto& each) { return each.second.grant.lingers; }))
     tools_.watchdog.disarm();
   record_forgiven_stops();
   follow_confirmations(foreman);
-  std::vector<model::Duty> stuck = foreman.stuck_since(boot_ms() - kFenceAfterStuck_ms);
-  for (model::Duty& duty : stuck) duty.resource_id = resource_of(duty);
+  std::vector<model::Assignment> stuck = foreman.stuck_since(boot_ms() - kFenceAfterStuck_ms);
+  for (model::Assignment& assignment : stuck) assignment.resource_id = resource_of(assignment);
   std::ranges::move(tools_.prober.stuck_since(boot_ms() - kFenceAfterStuck_ms), std::back_inserter(stuck));
-  std::erase_if(stuck, [this](const model::Duty& each) { return tools_.prober.is_confirmed(each.resource_id); });
+  std::erase_if(stuck, [this](const model::Assignment& each) { return tools_.prober.is_confirmed(each.resource_id); });
   tools_.fencer.set_stuck(std::move(stuck));
 }
 
 void MachineHands::record_forgiven_stops() {
   for (auto& stops = calls_.forgiven_stops(); !stops.empty(); stops.erase(stops.begin()))
-    if (!record_forgiven_stop(site_, stops.front().duty, stops.front().why)) return;
+    if (!record_forgiven_stop(site_, stops.front().assignment, stops.front().why)) return;
 }
 
-std::string MachineHands::resource_of(const model::Duty& duty) const {
-  const auto& left = holdings_.at(duty.resource_id).left;
-  return left ? left->resource_id : duty.resource_id;
+std::string MachineHands::resource_of(const model::Assignment& assignment) const {
+  const auto& left = holdings_.at(assignment.resource_id).left;
+  return left ? left->resource_id : assignment.resource_id;
 }
 
 // The prober hears only of one that the driver has accepted.
 void MachineHands::follow_confirmations(runner::Foreman& foreman) {
-  for (const model::Duty& duty : foreman.stuck_since(boot_ms())) {
-    runner::Driver* const driver = calls_.driver_of(duty.resource_id);
-    if (driver == nullptr || !take_stop_confirmation(files_, resource_of(duty))) continue;
+  for (const model::Assignment& assignment : foreman.stuck_since(boot_ms())) {
+    runner::Driver* const driver = calls_.driver_of(assignment.resource_id);
+    if (driver == nullptr || !take_stop_confirmation(files_, resource_of(assignment))) continue;
     driver->confirm_stopped();
-    foreman.retry(duty.resource_id, boot_ms());
-    confirmed_[duty.resource_id] = resource_of(duty);
+    foreman.retry(assignment.resource_id, boot_ms());
+    confirmed_[assignment.resource_id] = resource_of(assignment);
   }
   std::erase_if(confirmed_, [&](const auto& each) {
     if (foreman.is_on_machine(each.first)) return false;
@@ -292,9 +298,9 @@ void MachineHands::follow_confirmations(runner::Foreman& foreman) {
   });
 }
 
-void MachineHands::report_recovered(const model::Duties& duties, const runner::Foreman& foreman) {
-  for (const std::string& id : duties.stuck)
-    if (!foreman.is_on_machine(id) && !model::retry_termination(site_.context(), duties.cluster_id, id)) return;
+void MachineHands::report_recovered(const model::Assignments& assignments, const runner::Foreman& foreman) {
+  for (const std::string& id : assignments.stuck)
+    if (!foreman.is_on_machine(id) && !model::retry_termination(site_.context(), assignments.cluster_id, id)) return;
 }
 
 Status MachineHands::free_all_unused(const runner::Foreman& foreman) {

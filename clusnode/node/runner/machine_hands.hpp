@@ -25,20 +25,20 @@ class MachineHands final : public runner::Hands {
 
   MachineHands(const Files& files, SiteLine& site, const model::Shift& shift, Tools tools, Inbox& inbox);
 
-  Result<Claim> claim(const model::Duty& duty) override;
-  Status release(const model::Duty& duty) override;
-  Status report(const model::Duty& duty, const runner::Outcome& outcome, bool releases) override;
-  Status note_wait(const model::Duty& duty, const std::string& why) override;
-  void begin(const model::Duty& duty, runner::Call call) override;
-  void cancel(const model::Duty& duty) override { calls_.cancel(duty.resource_id); }
-  bool has_alternative(const model::Duty& duty, const runner::Outcome& failure) override;
-  bool is_blocked(const model::Duty& duty) override;
+  Result<Claim> claim(const model::Assignment& assignment) override;
+  Status release(const model::Assignment& assignment) override;
+  Status report(const model::Assignment& assignment, const runner::Outcome& outcome, bool releases) override;
+  Status note_wait(const model::Assignment& assignment, const std::string& why) override;
+  void begin(const model::Assignment& assignment, runner::Call call) override;
+  void cancel(const model::Assignment& assignment) override { calls_.cancel(assignment.resource_id); }
+  bool has_alternative(const model::Assignment& assignment, const runner::Outcome& failure) override;
+  bool is_blocked(const model::Assignment& assignment) override;
 
   // Has the machine resolve those of the names that root's file permits.
   void resolve(const std::vector<model::HostName>& names);
 
   // Has the cluster know the resource DLLs of root's file, and hosts them. The file is read only if `reads_file`.
-  void follow_dlls(const model::Duties& duties, bool reads_file);
+  void follow_dlls(const model::Assignments& assignments, bool reads_file);
 
   // Frees locks that protect nothing, and has the foreman terminate what earlier shifts have left.
   void sweep(runner::Foreman& foreman);
@@ -49,7 +49,7 @@ class MachineHands final : public runner::Hands {
   void tidy(runner::Foreman& foreman);
 
   // Lets the groups go on whose stuck resources the foreman has terminated since, by its own retries.
-  void report_recovered(const model::Duties& duties, const runner::Foreman& foreman);
+  void report_recovered(const model::Assignments& assignments, const runner::Foreman& foreman);
 
   // At the end of the shift. It needs no daemon.
   Status free_all_unused(const runner::Foreman& foreman);
@@ -62,13 +62,14 @@ class MachineHands final : public runner::Hands {
     std::optional<StartInquiry> inquiry{};
   };
 
-  bool is_taken(const runner::Grant& grant, const model::Duty& duty);
-  Result<Claim> claim_agent(const model::Duty& duty, runner::Grant grant);
-  Result<Claim> claim_lock(const model::Duty& duty, const runner::Grant& grant);
-  Result<Claim> face(const runner::Locks::Obstacle& obstacle, const model::Duty& duty, const runner::Grant& grant);
+  bool is_taken(const runner::Grant& grant, const model::Assignment& assignment);
+  Result<Claim> claim_agent(const model::Assignment& assignment, runner::Grant grant);
+  Result<Claim> claim_lock(const model::Assignment& assignment, const runner::Grant& grant);
+  Result<Claim> face(const runner::Locks::Obstacle& obstacle, const model::Assignment& assignment,
+                     const runner::Grant& grant);
   Status free_holding(const std::string& resource_id);
-  model::Duty duty_to_clean_up(const runner::Lock& left);
-  std::string resource_of(const model::Duty& duty) const;
+  model::Assignment assignment_to_clean_up(const runner::Lock& left);
+  std::string resource_of(const model::Assignment& assignment) const;
   void follow_confirmations(runner::Foreman& foreman);
   void record_forgiven_stops();
   void disarm_left_watchdog();
@@ -82,9 +83,10 @@ class MachineHands final : public runner::Hands {
   runner::Locks locks_;
   runner::Dlls dlls_;
   Calls calls_;
-  std::map<std::string, Holding> holdings_;       // by resource, from before its lock is taken until that is freed
-  std::map<std::string, Millis> answered_ms_;     // when a probe has met another machine, by the lock of the address
-  std::map<std::string, std::string> confirmed_;  // resources that root says it has stopped, by the ids of their duties
+  std::map<std::string, Holding> holdings_;    // by resource, from before its lock is taken until that is freed
+  std::map<std::string, Millis> answered_ms_;  // when a probe has met another machine, by the lock of the address
+  std::map<std::string, std::string>
+      confirmed_;  // resources that root says it has stopped, by the ids of their assignments
   std::set<std::string> told_;
   bool has_swept_ = false;
   bool is_watched_for_leftovers_ = false;  // others count on the watchdog of an earlier shift

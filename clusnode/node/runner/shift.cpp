@@ -17,8 +17,8 @@
 namespace clus::node {
 namespace {
 
-constexpr Millis kLongestWait_ms = 250;      // of the main thread, which looks for signals in between
-constexpr Millis kChores_ms = 2'000;         // duties, locks and root's file are looked at so often without a reason
+constexpr Millis kLongestWait_ms = 250;  // of the main thread, which looks for signals in between
+constexpr Millis kChores_ms = 2'000;     // assignments, locks and root's file are looked at so often without a reason
 constexpr Millis kLongestBlind_ms = 20'000;  // a restart of the daemon takes far less
 
 bool is_told_to_end(Millis wait_ms = 0) {
@@ -95,28 +95,28 @@ class Shift {
       hands_.sweep(foreman_);
       chores_ms_ = boot_ms() + (hands_.awaits_leftovers() ? kLongestWait_ms : kChores_ms);
     }
-    if (now_ms >= may_read_ms_ && is_stale_.exchange(false)) read_duties();
+    if (now_ms >= may_read_ms_ && is_stale_.exchange(false)) read_assignments();
   }
 
   // Programs that change the site without a pause get a quarter of this thread.
-  void read_duties() {
+  void read_assignments() {
     const Millis began_ms = boot_ms();
-    const auto duties = model::read_duties(site_.context(), renewer_.shift());
-    if (!duties) {
+    const auto assignments = model::read_assignments(site_.context(), renewer_.shift());
+    if (!assignments) {
       is_stale_ = true;
       may_read_ms_ = boot_ms() + kLongestWait_ms / 5;
       if (boot_ms() - seen_ms_ > std::max(kLongestBlind_ms, hold_ms_))
-        wind_up("Cannot read pending operations. " + in_words(duties.error()) + " See \"clusnode status\".");
+        wind_up("Cannot read pending operations. " + in_words(assignments.error()) + " See \"clusnode status\".");
       return;
     }
     seen_ms_ = boot_ms();
     may_read_ms_ = seen_ms_ + std::min(3 * (seen_ms_ - began_ms), kLongestWait_ms);
-    hold_ms_ = duties->hold_ms;
+    hold_ms_ = assignments->hold_ms;
     renewer_.set_hold(hold_ms_);
-    foreman_.assign(duties->duties);
-    hands_.report_recovered(*duties, foreman_);
-    hands_.resolve(duties->names);
-    hands_.follow_dlls(*duties, std::exchange(has_chores_, false));
+    foreman_.assign(assignments->assignments);
+    hands_.report_recovered(*assignments, foreman_);
+    hands_.resolve(assignments->names);
+    hands_.follow_dlls(*assignments, std::exchange(has_chores_, false));
   }
 
   void follow_changes() {
@@ -165,9 +165,9 @@ class Shift {
   Inspector inspector_;
   Rounds solicitations_{std::chrono::milliseconds(kChores_ms), [this] { solicit_silent_hosts(site_); }};
   runner::Foreman foreman_{hands_};
-  std::atomic<bool> is_stale_{true};  // the duties may have changed
+  std::atomic<bool> is_stale_{true};  // the assignments may have changed
   Millis seen_ms_ = boot_ms(), hold_ms_ = 0, may_read_ms_ = 0, chores_ms_ = 0;
-  bool has_chores_ = false;  // for the next reading of the duties
+  bool has_chores_ = false;  // for the next reading of the assignments
   bool winds_up_ = false;
 };
 

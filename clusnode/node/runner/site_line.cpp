@@ -65,8 +65,8 @@ Result<store::TxnResult> SiteLine::send_to(const net::Address& member, const sto
   return Error::OutcomeUnknown;
 }
 
-model::Duty SiteLine::find_resource(const std::string& name) {
-  for (const model::Duty& each : must(model::read_possible_duties(context(), self().name)))
+model::Assignment SiteLine::find_resource(const std::string& name) {
+  for (const model::Assignment& each : must(model::read_possible_assignments(context(), self().name)))
     if (same_folded(each.name, name)) return each;
   throw Refusal("Resource \"" + printable(name) + "\" is not a real resource of this machine's cluster.");
 }

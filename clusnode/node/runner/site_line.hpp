@@ -5,7 +5,7 @@
 #include <memory>
 
 #include "base/following_clock.hpp"
-#include "model/hosting/duties.hpp"
+#include "model/hosting/assignments.hpp"
 #include "model/state/nodes/site_voters.hpp"
 #include "model/transaction.hpp"
 #include "node/host/settings.hpp"
@@ -32,7 +32,7 @@ class SiteLine {
   std::vector<net::Address> members() const { return members_->all(); }
 
   // Returns the real resource of that name in this machine's cluster. Throws.
-  model::Duty find_resource(const std::string& name);
+  model::Assignment find_resource(const std::string& name);
 
   // Returns whether the daemon of a machine has its heartbeat key. Throws.
   bool is_alive(const std::string& machine);

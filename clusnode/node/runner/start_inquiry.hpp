@@ -16,7 +16,7 @@ struct StartInquiry {
 
   // Returns nothing when the start may begin; otherwise why it waits, which is empty for the usual first moments.
   Result<std::optional<std::string>> wait_of(SiteLine& site, AgentProber& prober, Fencer& fencer,
-                                             const model::Duty& duty, const runner::Grant& grant) const;
+                                             const model::Assignment& assignment, const runner::Grant& grant) const;
 };
 
 }  // namespace clus::node

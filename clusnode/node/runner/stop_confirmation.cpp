@@ -37,25 +37,25 @@ void await_end_of_fence(SiteLine& site) {
 
 void confirm_stopped(const Files& files, const std::string& resource) {
   SiteLine site(files);
-  const model::Duty duty = site.find_resource(resource);
+  const model::Assignment assignment = site.find_resource(resource);
   const std::string subject = "Resource \"" + printable(resource) + '"', machine = site.self().name;
   const auto own_lock = [&]() -> store::Revision {
     for (const runner::Lock& lock : must(runner::read_locks(site.origin())))
-      if (same_folded(lock.machine, machine) && lock.resource_id == duty.resource_id) return lock.revision;
+      if (same_folded(lock.machine, machine) && lock.resource_id == assignment.resource_id) return lock.revision;
     return 0;
   };
-  const model::AgentProbe probe = read_own_probe(site, duty.resource_id);
+  const model::AgentProbe probe = read_own_probe(site, assignment.resource_id);
   if (probe.may_run() && probe.trouble.empty())
     throw Refusal(subject + " is running on " + machine + ", says its agent. Stop it first.");
   const store::Revision lock = probe.may_run() ? 0 : own_lock();
-  if (lock != 0 && must(model::is_online(site.context(), duty.cluster_id, duty.resource_id)))
+  if (lock != 0 && must(model::is_online(site.context(), assignment.cluster_id, assignment.resource_id)))
     throw Refusal(subject + " is online on " + machine + ". Take it offline instead.");
   if (lock != 0 || probe.may_run()) {
-    write_file(stop_confirmation_of(files, duty.resource_id), "", 0600);
+    write_file(stop_confirmation_of(files, assignment.resource_id), "", 0600);
     const bool is_accepted = soon(std::chrono::seconds(14), [&] {
-      return lock != 0 ? own_lock() != lock : !read_own_probe(site, duty.resource_id).may_run();
+      return lock != 0 ? own_lock() != lock : !read_own_probe(site, assignment.resource_id).may_run();
     });
-    take_stop_confirmation(files, duty.resource_id);
+    take_stop_confirmation(files, assignment.resource_id);
     if (!is_accepted && lock == 0)
       throw Refusal("The runner of " + machine + " does not answer. See \"clusnode status\".");
     if (!is_accepted)
@@ -71,10 +71,10 @@ bool take_stop_confirmation(const Files& files, const std::string& resource_id) 
   return remove(stop_confirmation_of(files, resource_id), ignored);
 }
 
-Status record_forgiven_stop(SiteLine& site, const model::Duty& duty, const std::string& why) {
-  const std::string text =
-      "Resource \"" + duty.name + "\" counts as stopped on " + site.self().name + ", although its stop failed. " + why;
-  return model::note_failure(site.context(), duty.cluster_id, duty.group_id, text);
+Status record_forgiven_stop(SiteLine& site, const model::Assignment& assignment, const std::string& why) {
+  const std::string text = "Resource \"" + assignment.name + "\" counts as stopped on " + site.self().name +
+                           ", although its stop failed. " + why;
+  return model::note_failure(site.context(), assignment.cluster_id, assignment.group_id, text);
 }
 
 }  // namespace clus::node

@@ -5,7 +5,7 @@
 // until the site shows the result. It succeeds only if no fence is pending then.
 #include <string>
 
-#include "model/hosting/duties.hpp"
+#include "model/hosting/assignments.hpp"
 #include "node/host/files.hpp"
 #include "node/runner/site_line.hpp"
 
@@ -17,6 +17,6 @@ void confirm_stopped(const Files& files, const std::string& resource);  // by na
 bool take_stop_confirmation(const Files& files, const std::string& resource_id);
 
 // Adds to the role's history why a resource counts as stopped on this machine, although its stop failed.
-Status record_forgiven_stop(SiteLine& site, const model::Duty& duty, const std::string& why);
+Status record_forgiven_stop(SiteLine& site, const model::Assignment& assignment, const std::string& why);
 
 }  // namespace clus::node

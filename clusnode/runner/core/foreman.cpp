@@ -27,29 +27,30 @@ Outcome outcome_of_cancelled(Call call) {
 
 }  // namespace
 
-void Foreman::assign(const std::vector<model::Duty>& duties) {
+void Foreman::assign(const std::vector<model::Assignment>& assignments) {
   if (winds_up_) return;
   std::set<std::string> asked;
-  for (const model::Duty& duty : duties) {
-    asked.insert(duty.resource_id);
-    Run& run = runs_.try_emplace(duty.resource_id, Run{duty}).first->second;
-    const bool waits = run.state == State::Absent && duty.task == Task::Start && run.started != duty.order;
-    if (waits || !run.is_asked || run.duty.order != duty.order || run.duty.task != duty.task) run.rests_until_ms = 0;
-    if (duty.maintenance_switches > run.checked_switches) {
+  for (const model::Assignment& assignment : assignments) {
+    asked.insert(assignment.resource_id);
+    Run& run = runs_.try_emplace(assignment.resource_id, Run{assignment}).first->second;
+    const bool waits = run.state == State::Absent && assignment.task == Task::Start && run.started != assignment.order;
+    if (waits || !run.is_asked || run.assignment.order != assignment.order || run.assignment.task != assignment.task)
+      run.rests_until_ms = 0;
+    if (assignment.maintenance_switches > run.checked_switches) {
       run.is_maintained = true;
       run.rests_until_ms = 0;
     }
-    run.duty = duty;
+    run.assignment = assignment;
     run.is_asked = true;
   }
   for (auto& [id, run] : runs_) {
     if (asked.contains(id) || !std::exchange(run.is_asked, false)) continue;
-    if (run.state != State::Broken || run.duty.task != Task::Terminate) run.rests_until_ms = 0;
+    if (run.state != State::Broken || run.assignment.task != Task::Terminate) run.rests_until_ms = 0;
   }
 }
 
-void Foreman::adopt(const model::Duty& duty) {
-  runs_.try_emplace(duty.resource_id, Run{.duty = duty, .is_asked = false, .state = State::Broken});
+void Foreman::adopt(const model::Assignment& assignment) {
+  runs_.try_emplace(assignment.resource_id, Run{.assignment = assignment, .is_asked = false, .state = State::Broken});
 }
 
 void Foreman::wind_up() {
@@ -75,17 +76,17 @@ bool Foreman::is_on_machine(const std::string& resource_id) const {
 
 bool Foreman::is_online(const std::string& resource_id) const {
   const auto run = runs_.find(resource_id);
-  return run != runs_.end() && run->second.is_asked && run->second.duty.task == Task::None;
+  return run != runs_.end() && run->second.is_asked && run->second.assignment.task == Task::None;
 }
 
 bool Foreman::is_machine_clear() const {
   return std::ranges::all_of(runs_, [](const auto& each) { return each.second.state == State::Absent; });
 }
 
-std::vector<model::Duty> Foreman::stuck_since(Millis time_ms) const {
-  std::vector<model::Duty> stuck;
+std::vector<model::Assignment> Foreman::stuck_since(Millis time_ms) const {
+  std::vector<model::Assignment> stuck;
   for (const auto& [id, run] : runs_)
-    if (run.stuck_ms && *run.stuck_ms <= time_ms) stuck.push_back(run.duty);
+    if (run.stuck_ms && *run.stuck_ms <= time_ms) stuck.push_back(run.assignment);
   return stuck;
 }
 
@@ -101,7 +102,7 @@ void Foreman::end_call(const std::string& resource_id, const Outcome& outcome, M
   } else if (run.is_cancelled || outcome.status != Error::None) {
     run.state = State::Broken;
     run.failure = std::exchange(run.is_cancelled, false) ? outcome_of_cancelled(call) : outcome;
-    if (call == Call::Start && hands_.has_alternative(run.duty, run.failure)) run.started = 0;
+    if (call == Call::Start && hands_.has_alternative(run.assignment, run.failure)) run.started = 0;
     if (call == Call::Terminate && !run.is_asked) run.rests_until_ms = now_ms + kBetweenTerminations_ms;
     if (call == Call::Terminate && !run.stuck_ms) run.stuck_ms = run.call_began_ms;
   } else if (call == Call::Stop || call == Call::Terminate) {
@@ -131,7 +132,7 @@ void Foreman::retry(const std::string& resource_id, Millis now_ms) {
   run.stuck_ms = now_ms;
   run.terminated = 0;
   run.rests_until_ms = 0;
-  if (run.call && !std::exchange(run.is_cancelled, true)) hands_.cancel(run.duty);
+  if (run.call && !std::exchange(run.is_cancelled, true)) hands_.cancel(run.assignment);
 }
 
 Millis Foreman::work(Millis now_ms) {
@@ -143,16 +144,16 @@ Millis Foreman::work(Millis now_ms) {
 }
 
 bool Foreman::tend(Run& run) {
-  run.ending_ms = run.duty.is_to_stop() ? std::optional(run.ending_ms.value_or(now_ms_)) : std::nullopt;
+  run.ending_ms = run.assignment.is_to_stop() ? std::optional(run.ending_ms.value_or(now_ms_)) : std::nullopt;
   if (run.is_maintained && run.state == State::Broken) run.state = State::Running;
   if (!run.call && has_come(run.rests_until_ms)) {
     if (!run.is_asked) {
       if (leave(run)) return true;
-    } else if (run.duty.task == Task::Start) {
+    } else if (run.assignment.task == Task::Start) {
       start(run);
-    } else if (run.duty.task == Task::Stop) {
+    } else if (run.assignment.task == Task::Stop) {
       stop(run);
-    } else if (run.duty.task == Task::Terminate) {
+    } else if (run.assignment.task == Task::Terminate) {
       terminate(run);
     } else {
       keep_online(run);
@@ -165,33 +166,35 @@ bool Foreman::tend(Run& run) {
 // The planner times the starts and stops that it has ordered. A check may delay a stop, but not a termination.
 void Foreman::watch_call(Run& run) {
   const Call call = *run.call;
-  bool is_over = call != Call::Terminate && run.is_asked && run.duty.task == Task::Terminate;
+  bool is_over = call != Call::Terminate && run.is_asked && run.assignment.task == Task::Terminate;
   if (call == Call::Start)
-    is_over = !run.is_asked || run.duty.order != run.started;
+    is_over = !run.is_asked || run.assignment.order != run.started;
   else if (call == Call::Stop)
-    is_over = is_over || has_come(run.call_began_ms + run.duty.pending_ms);
+    is_over = is_over || has_come(run.call_began_ms + run.assignment.pending_ms);
   else if (call != Call::Terminate && !run.is_asked)
-    is_over = has_come(run.call_began_ms + std::min(run.duty.deadlock_ms, kLastCheck_ms));
+    is_over = has_come(run.call_began_ms + std::min(run.assignment.deadlock_ms, kLastCheck_ms));
   else
-    is_over = is_over || has_come(run.call_began_ms + run.duty.deadlock_ms);
-  if (is_over && !std::exchange(run.is_cancelled, true)) hands_.cancel(run.duty);
+    is_over = is_over || has_come(run.call_began_ms + run.assignment.deadlock_ms);
+  if (is_over && !std::exchange(run.is_cancelled, true)) hands_.cancel(run.assignment);
 }
 
 void Foreman::start(Run& run) {
-  const model::Duty& duty = run.duty;
-  if (run.started == duty.order) return report(run, run.failure);
+  const model::Assignment& assignment = run.assignment;
+  if (run.started == assignment.order) return report(run, run.failure);
   if (run.state == State::Running) return begin(run, Call::Stop);  // its node was down meanwhile
   if (run.state == State::Broken)
-    return run.terminated == duty.order ? report(run, run.failure) : begin(run, Call::Terminate);
+    return run.terminated == assignment.order ? report(run, run.failure) : begin(run, Call::Terminate);
   if (!has_store_) return;
-  const auto claim = hands_.claim(duty);
+  const auto claim = hands_.claim(assignment);
   if (!has_worked(claim.error())) return;
   if (claim->kind == Hands::Claim::Kind::Refused) {
-    run.started = duty.order;
+    run.started = assignment.order;
     run.failure = claim->outcome;
     return report(run, run.failure);
   }
-  if (claim->outcome.why != duty.waits_for && !has_worked(hands_.note_wait(duty, claim->outcome.why).error())) return;
+  if (claim->outcome.why != assignment.waits_for &&
+      !has_worked(hands_.note_wait(assignment, claim->outcome.why).error()))
+    return;
   if (claim->kind == Hands::Claim::Kind::Granted) return begin(run, Call::Start);
   run.rests_until_ms = now_ms_ + kBetweenClaims_ms;
   has_come(run.rests_until_ms);
@@ -200,16 +203,16 @@ void Foreman::start(Run& run) {
 void Foreman::keep_online(Run& run) {
   if (run.state == State::Broken) return report(run, run.failure);
   if (run.state == State::Absent) return report(run, not_running());
-  if (run.duty.is_in_maintenance()) return;
+  if (run.assignment.is_in_maintenance()) return;
   auto& [looked_ms, proved_ms] = run.checked_ms;
   if (run.is_maintained) {
     looked_ms = proved_ms = now_ms_;
-    run.checked_switches = run.duty.maintenance_switches;
+    run.checked_switches = run.assignment.maintenance_switches;
     begin(run, Call::CheckAfterMaintenance);
-  } else if (run.duty.is_alive_ms != 0 && has_come(proved_ms + run.duty.is_alive_ms)) {
+  } else if (run.assignment.is_alive_ms != 0 && has_come(proved_ms + run.assignment.is_alive_ms)) {
     looked_ms = proved_ms = now_ms_;
     begin(run, Call::IsAlive);
-  } else if (run.duty.looks_alive_ms != 0 && has_come(looked_ms + run.duty.looks_alive_ms)) {
+  } else if (run.assignment.looks_alive_ms != 0 && has_come(looked_ms + run.assignment.looks_alive_ms)) {
     looked_ms = now_ms_;
     begin(run, Call::LooksAlive);
   }
@@ -218,38 +221,38 @@ void Foreman::keep_online(Run& run) {
 // What was broken before the order came, such as a start that the order has cut short, is terminated instead.
 void Foreman::stop(Run& run) {
   if (run.state == State::Running) return begin(run, Call::Stop);
-  if (run.state == State::Broken && run.stopped == run.duty.order) return report(run, run.failure);
+  if (run.state == State::Broken && run.stopped == run.assignment.order) return report(run, run.failure);
   terminate(run);
 }
 
 // On a hung disk the dependents cannot stop either. Its termination then fails when it would have without the wait.
 void Foreman::terminate(Run& run) {
   if (run.state == State::Absent) return report(run, {});
-  if (run.terminated == run.duty.order) return report(run, run.failure);
+  if (run.terminated == run.assignment.order) return report(run, run.failure);
   if (!awaits_dependents(run)) return begin(run, Call::Terminate);
   run.ending_ms.reset();
   if (!run.waits_ms) run.waits_ms = now_ms_;
-  if (!has_come(*run.waits_ms + run.duty.deadlock_ms) || !hands_.is_blocked(run.duty)) return;
-  run.terminated = run.duty.order;
+  if (!has_come(*run.waits_ms + run.assignment.deadlock_ms) || !hands_.is_blocked(run.assignment)) return;
+  run.terminated = run.assignment.order;
   run.failure = {Error::Timeout, "Its health check was killed, but still waits for a disk or a file server."};
   if (!run.stuck_ms) run.stuck_ms = run.waits_ms;
   report(run, run.failure);
 }
 
 bool Foreman::leave(Run& run) {
-  if (run.state == State::Absent) return has_store_ && has_worked(hands_.release(run.duty).error());
+  if (run.state == State::Absent) return has_store_ && has_worked(hands_.release(run.assignment).error());
   const bool may_be_in_use = run.came_at > run.began_at && !run.stuck_ms;
   if (awaits_dependents(run) || (may_be_in_use && is_needed(run))) return false;
   begin(run, run.state == State::Broken ? Call::Terminate : Call::Stop);
   return false;
 }
 
-// One that has stopped counts until its duty is gone, because only then does the next in a chain get its order.
+// One that has stopped counts until its assignment is gone, because only then does the next in a chain get its order.
 bool Foreman::awaits_dependents(const Run& run) {
   return std::ranges::any_of(runs_, [&](const auto& each) {
     const Run& other = each.second;
-    return other.is_asked && contains(other.duty.providers, run.duty.resource_id) &&
-           !has_come(other.ending_ms.value_or(now_ms_) + other.duty.pending_ms);
+    return other.is_asked && contains(other.assignment.providers, run.assignment.resource_id) &&
+           !has_come(other.ending_ms.value_or(now_ms_) + other.assignment.pending_ms);
   });
 }
 
@@ -259,7 +262,8 @@ bool Foreman::is_needed(const Run& run) const {
     const Run& other = each.second;
     const bool is_ending = other.call || other.state == State::Running ||
                            (other.state == State::Broken && other.rests_until_ms <= now_ms_);
-    return !other.is_asked && is_ending && other.began_at > run.came_at && other.duty.group_id == run.duty.group_id;
+    return !other.is_asked && is_ending && other.began_at > run.came_at &&
+           other.assignment.group_id == run.assignment.group_id;
   });
 }
 
@@ -268,21 +272,21 @@ void Foreman::begin(Run& run, Call call) {
   if (call == Call::Start) {
     run.state = State::Broken;
     run.failure = {};
-    run.started = run.duty.order;
+    run.started = run.assignment.order;
     run.stopped = run.terminated = run.checked_switches = 0;
     run.began_at = ++count_;
   }
-  if (call == Call::Stop) run.stopped = run.duty.order;
-  if (call == Call::Terminate) run.terminated = run.duty.order;
+  if (call == Call::Stop) run.stopped = run.assignment.order;
+  if (call == Call::Terminate) run.terminated = run.assignment.order;
   run.is_maintained = false;
   run.waits_ms.reset();
   run.call = call;
   run.call_began_ms = now_ms_;
-  hands_.begin(run.duty, call);
+  hands_.begin(run.assignment, call);
 }
 
 void Foreman::report(Run& run, const Outcome& outcome) {
-  if (!has_store_ || !has_worked(hands_.report(run.duty, outcome, run.state == State::Absent).error())) return;
+  if (!has_store_ || !has_worked(hands_.report(run.assignment, outcome, run.state == State::Absent).error())) return;
   run.rests_until_ms = now_ms_ + kBetweenReports_ms;
   has_come(run.rests_until_ms);
 }

@@ -1,5 +1,5 @@
 #pragma once
-// What a runner does next. It compares each duty with what the machine has of its resource, and stops what no duty asks
+// What a runner does next. It compares each assignment with what the machine has of its resource, and stops what no assignment asks
 // for. It goes by states and not by events, so a report that was lost is simply made again.
 //
 //            lock, start              stop
@@ -20,7 +20,7 @@
 #include <string>
 #include <vector>
 
-#include "model/hosting/duties.hpp"
+#include "model/hosting/assignments.hpp"
 #include "runner/driver.hpp"
 
 namespace clus::runner {
@@ -39,31 +39,31 @@ class Hands {
   virtual ~Hands() = default;
 
   // Asks whether the resource may run, and takes its lock.
-  virtual Result<Claim> claim(const model::Duty& duty) = 0;
+  virtual Result<Claim> claim(const model::Assignment& assignment) = 0;
 
   // Nothing of the resource is on the machine. Frees its lock, if it has one.
-  virtual Status release(const model::Duty& duty) = 0;
+  virtual Status release(const model::Assignment& assignment) = 0;
 
   // `releases`: does so in the same transaction.
-  virtual Status report(const model::Duty& duty, const Outcome& outcome, bool releases) = 0;
-  virtual Status note_wait(const model::Duty& duty, const std::string& why) = 0;
+  virtual Status report(const model::Assignment& assignment, const Outcome& outcome, bool releases) = 0;
+  virtual Status note_wait(const model::Assignment& assignment, const std::string& why) = 0;
 
   // The outcome comes later, by Foreman::end_call(). It comes sooner after cancel().
-  virtual void begin(const model::Duty& duty, Call call) = 0;
-  virtual void cancel(const model::Duty& duty) = 0;
+  virtual void begin(const model::Assignment& assignment, Call call) = 0;
+  virtual void cancel(const model::Assignment& assignment) = 0;
 
   // Returns whether the next claim may bring what this start could not have, such as another address.
-  virtual bool has_alternative(const model::Duty& duty, const Outcome& failure) = 0;
+  virtual bool has_alternative(const model::Assignment& assignment, const Outcome& failure) = 0;
 
-  virtual bool is_blocked(const model::Duty&) { return false; }  // as Driver::is_blocked()
+  virtual bool is_blocked(const model::Assignment&) { return false; }  // as Driver::is_blocked()
 };
 
 class Foreman {
  public:
   explicit Foreman(Hands& hands) : hands_(hands) {}
 
-  void assign(const std::vector<model::Duty>& duties);  // all that there are now
-  void adopt(const model::Duty& duty);                  // what an earlier shift has left, to be terminated
+  void assign(const std::vector<model::Assignment>& assignments);  // all that there are now
+  void adopt(const model::Assignment& assignment);                 // what an earlier shift has left, to be terminated
 
   void end_call(const std::string& resource_id, const Outcome& outcome, Millis now_ms);
   void fail(const std::string& resource_id, const Outcome& outcome);  // as Voice::fails
@@ -74,7 +74,7 @@ class Foreman {
   // Does what is to be done. Returns when there is more, unless something happens before.
   Millis work(Millis now_ms);
 
-  // Stops everything, and takes no more duties. The end does not wait for the store.
+  // Stops everything, and takes no more assignments. The end does not wait for the store.
   void wind_up();
   bool has_wound_up() const;
 
@@ -83,13 +83,13 @@ class Foreman {
   bool is_machine_clear() const;
 
   // Returns what is still on the machine after a failed termination, which began at or before that time.
-  std::vector<model::Duty> stuck_since(Millis time_ms) const;
+  std::vector<model::Assignment> stuck_since(Millis time_ms) const;
 
  private:
   enum class State { Absent, Running, Broken };
 
   struct Run {
-    model::Duty duty;
+    model::Assignment assignment;
     bool is_asked = true;
     State state = State::Absent;
     Outcome failure{};

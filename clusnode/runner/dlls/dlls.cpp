@@ -101,15 +101,15 @@ Dlls::Running& Dlls::running() {
   return *running_;
 }
 
-// What fails is tried again when the duties are read the next time.
-void Dlls::follow(const model::Duties& duties, const std::vector<DllGrant>& listed) {
-  if (!duties.dll_types.empty()) running();
+// What fails is tried again when the assignments are read the next time.
+void Dlls::follow(const model::Assignments& assignments, const std::vector<DllGrant>& listed) {
+  if (!assignments.dll_types.empty()) running();
   model::DllOffer offer;
   for (const DllGrant& each : listed)
-    if (!model::is_among(duties.dll_types, each.type))
+    if (!model::is_among(assignments.dll_types, each.type))
       offer.types.push_back({each.type, std::filesystem::path(each.path).filename()});
-  if (!offer.types.empty() && !duties.cluster_id.empty())
-    (void)model::hand_to_dlls(context_, duties.cluster_id, offer, model::MissingTypes::AreRegistered);
+  if (!offer.types.empty() && !assignments.cluster_id.empty())
+    (void)model::hand_to_dlls(context_, assignments.cluster_id, offer, model::MissingTypes::AreRegistered);
 }
 
 std::unique_ptr<Driver> Dlls::drive(const DllGrant& grant, Voice voice) {

@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-#include "model/hosting/duties.hpp"
+#include "model/hosting/assignments.hpp"
 #include "runner/driver.hpp"
 #include "runner/grant.hpp"
 
@@ -24,7 +24,7 @@ class Dlls {
   ~Dlls();
 
   // Makes the types that root's file lists real in the machine's cluster, and registers those that it lacks.
-  void follow(const model::Duties& duties, const std::vector<DllGrant>& listed);
+  void follow(const model::Assignments& assignments, const std::vector<DllGrant>& listed);
 
   std::unique_ptr<Driver> drive(const DllGrant& grant, Voice voice);
 

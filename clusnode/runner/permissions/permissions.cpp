@@ -42,11 +42,11 @@ Verdict verdict_on_dll(const Rules& rules, const std::string& machine, const std
                         "--resource-dll " + shell_word(type + "=FILE").value_or("TYPE=FILE"));
 }
 
-// Judges the requests of one duty.
+// Judges the requests of one assignment.
 struct Hearing {
   const Rules& rules;
   const std::string& machine;
-  const model::Duty& duty;
+  const model::Assignment& assignment;
   const Reserved& reserved;
   const IsTaken& is_taken;
 
@@ -54,7 +54,8 @@ struct Hearing {
     return not_allowed_on(machine, what, arguments);
   }
   Outcome not_allowed(const std::string& what) const {
-    return not_allowed(what, shell_word(duty.name).value_or(shell_word(duty.resource_id).value_or("RESOURCE")));
+    return not_allowed(what,
+                       shell_word(assignment.name).value_or(shell_word(assignment.resource_id).value_or("RESOURCE")));
   }
 
   static Grant grant(const Ip& address, const Subnet& network, bool probes) {
@@ -63,12 +64,12 @@ struct Hearing {
 
   Verdict lease(const Subnet& network) const {
     constexpr int kMostTries = 16'384;  // a range may have 2^64 addresses
-    const auto had = Ip::parse(duty.wish.leased);
+    const auto had = Ip::parse(assignment.wish.leased);
     bool has_any = false;
     const auto offer = [&](const Ip& address) -> std::optional<Grant> {
       if (why_reserved(address, network, reserved) != nullptr) return std::nullopt;
       has_any = true;
-      Grant offered = grant(address, network, address != had || !duty.wish.follows_another);
+      Grant offered = grant(address, network, address != had || !assignment.wish.follows_another);
       if (is_taken(offered)) return std::nullopt;
       return offered;
     };
@@ -91,7 +92,7 @@ struct Hearing {
   Verdict operator()(const AddressRequest& request) const {
     if (!request.fixed) return lease(request.network);
     if (!rules.permits(*request.fixed)) return not_allowed("the address " + request.fixed->text());
-    return grant(*request.fixed, request.network, !duty.wish.follows_another);
+    return grant(*request.fixed, request.network, !assignment.wish.follows_another);
   }
 
   Verdict operator()(const NameRequest& request) const {
@@ -100,19 +101,19 @@ struct Hearing {
       if (const auto flaw = flaw_unless_missing(rules.dns->key_file)) return Outcome{Error::AccessDenied, flaw->why};
     return Grant{.lock = "name/" + request.label,
                  .what = NameGrant{.label = request.label,
-                                   .addresses = permitted_addresses(rules, duty.wish.name, reserved),
+                                   .addresses = permitted_addresses(rules, assignment.wish.name, reserved),
                                    .ttl_s = request.ttl_s,
                                    .dns = rules.dns,
-                                   .owner = "clusapi-" + digest_of(duty.cluster_id)}};
+                                   .owner = "clusapi-" + digest_of(assignment.cluster_id)}};
   }
 
   Verdict run_dll() const {
-    Verdict verdict = verdict_on_dll(rules, machine, duty.wish.type);
+    Verdict verdict = verdict_on_dll(rules, machine, assignment.wish.type);
     if (auto* const granted = std::get_if<Grant>(&verdict)) {
-      granted->lock = "dll/" + digest_of(duty.resource_id);
+      granted->lock = "dll/" + digest_of(assignment.resource_id);
       auto& dll = std::get<DllGrant>(granted->what);
-      dll.cluster_id = duty.cluster_id;
-      dll.resource_id = duty.resource_id;
+      dll.cluster_id = assignment.cluster_id;
+      dll.resource_id = assignment.resource_id;
     }
     return verdict;
   }
@@ -120,7 +121,7 @@ struct Hearing {
   Verdict operator()(const ProgramRequest& request) const {
     if (std::holds_alternative<DllEntry>(request.entry)) return run_dll();
     const Entry* const entry = rules.match(request.entry);
-    if (entry == nullptr) return not_allowed("a " + duty.wish.type + " with these properties");
+    if (entry == nullptr) return not_allowed("a " + assignment.wish.type + " with these properties");
     if (!request.host_name.empty() && !rules.permits(request.host_name))
       return not_allowed("the host name " + request.host_name);
     Verdict verdict = grant_of(*entry);
@@ -136,10 +137,10 @@ class RootsFile final : public Permissions {
  public:
   RootsFile(std::filesystem::path file, std::string machine) : file_(std::move(file)), machine_(std::move(machine)) {}
 
-  Verdict judge(const model::Duty& duty, const Reserved& reserved, const IsTaken& is_taken) override {
+  Verdict judge(const model::Assignment& assignment, const Reserved& reserved, const IsTaken& is_taken) override {
     look();
     if (!mistake_.empty()) return refusal_for_mistake();
-    return std::visit(Hearing{rules_, machine_, duty, reserved, is_taken}, request_of(duty.wish, reserved));
+    return std::visit(Hearing{rules_, machine_, assignment, reserved, is_taken}, request_of(assignment.wish, reserved));
   }
 
   std::optional<NameGrant> judge(const model::HostName& name, const Reserved& reserved) override {

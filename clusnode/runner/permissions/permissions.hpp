@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "base/clock.hpp"
-#include "model/hosting/duties.hpp"
+#include "model/hosting/assignments.hpp"
 #include "runner/driver.hpp"
 #include "runner/grant.hpp"
 
@@ -35,9 +35,9 @@ class Permissions {
  public:
   virtual ~Permissions() = default;
 
-  // `is_taken` is asked about the addresses that EnableDhcp could get, the one that it had first. The name of the duty
+  // `is_taken` is asked about the addresses that EnableDhcp could get, the one that it had first. The name of the assignment
   // stands in the remedy only.
-  virtual Verdict judge(const model::Duty& duty, const Reserved& reserved,
+  virtual Verdict judge(const model::Assignment& assignment, const Reserved& reserved,
                         const std::function<bool(const Grant&)>& is_taken) = 0;
 
   // Returns a name with those of its addresses that the file permits; nothing unless it permits the name and one.

@@ -7,7 +7,7 @@ namespace clus::runner {
 struct Timing {
   Millis pending_ms = 180'000, deadlock_ms = 300'000;
   Millis looks_alive_ms = 5'000, is_alive_ms = 60'000;
-  Millis first_check_ms = 0;  // as in a Duty
+  Millis first_check_ms = 0;  // as in an Assignment
 };
 
 inline constexpr Timing kDefaultTiming{};

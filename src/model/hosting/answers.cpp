@@ -1,10 +1,10 @@
-// The half of duties.hpp that writes.
+// The half of assignments.hpp that writes.
 #include <algorithm>
 #include <charconv>
 #include <optional>
 
 #include "failover/running.hpp"
-#include "model/hosting/duties.hpp"
+#include "model/hosting/assignments.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/journal.hpp"
 #include "model/hosting/maintenance.hpp"
@@ -25,8 +25,8 @@
 namespace clus::model {
 namespace {
 
-// The real resource of a duty, as it stands now.
-struct DutyRow {
+// The real resource of an assignment, as it stands now.
+struct AssignmentRow {
   std::string key;
   Record row;
   failover::Resource resource;
@@ -34,15 +34,15 @@ struct DutyRow {
 };
 
 // Returns nothing if the resource is gone, or nothing of its group runs.
-std::optional<DutyRow> find_duty_row(Transaction& tx, const Duty& duty) {
-  const std::string key = keys::run_resource(duty.cluster_id, duty.resource_id);
-  const auto row = complete_cluster(tx, duty.cluster_id) ? tx.read(key) : std::nullopt;
+std::optional<AssignmentRow> find_assignment_row(Transaction& tx, const Assignment& assignment) {
+  const std::string key = keys::run_resource(assignment.cluster_id, assignment.resource_id);
+  const auto row = complete_cluster(tx, assignment.cluster_id) ? tx.read(key) : std::nullopt;
   if (!row || !is_real_resource(*row)) return std::nullopt;
   const std::string group_id = row->text(value::kGroup);
-  const auto group = tx.read(keys::run_group(duty.cluster_id, group_id));
-  const failover::Place place = Backlog(tx, duty.cluster_id).place_of(group_id, group.value_or(Record{}));
+  const auto group = tx.read(keys::run_group(assignment.cluster_id, group_id));
+  const failover::Place place = Backlog(tx, assignment.cluster_id).place_of(group_id, group.value_or(Record{}));
   if (!group || !runs_on(place, place.owner())) return std::nullopt;
-  return DutyRow{key, *row, running_in(*row), place.owner()};
+  return AssignmentRow{key, *row, running_in(*row), place.owner()};
 }
 
 std::optional<std::uint64_t> decimal_in(const std::string& text) {
@@ -62,12 +62,12 @@ void put_result(Record& parameters, const Property& property, const std::string&
 }
 
 // Passes over what is no read-only property of the type. The caller writes the row.
-void store_results(Transaction& tx, const Duty& duty, Record& row, const PropertyTexts& results) {
-  const std::string key = keys::reg_parameters(duty.cluster_id, duty.resource_id);
+void store_results(Transaction& tx, const Assignment& assignment, Record& row, const PropertyTexts& results) {
+  const std::string key = keys::reg_parameters(assignment.cluster_id, assignment.resource_id);
   const Record before = tx.read(key).value_or(Record{kParameters, {}});
   Record parameters = before;
   for (const auto& [name, text] : results) {
-    const Property* const property = find_property(private_properties(duty.wish.type), name);
+    const Property* const property = find_property(private_properties(assignment.wish.type), name);
     if (!property || property->writable) continue;
     if (same_name(name, kStatusDns))
       put_dns_status(row, static_cast<std::uint32_t>(decimal_in(text).value_or(0)));
@@ -78,11 +78,11 @@ void store_results(Transaction& tx, const Duty& duty, Record& row, const Propert
 }
 
 // A fixed address that somebody has set since the start stays. The index follows when the resource is online.
-void store_lease(Transaction& tx, const Duty& duty, const IpAddress& address) {
-  const std::string at = keys::reg_parameters(duty.cluster_id, duty.resource_id);
-  const auto key = tx.read(keys::reg_resource(duty.cluster_id, duty.resource_id));
+void store_lease(Transaction& tx, const Assignment& assignment, const IpAddress& address) {
+  const std::string at = keys::reg_parameters(assignment.cluster_id, assignment.resource_id);
+  const auto key = tx.read(keys::reg_resource(assignment.cluster_id, assignment.resource_id));
   auto parameters = tx.read(at);
-  Wishes wishes(tx, duty.cluster_id);
+  Wishes wishes(tx, assignment.cluster_id);
   if (!key || !parameters || !wants_lease(wishes.of(*key, 0))) return;
   const Record before = *parameters;
   parameters->set_text("Address", ip_text(address));
@@ -93,14 +93,15 @@ void store_lease(Transaction& tx, const Duty& duty, const IpAddress& address) {
 }
 
 // For a start that has succeeded.
-void note_taken(Transaction& tx, const Duty& duty, DutyRow& found, const PropertyTexts& results) {
+void note_taken(Transaction& tx, const Assignment& assignment, AssignmentRow& found, const PropertyTexts& results) {
   found.row.remove(kNeverStarted);
-  if (same_name(duty.wish.type, "Network Name")) put_taken(found.row, {{}, duty.wish.name.label, found.node});
-  if (same_name(duty.wish.type, "Generic Script")) put_taken(found.row, {.node = found.node});
-  if (!is_address_type(duty.wish.type)) return;
-  const auto leased = wants_lease(duty.wish) ? parse_ip(text_among(results, "Address")) : std::nullopt;
-  if (leased) store_lease(tx, duty, *leased);
-  put_taken(found.row, {leased ? ip_text(*leased) : text_among(duty.wish.properties, "Address"), {}, found.node});
+  if (same_name(assignment.wish.type, "Network Name"))
+    put_taken(found.row, {{}, assignment.wish.name.label, found.node});
+  if (same_name(assignment.wish.type, "Generic Script")) put_taken(found.row, {.node = found.node});
+  if (!is_address_type(assignment.wish.type)) return;
+  const auto leased = wants_lease(assignment.wish) ? parse_ip(text_among(results, "Address")) : std::nullopt;
+  if (leased) store_lease(tx, assignment, *leased);
+  put_taken(found.row, {leased ? ip_text(*leased) : text_among(assignment.wish.properties, "Address"), {}, found.node});
 }
 
 // Returns by how much the timeout has grown.
@@ -114,44 +115,45 @@ Millis adopt_timeout(Record& key, const char* name, Millis time_ms) {
 
 }  // namespace
 
-Status answer(Context context, const Shift& shift, const Duty& duty, const Answer& answer) {
+Status answer(Context context, const Shift& shift, const Assignment& assignment, const Answer& answer) {
   const failover::Report& report = answer.report;
-  return change_on_time(context, duty.cluster_id, [&](Transaction& tx, Context looking) -> Status {
+  return change_on_time(context, assignment.cluster_id, [&](Transaction& tx, Context looking) -> Status {
     if (answer.beside) {
       answer.beside(tx);
       // The commit would leave the key of its scope behind.
-      if (!tx.exists(keys::cluster(duty.cluster_id))) tx.erase_all(keys::all_of_cluster(duty.cluster_id));
+      if (!tx.exists(keys::cluster(assignment.cluster_id))) tx.erase_all(keys::all_of_cluster(assignment.cluster_id));
     }
-    auto found = find_duty_row(tx, duty);
+    auto found = find_assignment_row(tx, assignment);
     if (!found || failover::is_late(report, found->resource)) return {};
-    if (node_with_shift(tx, duty.cluster_id, shift) != found->node) return {};
-    if (maintenance_switches_in(found->row) != duty.maintenance_switches) return {};
+    if (node_with_shift(tx, assignment.cluster_id, shift) != found->node) return {};
+    if (maintenance_switches_in(found->row) != assignment.maintenance_switches) return {};
     if (found->resource.order.task == failover::Task::Start && report.status == Error::None)
-      note_taken(tx, duty, *found, answer.results);
-    extend_track_record(tx, found->row, shift.machine, duty, answer);
-    store_results(tx, duty, found->row, answer.results);
+      note_taken(tx, assignment, *found, answer.results);
+    extend_track_record(tx, found->row, shift.machine, assignment, answer);
+    store_results(tx, assignment, found->row, answer.results);
     tx.write(found->key, found->row);
-    return take_report(tx, looking, duty.cluster_id, duty.resource_id, report);
+    return take_report(tx, looking, assignment.cluster_id, assignment.resource_id, report);
   });
 }
 
-Status note_wait(Context context, const Duty& duty, const std::string& why) {
-  return change_on_time(context, duty.cluster_id, [&](Transaction& tx, Context looking) -> Status {
-    auto found = find_duty_row(tx, duty);
+Status note_wait(Context context, const Assignment& assignment, const std::string& why) {
+  return change_on_time(context, assignment.cluster_id, [&](Transaction& tx, Context looking) -> Status {
+    auto found = find_assignment_row(tx, assignment);
     if (!found || wait_in(found->row) == why) return {};
     failover::Resource& resource = found->resource;
-    if (resource.order.number != duty.order || resource.order.task != failover::Task::Start) return {};
-    read_settings(resource, tx.read(keys::reg_resource(duty.cluster_id, duty.resource_id)).value_or(Record{}));
+    if (resource.order.number != assignment.order || resource.order.task != failover::Task::Start) return {};
+    read_settings(resource,
+                  tx.read(keys::reg_resource(assignment.cluster_id, assignment.resource_id)).value_or(Record{}));
     resource.order.deadline_ms = why.empty() ? looking.clock.now() + Millis{resource.pending_limit_ms} : 0;
     put_wait(found->row, why);
     write_order(found->row, resource, {kMachineRunner});
     tx.write(found->key, found->row);
 
-    Hosting hosting(tx, looking, duty.cluster_id);
-    auto hosted = hosting.load_resource_with_group(duty.resource_id);
+    Hosting hosting(tx, looking, assignment.cluster_id);
+    auto hosted = hosting.load_resource_with_group(assignment.resource_id);
     if (!hosted) return hosted.error();
     if (!why.empty())
-      tx.log_when_done(tx.read(keys::cluster(duty.cluster_id)).value_or(Record{}).text(value::kName) + ": " +
+      tx.log_when_done(tx.read(keys::cluster(assignment.cluster_id)).value_or(Record{}).text(value::kName) + ": " +
                        describe_wait(resource, why, hosting.world()));
     hosting.advance(hosted->group);  // for its place on the agenda
     return {};
@@ -160,7 +162,7 @@ Status note_wait(Context context, const Duty& duty, const std::string& why) {
 
 Status retry_termination(Context context, const std::string& cluster_id, const std::string& resource_id) {
   return change_on_time(context, cluster_id, [&](Transaction& tx, Context looking) -> Status {
-    const auto found = find_duty_row(tx, {.cluster_id = cluster_id, .resource_id = resource_id});
+    const auto found = find_assignment_row(tx, {.cluster_id = cluster_id, .resource_id = resource_id});
     if (!found || !found->resource.is_stuck) return {};
     Hosting hosting(tx, looking, cluster_id);
     auto hosted = hosting.load_resource_with_group(resource_id);
@@ -171,20 +173,20 @@ Status retry_termination(Context context, const std::string& cluster_id, const s
   });
 }
 
-Status adopt_timeouts(Context context, const Duty& duty, Millis pending_ms, Millis deadlock_ms) {
-  return change_on_time(context, duty.cluster_id, [&](Transaction& tx, Context looking) -> Status {
-    const std::string key_at = keys::reg_resource(duty.cluster_id, duty.resource_id);
-    const std::string row_at = keys::run_resource(duty.cluster_id, duty.resource_id);
+Status adopt_timeouts(Context context, const Assignment& assignment, Millis pending_ms, Millis deadlock_ms) {
+  return change_on_time(context, assignment.cluster_id, [&](Transaction& tx, Context looking) -> Status {
+    const std::string key_at = keys::reg_resource(assignment.cluster_id, assignment.resource_id);
+    const std::string row_at = keys::run_resource(assignment.cluster_id, assignment.resource_id);
     auto key = tx.read(key_at), row = tx.read(row_at);
-    if (!complete_cluster(tx, duty.cluster_id) || !key || !row || row->number(kLacksTimeouts) == 0) return {};
+    if (!complete_cluster(tx, assignment.cluster_id) || !key || !row || row->number(kLacksTimeouts) == 0) return {};
     row->remove(kLacksTimeouts);
     tx.write(row_at, *row);
     const Millis more_ms = adopt_timeout(*key, "PendingTimeout", pending_ms);
     if (adopt_timeout(*key, "DeadlockTimeout", deadlock_ms) == 0 && more_ms == 0) return {};
     tx.write(key_at, *key);
 
-    Hosting hosting(tx, looking, duty.cluster_id);
-    auto hosted = hosting.load_resource_with_group(duty.resource_id);
+    Hosting hosting(tx, looking, assignment.cluster_id);
+    auto hosted = hosting.load_resource_with_group(assignment.resource_id);
     if (!hosted) return hosted.error();
     failover::Order& order = hosted->group.resources[hosted->at].order;
     if (order.task != failover::Task::Start || order.deadline_ms == 0) return {};
@@ -194,13 +196,13 @@ Status adopt_timeouts(Context context, const Duty& duty, Millis pending_ms, Mill
   });
 }
 
-Status note_results(Context context, const Duty& duty, const PropertyTexts& results) {
-  return run(context, {keys::seq(duty.cluster_id)}, [&](Transaction& tx) -> Status {
-    const auto found = find_duty_row(tx, duty);
-    if (!found || found->resource.state != ResourceState::Online || found->resource.order.number != duty.order)
+Status note_results(Context context, const Assignment& assignment, const PropertyTexts& results) {
+  return run(context, {keys::seq(assignment.cluster_id)}, [&](Transaction& tx) -> Status {
+    const auto found = find_assignment_row(tx, assignment);
+    if (!found || found->resource.state != ResourceState::Online || found->resource.order.number != assignment.order)
       return {};
     Record row = found->row;
-    store_results(tx, duty, row, results);
+    store_results(tx, assignment, row, results);
     if (row != found->row) tx.write(found->key, row);
     return {};
   });

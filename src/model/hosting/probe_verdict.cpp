@@ -15,8 +15,8 @@
 namespace clus::model {
 namespace {
 
-Record run_row_of_agent(Transaction& tx, const Duty& duty) {
-  return tx.read(keys::run_resource(duty.cluster_id, duty.resource_id)).value_or(Record{});
+Record run_row_of_agent(Transaction& tx, const Assignment& assignment) {
+  return tx.read(keys::run_resource(assignment.cluster_id, assignment.resource_id)).value_or(Record{});
 }
 
 // For a machine that has a row of probes. It keeps that row if it goes back to a runner of 0.3.0.
@@ -41,10 +41,11 @@ bool has_just_run(const Record& row, Millis now_ms) {
 }
 
 // Only a first start waits for that. Somebody attends it, and it follows the set-up that leaves disks mounted.
-std::string objection_to_first_start(Transaction& tx, const Duty& duty, const std::vector<std::string>& refusers) {
-  if (run_row_of_agent(tx, duty).number(kNeverStarted) == 0) return {};
-  Hosting hosting(tx, tx.context(), duty.cluster_id);
-  const auto group = hosting.load(duty.group_id);
+std::string objection_to_first_start(Transaction& tx, const Assignment& assignment,
+                                     const std::vector<std::string>& refusers) {
+  if (run_row_of_agent(tx, assignment).number(kNeverStarted) == 0) return {};
+  Hosting hosting(tx, tx.context(), assignment.cluster_id);
+  const auto group = hosting.load(assignment.group_id);
   for (const failover::Node& node : hosting.world().nodes) {
     if (!group || !node.up || !failover::can_host(*group, node.number)) continue;
     const auto is_it = [&](const std::string& machine) { return same_folded(machine, node.name); };
@@ -58,18 +59,18 @@ std::string objection_to_first_start(Transaction& tx, const Duty& duty, const st
 
 }  // namespace
 
-Result<ProbeVerdict> judge_by_probes(Context context, const Duty& duty, const std::string& machine,
+Result<ProbeVerdict> judge_by_probes(Context context, const Assignment& assignment, const std::string& machine,
                                      store::Revision asked) {
-  return look<ProbeVerdict>(context, duty.cluster_id, [&](Transaction& tx) -> Result<ProbeVerdict> {
+  return look<ProbeVerdict>(context, assignment.cluster_id, [&](Transaction& tx) -> Result<ProbeVerdict> {
     ProbeVerdict verdict;
     std::vector<std::string> refusers;
     std::string about_lost;
-    const Record row = run_row_of_agent(tx, duty);
+    const Record row = run_row_of_agent(tx, assignment);
     const bool stays = same_folded(track_record_in(row).last_machine, machine);
     const bool restarts = stays && has_just_run(row, context.clock.now());
-    for (AgentProbes& other : agent_probes_of_nodes(tx, duty.cluster_id)) {
+    for (AgentProbes& other : agent_probes_of_nodes(tx, assignment.cluster_id)) {
       if (same_folded(other.machine, machine)) continue;
-      const AgentProbe& probe = other.by_resource[duty.resource_id];
+      const AgentProbe& probe = other.by_resource[assignment.resource_id];
       if (restarts ? probe.runs : probe.may_run()) {
         const bool is_lost = has_lost_its_shift(tx, other.machine);
         (is_lost ? about_lost : verdict.objection) = "The resource " + describe_stray(tx, other.machine, probe);
@@ -83,16 +84,17 @@ Result<ProbeVerdict> judge_by_probes(Context context, const Duty& duty, const st
       else if (probe.is_refused)
         refusers.push_back(other.machine);
     }
-    if (verdict.objection.empty()) verdict.objection = objection_to_first_start(tx, duty, refusers);
+    if (verdict.objection.empty()) verdict.objection = objection_to_first_start(tx, assignment, refusers);
     if (!verdict.objection.empty() || !verdict.awaited.empty()) verdict.lost.clear();
     if (verdict.objection.empty()) verdict.objection = about_lost;
     return verdict;
   });
 }
 
-Result<bool> has_waiting_start(Context context, const Duty& duty) {
-  return look<bool>(context, duty.cluster_id,
-                    [&](Transaction& tx) -> Result<bool> { return !wait_in(run_row_of_agent(tx, duty)).empty(); });
+Result<bool> has_waiting_start(Context context, const Assignment& assignment) {
+  return look<bool>(context, assignment.cluster_id, [&](Transaction& tx) -> Result<bool> {
+    return !wait_in(run_row_of_agent(tx, assignment)).empty();
+  });
 }
 
 bool needs_other_agent(const failover::Group& group, std::size_t agent) {
@@ -101,10 +103,10 @@ bool needs_other_agent(const failover::Group& group, std::size_t agent) {
   });
 }
 
-Result<std::vector<std::string>> read_needed_resources(Context context, const Duty& duty) {
+Result<std::vector<std::string>> read_needed_resources(Context context, const Assignment& assignment) {
   using Needed = std::vector<std::string>;
-  return look<Needed>(context, duty.cluster_id, [&](Transaction& tx) -> Result<Needed> {
-    const auto hosted = Hosting(tx, context, duty.cluster_id).load_resource_with_group(duty.resource_id);
+  return look<Needed>(context, assignment.cluster_id, [&](Transaction& tx) -> Result<Needed> {
+    const auto hosted = Hosting(tx, context, assignment.cluster_id).load_resource_with_group(assignment.resource_id);
     Needed needed;
     if (!hosted) return needed;
     for (const std::size_t at : failover::with_needs(hosted->group, hosted->at))

@@ -18,7 +18,7 @@ Status take_report(Transaction& tx, Context context, const std::string& cluster_
                    const failover::Report& report);
 
 // Takes the report of a supervisor and does what follows, in one transaction. A late one changes nothing, and is no error.
-// InvalidRequest: the resource is simulated. Runners of machines use duties.hpp.
+// InvalidRequest: the resource is simulated. Runners of machines use assignments.hpp.
 Status report(Context context, const std::string& cluster_id, const std::string& resource_id,
               const failover::Report& report);
 

@@ -31,8 +31,8 @@ void put_result_of_start(Record& row, const std::string& machine, Error status) 
 }
 
 // A machine that awaits its fence sends its roles away by the same command as a user.
-bool is_moved_on_request(Transaction& tx, const Duty& duty, const std::string& machine) {
-  const auto group = Hosting(tx, tx.context(), duty.cluster_id).load(duty.group_id);
+bool is_moved_on_request(Transaction& tx, const Assignment& assignment, const std::string& machine) {
+  const auto group = Hosting(tx, tx.context(), assignment.cluster_id).load(assignment.group_id);
   if (!group || !group->place.is_moving() || awaits_fence(tx, machine)) return false;
   const failover::MoveReason reason = group->place.memory().reason;
   return reason == failover::MoveReason::Command || reason == failover::MoveReason::Drain;
@@ -65,26 +65,27 @@ TrackRecord track_record_in(const Record& row) {
   return record;
 }
 
-Result<TrackRecord> read_track_record(Context context, const Duty& duty) {
-  return look<TrackRecord>(context, duty.cluster_id, [&](Transaction& tx) -> Result<TrackRecord> {
-    return track_record_in(tx.read(keys::run_resource(duty.cluster_id, duty.resource_id)).value_or(Record{}));
+Result<TrackRecord> read_track_record(Context context, const Assignment& assignment) {
+  return look<TrackRecord>(context, assignment.cluster_id, [&](Transaction& tx) -> Result<TrackRecord> {
+    return track_record_in(
+        tx.read(keys::run_resource(assignment.cluster_id, assignment.resource_id)).value_or(Record{}));
   });
 }
 
 // Health sees a refusal or a lost link for as long as it lasts, so neither is remembered.
-void extend_track_record(Transaction& tx, Record& row, const std::string& machine, const Duty& duty,
+void extend_track_record(Transaction& tx, Record& row, const std::string& machine, const Assignment& assignment,
                          const Answer& answer) {
   const failover::Resource resource = running_in(row);
   const failover::Failure& last = resource.last_failure;
   const Error status = answer.report.status;
-  const bool has_stopped = duty.is_to_stop() && status == Error::None;
+  const bool has_stopped = assignment.is_to_stop() && status == Error::None;
   if (has_stopped && same_folded(row.text(kLastStartedOn), machine) && !row.find(kLastStoppedAt))
     row.set_big(kLastStoppedAt, static_cast<std::uint64_t>(tx.context().clock.now()));
   if (resource.order.task == failover::Task::Start) {
     if (!answer.is_refusal && status != failover::kNetworkNotAvailable) put_result_of_start(row, machine, status);
   } else if (resource.order.task == failover::Task::Stop) {
     if (status == Error::None && !row.find(kFencesLeft)) return;
-    if (resource.wanted && !is_moved_on_request(tx, duty, machine)) return;
+    if (resource.wanted && !is_moved_on_request(tx, assignment, machine)) return;
     row.remove(kFencesLeft);
     if (status != Error::None) row.set_number(kFencesLeft, kFencesInARow + 1);  // the fence for this stop is no loop
   } else if (resource.state == ResourceState::Failed && last.in == failover::Failure::In::Start) {

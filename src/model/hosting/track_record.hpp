@@ -5,7 +5,7 @@
 //   - Each fence after a failed stop uses up one of kFencesInARow. Only a stop that somebody has asked for restores
 //     them, so that no loop of failures can.
 //   - Root can clear both.
-#include "model/hosting/duties.hpp"
+#include "model/hosting/assignments.hpp"
 
 namespace clus::model {
 
@@ -23,10 +23,10 @@ struct TrackRecord {
 };
 
 TrackRecord track_record_in(const Record& row);
-Result<TrackRecord> read_track_record(Context context, const Duty& duty);
+Result<TrackRecord> read_track_record(Context context, const Assignment& assignment);
 
 // Notes in the row what a report that is not late shows. The caller writes the row.
-void extend_track_record(Transaction& tx, Record& row, const std::string& machine, const Duty& duty,
+void extend_track_record(Transaction& tx, Record& row, const std::string& machine, const Assignment& assignment,
                          const Answer& answer);
 
 Status count_fence(Context context, const std::string& cluster_id, const std::string& resource_id);

@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "model/hosting/duties.hpp"
+#include "model/hosting/assignments.hpp"
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"

@@ -1,6 +1,6 @@
 #include "model/cluster/attempt.hpp"
 #include "base/cause.hpp"
-#include "model/hosting/duties.hpp"
+#include "model/hosting/assignments.hpp"
 #include "model/state/standing.hpp"
 
 #include "../fixture.hpp"
@@ -201,10 +201,10 @@ TEST_F(AttemptTest, real_cluster_has_the_default_lease_while_it_forms) {
   plan.is_real = plan.of_machines = true;
   ASSERT_TRUE(reserve(context_, plan));
   ASSERT_TRUE(form(context_, plan, all_up(plan)));
-  const auto duties = read_duties(context_, {"N1", "shift", true});
-  ASSERT_TRUE(duties);
-  EXPECT_EQ(duties->cluster_id, plan.cluster_id);
-  EXPECT_EQ(duties->hold_ms, 5'000);
+  const auto assignments = read_assignments(context_, {"N1", "shift", true});
+  ASSERT_TRUE(assignments);
+  EXPECT_EQ(assignments->cluster_id, plan.cluster_id);
+  EXPECT_EQ(assignments->hold_ms, 5'000);
 }
 
 TEST_F(AttemptTest, formed_attempt_undone_by_another_cannot_complete) {

@@ -26,9 +26,9 @@ class Answers : public RealCluster {
     obey(from);
   }
   // Ends each start on N1 in that way, until the group is online on N2.
-  void fail_over(const std::function<void(const Duty&)>& end_start) {
+  void fail_over(const std::function<void(const Assignment&)>& end_start) {
     for (int round = 0; round < 10 && obey(n2_) == 0; ++round) {
-      end_start(duty(n1_, app_));
+      end_start(assignment(n1_, app_));
       obey(n1_);
       pass(1'000);
     }
@@ -53,7 +53,7 @@ class Answers : public RealCluster {
 };
 
 TEST_F(Answers, a_report_and_what_goes_beside_it_are_one_commit) {
-  const Duty start = start_app();
+  const Assignment start = start_app();
   const unsigned before = store_.commits;
   ASSERT_TRUE(answer(context_, n1_, start, {{start.order}, {}, free_lock}));
   EXPECT_EQ(store_.commits, before + 1);
@@ -67,15 +67,15 @@ TEST_F(Answers, a_failed_provider_has_time_for_the_stops_of_all_its_dependents) 
   ASSERT_TRUE(add_dependency(context_, cluster_, mount, volume));
   start_app();
   obey(n1_);
-  const Duty online = duty(n1_, volume);
+  const Assignment online = assignment(n1_, volume);
   say(n1_, online, Error::GenFailure);
-  EXPECT_EQ(duty(n1_, app_).providers, (std::vector{mount, volume}));
+  EXPECT_EQ(assignment(n1_, app_).providers, (std::vector{mount, volume}));
   EXPECT_EQ(stored(volume).order.deadline_ms, clock_.now_ms + 2 * online.pending_ms + online.deadlock_ms);
 }
 
 TEST_F(Answers, health_remembers_a_failed_start_until_one_succeeds_there) {
   start_app();
-  fail_over([&](const Duty& start) { say(n1_, start, Error::FileNotFound); });
+  fail_over([&](const Assignment& start) { say(n1_, start, Error::FileNotFound); });
   EXPECT_TRUE(health_says("N1, where the last start of resource \"App\" failed with ERROR_FILE_NOT_FOUND"));
   move_app(n2_, 1);
   obey(n1_);
@@ -86,7 +86,7 @@ TEST_F(Answers, health_remembers_a_failed_start_until_one_succeeds_there) {
 
 TEST_F(Answers, health_remembers_a_start_that_timed_out_until_root_clears_it) {
   start_app();
-  fail_over([&](const Duty& start) { pass(start.pending_ms); });
+  fail_over([&](const Assignment& start) { pass(start.pending_ms); });
   EXPECT_TRUE(health_says("failed with ERROR_TIMEOUT"));
   ASSERT_TRUE(clear_failures(context_, cluster_, app_));
   EXPECT_FALSE(health_says("last start"));
@@ -94,7 +94,7 @@ TEST_F(Answers, health_remembers_a_start_that_timed_out_until_root_clears_it) {
 
 TEST_F(Answers, health_does_not_remember_a_refusal) {
   start_app();
-  fail_over([&](const Duty& start) {
+  fail_over([&](const Assignment& start) {
     EXPECT_TRUE(answer(context_, n1_, start, {.report = {start.order, Error::AccessDenied}, .is_refusal = true}));
   });
   EXPECT_FALSE(health_says("last start"));
@@ -109,7 +109,7 @@ TEST_F(Answers, only_a_requested_stop_restores_the_fences_of_a_resource) {
     EXPECT_FALSE(health_says("fences in a row"));
     ASSERT_TRUE(count_fence(context_, cluster_, app_));
   }
-  say(n1_, duty(n1_, disk), Error::GenFailure);
+  say(n1_, assignment(n1_, disk), Error::GenFailure);
   obey(n1_);
   pass(1'000);
   obey(n1_);
@@ -119,7 +119,7 @@ TEST_F(Answers, only_a_requested_stop_restores_the_fences_of_a_resource) {
 }
 
 TEST_F(Answers, an_evacuation_restores_no_fence) {
-  const Duty start = start_app();
+  const Assignment start = start_app();
   obey(n1_);
   ASSERT_TRUE(count_fence(context_, cluster_, app_));
   put(keys::fence("N1"), encode_fence({.machine = "N1", .stage = Fence::Stage::Announced, .target_shift = n1_.id}));
@@ -129,7 +129,7 @@ TEST_F(Answers, an_evacuation_restores_no_fence) {
 
 TEST_F(Answers, only_a_prompt_restart_ignores_a_broken_standby) {
   run_agent_with_broken_standby();
-  say(n1_, duty(n1_, app_), Error::GenFailure);
+  say(n1_, assignment(n1_, app_), Error::GenFailure);
   obey(n1_);
   EXPECT_TRUE(may_start_app_on("N1"));
   EXPECT_FALSE(may_start_app_on("N3"));
@@ -139,7 +139,7 @@ TEST_F(Answers, only_a_prompt_restart_ignores_a_broken_standby) {
 
 TEST_F(Answers, a_start_without_a_stop_before_it_is_no_restart) {
   run_agent_with_broken_standby();
-  say(n1_, duty(n1_, app_), Error::GenFailure);
+  say(n1_, assignment(n1_, app_), Error::GenFailure);
   obey(n1_);
   pass(1'000);
   ASSERT_EQ(obey(n1_), 1);
@@ -147,7 +147,7 @@ TEST_F(Answers, a_start_without_a_stop_before_it_is_no_restart) {
 }
 
 TEST_F(Answers, one_of_another_order_node_or_shift_changes_nothing) {
-  Duty start = start_app();
+  Assignment start = start_app();
   const Everything before = everything();
   EXPECT_EQ(say(n2_, start), Error::None);
   EXPECT_EQ(say({"N1", "earlier", true}, start), Error::None);
@@ -157,14 +157,14 @@ TEST_F(Answers, one_of_another_order_node_or_shift_changes_nothing) {
 }
 
 TEST_F(Answers, one_whose_shift_is_closed_just_before_the_commit_changes_nothing) {
-  const Duty start = start_app();
+  const Assignment start = start_app();
   store_.before_commit = [&] { put(keys::shift("N1"), encode_shift({"N1", n1_.id, false})); };
   EXPECT_EQ(say(n1_, start), Error::None);
   EXPECT_EQ(stored(app_).state, S::OnlinePending);
 }
 
 TEST_F(Answers, a_lock_is_freed_after_its_cluster_and_leaves_no_trace_of_that) {
-  const Duty gone{"gone", "gone"};
+  const Assignment gone{"gone", "gone"};
   Everything expected = everything();
   expected["site/lock/x"] = "free";
   ASSERT_TRUE(answer(context_, n1_, gone, {{1}, {}, free_lock}));
@@ -173,26 +173,26 @@ TEST_F(Answers, a_lock_is_freed_after_its_cluster_and_leaves_no_trace_of_that) {
 
 TEST_F(Answers, a_crash_is_terminated_told_and_restarted) {
   ASSERT_EQ(say(n1_, start_app()), Error::None);
-  ASSERT_EQ(say(n1_, duty(n1_, app_), Error::GenFailure, "It has ended by signal 11."), Error::None);
-  EXPECT_EQ(duty(n1_, app_).task, Task::Terminate);
+  ASSERT_EQ(say(n1_, assignment(n1_, app_), Error::GenFailure, "It has ended by signal 11."), Error::None);
+  EXPECT_EQ(assignment(n1_, app_).task, Task::Terminate);
   EXPECT_EQ(prospect().outcome, Error::IoPending);
   EXPECT_NE(prospect().why.find("signal 11"), std::string::npos);
   EXPECT_EQ(obey(n1_), 1);
   pass(500);
-  EXPECT_EQ(duty(n1_, app_).task, Task::Start);
+  EXPECT_EQ(assignment(n1_, app_).task, Task::Start);
 }
 
 TEST_F(Answers, a_failure_that_was_seen_before_a_switch_of_maintenance_changes_nothing) {
   ASSERT_EQ(say(n1_, start_app()), Error::None);
-  const Duty before = duty(n1_, app_);
+  const Assignment before = assignment(n1_, app_);
   for (const bool is_on : {true, true, false}) {
     ASSERT_TRUE(set_real_maintenance(context_, cluster_, app_, is_on));
     EXPECT_EQ(*read_real_maintenance(context_, cluster_, app_), is_on);
-    EXPECT_EQ(duty(n1_, app_).is_in_maintenance(), is_on);
+    EXPECT_EQ(assignment(n1_, app_).is_in_maintenance(), is_on);
     EXPECT_EQ(say(n1_, before, Error::GenFailure), Error::None);
     EXPECT_EQ(stored(app_).state, S::Online);
   }
-  EXPECT_EQ(say(n1_, duty(n1_, app_), Error::GenFailure), Error::None);
+  EXPECT_EQ(say(n1_, assignment(n1_, app_), Error::GenFailure), Error::None);
   EXPECT_EQ(stored(app_).state, S::Failed);
 }
 
@@ -208,25 +208,25 @@ TEST_F(Answers, maintenance_is_for_online_programs_and_ends_with_their_run) {
 }
 
 TEST_F(Answers, a_start_that_waits_says_why_and_has_no_timeout_until_the_wait_ends) {
-  const Duty start = start_app();
+  const Assignment start = start_app();
   ASSERT_TRUE(note_wait(context_, start, "N2 has its lock."));
   pass(3'600'000);
-  EXPECT_EQ(duty(n1_, app_).waits_for, "N2 has its lock.");
+  EXPECT_EQ(assignment(n1_, app_).waits_for, "N2 has its lock.");
   EXPECT_EQ(prospect().outcome, Error::IoPending);
   EXPECT_EQ(prospect().why, "Resource \"App\" waits to come online on N1. N2 has its lock.");
   ASSERT_TRUE(note_wait(context_, start, ""));
   pass(179'999);
-  EXPECT_EQ(duty(n1_, app_), start);
+  EXPECT_EQ(assignment(n1_, app_), start);
   pass(1);
   EXPECT_EQ(stored(app_).status, Error::Timeout);
 }
 
 TEST_F(Answers, a_wait_ends_with_its_order) {
-  const Duty start = start_app();
+  const Assignment start = start_app();
   ASSERT_TRUE(note_wait(context_, start, "N2 has its lock."));
   ASSERT_EQ(offline_group(context_, cluster_, group_).error(), Error::IoPending);
   ASSERT_TRUE(note_wait(context_, start, "N3 has its lock."));
-  EXPECT_EQ(duty(n1_, app_).waits_for, "");
+  EXPECT_EQ(assignment(n1_, app_).waits_for, "");
   EXPECT_NE(stored(app_).order.deadline_ms, 0);
 }
 
@@ -235,19 +235,19 @@ TEST_F(Answers, a_lease_is_stored_indexed_and_asked_for_again) {
   ASSERT_EQ(set(id, "Network", "Cluster Network 1"), Error::None);
   edit(keys::reg_parameters(cluster_, id), [](Record& values) { values.set_number("EnableDhcp", 1); });
   ASSERT_EQ(online_resource(context_, cluster_, id, {}).error(), Error::IoPending);
-  ASSERT_TRUE(answer(context_, n1_, duty(n1_, id), {{1}, {{"Address", "10.0.0.77"}}}));
+  ASSERT_TRUE(answer(context_, n1_, assignment(n1_, id), {{1}, {{"Address", "10.0.0.77"}}}));
   EXPECT_EQ(parameters(id).text("DhcpAddress"), "10.0.0.77");
   EXPECT_EQ(parameters(id).text("DhcpSubnetMask"), "255.255.255.0");
   EXPECT_EQ(find_holder(context_, *parse_ip("10.0.0.77"))->value_or(AddressHolder{}).resource_id, id);
   ASSERT_EQ(move_group(context_, cluster_, group_, {.node = 2}).error(), Error::IoPending);
   obey(n1_);
-  EXPECT_EQ(duty(n2_, id).wish.leased, "10.0.0.77");
-  EXPECT_TRUE(duty(n2_, id).wish.follows_another);
+  EXPECT_EQ(assignment(n2_, id).wish.leased, "10.0.0.77");
+  EXPECT_TRUE(assignment(n2_, id).wish.follows_another);
 }
 
 TEST_F(Answers, results_are_read_only_properties_of_one_run) {
   const std::string& id = plan_.name_resource_id;
-  const Duty online = duty(n1_, id);
+  const Assignment online = assignment(n1_, id);
   ASSERT_TRUE(note_results(context_, online, {{"StatusDNS", "9005"}, {"DnsSuffix", "example.org"}, {"Name", "X"}}));
   EXPECT_EQ(dns_status(), number_bytes(9'005));
   EXPECT_EQ(parameters(id).text("DnsSuffix"), "example.org");
@@ -260,23 +260,23 @@ TEST_F(Answers, results_are_read_only_properties_of_one_run) {
 
 TEST_F(Answers, a_stuck_resource_is_terminated_again_as_soon_as_its_runner_asks) {
   say(n1_, start_app(), Error::GenFailure);
-  say(n1_, duty(n1_, app_), Error::GenFailure);
-  ASSERT_EQ(duties(n1_).stuck, std::vector{app_});
-  EXPECT_TRUE(duties(n2_).stuck.empty());
+  say(n1_, assignment(n1_, app_), Error::GenFailure);
+  ASSERT_EQ(assignments(n1_).stuck, std::vector{app_});
+  EXPECT_TRUE(assignments(n2_).stuck.empty());
   ASSERT_TRUE(retry_termination(context_, cluster_, app_));
-  EXPECT_EQ(duty(n1_, app_).task, Task::Terminate);
-  EXPECT_TRUE(duties(n1_).stuck.empty());
+  EXPECT_EQ(assignment(n1_, app_).task, Task::Terminate);
+  EXPECT_TRUE(assignments(n1_).stuck.empty());
 }
 
 TEST_F(Answers, advised_timeouts_are_adopted_once_and_also_by_an_open_start) {
   const std::string agent = add("Agent", "Generic Script");
   edit(keys::reg_resource(cluster_, agent), [](Record& key) { key.set_number("DeadlockTimeout", 7'000); });
   start_app();
-  ASSERT_TRUE(duty(n1_, agent).lacks_timeouts);
+  ASSERT_TRUE(assignment(n1_, agent).lacks_timeouts);
   for (const Millis advised_ms : {600'000, 5'000})
-    ASSERT_TRUE(adopt_timeouts(context_, duty(n1_, agent), advised_ms, advised_ms));
-  EXPECT_EQ(duty(n1_, agent).pending_ms, 600'000);
-  EXPECT_EQ(duty(n1_, agent).deadlock_ms, 7'000);
+    ASSERT_TRUE(adopt_timeouts(context_, assignment(n1_, agent), advised_ms, advised_ms));
+  EXPECT_EQ(assignment(n1_, agent).pending_ms, 600'000);
+  EXPECT_EQ(assignment(n1_, agent).deadlock_ms, 7'000);
   pass(599'000);
   EXPECT_EQ(stored(agent).state, S::OnlinePending);
 }
@@ -286,8 +286,8 @@ TEST_F(Answers, the_first_check_has_a_limit_only_for_a_new_resource_without_a_pe
   edit(keys::reg_resource(cluster_, slow), [](Record& key) { key.set_number("PendingTimeout", 180'000); });
   edit(keys::run_resource(cluster_, older), [](Record& row) { row.remove("LimitsFirstCheck"); });
   EXPECT_EQ(start_app().first_check_ms, 30'000);
-  EXPECT_EQ(duty(n1_, slow).first_check_ms, 0);
-  EXPECT_EQ(duty(n1_, older).first_check_ms, 0);
+  EXPECT_EQ(assignment(n1_, slow).first_check_ms, 0);
+  EXPECT_EQ(assignment(n1_, older).first_check_ms, 0);
 }
 
 }  // namespace

@@ -236,20 +236,20 @@ class RealGroupEvents : public RealCluster {
   }
 };
 
-TEST_F(RealGroupEvents, a_runner_has_no_duty_in_a_group_whose_loss_is_in_the_backlog) {
-  const Duty before = duty(n1_, app_);
+TEST_F(RealGroupEvents, a_runner_has_no_assignment_in_a_group_whose_loss_is_in_the_backlog) {
+  const Assignment before = assignment(n1_, app_);
   for (const auto change : {take_nodes_down, bring_nodes_up}) {
     stop_settling();
     ASSERT_TRUE(change(context_, cluster_, {1}));
   }
   store_.before_commit = {};
   ASSERT_EQ(stored(app_).state, S::Online);
-  EXPECT_TRUE(duties(n1_).duties.empty());
+  EXPECT_TRUE(assignments(n1_).assignments.empty());
   EXPECT_EQ(read(keys::cluster(cluster_))->number(value::kStage), static_cast<std::uint32_t>(Stage::Formed))
       << "released runners on other machines go on";
   pass(0);
-  EXPECT_EQ(duty(n1_, app_).task, Task::Start);
-  EXPECT_GT(duty(n1_, app_).order, before.order);
+  EXPECT_EQ(assignment(n1_, app_).task, Task::Start);
+  EXPECT_GT(assignment(n1_, app_).order, before.order);
 }
 
 TEST_F(RealGroupEvents, all_groups_fail_when_their_runner_leaves) {

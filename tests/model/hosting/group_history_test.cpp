@@ -18,10 +18,10 @@ class GroupHistory : public RealCluster {
   // Fails so many starts, wherever they are. Each has another cause.
   void fail_starts(int count, Millis pause_ms) {
     for (int number = 0; number < count; ++number) {
-      const Shift& owner = duty(n1_, app_).order != 0 ? n1_ : duty(n2_, app_).order != 0 ? n2_ : n3_;
-      ASSERT_EQ(duty(owner, app_).task, Task::Start);
-      say(owner, duty(owner, app_), Error::GenFailure, "Cause " + std::to_string(number) + '.');
-      say(owner, duty(owner, app_));
+      const Shift& owner = assignment(n1_, app_).order != 0 ? n1_ : assignment(n2_, app_).order != 0 ? n2_ : n3_;
+      ASSERT_EQ(assignment(owner, app_).task, Task::Start);
+      say(owner, assignment(owner, app_), Error::GenFailure, "Cause " + std::to_string(number) + '.');
+      say(owner, assignment(owner, app_));
       pass(pause_ms);
     }
   }

@@ -4,7 +4,7 @@
 #include "../fixture.hpp"
 #include "model/cluster/machine_nodes.hpp"
 #include "model/groups/groups.hpp"
-#include "model/hosting/duties.hpp"
+#include "model/hosting/assignments.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/properties/properties.hpp"
 #include "model/resources/resources.hpp"
@@ -66,28 +66,29 @@ class RealCluster : public ModelTest {
     return follow_machines(context_, view, [](auto&&...) { return true; })->size();
   }
 
-  Duties duties(const Shift& shift) { return *read_duties(context_, shift); }
+  Assignments assignments(const Shift& shift) { return *read_assignments(context_, shift); }
   // Its order is 0 if there is none.
-  Duty duty(const Shift& shift, const std::string& id) {
-    for (const Duty& each : duties(shift).duties)
+  Assignment assignment(const Shift& shift, const std::string& id) {
+    for (const Assignment& each : assignments(shift).assignments)
       if (each.resource_id == id) return each;
     return {};
   }
-  Error say(const Shift& shift, const Duty& duty, Error status = Error::None, const std::string& why = {}) {
-    return answer(context_, shift, duty, {{duty.order, status, why}}).error();
+  Error say(const Shift& shift, const Assignment& assignment, Error status = Error::None, const std::string& why = {}) {
+    return answer(context_, shift, assignment, {{assignment.order, status, why}}).error();
   }
   // Lets all orders of a shift succeed, and returns their number.
   int obey(const Shift& shift) {
     for (int count = 0;; ++count) {
-      const std::vector<Duty> all = duties(shift).duties;
-      const auto open = std::find_if(all.begin(), all.end(), [](const Duty& each) { return each.task != Task::None; });
+      const std::vector<Assignment> all = assignments(shift).assignments;
+      const auto open =
+          std::find_if(all.begin(), all.end(), [](const Assignment& each) { return each.task != Task::None; });
       if (open == all.end() || count == 100) return count;
       EXPECT_EQ(say(shift, *open), Error::None);
     }
   }
-  Duty start_app() {
+  Assignment start_app() {
     EXPECT_EQ(online_group(context_, cluster_, group_, {}).error(), Error::IoPending);
-    return duty(n1_, app_);
+    return assignment(n1_, app_);
   }
 
   const Shift n1_{"N1", "first", true}, n2_{"N2", "second", true}, n3_{"N3", "third", true};

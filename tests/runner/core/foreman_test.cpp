@@ -12,27 +12,27 @@ const Outcome kBroken{Error::GenFailure, "It is broken."};
 // Writes down what it is asked to do.
 class ForemanTest : public testing::Test, public Hands {
  protected:
-  Result<Claim> claim(const model::Duty&) override { return claim_; }
-  Status release(const model::Duty& duty) override { return note("release " + duty.resource_id); }
-  Status report(const model::Duty& duty, const Outcome& outcome, bool releases) override {
-    return note("report " + std::to_string(duty.order) + ": " + std::to_string(to_win32(outcome.status)) +
+  Result<Claim> claim(const model::Assignment&) override { return claim_; }
+  Status release(const model::Assignment& assignment) override { return note("release " + assignment.resource_id); }
+  Status report(const model::Assignment& assignment, const Outcome& outcome, bool releases) override {
+    return note("report " + std::to_string(assignment.order) + ": " + std::to_string(to_win32(outcome.status)) +
                 (releases ? " and release" : ""));
   }
-  Status note_wait(const model::Duty&, const std::string& why) override { return note("wait '" + why + "'"); }
-  void begin(const model::Duty& duty, Call call) override {
+  Status note_wait(const model::Assignment&, const std::string& why) override { return note("wait '" + why + "'"); }
+  void begin(const model::Assignment& assignment, Call call) override {
     constexpr std::array kCalls{"start ", "looks ", "is ", "stop ", "terminate ", "after maintenance "};
-    (void)note(kCalls.at(static_cast<std::size_t>(call)) + duty.resource_id);
+    (void)note(kCalls.at(static_cast<std::size_t>(call)) + assignment.resource_id);
   }
-  void cancel(const model::Duty& duty) override { (void)note("cancel " + duty.resource_id); }
-  bool has_alternative(const model::Duty&, const Outcome&) override { return has_alternative_; }
-  bool is_blocked(const model::Duty&) override { return is_blocked_; }
+  void cancel(const model::Assignment& assignment) override { (void)note("cancel " + assignment.resource_id); }
+  bool has_alternative(const model::Assignment&, const Outcome&) override { return has_alternative_; }
+  bool is_blocked(const model::Assignment&) override { return is_blocked_; }
 
   Status note(const std::string& what) {
     done_ += (done_.empty() ? "" : ", ") + what;
     return store_error_;
   }
 
-  static model::Duty duty(Task task, std::uint32_t order, const std::string& id = "r") {
+  static model::Assignment assignment(Task task, std::uint32_t order, const std::string& id = "r") {
     return {.resource_id = id,
             .order = order,
             .task = task,
@@ -47,8 +47,8 @@ class ForemanTest : public testing::Test, public Hands {
     foreman_.work(now_ms_ += time_ms);
     return std::exchange(done_, {});
   }
-  std::string given(const std::vector<model::Duty>& duties) {
-    foreman_.assign(duties);
+  std::string given(const std::vector<model::Assignment>& assignments) {
+    foreman_.assign(assignments);
     return after(0);
   }
   std::string ended(const Outcome& outcome = {}, const std::string& id = "r") {
@@ -57,9 +57,9 @@ class ForemanTest : public testing::Test, public Hands {
   }
 
   void bring_online() {
-    ASSERT_EQ(given({duty(Task::Start, 1)}), "start r");
+    ASSERT_EQ(given({assignment(Task::Start, 1)}), "start r");
     ASSERT_EQ(ended(), "report 1: 0");
-    ASSERT_EQ(given({duty(Task::None, 1)}), "");
+    ASSERT_EQ(given({assignment(Task::None, 1)}), "");
   }
 
   Foreman foreman_{*this};
@@ -72,23 +72,23 @@ class ForemanTest : public testing::Test, public Hands {
 
 TEST_F(ForemanTest, a_stop_frees_the_lock_with_its_report) {
   bring_online();
-  EXPECT_EQ(given({duty(Task::Stop, 2)}), "stop r");
+  EXPECT_EQ(given({assignment(Task::Stop, 2)}), "stop r");
   EXPECT_EQ(ended(), "report 2: 0 and release");
 }
 
-model::Duty switched(model::Duty duty, std::uint32_t switches) {
-  duty.maintenance_switches = switches;
-  return duty;
+model::Assignment switched(model::Assignment assignment, std::uint32_t switches) {
+  assignment.maintenance_switches = switches;
+  return assignment;
 }
 
 TEST_F(ForemanTest, during_maintenance_nothing_is_checked_or_reported_and_one_check_follows) {
   bring_online();
-  EXPECT_EQ(given({switched(duty(Task::None, 1), 1)}), "");
+  EXPECT_EQ(given({switched(assignment(Task::None, 1), 1)}), "");
   foreman_.fail("r", kBroken);
   EXPECT_EQ(after(1'000'000), "");
-  EXPECT_EQ(given({switched(duty(Task::None, 1), 2)}), "after maintenance r");
+  EXPECT_EQ(given({switched(assignment(Task::None, 1), 2)}), "after maintenance r");
   EXPECT_EQ(ended(), "");
-  EXPECT_EQ(given({switched(duty(Task::None, 1), 2)}), "");
+  EXPECT_EQ(given({switched(assignment(Task::None, 1), 2)}), "");
   EXPECT_EQ(after(5'000), "looks r");
   EXPECT_EQ(ended(kBroken), "report 1: 31");
 }
@@ -97,21 +97,21 @@ TEST_F(ForemanTest, a_maintenance_that_is_seen_only_after_its_end_excuses_a_fail
   bring_online();
   foreman_.fail("r", kBroken);
   EXPECT_EQ(after(0), "report 1: 31");
-  EXPECT_EQ(given({switched(duty(Task::None, 1), 2)}), "after maintenance r");
+  EXPECT_EQ(given({switched(assignment(Task::None, 1), 2)}), "after maintenance r");
   EXPECT_EQ(ended(kBroken), "report 1: 31");
 }
 
 TEST_F(ForemanTest, what_was_restarted_during_maintenance_gets_a_clean_stop) {
   bring_online();
-  EXPECT_EQ(given({switched(duty(Task::None, 1), 1)}), "");
+  EXPECT_EQ(given({switched(assignment(Task::None, 1), 1)}), "");
   foreman_.fail("r", kBroken);
-  EXPECT_EQ(given({duty(Task::Stop, 2)}), "stop r");
+  EXPECT_EQ(given({assignment(Task::Stop, 2)}), "stop r");
   EXPECT_EQ(ended(kBroken), "report 2: 31");
 }
 
 TEST_F(ForemanTest, a_start_waits_for_its_lock_and_says_why) {
   claim_ = {Claim::Kind::Waits, {.why = "Held."}};
-  model::Duty waiting = duty(Task::Start, 1);
+  model::Assignment waiting = assignment(Task::Start, 1);
   EXPECT_EQ(given({waiting}), "wait 'Held.'");
   waiting.waits_for = "Held.";
   EXPECT_EQ(given({waiting}), "");
@@ -122,15 +122,15 @@ TEST_F(ForemanTest, a_start_waits_for_its_lock_and_says_why) {
 
 TEST_F(ForemanTest, a_refusal_starts_nothing_and_needs_no_termination) {
   claim_ = {Claim::Kind::Refused, {Error::AccessDenied, "No."}};
-  EXPECT_EQ(given({duty(Task::Start, 1)}), "report 1: 5 and release");
-  EXPECT_EQ(given({duty(Task::Terminate, 2)}), "report 2: 0 and release");
+  EXPECT_EQ(given({assignment(Task::Start, 1)}), "report 1: 5 and release");
+  EXPECT_EQ(given({assignment(Task::Terminate, 2)}), "report 2: 0 and release");
 }
 
 TEST_F(ForemanTest, what_cannot_be_terminated_keeps_its_lock_and_is_tried_again) {
   bring_online();
-  EXPECT_EQ(given({duty(Task::Stop, 2)}), "stop r");
+  EXPECT_EQ(given({assignment(Task::Stop, 2)}), "stop r");
   EXPECT_EQ(ended(kBroken), "report 2: 31");
-  EXPECT_EQ(given({duty(Task::Terminate, 3)}), "terminate r");
+  EXPECT_EQ(given({assignment(Task::Terminate, 3)}), "terminate r");
   EXPECT_EQ(ended(kBroken), "report 3: 31");
   EXPECT_EQ(given({}), "");
   EXPECT_EQ(after(1'000), "terminate r");
@@ -157,32 +157,32 @@ TEST_F(ForemanTest, a_crash_is_reported_until_a_new_order_comes) {
   store_error_ = Error::None;
   EXPECT_EQ(after(50), "report 1: 31");
   EXPECT_EQ(after(1'000), "report 1: 31");
-  EXPECT_EQ(given({duty(Task::Terminate, 2)}), "terminate r");
+  EXPECT_EQ(given({assignment(Task::Terminate, 2)}), "terminate r");
 }
 
 TEST_F(ForemanTest, a_crash_that_is_heard_before_the_end_of_its_start_fails_the_start) {
-  EXPECT_EQ(given({duty(Task::Start, 1)}), "start r");
+  EXPECT_EQ(given({assignment(Task::Start, 1)}), "start r");
   foreman_.fail("r", kBroken);
   EXPECT_EQ(ended(), "report 1: 31");
 }
 
 TEST_F(ForemanTest, a_stop_cuts_a_start_short_and_succeeds) {
-  EXPECT_EQ(given({duty(Task::Start, 1)}), "start r");
-  EXPECT_EQ(given({duty(Task::Stop, 2)}), "cancel r");
+  EXPECT_EQ(given({assignment(Task::Start, 1)}), "start r");
+  EXPECT_EQ(given({assignment(Task::Stop, 2)}), "cancel r");
   EXPECT_EQ(ended(), "terminate r");
   EXPECT_EQ(ended(), "report 2: 0 and release");
 }
 
 TEST_F(ForemanTest, an_alternative_is_tried_without_a_report) {
   has_alternative_ = true;
-  EXPECT_EQ(given({duty(Task::Start, 1)}), "start r");
+  EXPECT_EQ(given({assignment(Task::Start, 1)}), "start r");
   EXPECT_EQ(ended(kBroken), "terminate r");
   EXPECT_EQ(ended(), "start r");
 }
 
 TEST_F(ForemanTest, winding_up_stops_a_service_before_its_address) {
   bring_online();
-  EXPECT_EQ(given({duty(Task::None, 1), duty(Task::Start, 1, "service")}), "start service");
+  EXPECT_EQ(given({assignment(Task::None, 1), assignment(Task::Start, 1, "service")}), "start service");
   EXPECT_EQ(ended({}, "service"), "report 1: 0");
   foreman_.wind_up();
   EXPECT_EQ(after(0), "stop service");
@@ -194,7 +194,7 @@ TEST_F(ForemanTest, winding_up_stops_a_service_before_its_address) {
 
 TEST_F(ForemanTest, CountsAResourceAsStuckFromItsFirstFailedTerminationUntilOneSucceeds) {
   bring_online();
-  ASSERT_EQ(given({duty(Task::Terminate, 2)}), "terminate r");
+  ASSERT_EQ(given({assignment(Task::Terminate, 2)}), "terminate r");
   EXPECT_TRUE(foreman_.stuck_since(now_ms_).empty());
   ended(kBroken);
   const Millis failed_ms = now_ms_;
@@ -203,14 +203,14 @@ TEST_F(ForemanTest, CountsAResourceAsStuckFromItsFirstFailedTerminationUntilOneS
   ended(kBroken);
   EXPECT_TRUE(foreman_.stuck_since(failed_ms - 1).empty());
   EXPECT_EQ(foreman_.stuck_since(failed_ms).size(), 1U);
-  ASSERT_EQ(given({duty(Task::Terminate, 3)}), "terminate r");
+  ASSERT_EQ(given({assignment(Task::Terminate, 3)}), "terminate r");
   ended();
   EXPECT_TRUE(foreman_.stuck_since(now_ms_).empty());
 }
 
 TEST_F(ForemanTest, RepeatsOnceATerminationThatSucceedsTooLate) {
   bring_online();
-  given({duty(Task::Terminate, 2)});
+  given({assignment(Task::Terminate, 2)});
   EXPECT_EQ(after(300'000), "cancel r");
   EXPECT_EQ(ended(), "terminate r");
   EXPECT_TRUE(foreman_.stuck_since(now_ms_).empty());
@@ -223,7 +223,7 @@ class FailedProvider : public ForemanTest {
  protected:
   FailedProvider() {
     bring_online();
-    given({duty(Task::None, 1), duty(Task::Start, 1, "server")});
+    given({assignment(Task::None, 1), assignment(Task::Start, 1, "server")});
     ended({}, "server");
     foreman_.fail("r", kBroken);
     provider_.deadlock_ms = 30'000;
@@ -231,7 +231,7 @@ class FailedProvider : public ForemanTest {
     EXPECT_EQ(given({provider_, server_}), "stop server");
   }
 
-  model::Duty provider_ = duty(Task::Terminate, 2), server_ = duty(Task::Stop, 2, "server");
+  model::Assignment provider_ = assignment(Task::Terminate, 2), server_ = assignment(Task::Stop, 2, "server");
 };
 
 TEST_F(FailedProvider, IsTerminatedAfterItsDependentHasStopped) {

@@ -68,8 +68,8 @@ class RootsFileTest : public testing::Test {
   }
 
   Verdict judge(const Wish& wish) {
-    duty.wish = wish;
-    return permissions->judge(duty, reserved,
+    assignment.wish = wish;
+    return permissions->judge(assignment, reserved,
                               [this](const Grant& grant) { return all_taken || taken.contains(grant.lock); });
   }
   Outcome refusal(const Wish& wish) {
@@ -89,7 +89,7 @@ class RootsFileTest : public testing::Test {
   const std::string program = top.file("program");
   Rules rules;
   const Reserved reserved{.names = {"N1", "web9.example.org"}, .addresses = {ip("10.0.0.1"), ip("fd00::1")}};
-  model::Duty duty{.cluster_id = "c", .resource_id = "1234-abcd", .name = "Web"};
+  model::Assignment assignment{.cluster_id = "c", .resource_id = "1234-abcd", .name = "Web"};
   std::set<std::string> taken;
   bool all_taken = false;
   const std::unique_ptr<Permissions> permissions = open_permissions(top / "resources.json", "n1");
@@ -182,7 +182,7 @@ TEST_F(RootsFileTest, ANameGoesToRootsServerUnlessOthersCanChangeTheKey) {
   const auto grant = granted<NameGrant>(name_wish("web"));
   EXPECT_EQ(grant.dns.value().zone, "z");
   EXPECT_EQ(grant.ttl_s, 300U);
-  duty.cluster_id = "another\" one";
+  assignment.cluster_id = "another\" one";
   EXPECT_NE(granted<NameGrant>(name_wish("web")).owner, grant.owner);
   EXPECT_TRUE(label_of(granted<NameGrant>(name_wish("web")).owner));
   top.file("key", "", 0660);
@@ -265,13 +265,13 @@ TEST_F(RootsFileTest, ARefusalEndsWithACommandThatIsSafeToPaste) {
                                                       {"--yes", "1234-abcd"},
                                                       {"a\nb", "1234-abcd"}};
   for (const auto& [name, word] : rows) {
-    duty.name = name;
+    assignment.name = name;
     EXPECT_EQ(refusal(wish_for(ApplicationEntry{"b; c"})).why,
               "Root has not allowed a Generic Application with these properties on n1. To allow it, run as root on n1: "
               "clusnode allow " +
                   word);
   }
-  duty.resource_id = "'";
+  assignment.resource_id = "'";
   EXPECT_TRUE(refusal(address_wish("10.0.0.99")).why.ends_with("clusnode allow RESOURCE"));
 }
 

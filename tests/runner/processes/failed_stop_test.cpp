@@ -44,28 +44,28 @@ class LockAndFence : public DriverTest,
  protected:
   LockAndFence() { EXPECT_TRUE(store_->txn(Tenure(shift_.machine, shift_.id).opening(0, 0, 5'000).txn)); }
 
-  Result<Claim> claim(const model::Duty& duty) override {
-    EXPECT_TRUE(locks_.take({.name = "agent/a", .resource_id = duty.resource_id, .lingers = true}, 0));
+  Result<Claim> claim(const model::Assignment& assignment) override {
+    EXPECT_TRUE(locks_.take({.name = "agent/a", .resource_id = assignment.resource_id, .lingers = true}, 0));
     return Claim{};
   }
-  Status release(const model::Duty&) override { return lock() ? free_lock(*store_, lock().value()) : Status{}; }
-  Status report(const model::Duty& duty, const Outcome& outcome, bool releases) override {
-    if (duty.task == Task::Start && outcome.status == Error::None) record_.has_started = true;
-    return releases ? release(duty) : Status{};
+  Status release(const model::Assignment&) override { return lock() ? free_lock(*store_, lock().value()) : Status{}; }
+  Status report(const model::Assignment& assignment, const Outcome& outcome, bool releases) override {
+    if (assignment.task == Task::Start && outcome.status == Error::None) record_.has_started = true;
+    return releases ? release(assignment) : Status{};
   }
-  Status note_wait(const model::Duty&, const std::string&) override { return {}; }
-  void begin(const model::Duty&, Call call) override { call_ = call; }
-  void cancel(const model::Duty&) override { ADD_FAILURE() << "no call takes time"; }
-  bool has_alternative(const model::Duty&, const Outcome&) override { return false; }
+  Status note_wait(const model::Assignment&, const std::string&) override { return {}; }
+  void begin(const model::Assignment&, Call call) override { call_ = call; }
+  void cancel(const model::Assignment&) override { ADD_FAILURE() << "no call takes time"; }
+  bool has_alternative(const model::Assignment&, const Outcome&) override { return false; }
 
   std::optional<Lock> lock() { return *read_lock(*store_, "agent/a"); }
 
-  model::Duty next_duty(Task task) {
+  model::Assignment next_assignment(Task task) {
     return {.resource_id = "r", .order = ++orders_, .task = task, .pending_ms = 1'000, .deadlock_ms = 1'000};
   }
 
-  void carry_out(Driver& driver, const std::vector<model::Duty>& duties) {
-    foreman_.assign(duties);
+  void carry_out(Driver& driver, const std::vector<model::Assignment>& assignments) {
+    foreman_.assign(assignments);
     for (now_ms_ += 60'000; foreman_.work(now_ms_), call_; call_.reset()) {
       last_ = call_ == Call::Start ? driver.start({}) : call_ == Call::Stop ? driver.stop({}) : driver.terminate({});
       foreman_.end_call("r", last_, now_ms_);
@@ -97,17 +97,17 @@ TEST_P(LockAndFence, Follow) {
   if (row.start_action != nullptr) {
     folder_.write("monitor", row.monitor_before);
     folder_.write("start", row.start_action);
-    carry_out(*driver, {next_duty(Task::Start)});
+    carry_out(*driver, {next_assignment(Task::Start)});
   } else {
-    ASSERT_TRUE(claim(next_duty(Task::Start)));
-    foreman_.adopt(next_duty(Task::None));
+    ASSERT_TRUE(claim(next_assignment(Task::Start)));
+    foreman_.adopt(next_assignment(Task::None));
   }
   ASSERT_EQ(result(), kKept);
 
   if (stop_fails) folder_.write("stop", "exit 1");
   folder_.write("monitor", kMonitors.at(monitor));
   if (row.start_action != nullptr)
-    for (const Task task : {Task::Stop, Task::Terminate}) carry_out(*driver, {next_duty(task)});
+    for (const Task task : {Task::Stop, Task::Terminate}) carry_out(*driver, {next_assignment(task)});
   carry_out(*driver, {});
   EXPECT_EQ(result(), stop_fails ? row.after_failed_stop.at(monitor) : kFreed);
   if (!lock()) return;

@@ -1,5 +1,5 @@
 // The runner of real resources, as a transaction sees it. Orders wait in their rows for the process on the node's
-// machine, see duties.hpp. Faults and scenarios have no say here.
+// machine, see assignments.hpp. Faults and scenarios have no say here.
 #include "model/hosting/runners/machine.hpp"
 
 #include <algorithm>

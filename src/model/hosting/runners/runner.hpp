@@ -2,7 +2,7 @@
 // Whoever carries out the orders of a resource, as a transaction sees it.
 //
 // A transaction may be repeated, so a runner does nothing here but read and write the store. One with a process of its
-// own finds its orders in the rows, and answers as duties.hpp says. One without leaves a pledge in the row.
+// own finds its orders in the rows, and answers as assignments.hpp says. One without leaves a pledge in the row.
 //
 // To add a kind of runner, write its file here and name it in the list `runners` of src/model/CMakeLists.txt.
 #include <memory>

@@ -18,7 +18,7 @@ bool is_real_type(std::string_view type);
 bool is_real_resource(const Record& row);
 
 // Flags of resources that were created since 0.4.0, so that older ones keep their waits. The first is for an agent, until
-// a runner has read its metadata. The second is for a service or an application: see Duty::first_check_ms.
+// a runner has read its metadata. The second is for a service or an application: see Assignment::first_check_ms.
 inline constexpr char kLacksTimeouts[] = "LacksTimeouts", kLimitsFirstCheck[] = "LimitsFirstCheck";
 inline constexpr char kNeverStarted[] = "NeverStarted";  // likewise for an agent, until a start has succeeded
 

@@ -71,7 +71,7 @@ TEST_F(MachineOrders, a_running_group_is_destroyed_at_once) {
   ASSERT_EQ(say(n1_, start_app()), Error::None);
   EXPECT_EQ(delete_resource(context_, cluster_, app_).error(), Error::InvalidState);
   EXPECT_EQ(destroy_group(context_, cluster_, group_).error(), Error::None);
-  EXPECT_EQ(duty(n1_, app_).order, 0U);
+  EXPECT_EQ(assignment(n1_, app_).order, 0U);
 }
 
 TEST_F(MachineOrders, what_has_failed_is_deleted_before_its_end_is_confirmed) {
@@ -81,7 +81,7 @@ TEST_F(MachineOrders, what_has_failed_is_deleted_before_its_end_is_confirmed) {
 
 TEST_F(MachineOrders, what_could_not_be_terminated_stays) {
   ASSERT_EQ(say(n1_, start_app(), Error::GenFailure), Error::None);
-  ASSERT_EQ(say(n1_, duty(n1_, app_), Error::GenFailure), Error::None);
+  ASSERT_EQ(say(n1_, assignment(n1_, app_), Error::GenFailure), Error::None);
   EXPECT_EQ(delete_resource(context_, cluster_, app_).error(), Error::InvalidState);
   EXPECT_EQ(destroy_group(context_, cluster_, group_).error(), Error::InvalidState);
 }

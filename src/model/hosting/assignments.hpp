@@ -35,7 +35,7 @@ struct Wish {
 
 // A real resource that is online on the machine's node, or has an open order there. Its wish follows the properties, but
 // counts only for a start: what runs goes on as it was started.
-struct Duty {
+struct Assignment {
   std::string cluster_id{}, resource_id{}, group_id{};
   std::string name{};                          // of the resource, for the log only
   std::uint32_t order = 0;                     // the number of its last order
@@ -50,11 +50,11 @@ struct Duty {
   std::vector<std::string> providers{};    // while it is to stop: ids of all that it depends on, directly or not
   bool is_to_stop() const { return task == failover::Task::Stop || task == failover::Task::Terminate; }
   bool is_in_maintenance() const { return maintenance_switches % 2 == 1; }
-  bool operator==(const Duty&) const = default;
+  bool operator==(const Assignment&) const = default;
 };
 
-struct Duties {
-  std::vector<Duty> duties{};
+struct Assignments {
+  std::vector<Assignment> assignments{};
   std::vector<HostName> names{};         // of all real clusters of the site: online, or on their way to another node
   Millis hold_ms = kDefaultHold_ms;      // of the cluster that has the machine
   std::string cluster_id{};              // likewise; empty: no real one has it
@@ -64,10 +64,10 @@ struct Duties {
 
 // Returns what is asked of a shift. That is nothing unless the node is up with this very shift in a cluster with quorum.
 // It reads one state of each cluster, writes nothing and asks no other machine.
-Result<Duties> read_duties(Context context, const Shift& shift);
+Result<Assignments> read_assignments(Context context, const Shift& shift);
 
-// Returns all real resources of the cluster that has the machine, as duties without an order.
-Result<std::vector<Duty>> read_possible_duties(Context context, const std::string& machine);
+// Returns all real resources of the cluster that has the machine, as assignments without an order.
+Result<std::vector<Assignment>> read_possible_assignments(Context context, const std::string& machine);
 
 // Returns what a real resource is to run on any node. InvalidRequest: the resource is simulated.
 Result<Wish> read_wish(Context context, const std::string& cluster_id, const std::string& resource_id);
@@ -86,21 +86,21 @@ struct Answer {
 };
 
 // Takes the report of a shift and does what follows, in one transaction. A report that is late, or comes from a shift
-// with which the node is not up, changes nothing and is no error. So does one whose duty is older than a switch of the
+// with which the node is not up, changes nothing and is no error. So does one whose assignment is older than a switch of the
 // maintenance mode.
-Status answer(Context context, const Shift& shift, const Duty& duty, const Answer& answer);
+Status answer(Context context, const Shift& shift, const Assignment& assignment, const Answer& answer);
 
-// Says in whole sentences why the start of a duty waits. It has no timeout meanwhile. An empty text ends the wait, and
+// Says in whole sentences why the start of an assignment waits. It has no timeout meanwhile. An empty text ends the wait, and
 // PendingTimeout begins anew. Nothing changes if the order was replaced.
-Status note_wait(Context context, const Duty& duty, const std::string& why);
+Status note_wait(Context context, const Assignment& assignment, const std::string& why);
 
 // Terminates a stuck resource again now, instead of after its RetryPeriodOnFailure. For a runner that has got rid of it.
 Status retry_termination(Context context, const std::string& cluster_id, const std::string& resource_id);
 
 // Gives a resource that lacks its timeouts these as PendingTimeout and DeadlockTimeout, except one that somebody has set.
-Status adopt_timeouts(Context context, const Duty& duty, Millis pending_ms, Millis deadlock_ms);
+Status adopt_timeouts(Context context, const Assignment& assignment, Millis pending_ms, Millis deadlock_ms);
 
-// Stores read-only properties, such as "StatusDNS", of a resource that is still online by the order of the duty.
-Status note_results(Context context, const Duty& duty, const PropertyTexts& results);
+// Stores read-only properties, such as "StatusDNS", of a resource that is still online by the order of the assignment.
+Status note_results(Context context, const Assignment& assignment, const PropertyTexts& results);
 
 }  // namespace clus::model

@@ -1,5 +1,5 @@
-// The half of duties.hpp that reads. answers.cpp has the other one.
-#include "model/hosting/duties.hpp"
+// The half of assignments.hpp that reads. answers.cpp has the other one.
+#include "model/hosting/assignments.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -48,35 +48,35 @@ std::set<std::string> groups_running_on(Transaction& tx, const std::string& clus
   return ids;
 }
 
-std::vector<std::string> all_providers_of(Transaction& tx, const Duty& duty) {
-  const DependencyGraph graph(tx, duty.cluster_id, kResourceDependencies);
+std::vector<std::string> all_providers_of(Transaction& tx, const Assignment& assignment) {
+  const DependencyGraph graph(tx, assignment.cluster_id, kResourceDependencies);
   std::vector<std::string> all;
   const auto next = [&](const std::string& id) { return graph.providers(id); };
-  find_nearest(duty.resource_id, next, [&](const std::string& id) {
-    if (id != duty.resource_id) all.push_back(id);
+  find_nearest(assignment.resource_id, next, [&](const std::string& id) {
+    if (id != assignment.resource_id) all.push_back(id);
     return false;
   });
   return all;
 }
 
-void complete_duty(Transaction& tx, Wishes& wishes, failover::NodeNumber node, Duty& duty) {
-  const Record key = tx.read(keys::reg_resource(duty.cluster_id, duty.resource_id)).value_or(Record{});
-  const PollIntervals intervals = poll_intervals(tx, duty.cluster_id, key);
-  duty.name = key.text("Name");
-  duty.wish = wishes.of(key, node);
-  duty.looks_alive_ms = intervals.looks_alive_ms;
-  duty.is_alive_ms = intervals.is_alive_ms;
-  duty.pending_ms = number_of(key, ObjectKind::Resource, "PendingTimeout");
-  duty.deadlock_ms = number_of(key, ObjectKind::Resource, "DeadlockTimeout");
-  const Record row = tx.read(keys::run_resource(duty.cluster_id, duty.resource_id)).value_or(Record{});
-  duty.lacks_timeouts = row.number(kLacksTimeouts) != 0;
-  if (row.number(kLimitsFirstCheck) != 0 && !key.find("PendingTimeout")) duty.first_check_ms = kFirstCheck_ms;
-  if (duty.is_to_stop()) duty.providers = all_providers_of(tx, duty);
+void complete_assignment(Transaction& tx, Wishes& wishes, failover::NodeNumber node, Assignment& assignment) {
+  const Record key = tx.read(keys::reg_resource(assignment.cluster_id, assignment.resource_id)).value_or(Record{});
+  const PollIntervals intervals = poll_intervals(tx, assignment.cluster_id, key);
+  assignment.name = key.text("Name");
+  assignment.wish = wishes.of(key, node);
+  assignment.looks_alive_ms = intervals.looks_alive_ms;
+  assignment.is_alive_ms = intervals.is_alive_ms;
+  assignment.pending_ms = number_of(key, ObjectKind::Resource, "PendingTimeout");
+  assignment.deadlock_ms = number_of(key, ObjectKind::Resource, "DeadlockTimeout");
+  const Record row = tx.read(keys::run_resource(assignment.cluster_id, assignment.resource_id)).value_or(Record{});
+  assignment.lacks_timeouts = row.number(kLacksTimeouts) != 0;
+  if (row.number(kLimitsFirstCheck) != 0 && !key.find("PendingTimeout")) assignment.first_check_ms = kFirstCheck_ms;
+  if (assignment.is_to_stop()) assignment.providers = all_providers_of(tx, assignment);
 }
 
 // Of the resources that neither run here nor are names, only the row is read.
-Duties duties_in(Transaction& tx, const std::string& cluster_id, const Shift& shift) {
-  Duties found;
+Assignments assignments_in(Transaction& tx, const std::string& cluster_id, const Shift& shift) {
+  Assignments found;
   if (!complete_cluster(tx, cluster_id)) return found;
   const failover::NodeNumber node = node_with_shift(tx, cluster_id, shift);
   const std::set<std::string> groups = groups_running_on(tx, cluster_id, node);
@@ -90,19 +90,19 @@ Duties duties_in(Transaction& tx, const std::string& cluster_id, const Shift& sh
     if (!label.empty() && (is_online || resource.wanted)) labels.emplace_back(id, label);
     if (resource.is_stuck && groups.contains(row.text(value::kGroup))) found.stuck.push_back(id);
     if (!(is_online || resource.order.is_open()) || !groups.contains(row.text(value::kGroup))) continue;
-    found.duties.push_back({.cluster_id = cluster_id,
-                            .resource_id = id,
-                            .group_id = row.text(value::kGroup),
-                            .order = resource.order.number,
-                            .task = resource.order.task,
-                            .waits_for = wait_in(row),
-                            .maintenance_switches = maintenance_switches_in(row)});
+    found.assignments.push_back({.cluster_id = cluster_id,
+                                 .resource_id = id,
+                                 .group_id = row.text(value::kGroup),
+                                 .order = resource.order.number,
+                                 .task = resource.order.task,
+                                 .waits_for = wait_in(row),
+                                 .maintenance_switches = maintenance_switches_in(row)});
     needed.insert(needed.end(), {key, keys::reg_resource(cluster_id, id), keys::reg_parameters(cluster_id, id),
                                  keys::reg_value(cluster_id, kResourceDependencies, id)});
   }
   tx.foresee(needed);
   Wishes wishes(tx, cluster_id);
-  for (Duty& duty : found.duties) complete_duty(tx, wishes, node, duty);
+  for (Assignment& assignment : found.assignments) complete_assignment(tx, wishes, node, assignment);
   for (const auto& [id, label] : labels) found.names.push_back({label, wishes.host_name(id).addresses});
   return found;
 }
@@ -119,19 +119,20 @@ Result<std::vector<std::string>> real_clusters(store::Store& store) {
 
 }  // namespace
 
-Result<Duties> read_duties(Context context, const Shift& shift) {
+Result<Assignments> read_assignments(Context context, const Shift& shift) {
   const auto clusters = real_clusters(context.store);
   if (!clusters) return clusters.error();
-  Duties all;
+  Assignments all;
   for (const std::string& id : *clusters) {
     bool is_own = false;
-    auto found = look<Duties>(context, id, [&](Transaction& tx) -> Result<Duties> {
+    auto found = look<Assignments>(context, id, [&](Transaction& tx) -> Result<Assignments> {
       is_own = has_machine(tx, id, shift.machine);
-      Duties duties = duties_in(tx, id, shift);
+      Assignments assignments = assignments_in(tx, id, shift);
       // A cluster that is only reserved has no key yet, and the defaults of Windows would make a lease of 20 seconds.
-      if (const auto root = is_own ? tx.read(keys::reg(id, "")) : std::nullopt) duties.hold_ms = hold_time_in(*root);
-      if (is_own) duties.dll_types = tx.read(keys::cluster(id)).value_or(Record{}).list(kDllTypes);
-      return duties;
+      if (const auto root = is_own ? tx.read(keys::reg(id, "")) : std::nullopt)
+        assignments.hold_ms = hold_time_in(*root);
+      if (is_own) assignments.dll_types = tx.read(keys::cluster(id)).value_or(Record{}).list(kDllTypes);
+      return assignments;
     });
     if (found.error() == Error::DatabaseCorrupt && !is_own) continue;  // it does not hold up the others
     if (!found) return found.error();
@@ -141,29 +142,29 @@ Result<Duties> read_duties(Context context, const Shift& shift) {
       all.dll_types = found->dll_types;
       all.stuck = found->stuck;
     }
-    std::move(found->duties.begin(), found->duties.end(), std::back_inserter(all.duties));
+    std::move(found->assignments.begin(), found->assignments.end(), std::back_inserter(all.assignments));
     std::move(found->names.begin(), found->names.end(), std::back_inserter(all.names));
   }
   return all;
 }
 
-Result<std::vector<Duty>> read_possible_duties(Context context, const std::string& machine) {
+Result<std::vector<Assignment>> read_possible_assignments(Context context, const std::string& machine) {
   const auto clusters = real_clusters(context.store);
   if (!clusters) return clusters.error();
   for (const std::string& id : *clusters) {
-    auto found = look<std::vector<Duty>>(context, id, [&](Transaction& tx) -> Result<std::vector<Duty>> {
-      std::vector<Duty> duties;
-      if (!has_machine(tx, id, machine) || !complete_cluster(tx, id)) return duties;
+    auto found = look<std::vector<Assignment>>(context, id, [&](Transaction& tx) -> Result<std::vector<Assignment>> {
+      std::vector<Assignment> assignments;
+      if (!has_machine(tx, id, machine) || !complete_cluster(tx, id)) return assignments;
       for (const auto& [key, row] : tx.list(keys::run_resources(id)))
         if (is_real_resource(row))
-          duties.push_back({.cluster_id = id, .resource_id = id_at(key), .group_id = row.text(value::kGroup)});
+          assignments.push_back({.cluster_id = id, .resource_id = id_at(key), .group_id = row.text(value::kGroup)});
       Wishes wishes(tx, id);
-      for (Duty& duty : duties) complete_duty(tx, wishes, 0, duty);
-      return duties;
+      for (Assignment& assignment : assignments) complete_assignment(tx, wishes, 0, assignment);
+      return assignments;
     });
     if (!found || !found->empty()) return found;
   }
-  return std::vector<Duty>();
+  return std::vector<Assignment>();
 }
 
 Result<Wish> read_wish(Context context, const std::string& cluster_id, const std::string& resource_id) {
