@@ -71,7 +71,7 @@ list(TRANSFORM runners REPLACE "(.+)" "CLUS_RUNNER(\\1)\n" OUTPUT_VARIABLE runne
 list(JOIN runner_lines "" runner_lines)
 file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/layers/model_hosting/runner_kinds.inc CONTENT "${runner_lines}")
 clus_model_room(hosting
-  SOURCES answers.cpp group_history.cpp charges.cpp dispatch.cpp dll_calls.cpp dll_types.cpp runners/dll.cpp
+  SOURCES answers.cpp group_history.cpp dll_resources.cpp dispatch.cpp dll_calls.cpp dll_types.cpp runners/dll.cpp
           assignments.cpp effects.cpp first_start.cpp group_events.cpp group_store.cpp hosting.cpp journal.cpp
           network_changes.cpp obstacles.cpp prospects.cpp reports.cpp rest.cpp settle.cpp reconcile.cpp runners/runner.cpp
           migration.cpp site_witness.cpp wishes.cpp ${runner_sources} maintenance.cpp probe_verdict.cpp track_record.cpp

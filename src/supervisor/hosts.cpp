@@ -4,7 +4,7 @@ namespace clus::supervisor {
 
 Result<std::shared_ptr<Process>> Hosts::find(failover::NodeNumber node, const std::string& node_name,
                                              const std::string& type, bool is_separate) {
-  auto launch = desk_.settings.launch(type);
+  auto launch = dispatcher_.settings.launch(type);
   if (!launch) return launch.error();
   const auto known = shared_.find({node, launch->file});
   if (!is_separate && known != shared_.end() && !known->second->end()) return known->second;
@@ -22,20 +22,20 @@ Result<std::shared_ptr<Process>> Hosts::find(failover::NodeNumber node, const st
 // The thread of a host must never be the last to hold its process. No process outlives this object.
 host::Listener Hosts::listener_of(const std::weak_ptr<Process>& weak, const std::string& node_name) {
   const auto failed = [this, weak](const std::string& id, const host::Answer& answer) {
-    desk_.post([this, weak, id, answer] {
+    dispatcher_.post([this, weak, id, answer] {
       if (const auto process = weak.lock()) listener_.failed(*process, id, answer);
     });
   };
-  const auto logged = [&desk = desk_, node_name](const host::Line& line) {
+  const auto logged = [&dispatcher = dispatcher_, node_name](const host::Line& line) {
     const std::string text = node_name + ": " + line.text;
-    if (!line.rule.empty()) return desk.post([&desk, text] { desk.warn(text); });
+    if (!line.rule.empty()) return dispatcher.post([&dispatcher, text] { dispatcher.warn(text); });
     if (line.level == log::Level::Debug) return log::debug(text);
     if (line.level == log::Level::Info) return log::info(text);
     (line.level == log::Level::Warning ? log::warning : log::error)(text);
   };
   const auto ended = [this, weak, node_name](const std::string& why) {
-    desk_.post([this, &desk = desk_, weak, node_name, why] {
-      desk.warn(node_name + ": " + why);
+    dispatcher_.post([this, &dispatcher = dispatcher_, weak, node_name, why] {
+      dispatcher.warn(node_name + ": " + why);
       if (!weak.expired()) listener_.ended();
     });
   };
@@ -43,7 +43,7 @@ host::Listener Hosts::listener_of(const std::weak_ptr<Process>& weak, const std:
 }
 
 bool Hosts::is_wanted(const Process& process, const std::string& type) {
-  const auto launch = desk_.settings.launch(type);
+  const auto launch = dispatcher_.settings.launch(type);
   if (launch && launch->file == process.file) return true;
   shared_.erase({process.node, process.file});
   return false;

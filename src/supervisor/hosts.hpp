@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "failover/place.hpp"
-#include "supervisor/desk.hpp"
+#include "supervisor/dispatcher.hpp"
 
 namespace clus::supervisor {
 
@@ -33,7 +33,7 @@ class Hosts {
     std::function<void()> ended;
   };
 
-  Hosts(Desk& desk, Listener listener) : desk_(desk), listener_(std::move(listener)) {}
+  Hosts(Dispatcher& dispatcher, Listener listener) : dispatcher_(dispatcher), listener_(std::move(listener)) {}
 
   // Returns a process for the type, which it starts if need be. It fails with a cause.
   Result<std::shared_ptr<Process>> find(failover::NodeNumber node, const std::string& node_name,
@@ -53,7 +53,7 @@ class Hosts {
  private:
   host::Listener listener_of(const std::weak_ptr<Process>& weak, const std::string& node_name);
 
-  Desk& desk_;
+  Dispatcher& dispatcher_;
   const Listener listener_;
   std::map<std::pair<failover::NodeNumber, std::string>, std::shared_ptr<Process>> shared_;  // by node and file
   std::vector<std::weak_ptr<Process>> started_;

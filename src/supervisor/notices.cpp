@@ -20,20 +20,21 @@ host::Control with_name(std::uint32_t code, const std::string& name) {
   return {code, {reinterpret_cast<const char*>(wide.c_str()), sizeof(char16_t) * (wide.size() + 1)}};
 }
 
-bool may_own(const model::Charge& charge, failover::NodeNumber node) {
-  return charge.possible.empty() || contains(charge.possible, node);
+bool may_own(const model::DllResource& dll_resource, failover::NodeNumber node) {
+  return dll_resource.possible.empty() || contains(dll_resource.possible, node);
 }
 
-CLUSTER_RESOURCE_STATE_CHANGE_REASON reason_of(const model::Charge& charge) {
-  if (charge.destination == 0) return eResourceStateChangeReasonUnknown;
-  if (charge.leaves_for == failover::MoveReason::Failover) return eResourceStateChangeReasonFailover;
-  if (charge.leaves_for == failover::MoveReason::Return) return eResourceStateChangeReasonFailedMove;
+CLUSTER_RESOURCE_STATE_CHANGE_REASON reason_of(const model::DllResource& dll_resource) {
+  if (dll_resource.destination == 0) return eResourceStateChangeReasonUnknown;
+  if (dll_resource.leaves_for == failover::MoveReason::Failover) return eResourceStateChangeReasonFailover;
+  if (dll_resource.leaves_for == failover::MoveReason::Return) return eResourceStateChangeReasonFailedMove;
   return eResourceStateChangeReasonMove;
 }
 
 }  // namespace
 
-Notices notices_of_change(const model::Charge& before, const model::Charge& now, const model::Setting& setting) {
+Notices notices_of_change(const model::DllResource& before, const model::DllResource& now,
+                          const model::Setting& setting) {
   Notices notices;
   if (now.name != before.name) notices.push_back(with_name(CLUSCTL_RESOURCE_SET_NAME, now.name));
   if (now.group_id != before.group_id) {
@@ -71,23 +72,23 @@ Notices notices_of_starting() {
 
 host::Control notice_of_creation() { return {CLUSCTL_RESOURCE_INITIALIZE}; }
 
-host::Control notice_of_reason(const model::Charge& charge) {
+host::Control notice_of_reason(const model::DllResource& dll_resource) {
   const CLUSCTL_RESOURCE_STATE_CHANGE_REASON_STRUCT reason{
-      sizeof reason, CLUSCTL_RESOURCE_STATE_CHANGE_REASON_VERSION_1, reason_of(charge)};
+      sizeof reason, CLUSCTL_RESOURCE_STATE_CHANGE_REASON_VERSION_1, reason_of(dll_resource)};
   return {CLUSCTL_RESOURCE_STATE_CHANGE_REASON, bytes_of(reason)};
 }
 
-host::Hints hints_of_stop(const model::Charge& charge, const std::string& destination) {
-  const bool returns = charge.leaves_for == failover::MoveReason::Return;
+host::Hints hints_of_stop(const model::DllResource& dll_resource, const std::string& destination) {
+  const bool returns = dll_resource.leaves_for == failover::MoveReason::Return;
   return {returns ? std::uint32_t{CLUS_RESDLL_OFFLINE_RETURNING_TO_SOURCE_NODE_BECAUSE_OF_ERROR} : 0, destination};
 }
 
 bool tells_of_deletion(const host::Control& control) { return control.code == CLUSCTL_RESOURCE_DELETE; }
 
-bool may_be_posted(const host::Control& control, const model::Charge* charge) {
+bool may_be_posted(const host::Control& control, const model::DllResource* dll_resource) {
   if ((control.code & CLCTL_INTERNAL_MASK) == 0) return true;
-  return charge != nullptr && tells_of_deletion(control) && control.input.empty() &&
-         (!charge->may_run || charge->order.task == failover::Task::Terminate);
+  return dll_resource != nullptr && tells_of_deletion(control) && control.input.empty() &&
+         (!dll_resource->may_run || dll_resource->order.task == failover::Task::Terminate);
 }
 
 host::Control question_of_characteristics(Addressee addressee) {

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "host/host.hpp"
-#include "model/hosting/charges.hpp"
+#include "model/hosting/dll_resources.hpp"
 #include "model/hosting/dll_types.hpp"
 
 namespace clus::supervisor {

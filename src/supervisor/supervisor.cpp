@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "model/state/resources/dll_rows.hpp"
+#include "supervisor/cluster_supervisor.hpp"
 #include "supervisor/past_store.hpp"
-#include "supervisor/ward.hpp"
 
 namespace clus::supervisor {
 namespace {
@@ -32,17 +32,18 @@ std::string cluster_at(const std::string& key) {
 
 class Supervisor::Loop {
  public:
-  Loop(model::Context context, Settings settings) : desk_(context, std::move(settings)), thread_([this] { run(); }) {}
+  Loop(model::Context context, Settings settings)
+      : dispatcher_(context, std::move(settings)), thread_([this] { run(); }) {}
 
   ~Loop() {
-    desk_.post([this] { end_ = Steady::now() + kLastWords; });
+    dispatcher_.post([this] { end_ = Steady::now() + kLastWords; });
     thread_.join();
   }
 
   void order(const std::string& cluster_id, const std::string& resource_id, failover::Task task, Told done,
              Told fails) {
-    desk_.post([this, cluster_id, resource_id, task, done = std::move(done), fails = std::move(fails)] {
-      ward_of(cluster_id).order(resource_id, task, done, fails);
+    dispatcher_.post([this, cluster_id, resource_id, task, done = std::move(done), fails = std::move(fails)] {
+      supervisor_of(cluster_id).order(resource_id, task, done, fails);
     });
   }
 
@@ -50,39 +51,41 @@ class Supervisor::Loop {
   // What was posted may rest on a change, so all changes up to then are followed first.
   void run() {
     while (!has_ended()) {
-      const std::deque<Desk::Work> posted = desk_.take_posted();
+      const std::deque<Dispatcher::Work> posted = dispatcher_.take_posted();
       if (!follow_changes(0)) read_all();
-      for (const Desk::Work& work : posted) work();
+      for (const Dispatcher::Work& work : posted) work();
       tidy();
-      desk_.flush();
+      dispatcher_.flush();
       const Millis wait_ms = settle();
-      if (desk_.watch() == nullptr)
+      if (dispatcher_.watch() == nullptr)
         std::this_thread::sleep_for(std::chrono::milliseconds(kRound_ms));
       else if (posted.empty() && !follow_changes(wait_ms))
-        desk_.set_watch(nullptr);
+        dispatcher_.set_watch(nullptr);
     }
     leave();
   }
 
   bool has_ended() const {
     const auto is_idle = [](const auto& each) { return each.second->is_idle(); };
-    return end_ && (Steady::now() >= *end_ || std::all_of(wards_.begin(), wards_.end(), is_idle));
+    return end_ && (Steady::now() >= *end_ || std::all_of(clusters_.begin(), clusters_.end(), is_idle));
   }
 
-  Ward& ward_of(const std::string& cluster_id) {
-    auto& ward = wards_[cluster_id];
-    if (!ward) ward = std::make_shared<Ward>(desk_, cluster_id);
-    return *ward;
+  ClusterSupervisor& supervisor_of(const std::string& cluster_id) {
+    auto& cluster_supervisor = clusters_[cluster_id];
+    if (!cluster_supervisor) cluster_supervisor = std::make_shared<ClusterSupervisor>(dispatcher_, cluster_id);
+    return *cluster_supervisor;
   }
 
   // ---- reading ----
 
-  model::Context context_of(PastStore& past) const { return {past, desk_.context.random, desk_.context.clock}; }
+  model::Context context_of(PastStore& past) const {
+    return {past, dispatcher_.context.random, dispatcher_.context.clock};
+  }
 
   // Returns whether it has come to the end of the changes.
   bool follow_changes(Millis wait_ms) {
-    for (int count = 0; desk_.watch() != nullptr && count < kMostBehind; ++count) {
-      const auto batch = desk_.watch()->next(std::exchange(wait_ms, 0));
+    for (int count = 0; dispatcher_.watch() != nullptr && count < kMostBehind; ++count) {
+      const auto batch = dispatcher_.watch()->next(std::exchange(wait_ms, 0));
       if (!batch) return batch.error() == Error::WaitTimeout;
       std::map<std::string, std::vector<store::Event>> changes;
       for (const store::Event& event : batch->events)
@@ -100,9 +103,9 @@ class Supervisor::Loop {
       return event.kv.key == row || event.kv.key.starts_with(types);
     });
     if (may_have_new_types) adopt(id);
-    if (!may_have_new_types && !wards_.contains(id)) return true;
-    PastStore past(desk_.context.store, revision);
-    if (!take(id, model::read_charges(context_of(past), id, desk_.settings.reach(), events))) return false;
+    if (!may_have_new_types && !clusters_.contains(id)) return true;
+    PastStore past(dispatcher_.context.store, revision);
+    if (!take(id, model::read_dll_resources(context_of(past), id, dispatcher_.settings.reach(), events))) return false;
     const std::string calls = model::prefix_of_dll_calls(id);
     for (const store::Event& event : events)
       if (event.kv.key.starts_with(calls)) take_call(id, event.kv);
@@ -111,71 +114,71 @@ class Supervisor::Loop {
 
   // At the start, and when the changes cannot be followed.
   void read_all() {
-    desk_.set_watch(nullptr);
-    store::Store& store = desk_.context.store;
+    dispatcher_.set_watch(nullptr);
+    store::Store& store = dispatcher_.context.store;
     const auto rows = store.range(store::below(std::string(model::keys::kClusters)));
     if (!rows) return;
     PastStore past(store, rows->revision);
     std::set<std::string> ids;
     for (const store::Kv& row : rows->kvs) ids.insert(cluster_at(row.key));
-    for (const auto& [id, ward] : wards_) ids.insert(id);
+    for (const auto& [id, cluster_supervisor] : clusters_) ids.insert(id);
     for (const std::string& id : ids) {
       adopt(id);
       const auto calls = past.range(store::below(model::prefix_of_dll_calls(id)));
-      if (!calls || !take(id, model::read_charges(context_of(past), id, desk_.settings.reach()))) return;
+      if (!calls || !take(id, model::read_dll_resources(context_of(past), id, dispatcher_.settings.reach()))) return;
       for (const store::Kv& call : calls->kvs) take_call(id, call);
     }
     const store::Bytes all(1, '\0');
-    if (auto watch = store.watch(all, all, rows->revision + 1)) desk_.set_watch(*std::move(watch));
+    if (auto watch = store.watch(all, all, rows->revision + 1)) dispatcher_.set_watch(*std::move(watch));
   }
 
   // A cluster that is damaged does not hold up the others.
-  bool take(const std::string& cluster_id, const Result<model::Charges>& charges) {
-    if (!charges) return charges.error() == Error::DatabaseCorrupt;
-    if (wards_.contains(cluster_id) || (charges->setting && !charges->setting->types.empty()))
-      ward_of(cluster_id).follow(*charges);
+  bool take(const std::string& cluster_id, const Result<model::DllResources>& dll_resources) {
+    if (!dll_resources) return dll_resources.error() == Error::DatabaseCorrupt;
+    if (clusters_.contains(cluster_id) || (dll_resources->setting && !dll_resources->setting->types.empty()))
+      supervisor_of(cluster_id).follow(*dll_resources);
     return true;
   }
 
   void take_call(const std::string& cluster_id, const store::Kv& kv) {
     const auto call = model::call_in(model::decode(kv.value).value_or(model::Record{}));
-    if (call && wards_.contains(cluster_id)) ward_of(cluster_id).take_call(kv.key, *call);
+    if (call && clusters_.contains(cluster_id)) supervisor_of(cluster_id).take_call(kv.key, *call);
   }
 
   // ---- writing ----
 
   // A released library registers a type without a look at what is offered.
   void adopt(const std::string& cluster_id) {
-    if (!desk_.settings.plays_all_nodes()) return;
-    desk_.write([this, cluster_id] {
-      return hand_to_dlls(desk_.context, cluster_id, desk_.settings.offer, model::MissingTypes::Stay);
+    if (!dispatcher_.settings.plays_all_nodes()) return;
+    dispatcher_.write([this, cluster_id] {
+      return hand_to_dlls(dispatcher_.context, cluster_id, dispatcher_.settings.offer, model::MissingTypes::Stay);
     });
   }
 
   void tidy() {
     if (Steady::now() < next_tidy_) return;
     next_tidy_ = Steady::now() + std::chrono::milliseconds(kRound_ms);
-    for (const auto& [id, ward] : wards_) ward->tidy();
-    std::erase_if(wards_, [](const auto& each) { return each.second->is_over(); });
+    for (const auto& [id, cluster_supervisor] : clusters_) cluster_supervisor->tidy();
+    std::erase_if(clusters_, [](const auto& each) { return each.second->is_over(); });
   }
 
   // A restart must not wait until a program looks. Returns how long there is nothing to do.
   Millis settle() {
     Millis wait_ms = kRound_ms;
-    if (!desk_.settings.settle) return wait_ms;
-    for (const auto& [id, ward] : wards_)
-      if (const Millis due_ms = desk_.settings.settle(id); due_ms != 0)
-        wait_ms = std::clamp<Millis>(due_ms - desk_.context.clock.now(), 1, wait_ms);
+    if (!dispatcher_.settings.settle) return wait_ms;
+    for (const auto& [id, cluster_supervisor] : clusters_)
+      if (const Millis due_ms = dispatcher_.settings.settle(id); due_ms != 0)
+        wait_ms = std::clamp<Millis>(due_ms - dispatcher_.context.clock.now(), 1, wait_ms);
     return wait_ms;
   }
 
   // Each host may take its time to end, so all end at once.
   void leave() {
     std::vector<std::shared_ptr<Process>> processes;
-    for (const auto& [id, ward] : wards_) {
-      if (desk_.settings.plays_all_nodes())
-        (void)supervisor_has_left(desk_.context, id, desk_.settings.offer.supervisor);
-      for (auto& process : ward->processes()) processes.push_back(std::move(process));
+    for (const auto& [id, cluster_supervisor] : clusters_) {
+      if (dispatcher_.settings.plays_all_nodes())
+        (void)supervisor_has_left(dispatcher_.context, id, dispatcher_.settings.offer.supervisor);
+      for (auto& process : cluster_supervisor->processes()) processes.push_back(std::move(process));
     }
     std::vector<std::thread> endings;
     endings.reserve(processes.size());
@@ -183,8 +186,8 @@ class Supervisor::Loop {
     for (std::thread& each : endings) each.join();
   }
 
-  Desk desk_;
-  std::map<std::string, std::shared_ptr<Ward>> wards_;  // of the clusters that have resource DLLs
+  Dispatcher dispatcher_;
+  std::map<std::string, std::shared_ptr<ClusterSupervisor>> clusters_;  // of the clusters that have resource DLLs
   Steady::time_point next_tidy_{};
   std::optional<Steady::time_point> end_{};
   std::thread thread_;

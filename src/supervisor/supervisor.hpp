@@ -1,7 +1,7 @@
 #pragma once
 // Runs the hosts of resource DLLs for the clusters of a store. docs/guides/resource-dlls.md
 //
-//   store --- each change, in order ---> supervisor --> ward of a cluster --> seat of a resource --> host --> DLL
+//   store --- each change, in order ---> supervisor --> cluster supervisor --> resource proxy --> host --> DLL
 //     ^------------ reports, and replies to control codes -----------'
 //
 // All of it runs in one thread, which never waits for a DLL. That thread reads each change as of its own revision. So a

@@ -7,7 +7,7 @@
 #include "../files.hpp"
 #include "engine/stored_faults.hpp"
 #include "faults/conditions.hpp"
-#include "model/hosting/charges.hpp"
+#include "model/hosting/dll_resources.hpp"
 #include "model/hosting/dll_types.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/reports.hpp"
@@ -65,9 +65,10 @@ class SharedOrders : public testing::TestWithParam<std::string> {
   }
 
   void report(Error status) {
-    const auto found = model::read_charges(engine_->model(), cluster_id_, model::Reach::AllClusters);
-    ASSERT_TRUE(found && found->charges.at(app_)->order.is_open());
-    ASSERT_TRUE(model::report(engine_->model(), cluster_id_, app_, {found->charges.at(app_)->order.number, status}));
+    const auto found = model::read_dll_resources(engine_->model(), cluster_id_, model::Reach::AllClusters);
+    ASSERT_TRUE(found && found->dll_resources.at(app_)->order.is_open());
+    ASSERT_TRUE(
+        model::report(engine_->model(), cluster_id_, app_, {found->dll_resources.at(app_)->order.number, status}));
   }
 
   static inline int made_ = 0;

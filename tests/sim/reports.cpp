@@ -11,7 +11,7 @@
 #include "model/faults/faults.hpp"
 #include "model/groups/drain.hpp"
 #include "model/groups/groups.hpp"
-#include "model/hosting/charges.hpp"
+#include "model/hosting/dll_resources.hpp"
 #include "model/hosting/dll_types.hpp"
 #include "model/hosting/reports.hpp"
 #include "model/keys.hpp"
@@ -143,10 +143,10 @@ class ReportsRun {
   // ---- between the store and the runners ----
 
   std::vector<OpenOrder> open_orders() {
-    const model::Charges found = *model::read_charges(context(), id_, model::Reach::AllClusters);
+    const model::DllResources found = *model::read_dll_resources(context(), id_, model::Reach::AllClusters);
     std::vector<OpenOrder> orders;
-    for (const auto& [id, charge] : found.charges)
-      if (charge->order.is_open() && !charge->is_held_back) orders.push_back({id, charge->order});
+    for (const auto& [id, dll_resource] : found.dll_resources)
+      if (dll_resource->order.is_open() && !dll_resource->is_held_back) orders.push_back({id, dll_resource->order});
     return orders;
   }
 

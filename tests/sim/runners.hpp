@@ -1,5 +1,5 @@
 #pragma once
-// A runner on each node, with its own truth of what runs there. It learns of the cluster only by its charges, and by
+// A runner on each node, with its own truth of what runs there. It learns of the cluster only by its DLL resources, and by
 // the loss of its node. It reads late or never, and its work fails or hangs. Its reports come late, twice or never.
 #include <functional>
 #include <map>
@@ -45,7 +45,7 @@ class Runners {
   // A node that is lost ends all that it ran, and its runner forgets what it has read. Reports on their way still arrive.
   void set_up(failover::NodeNumber node, bool is_up);
 
-  // A supervisor ends what has no charge any more.
+  // A supervisor ends what has no DLL resource any more.
   void drop(const std::string& resource_id);
 
   // Tells the runner that there is something to read.

@@ -2,7 +2,7 @@
 if(WIN32 OR NOT TARGET clusctl)
   return()
 endif()
-clus_test(supervisor_tests SOURCES ward_test.cpp USES clus_supervisor clus_model clus_public)
+clus_test(supervisor_tests SOURCES cluster_supervisor_test.cpp USES clus_supervisor clus_model clus_public)
 
 find_package(Threads REQUIRED)
 add_library(diary_resource MODULE diary_resource.c)

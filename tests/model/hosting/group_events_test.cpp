@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "many_groups.hpp"
-#include "model/hosting/charges.hpp"
+#include "model/hosting/dll_resources.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/standing.hpp"
 #include "real_cluster.hpp"
@@ -187,9 +187,9 @@ TEST_F(GroupEvents, a_supervisor_has_no_node_for_a_group_whose_loss_is_in_the_ba
   add_groups(12);
   ASSERT_TRUE(hand_to_dlls(program(), cluster_, {"supervisor", {{kType}}}, MissingTypes::Stay));
   kill_in([&](Context by) { return take_nodes_down(by, cluster_, {1}); });
-  const Charges found = *read_charges(context_, cluster_, Reach::AllClusters);
-  ASSERT_EQ(found.charges.size(), groups_.size());
-  for (const auto& [id, charge] : found.charges) EXPECT_EQ(charge->node, 0U);
+  const DllResources found = *read_dll_resources(context_, cluster_, Reach::AllClusters);
+  ASSERT_EQ(found.dll_resources.size(), groups_.size());
+  for (const auto& [id, dll_resource] : found.dll_resources) EXPECT_EQ(dll_resource->node, 0U);
   pass(0);
   EXPECT_EQ(released_stage(), Stage::Formed) << "as it was before";
 }

@@ -1,7 +1,7 @@
 #pragma once
 // The resource App is run by a resource DLL, whose supervisor is the test. It has its first order, to start.
 #include "hosted.hpp"
-#include "model/hosting/charges.hpp"
+#include "model/hosting/dll_resources.hpp"
 #include "model/hosting/dll_types.hpp"
 #include "model/hosting/reports.hpp"
 
@@ -17,7 +17,9 @@ class Supervised : public Hosted {
   }
 
   // Returns the last order of App, as its supervisor reads it.
-  failover::Order order() { return read_charges(context_, cluster_, Reach::AllClusters)->charges.at(app_)->order; }
+  failover::Order order() {
+    return read_dll_resources(context_, cluster_, Reach::AllClusters)->dll_resources.at(app_)->order;
+  }
 
   Error say(std::uint32_t number, Error status = Error::None, const std::string& why = {}) {
     return report(context_, cluster_, app_, {number, status, why}).error();

@@ -1,4 +1,4 @@
-#include "model/hosting/charges.hpp"
+#include "model/hosting/dll_resources.hpp"
 
 #include <set>
 
@@ -19,24 +19,24 @@ namespace {
 
 constexpr char kInitialized[] = "Initialized";
 
-// Reads the charges of one cluster within a transaction over its scope.
-class ChargeReader {
+// Reads the DLL resources of one cluster within a transaction over its scope.
+class DllResourceReader {
  public:
-  ChargeReader(Transaction& tx, const std::string& cluster_id, Reach reach) : tx_(tx), cluster_id_(cluster_id) {
+  DllResourceReader(Transaction& tx, const std::string& cluster_id, Reach reach) : tx_(tx), cluster_id_(cluster_id) {
     const auto cluster = standing_cluster(tx, cluster_id);
     if (cluster && (reach == Reach::AllClusters || is_real(*cluster))) types_ = cluster->list(kDllTypes);
   }
 
-  Charges all() {
-    Charges found{Setting{}};
+  DllResources all() {
+    DllResources found{Setting{}};
     if (types_.empty()) return found;
     found.setting = Setting{record(keys::reg(cluster_id_, "")).text("ClusterName"), types_, nodes()};
     for (const auto& [at, key] : resources_of_types(tx_, cluster_id_, types_))
-      if (auto charge = charge_of(key)) found.charges.emplace(key.name, std::move(charge));
+      if (auto dll_resource = dll_resource_of(key)) found.dll_resources.emplace(key.name, std::move(dll_resource));
     return found;
   }
 
-  Charges after(const std::vector<store::Event>& changes) {
+  DllResources after(const std::vector<store::Event>& changes) {
     if (types_.empty()) return all();
     std::set<std::string> ids;
     for (const store::Event& change : changes) {
@@ -44,8 +44,9 @@ class ChargeReader {
       add_concerned(change.kv, ids);
       if (change.before) add_concerned(*change.before, ids);
     }
-    Charges found;
-    for (const std::string& id : ids) found.charges.emplace(id, charge_of(record(keys::reg_resource(cluster_id_, id))));
+    DllResources found;
+    for (const std::string& id : ids)
+      found.dll_resources.emplace(id, dll_resource_of(record(keys::reg_resource(cluster_id_, id))));
     return found;
   }
 
@@ -86,7 +87,7 @@ class ChargeReader {
     return found;
   }
 
-  std::optional<Charge> charge_of(const Record& key) {
+  std::optional<DllResource> dll_resource_of(const Record& key) {
     if (!is_among(types_, key.text("Type"))) return std::nullopt;
     const Record row = record(keys::run_resource(cluster_id_, key.name));
     failover::Resource resource;
@@ -94,29 +95,30 @@ class ChargeReader {
     read_running(resource, row);
     const Errand errand = read_order(resource, row);
 
-    Charge charge{.name = resource.name, .type = resource.type, .group_id = row.text(value::kGroup)};
-    charge.group_name = record(keys::reg_group(cluster_id_, charge.group_id)).text("Name");
+    DllResource dll_resource{.name = resource.name, .type = resource.type, .group_id = row.text(value::kGroup)};
+    dll_resource.group_name = record(keys::reg_group(cluster_id_, dll_resource.group_id)).text("Name");
     for (const std::string& id : DependencyGraph(tx_, cluster_id_, kResourceDependencies).providers(key.name))
-      charge.providers[id] = record(keys::reg_resource(cluster_id_, id)).text("Name");
-    charge.possible = resource.possible;
-    charge.is_separate = key.number("SeparateMonitor") != 0;
-    charge.is_initialized = row.number(kInitialized) != 0;
-    charge.intervals = poll_intervals(tx_, cluster_id_, key);
-    charge.pending_ms = resource.pending_limit_ms;
-    charge.deadlock_ms = resource.deadlock_limit_ms;
-    charge.order = {resource.order.number};
+      dll_resource.providers[id] = record(keys::reg_resource(cluster_id_, id)).text("Name");
+    dll_resource.possible = resource.possible;
+    dll_resource.is_separate = key.number("SeparateMonitor") != 0;
+    dll_resource.is_initialized = row.number(kInitialized) != 0;
+    dll_resource.intervals = poll_intervals(tx_, cluster_id_, key);
+    dll_resource.pending_ms = resource.pending_limit_ms;
+    dll_resource.deadlock_ms = resource.deadlock_limit_ms;
+    dll_resource.order = {resource.order.number};
 
     const failover::Place place =
-        Backlog(tx_, cluster_id_).place_of(charge.group_id, record(keys::run_group(cluster_id_, charge.group_id)));
-    if (!runs_on(place, place.owner())) return charge;
-    charge.node = place.owner();
-    charge.destination = place.target();
-    if (place.is_moving()) charge.leaves_for = place.memory().reason;
-    charge.order = resource.order;
-    charge.is_held_back = errand.pledge.at_ms != 0;
-    charge.is_online = resource.state == ResourceState::Online;
-    charge.may_run = failover::is_active(resource);
-    return charge;
+        Backlog(tx_, cluster_id_)
+            .place_of(dll_resource.group_id, record(keys::run_group(cluster_id_, dll_resource.group_id)));
+    if (!runs_on(place, place.owner())) return dll_resource;
+    dll_resource.node = place.owner();
+    dll_resource.destination = place.target();
+    if (place.is_moving()) dll_resource.leaves_for = place.memory().reason;
+    dll_resource.order = resource.order;
+    dll_resource.is_held_back = errand.pledge.at_ms != 0;
+    dll_resource.is_online = resource.state == ResourceState::Online;
+    dll_resource.may_run = failover::is_active(resource);
+    return dll_resource;
   }
 
   Transaction& tx_;
@@ -126,15 +128,16 @@ class ChargeReader {
 
 }  // namespace
 
-Result<Charges> read_charges(Context context, const std::string& cluster_id, Reach reach) {
-  return look<Charges>(context, cluster_id,
-                       [&](Transaction& tx) -> Result<Charges> { return ChargeReader(tx, cluster_id, reach).all(); });
+Result<DllResources> read_dll_resources(Context context, const std::string& cluster_id, Reach reach) {
+  return look<DllResources>(context, cluster_id, [&](Transaction& tx) -> Result<DllResources> {
+    return DllResourceReader(tx, cluster_id, reach).all();
+  });
 }
 
-Result<Charges> read_charges(Context context, const std::string& cluster_id, Reach reach,
-                             const std::vector<store::Event>& changes) {
-  return look<Charges>(context, cluster_id, [&](Transaction& tx) -> Result<Charges> {
-    return ChargeReader(tx, cluster_id, reach).after(changes);
+Result<DllResources> read_dll_resources(Context context, const std::string& cluster_id, Reach reach,
+                                        const std::vector<store::Event>& changes) {
+  return look<DllResources>(context, cluster_id, [&](Transaction& tx) -> Result<DllResources> {
+    return DllResourceReader(tx, cluster_id, reach).after(changes);
   });
 }
 

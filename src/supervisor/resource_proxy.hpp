@@ -19,7 +19,7 @@
 
 namespace clus::supervisor {
 
-class Seat : public std::enable_shared_from_this<Seat> {
+class ResourceProxy : public std::enable_shared_from_this<ResourceProxy> {
  public:
   using Told = std::function<void(const host::Answer&)>;
   using Replied = std::function<void(const model::DllReply&)>;
@@ -33,10 +33,11 @@ class Seat : public std::enable_shared_from_this<Seat> {
   };
 
   // `initialized` is called once the DLL has got CLUSCTL_RESOURCE_INITIALIZE.
-  Seat(Desk& desk, Hosts& hosts, std::string id, model::Charge charge, std::function<void()> initialized);
+  ResourceProxy(Dispatcher& dispatcher, Hosts& hosts, std::string id, model::DllResource dll_resource,
+                std::function<void()> initialized);
 
   // These four take effect at the next tend().
-  void follow(model::Charge charge, Place place);
+  void follow(model::DllResource dll_resource, Place place);
   void leave();  // the resource is gone
   void order(failover::Task task, Told done, Told fails);
   void control(host::Control control, Replied replied = {});
@@ -44,7 +45,7 @@ class Seat : public std::enable_shared_from_this<Seat> {
   void tend();
   void fail(const Process& process, const host::Answer& answer);  // as its host says
 
-  const model::Charge& charge() const { return charge_; }
+  const model::DllResource& dll_resource() const { return dll_resource_; }
   bool runs() const { return runs_; }
   bool is_gone() const { return is_gone_; }
   bool has_order() const { return order_ || orders_in_host_ > 0; }
@@ -76,10 +77,10 @@ class Seat : public std::enable_shared_from_this<Seat> {
   void terminate();
   void lose(const host::Answer& failure);
 
-  Desk& desk_;
+  Dispatcher& dispatcher_;
   Hosts& hosts_;
   const std::string id_;
-  model::Charge charge_;
+  model::DllResource dll_resource_;
   Place place_;
   std::function<void()> initialized_;  // null once it is called
 

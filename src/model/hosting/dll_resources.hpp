@@ -1,5 +1,5 @@
 #pragma once
-// A cluster as the supervisor of resource DLLs sees it. A charge is a resource that a DLL runs.
+// A cluster as the supervisor of resource DLLs sees it.
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -12,7 +12,7 @@
 
 namespace clus::model {
 
-struct Charge {
+struct DllResource {
   std::string name{}, type{};
   std::string group_id{}, group_name{};
   std::map<std::string, std::string> providers{};  // their names, by their ids
@@ -31,7 +31,7 @@ struct Charge {
   bool may_run = false;  // it is online, pending or stuck
 };
 
-// What all charges of a cluster share.
+// What all DLL resources of a cluster share.
 struct Setting {
   struct Node {
     std::string name;
@@ -42,20 +42,21 @@ struct Setting {
   std::map<failover::NodeNumber, Node> nodes{};
 };
 
-struct Charges {
-  std::optional<Setting> setting{};                        // with it, `charges` has all that there are
-  std::map<std::string, std::optional<Charge>> charges{};  // by their ids; nothing: it is gone, or is no charge
+struct DllResources {
+  std::optional<Setting> setting{};  // with it, `dll_resources` has all that there are
+  std::map<std::string, std::optional<DllResource>>
+      dll_resources{};  // by their ids; nothing: it is gone, or is no DLL resource
 };
 
 // Every user of a machine may write anything into the simulated clusters of its site. So root's supervisor takes them
 // for clusters without DLLs.
 enum class Reach { AllClusters, RealClusters };
 
-Result<Charges> read_charges(Context context, const std::string& cluster_id, Reach reach);
+Result<DllResources> read_dll_resources(Context context, const std::string& cluster_id, Reach reach);
 
 // Reads only what these changes may have changed.
-Result<Charges> read_charges(Context context, const std::string& cluster_id, Reach reach,
-                             const std::vector<store::Event>& changes);
+Result<DllResources> read_dll_resources(Context context, const std::string& cluster_id, Reach reach,
+                                        const std::vector<store::Event>& changes);
 
 // Moves the deadline of an order on which a host still works. Nothing changes if the order has ended.
 Status prolong_order(Context context, const std::string& cluster_id, const std::string& resource_id,

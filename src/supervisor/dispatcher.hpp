@@ -14,11 +14,12 @@
 
 namespace clus::supervisor {
 
-class Desk {
+class Dispatcher {
  public:
   using Work = std::function<void()>;
 
-  Desk(model::Context its_context, Settings its_settings) : context(its_context), settings(std::move(its_settings)) {}
+  Dispatcher(model::Context its_context, Settings its_settings)
+      : context(its_context), settings(std::move(its_settings)) {}
 
   // From any thread.
   void post(Work work) {

@@ -1,4 +1,4 @@
-#include "supervisor/seat.hpp"
+#include "supervisor/resource_proxy.hpp"
 
 #include <utility>
 
@@ -6,65 +6,70 @@ namespace clus::supervisor {
 
 using failover::Task;
 
-Seat::Seat(Desk& desk, Hosts& hosts, std::string id, model::Charge charge, std::function<void()> initialized)
-    : desk_(desk),
+ResourceProxy::ResourceProxy(Dispatcher& dispatcher, Hosts& hosts, std::string id, model::DllResource dll_resource,
+                             std::function<void()> initialized)
+    : dispatcher_(dispatcher),
       hosts_(hosts),
       id_(std::move(id)),
-      charge_(std::move(charge)),
+      dll_resource_(std::move(dll_resource)),
       initialized_(std::move(initialized)) {}
 
-void Seat::follow(model::Charge charge, Place place) {
+void ResourceProxy::follow(model::DllResource dll_resource, Place place) {
   const host::Resource before = described();
   if (place.node != place_.node) is_due_to_open_ = place.node != 0;
-  charge_ = std::move(charge);
+  dll_resource_ = std::move(dll_resource);
   place_ = std::move(place);
   is_gone_ = false;
   if (process_ && described() != before) process_->host->update(id_, described());
 }
 
-void Seat::leave() {
-  charge_.order = {};
-  charge_.is_online = charge_.may_run = false;
+void ResourceProxy::leave() {
+  dll_resource_.order = {};
+  dll_resource_.is_online = dll_resource_.may_run = false;
   place_ = {};
   is_gone_ = true;
 }
 
-void Seat::order(Task task, Told done, Told fails) { order_ = Order{task, std::move(done), std::move(fails)}; }
+void ResourceProxy::order(Task task, Told done, Told fails) { order_ = Order{task, std::move(done), std::move(fails)}; }
 
-void Seat::control(host::Control control, Replied replied) {
+void ResourceProxy::control(host::Control control, Replied replied) {
   controls_.push_back({std::move(control), std::move(replied)});
 }
 
 // Returns what takes an answer of the host back to the supervisor's thread.
-host::Host::Done Seat::then(Told told) {
+host::Host::Done ResourceProxy::then(Told told) {
   ++calls_in_host_;
-  return [&desk = desk_, weak = weak_from_this(), told = std::move(told)](const host::Answer& answer) {
-    desk.post([weak, told, answer] {
-      const auto seat = weak.lock();
-      if (!seat) return;
-      --seat->calls_in_host_;
+  return [&dispatcher = dispatcher_, weak = weak_from_this(), told = std::move(told)](const host::Answer& answer) {
+    dispatcher.post([weak, told, answer] {
+      const auto proxy = weak.lock();
+      if (!proxy) return;
+      --proxy->calls_in_host_;
       if (told) told(answer);
-      seat->tend();
+      proxy->tend();
     });
   };
 }
 
-host::Resource Seat::described() const {
-  return {charge_.name,       charge_.type,       charge_.intervals.looks_alive_ms, charge_.intervals.is_alive_ms,
-          charge_.pending_ms, charge_.deadlock_ms};
+host::Resource ResourceProxy::described() const {
+  return {dll_resource_.name,
+          dll_resource_.type,
+          dll_resource_.intervals.looks_alive_ms,
+          dll_resource_.intervals.is_alive_ms,
+          dll_resource_.pending_ms,
+          dll_resource_.deadlock_ms};
 }
 
-bool Seat::is_misplaced() {
+bool ResourceProxy::is_misplaced() {
   if (runs_ || orders_in_host_ > 0) return false;
-  if (process_->node != place_.node || process_->is_separate != charge_.is_separate) return true;
-  return (order_ || !controls_.empty()) && !hosts_.is_wanted(*process_, charge_.type);
+  if (process_->node != place_.node || process_->is_separate != dll_resource_.is_separate) return true;
+  return (order_ || !controls_.empty()) && !hosts_.is_wanted(*process_, dll_resource_.type);
 }
 
-void Seat::tend() {
+void ResourceProxy::tend() {
   if (is_busy_) return;
   if (process_ && process_->end()) {
     if (calls_in_host_ > 0) return;  // their answers are on the way
-    missed_close_ = desk_.settings.plays_all_nodes();
+    missed_close_ = dispatcher_.settings.plays_all_nodes();
     lose({host::kHostEnded, *std::exchange(process_, {})->end()});
   }
   if (!process_) return tend_closed();
@@ -78,7 +83,7 @@ void Seat::tend() {
 
 // ---- opening and closing --------------------------------------------------------------------------------------------
 
-void Seat::tend_closed() {
+void ResourceProxy::tend_closed() {
   if (order_ && order_->task != Task::Start) std::exchange(order_, {})->done({});
   if (!is_due_to_open_ && !order_ && controls_.empty()) return;
   if (place_.node == 0)
@@ -87,13 +92,13 @@ void Seat::tend_closed() {
     open();
 }
 
-void Seat::open() {
+void ResourceProxy::open() {
   is_due_to_open_ = false;
-  auto found = hosts_.find(place_.node, place_.node_name, charge_.type, charge_.is_separate);
+  auto found = hosts_.find(place_.node, place_.node_name, dll_resource_.type, dll_resource_.is_separate);
   if (!found) return refuse_all({found.error(), std::string(cause::kept_for(found.error()))});
   process_ = *std::move(found);
   is_busy_ = true;
-  process_->host->open(id_, described(), then([this, name = charge_.name](const host::Answer& answer) {
+  process_->host->open(id_, described(), then([this, name = dll_resource_.name](const host::Answer& answer) {
                          if (answer.status == Error::None) return introduce();
                          fail_to_open(name, answer);
                        }));
@@ -101,21 +106,21 @@ void Seat::open() {
 
 // Simulated nodes share one computer. There the hosts of other nodes can keep alive what the DLL took in a host that
 // has ended, such as a named semaphore, so Open gets a second try without them.
-void Seat::fail_to_open(const std::string& name, const host::Answer& answer) {
+void ResourceProxy::fail_to_open(const std::string& name, const host::Answer& answer) {
   is_busy_ = false;
   const std::string file = process_->file;
   const failover::NodeNumber node = std::exchange(process_, {})->node;
-  is_due_to_open_ = name != charge_.name || node != place_.node;  // that may be why
+  is_due_to_open_ = name != dll_resource_.name || node != place_.node;  // that may be why
   if (!is_due_to_open_ && std::exchange(missed_close_, false)) is_due_to_open_ = hosts_.end_unused(file);
   if (is_due_to_open_) return;
-  if (!order_) desk_.warn(place_.node_name + ": " + answer.why);
+  if (!order_) dispatcher_.warn(place_.node_name + ": " + answer.why);
   refuse_all(answer);
 }
 
-void Seat::introduce() {
+void ResourceProxy::introduce() {
   missed_close_ = false;
   host::Host& host = *process_->host;
-  if (!charge_.is_initialized && initialized_)
+  if (!dll_resource_.is_initialized && initialized_)
     host.control(id_, notice_of_creation(), then([this](const host::Answer&) { std::exchange(initialized_, {})(); }));
   const auto learn = [this](const host::Answer& answer) {
     asks_for_reasons_ = asks_for_reasons(answer);
@@ -124,18 +129,19 @@ void Seat::introduce() {
   };
   host.control(id_, question_of_characteristics(Addressee::Resource), then([this, learn](const host::Answer& answer) {
                  if (answer.status != Error::InvalidFunction) return learn(answer);
-                 process_->host->type_control(charge_.type, question_of_characteristics(Addressee::Type), then(learn));
+                 process_->host->type_control(dll_resource_.type, question_of_characteristics(Addressee::Type),
+                                              then(learn));
                }));
 }
 
-void Seat::refuse_all(const host::Answer& refusal) {
+void ResourceProxy::refuse_all(const host::Answer& refusal) {
   is_due_to_open_ = false;
   for (const Question& each : std::exchange(controls_, {}))
     if (each.replied) each.replied({false, refusal.status, refusal.why});
   if (order_ && order_->task == Task::Start) std::exchange(order_, {})->done(refusal);
 }
 
-void Seat::close() {
+void ResourceProxy::close() {
   if (is_gone_) pass_controls();
   is_busy_ = true;
   process_->host->close(id_, then([this](const host::Answer&) {
@@ -148,8 +154,9 @@ void Seat::close() {
 // ---- while it is open -----------------------------------------------------------------------------------------------
 
 // On a machine the order to terminate takes the way through the runner, so a DELETE may be here before it.
-void Seat::pass_controls() {
-  const bool is_ending = (runs_ || has_order()) && charge_.order.task == Task::Terminate && !charge_.is_held_back;
+void ResourceProxy::pass_controls() {
+  const bool is_ending =
+      (runs_ || has_order()) && dll_resource_.order.task == Task::Terminate && !dll_resource_.is_held_back;
   for (Question& each : std::exchange(controls_, {})) {
     if (is_ending && tells_of_deletion(each.control)) {
       controls_.push_back(std::move(each));
@@ -162,10 +169,10 @@ void Seat::pass_controls() {
   }
 }
 
-void Seat::pass_order() {
+void ResourceProxy::pass_order() {
   const Order order = *std::exchange(order_, {});
   const bool starts = order.task == Task::Start;
-  if (!starts && runs_ && asks_for_reasons_) process_->host->control(id_, notice_of_reason(charge_), then({}));
+  if (!starts && runs_ && asks_for_reasons_) process_->host->control(id_, notice_of_reason(dll_resource_), then({}));
   fails_ = {};
   ++orders_in_host_;
   auto done = then([this, order, starts](const host::Answer& answer) {
@@ -177,11 +184,11 @@ void Seat::pass_order() {
   if (starts)
     process_->host->online(id_, std::move(done));
   else
-    process_->host->offline(id_, std::move(done), hints_of_stop(charge_, place_.destination));
+    process_->host->offline(id_, std::move(done), hints_of_stop(dll_resource_, place_.destination));
 }
 
 // It cannot fail: a host ends if Terminate does not return.
-void Seat::terminate() {
+void ResourceProxy::terminate() {
   is_busy_ = true;
   fails_ = {};
   ++orders_in_host_;
@@ -193,18 +200,18 @@ void Seat::terminate() {
                               }));
   };
   if (runs_ && asks_for_reasons_ && calls_in_host_ == 0)
-    process_->host->control(id_, notice_of_reason(charge_), then(send));
+    process_->host->control(id_, notice_of_reason(dll_resource_), then(send));
   else
     send({});
 }
 
-void Seat::fail(const Process& process, const host::Answer& answer) {
+void ResourceProxy::fail(const Process& process, const host::Answer& answer) {
   if (&process != process_.get()) return;
   lose(answer);
   tend();
 }
 
-void Seat::lose(const host::Answer& failure) {
+void ResourceProxy::lose(const host::Answer& failure) {
   if (std::exchange(runs_, false) && fails_) fails_(failure);
 }
 

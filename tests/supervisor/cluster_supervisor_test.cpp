@@ -1,5 +1,5 @@
 // What the shared state can make of root's supervisor. No host runs: the test counts how often one is asked for.
-#include "supervisor/ward.hpp"
+#include "supervisor/cluster_supervisor.hpp"
 
 #include "../model/hosting/real_cluster.hpp"
 #include "clusapi.h"
@@ -31,12 +31,12 @@ class DllsOfRoot : public RealCluster {
       ++launches;
       return Error::FileNotFound;
     };
-    supervisor::Desk desk(context_, {.launch = launch, .machine = "N1"});
-    const auto ward = std::make_shared<supervisor::Ward>(desk, cluster_id);
-    ward->follow(*read_charges(context_, cluster_id, desk.settings.reach()));
+    supervisor::Dispatcher dispatcher(context_, {.launch = launch, .machine = "N1"});
+    const auto cluster_supervisor = std::make_shared<supervisor::ClusterSupervisor>(dispatcher, cluster_id);
+    cluster_supervisor->follow(*read_dll_resources(context_, cluster_id, dispatcher.settings.reach()));
     launches = 0;
-    ward->take_call(prefix_of_dll_calls(cluster_id) + "1", call);
-    desk.flush();
+    cluster_supervisor->take_call(prefix_of_dll_calls(cluster_id) + "1", call);
+    dispatcher.flush();
     return launches != 0;
   }
   bool reaches_resource(std::uint32_t code, const std::string& input = {}) {
@@ -54,7 +54,7 @@ TEST_F(DllsOfRoot, ASimulatedClusterReachesNone) {
   const std::string other = make(plan_of("C2", {"M1"})).cluster_id;
   hand_over(other);
   edit(keys::reg(other, "Nodes\\1"), [](Record& key) { key.set_text("NodeName", "N1"); });
-  EXPECT_EQ(read_charges(context_, other, Reach::AllClusters)->setting->nodes.at(1).name, "N1");
+  EXPECT_EQ(read_dll_resources(context_, other, Reach::AllClusters)->setting->nodes.at(1).name, "N1");
   EXPECT_FALSE(reaches_dll(other, {{}, kType, 1, kUserCode}));
   EXPECT_TRUE(reaches_dll(cluster_, {{}, kType, 1, kUserCode}));
 }
