@@ -94,7 +94,7 @@ clus_model_room(cluster
   SOURCES access_point.cpp attempt.cpp comebacks.cpp join_faults.cpp layout.cpp machine_nodes.cpp members.cpp
           name_resource.cpp node_numbers.cpp outage.cpp real_addresses.cpp real_machines.cpp upgrade.cpp view.cpp
           witness.cpp
-          laid_membership.cpp test_clock.cpp
+          declared_membership.cpp test_clock.cpp
           computers.cpp node_interfaces.cpp shutdown.cpp
   USES clus_model_groups)
 clus_model_room(properties

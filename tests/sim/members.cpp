@@ -40,7 +40,7 @@ class MembersRun {
   MembersRun(std::uint64_t seed, bool tracing)
       : world_(seed, tracing), random_(world_.random), count_(number(2, 8)), id_(form()), rows_(world_.store, id_) {
     for (std::uint32_t node = 1; node <= count_; ++node) rules_.nodes[node] = {};
-    lay_subnets();
+    declare_subnets();
     make_role();
     configure(model::keys::reg(id_, ""), [&](model::Record& root) {
       root.set_number("QuarantineThreshold", number(1, 3));
@@ -102,17 +102,17 @@ class MembersRun {
   // A node is in the subnet 10.0 if its number is even, and else in 10.1.
   static std::string subnet_of(std::uint32_t node) { return "10." + std::to_string(node % 2); }
 
-  void lay_subnets() {
-    std::vector<model::LaidNetwork> networks;
+  void declare_subnets() {
+    std::vector<model::DeclaredNetwork> networks;
     for (const std::uint32_t i : {0U, 1U})
       networks.push_back({{}, subnet_of(i), {parse_ip(subnet_of(i) + ".0.0").value(), 24}, {}});
     const auto present = model::list_cluster(context(), id_, model::list::kNetworks);
     for (const model::Listed& each : *present)
-      for (model::LaidNetwork& network : networks)
+      for (model::DeclaredNetwork& network : networks)
         if (network.name == each.name) network.id = each.id;
     for (const auto& [node, treated] : rules_.nodes)
       networks[node % 2].interfaces.push_back({name_of(node), "eth0", {}});
-    need(model::lay_networks(context(), id_, networks, {}), "no subnets");
+    need(model::declare_networks(context(), id_, networks, {}), "no subnets");
   }
 
   std::string make_resource(const std::string& name, const char* type) {
@@ -282,7 +282,7 @@ class MembersRun {
     if (!said("add" + text_of({node}), model::add_member(context(), id_, "add", name_of(node)).error())) return;
     const auto member = std::ranges::find_if(seen_.nodes, &membership::NodeFacts::is_member);
     rules_.nodes[node] = {.side = rules_.nodes[member->number].side};
-    lay_subnets();
+    declare_subnets();
     if (!said("join", model::member_up(context(), id_, "add", node))) {
       world_.check(!member->has_link, "a new node is refused");
       need(model::undo_add(context(), id_, "add"), "a join is not undone");

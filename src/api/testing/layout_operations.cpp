@@ -12,24 +12,24 @@
 namespace clus::api::testing {
 namespace {
 
-Result<model::LaidInterface> interface_in(Json json, const model::Subnet& subnet, std::size_t network) {
+Result<model::DeclaredInterface> interface_in(Json json, const model::Subnet& subnet, std::size_t network) {
   using Type = Parameter::Type;
   const Status checked = check_members(
       json, {{"node", Type::Text, true}, {"adapter", Type::Text}, {"address", Type::Text}, {"described", Type::Flag}});
   if (!checked) return checked.error();
-  model::LaidInterface laid{json.value("node", ""), json.value("adapter", model::adapter_name(network)),
-                            json.value("address", ""), json.value("described", false)};
-  if (!model::check_object_name(laid.node + " - " + laid.adapter))
-    return refuse_argument("Invalid adapter name " + quoted_name(laid.adapter) + ".");
-  if (laid.address.empty()) return laid;
-  const auto address = parse_ip(laid.address);
+  model::DeclaredInterface declared{json.value("node", ""), json.value("adapter", model::adapter_name(network)),
+                                    json.value("address", ""), json.value("described", false)};
+  if (!model::check_object_name(declared.node + " - " + declared.adapter))
+    return refuse_argument("Invalid adapter name " + quoted_name(declared.adapter) + ".");
+  if (declared.address.empty()) return declared;
+  const auto address = parse_ip(declared.address);
   if (!address || !subnet.contains(*address) || why_no_host(*address, subnet.prefix) != nullptr)
-    return refuse_argument(quoted_name(laid.address) + " is not a host address in its subnet.");
-  laid.address = ip_text(*address);
-  return laid;
+    return refuse_argument(quoted_name(declared.address) + " is not a host address in its subnet.");
+  declared.address = ip_text(*address);
+  return declared;
 }
 
-Result<model::LaidNetwork> network_in(Json json, std::size_t index) {
+Result<model::DeclaredNetwork> network_in(Json json, std::size_t index) {
   using Type = Parameter::Type;
   const Status checked = check_members(
       json,
@@ -37,26 +37,28 @@ Result<model::LaidNetwork> network_in(Json json, std::size_t index) {
   if (!checked) return checked.error();
   const auto subnet = model::parse_subnet(json.value("subnet", ""));
   if (!subnet) return refuse_argument(R"(The argument "subnet" must be ADDRESS/PREFIX, such as 10.0.0.0/24.)");
-  model::LaidNetwork network{json.value("id", ""), json.value("name", ""), *subnet, {}};
+  model::DeclaredNetwork network{json.value("id", ""), json.value("name", ""), *subnet, {}};
   if (!model::check_object_name(network.name))
     return refuse_argument("Invalid network name " + quoted_name(network.name) + ".");
   std::set<std::string> nodes;
   for (const Json& each : json.value("interfaces", Json::array())) {
-    auto laid = interface_in(each, *subnet, index);
-    if (!laid) return laid.error();
-    if (!nodes.insert(fold_case(laid->node)).second)
-      return refuse_argument(laid->node + " has two interfaces on the network " + quoted_name(network.name) + ".");
-    network.interfaces.push_back(*std::move(laid));
+    auto declared = interface_in(each, *subnet, index);
+    if (!declared) return declared.error();
+    if (!nodes.insert(fold_case(declared->node)).second)
+      return refuse_argument(declared->node + " has two interfaces on the network " + quoted_name(network.name) + ".");
+    network.interfaces.push_back(*std::move(declared));
   }
   return network;
 }
 
 Result<Json> set_networks(const TestRequest& request) {
-  std::vector<model::LaidNetwork> networks;
+  std::vector<model::DeclaredNetwork> networks;
   for (const Json& each : request.arguments.at("networks")) {
     auto network = network_in(each, networks.size());
     if (!network) return network.error();
-    const auto is_namesake = [&](const model::LaidNetwork& other) { return same_folded(other.name, network->name); };
+    const auto is_namesake = [&](const model::DeclaredNetwork& other) {
+      return same_folded(other.name, network->name);
+    };
     if (std::any_of(networks.begin(), networks.end(), is_namesake))
       return refuse_argument("Two networks are named " + quoted_name(network->name) + ".");
     networks.push_back(*std::move(network));
@@ -65,7 +67,7 @@ Result<Json> set_networks(const TestRequest& request) {
   const auto id = request.running_cluster();
   if (!id) return id.error();
   const auto reserved = request.arguments.value("reserved", std::vector<std::string>());
-  return empty_reply(model::lay_networks(request.engine().model(), *id, networks, reserved));
+  return empty_reply(model::declare_networks(request.engine().model(), *id, networks, reserved));
 }
 
 Result<Json> set_core_resource(const TestRequest& request) {

@@ -3,7 +3,7 @@
 
 #include "api/testing/operation.hpp"
 #include "base/cause.hpp"
-#include "model/cluster/laid_membership.hpp"
+#include "model/cluster/declared_membership.hpp"
 #include "model/keys.hpp"
 #include "model/state/nodes/membership_rows.hpp"
 #include "model/state/nodes/node_rows.hpp"
@@ -58,7 +58,7 @@ Result<std::uint32_t> number_of_node(const model::ClusterView& view, const std::
   return cause::keep(Error::NodeNotFound, "The cluster has no node " + quoted_name(name) + ".");
 }
 
-Result<model::LaidNode> laid_node_in(Json json, const model::ClusterView& view) {
+Result<model::DeclaredNode> declared_node_in(Json json, const model::ClusterView& view) {
   using membership::Service;
   using Type = Parameter::Type;
   const Status checked = check_members(json, {{"name", Type::Text, true},
@@ -70,13 +70,13 @@ Result<model::LaidNode> laid_node_in(Json json, const model::ClusterView& view) 
   if (!checked) return checked.error();
   const auto number = number_of_node(view, json.value("name", ""));
   if (!number) return number.error();
-  model::LaidNode node{.number = *number,
-                       .is_split_off = json.value("splitOff", false),
-                       .is_quarantined = json.value("quarantined", false),
-                       .is_cleared = json.value("cleared", false),
-                       .losses = json.value("failures", 0U)};
-  if (node.losses > model::kMostLaidLosses)
-    return refuse_argument("A node can have at most " + std::to_string(model::kMostLaidLosses) + " \"failures\".");
+  model::DeclaredNode node{.number = *number,
+                           .is_split_off = json.value("splitOff", false),
+                           .is_quarantined = json.value("quarantined", false),
+                           .is_cleared = json.value("cleared", false),
+                           .losses = json.value("failures", 0U)};
+  if (node.losses > model::kMostDeclaredLosses)
+    return refuse_argument("A node can have at most " + std::to_string(model::kMostDeclaredLosses) + " \"failures\".");
   for (const Service service : {Service::Off, Service::Stopped, Service::Started})
     if (json.value("service", "") == service_word(service)) node.service = service;
   if (!node.service && json.contains("service"))
@@ -89,20 +89,20 @@ Result<Json> set_membership(const TestRequest& request) {
   if (!id) return id.error();
   const auto view = model::read_view(request.engine().model(), *id);
   if (!view) return view.error();
-  std::vector<model::LaidNode> nodes;
+  std::vector<model::DeclaredNode> nodes;
   for (const Json& each : request.arguments.at("nodes")) {
-    const auto node = laid_node_in(each, *view);
+    const auto node = declared_node_in(each, *view);
     if (!node) return node.error();
     nodes.push_back(*node);
   }
-  model::LaidVotes votes{.witness = request.flag("witnessVotes")};
+  model::DeclaredVotes votes{.witness = request.flag("witnessVotes")};
   for (const std::string& name : request.arguments.value("voters", std::vector<std::string>())) {
     const auto number = number_of_node(*view, name);
     if (!number) return number.error();
     votes.nodes.insert(*number);
   }
-  return empty_reply(model::lay_membership(request.engine().model(), *id, nodes,
-                                           votes.nodes.empty() ? std::nullopt : std::optional(votes)));
+  return empty_reply(model::declare_membership(request.engine().model(), *id, nodes,
+                                               votes.nodes.empty() ? std::nullopt : std::optional(votes)));
 }
 
 }  // namespace

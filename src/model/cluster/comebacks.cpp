@@ -7,7 +7,7 @@
 #include "model/cluster/join_faults.hpp"
 #include "model/cluster/shutdown.hpp"
 #include "model/hosting/reconcile.hpp"
-#include "model/hosting/relived_clock.hpp"
+#include "model/hosting/replay_clock.hpp"
 #include "model/keys.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/clock_steps.hpp"
@@ -21,7 +21,7 @@ namespace {
 
 constexpr char kRejoinInterval[] = "RejoinEvery";
 constexpr Millis kNoComeback = std::numeric_limits<Millis>::max();
-constexpr int kWitnessTriesRelived = 1'000;  // that each use up a fault
+constexpr int kWitnessTriesReplayed = 1'000;  // that each use up a fault
 
 // Returns the time of the first try after `end_ms`, of those that follow one at `at_ms` at equal intervals.
 Millis first_try_after(Millis end_ms, Millis at_ms, Millis interval_ms) {
@@ -51,7 +51,7 @@ bool Comebacks::apply_first(Transaction& tx, Millis until_ms) {
     if (check_ms == 0 || due_in(row, until_ms) > at_ms ||
         check_ms != power::first_timer(row, time_in(row, value::kDue)))
       continue;
-    const RelivedClock then(context_.clock, at_ms);
+    const ReplayClock then(context_.clock, at_ms);
     NodePower(tx, looking_at(context_, then), cluster_id_, number_at(key)).check_drain();
     return true;
   }
@@ -67,7 +67,7 @@ bool Comebacks::apply_first(Transaction& tx, Millis until_ms) {
 bool Comebacks::finish_faulty_boot(Transaction& tx, const Rows& nodes, Millis until_ms, Millis at_ms) const {
   if (!contains(faulty_functions(tx.read(keys::cluster(cluster_id_)).value_or(Record{})), faults::kStartFunction))
     return false;
-  const RelivedClock then(context_.clock, at_ms);
+  const ReplayClock then(context_.clock, at_ms);
   for (const auto& [key, row] : nodes) {
     NodePower node(tx, looking_at(context_, then), cluster_id_, number_at(key));
     if (due_in(row, until_ms) > at_ms || !node.is_booting()) continue;
@@ -111,7 +111,7 @@ void Comebacks::retry_witness(Transaction& tx, Millis at_ms) {
   const auto faults_before = tx.read_bytes(keys::faults(cluster_id_));
   MembershipRows members(tx, cluster_id_);
   reconcile_at(members, {membership::Occasion::Kind::Witness}, at_ms);
-  if (tx.read_bytes(keys::faults(cluster_id_)) != faults_before && ++witness_tries_ < kWitnessTriesRelived) return;
+  if (tx.read_bytes(keys::faults(cluster_id_)) != faults_before && ++witness_tries_ < kWitnessTriesReplayed) return;
   const std::string key = keys::run_quorum(cluster_id_);
   auto row = tx.read(key);
   const Millis next_ms = row ? time_in(*row, value::kDue) : 0;
@@ -121,7 +121,7 @@ void Comebacks::retry_witness(Transaction& tx, Millis at_ms) {
 }
 
 void Comebacks::reconcile_at(MembershipRows& members, membership::Occasion occasion, Millis at_ms) const {
-  const RelivedClock then(context_.clock, at_ms);
+  const ReplayClock then(context_.clock, at_ms);
   reconcile(members, looking_at(context_, then), occasion);
 }
 

@@ -24,7 +24,7 @@ namespace {
 
 class Layout {
  public:
-  Layout(Transaction& tx, const std::string& cluster_id, std::vector<LaidNetwork> networks)
+  Layout(Transaction& tx, const std::string& cluster_id, std::vector<DeclaredNetwork> networks)
       : tx_(tx), cluster_id_(cluster_id), networks_(std::move(networks)), book_(tx) {
     for (const auto& [key, node] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Node))) {
       const auto number = static_cast<std::uint32_t>(std::strtoul(node.name.c_str(), nullptr, 10));
@@ -41,8 +41,8 @@ class Layout {
     if (const Status taken = take_given_addresses(); !taken) return taken;
     for (const std::string& address : reserved) book_.add(address, {cluster_id_, {}, {}});
     reserve_described_addresses(tx_, book_);
-    for (const LaidNetwork& network : networks_)
-      for (const LaidInterface& each : network.interfaces) write_laid(network, each);
+    for (const DeclaredNetwork& network : networks_)
+      for (const DeclaredInterface& each : network.interfaces) write_declared(network, each);
     for (const auto& [place, left] : stored_) erase(ObjectKind::Interface, left.name);
     write_hosts();
     for (const ObjectKind kind : {ObjectKind::Network, ObjectKind::Interface}) touch_holder(tx_, cluster_id_, kind);
@@ -65,7 +65,7 @@ class Layout {
   }
 
   Status check_kept_networks() {
-    for (const LaidNetwork& network : networks_) {
+    for (const DeclaredNetwork& network : networks_) {
       if (network.id.empty()) continue;
       const auto key = tx_.read(keys::reg_object(cluster_id_, ObjectKind::Network, network.id));
       if (!key || key->name != network.id || !same_name(key->text("Name"), network.name) ||
@@ -88,10 +88,10 @@ class Layout {
 
   void write_networks() {
     std::set<std::string> kept;
-    for (const LaidNetwork& network : networks_) kept.insert(network.id);
+    for (const DeclaredNetwork& network : networks_) kept.insert(network.id);
     for (const auto& [key, network] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Network)))
       if (!kept.contains(network.name)) erase(ObjectKind::Network, network.name);
-    for (LaidNetwork& network : networks_) {
+    for (DeclaredNetwork& network : networks_) {
       if (!network.id.empty()) continue;
       network.id = new_id();
       const Subnet& subnet = network.subnet;
@@ -100,7 +100,7 @@ class Layout {
     }
   }
 
-  std::string stored_address(const Member& node, const LaidNetwork& network) const {
+  std::string stored_address(const Member& node, const DeclaredNetwork& network) const {
     const auto found = stored_.find({std::to_string(node.row.number), network.id});
     if (found == stored_.end()) return {};
     const auto addresses = found->second.list(network.subnet.network.v6 ? "IPv6Addresses" : "IPv4Addresses");
@@ -118,32 +118,32 @@ class Layout {
 
   // As in setup, the NAT adapters of several nodes may have one address. Across clusters, that takes a described
   // computer: otherwise one file was probably applied under two names.
-  bool share_with_nodes(const LaidInterface& laid) {
-    const auto ip = parse_ip(laid.address);
+  bool share_with_nodes(const DeclaredInterface& declared) {
+    const auto ip = parse_ip(declared.address);
     if (!ip) return false;
-    const bool is_described = laid.is_described || read_computer(tx_, laid.node).is_described;
+    const bool is_described = declared.is_described || read_computer(tx_, declared.node).is_described;
     for (const AddressHolder& holder : book_.holders(*ip)) {
       const bool may_share = !holder.node.empty() && (is_described || holder.cluster_id == cluster_id_);
       if (!may_share && has_online(tx_, holder)) return false;
     }
     tx_.context().strict.advise("CreateCluster",
-                                "Node " + laid.node + " has the address " + laid.address + ", which is in use.",
+                                "Node " + declared.node + " has the address " + declared.address + ", which is in use.",
                                 kDuplicateAddressAdvice);
     return true;
   }
 
   // Those that are asked for go before those that interfaces have.
   Status take_given_addresses() {
-    for (const LaidNetwork& network : networks_)
-      for (const LaidInterface& each : network.interfaces) {
+    for (const DeclaredNetwork& network : networks_)
+      for (const DeclaredInterface& each : network.interfaces) {
         if (!nodes_.contains(fold_case(each.node)))
           return cause::keep(Error::NodeNotFound, each.node + " is not a node of the cluster.");
         if (!each.address.empty() && !take(each.address, each.node) && !share_with_nodes(each))
           return cause::keep(Error::AddressInUse, "The address " + each.address + " of node " + each.node +
                                                       " is in use by another node or resource. Choose another one.");
       }
-    for (LaidNetwork& network : networks_)
-      for (LaidInterface& each : network.interfaces) {
+    for (DeclaredNetwork& network : networks_)
+      for (DeclaredInterface& each : network.interfaces) {
         if (!each.address.empty()) continue;
         const std::string address = stored_address(nodes_[fold_case(each.node)], network);
         if (take(address, each.node)) each.address = address;
@@ -151,43 +151,46 @@ class Layout {
     return {};
   }
 
-  void write_laid(const LaidNetwork& network, const LaidInterface& laid) {
-    Member& node = nodes_[fold_case(laid.node)];
-    const std::string address = laid.address.empty() ? book_.take_free(network.subnet) : laid.address;
+  void write_declared(const DeclaredNetwork& network, const DeclaredInterface& declared) {
+    Member& node = nodes_[fold_case(declared.node)];
+    const std::string address = declared.address.empty() ? book_.take_free(network.subnet) : declared.address;
     if (!address.empty()) node.addresses.push_back(address);
     const auto old = stored_.extract({std::to_string(node.row.number), network.id});
-    const Record fresh = interface_key(node.row, {old ? old.mapped().name : new_id(), network.id, laid.adapter, {}});
+    const Record fresh =
+        interface_key(node.row, {old ? old.mapped().name : new_id(), network.id, declared.adapter, {}});
     std::string name = fresh.text("Name");
     for (int number = 2; !names_.insert(fold_case(name)).second; ++number)
       name = fresh.text("Name") + " (" + std::to_string(number) + ")";
     Record key = old ? old.mapped() : fresh;
     key.set_text("Name", name);
-    key.set_text("Adapter", laid.adapter);
+    key.set_text("Adapter", declared.adapter);
     set_address(key, address);
     if (!old || key != old.mapped()) write_object(tx_, cluster_id_, ObjectKind::Interface, key);
   }
 
   Transaction& tx_;
   const std::string& cluster_id_;
-  std::vector<LaidNetwork> networks_;
+  std::vector<DeclaredNetwork> networks_;
   AddressBook book_;
   std::map<std::string, Member> nodes_;                           // by their folded names
   std::map<std::pair<std::string, std::string>, Record> stored_;  // interfaces, by the ids of node and network
-  std::set<std::string> names_;                                   // of the interfaces that are laid, folded
+  std::set<std::string> names_;                                   // of the interfaces that are declared, folded
 };
 
 }  // namespace
 
-Status lay_networks(Context context, const std::string& cluster_id, const std::vector<LaidNetwork>& networks,
-                    const std::vector<std::string>& reserved) {
-  const Status laid = run(context, {std::string(keys::kSeq), keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
-    const auto cluster = complete_cluster(tx, cluster_id);
-    if (!cluster) return cluster.error();
-    if (is_real(*cluster))
-      return cause::keep(Error::InvalidRequest, "A real cluster has the networks of its machines. Change them there.");
-    return Layout(tx, cluster_id, networks).lay(reserved);
-  });
-  return and_settle(laid, context, cluster_id);
+Status declare_networks(Context context, const std::string& cluster_id, const std::vector<DeclaredNetwork>& networks,
+                        const std::vector<std::string>& reserved) {
+  const Status declared =
+      run(context, {std::string(keys::kSeq), keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+        const auto cluster = complete_cluster(tx, cluster_id);
+        if (!cluster) return cluster.error();
+        if (is_real(*cluster))
+          return cause::keep(Error::InvalidRequest,
+                             "A real cluster has the networks of its machines. Change them there.");
+        return Layout(tx, cluster_id, networks).lay(reserved);
+      });
+  return and_settle(declared, context, cluster_id);
 }
 
 Status set_core(Context context, const std::string& cluster_id, const std::string& resource_id, bool is_core) {

@@ -9,24 +9,24 @@
 
 namespace clus::model {
 
-struct LaidInterface {
+struct DeclaredInterface {
   std::string node, adapter;
   std::string address;  // empty: the one that it has, or else a free one
 
   bool is_described = false;  // the caller is about to describe the computer
 };
 
-struct LaidNetwork {
+struct DeclaredNetwork {
   std::string id;  // empty: it is new. Otherwise name and subnet are those that it has
   std::string name;
   Subnet subnet;
-  std::vector<LaidInterface> interfaces;
+  std::vector<DeclaredInterface> interfaces;
 };
 
 // Gives the cluster exactly these networks and interfaces. No interface gets one of the `reserved` addresses by itself.
 // Each error has its cause. InvalidRequest: the cluster is real. NodeNotFound. NetworkNotFound. AddressInUse.
-Status lay_networks(Context context, const std::string& cluster_id, const std::vector<LaidNetwork>& networks,
-                    const std::vector<std::string>& reserved);
+Status declare_networks(Context context, const std::string& cluster_id, const std::vector<DeclaredNetwork>& networks,
+                        const std::vector<std::string>& reserved);
 
 // Makes a resource a core resource, or an ordinary one. A core resource of a type of names is the name of the cluster.
 Status set_core(Context context, const std::string& cluster_id, const std::string& resource_id, bool is_core);

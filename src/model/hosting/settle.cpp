@@ -4,7 +4,7 @@
 #include <map>
 #include <new>
 
-#include "model/hosting/relived_clock.hpp"
+#include "model/hosting/replay_clock.hpp"
 #include "model/keys.hpp"
 #include "model/state/standing.hpp"
 
@@ -12,7 +12,7 @@ namespace clus::model {
 namespace {
 
 constexpr std::size_t kGroupsAtOnce = 128;  // in one transaction
-constexpr int kMomentsRelived = 1'000;      // of a past that nobody has seen; all that is left then happens now
+constexpr int kMomentsReplayed = 1'000;     // of a past that nobody has seen; all that is left then happens now
 
 // Detects a group whose deadlines recur faster than this caller applies them: it comes up again and again, each time
 // further behind the clock. Many groups that are each late once do not count, nor does a jump of the clock or a retry.
@@ -60,7 +60,7 @@ Status settle_groups(Context context, const std::string& cluster_id, const Other
       const bool is_due = next.work == Agenda::Work::Due;
       if (is_due && relives) {
         if (next.at_ms > end_ms) lag.note(agenda, next.at_ms, now_ms);
-        relives = moments < kMomentsRelived && !lag.keeps_growing();
+        relives = moments < kMomentsReplayed && !lag.keeps_growing();
         if (!relives) end_ms = now_ms;
       }
       const Millis until_ms = is_due && relives ? next.at_ms : std::min(end_ms, now_ms);
@@ -69,7 +69,7 @@ Status settle_groups(Context context, const std::string& cluster_id, const Other
       if (more || next.work == Agenda::Work::None || !standing_cluster(tx, cluster_id)) return {};
       tx.leave_durability_to_later();
       if (is_due && !relives) {
-        const RelivedClock then(context.clock, until_ms);
+        const ReplayClock then(context.clock, until_ms);
         more = Hosting(tx, looking_at(context, then), cluster_id).advance_all(kGroupsAtOnce);
         return {};
       }

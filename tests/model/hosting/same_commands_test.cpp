@@ -75,7 +75,7 @@ class ScriptPlay : public ModelTest {
                                record.values.front().data);
   }
 
-  // Its times are short, but no pause of the script has more moments than are relived.
+  // Its times are short, but no pause of the script has more moments than are replayed.
   std::string add_resource(const std::string& group, const char* type) {
     std::string id = *create_resource(context_, cluster_, group, "R" + std::to_string(resources_.size()), type, false);
     const std::string path = "Resources\\" + id;

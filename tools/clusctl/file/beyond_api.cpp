@@ -109,7 +109,7 @@ void BeyondApi::set_core(const std::string& resource_id, bool is_core) const {
   session_.request("layout core", name_, {{"id", resource_id}, {"core", is_core}});
 }
 
-void BeyondApi::lay_networks(const Object& cluster) const {
+void BeyondApi::declare_networks(const Object& cluster) const {
   Json networks = Json::array();
   for (const Object& network : cluster.networks) {
     Json links = Json::array();

@@ -48,7 +48,7 @@ class BeyondApi {
   void set_core(const std::string& resource_id, bool is_core) const;
 
   // Gives the cluster the networks and the interfaces of the description.
-  void lay_networks(const Object& cluster) const;
+  void declare_networks(const Object& cluster) const;
 
  private:
   void stop_node(const std::string& node) const;

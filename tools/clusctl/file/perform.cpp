@@ -74,7 +74,7 @@ void Performance::all_steps() {
   release_witness();
   release_order();
   remove_resources();
-  lay_networks();
+  declare_networks();
   set_all(wanted_, {});
   set_domain_and_access();
   make_types();
@@ -235,7 +235,7 @@ void Performance::ready_nodes() {
       if (votes == !setting_in(node.common, "NodeWeight")) set_all(node, node.name);
 }
 
-void Performance::lay_networks() {
+void Performance::declare_networks() {
   const auto is_link = [](const Object* each) { return each->sort == Sort::Network || each->sort == Sort::Interface; };
   bool is_other = std::any_of(left_over_.begin(), left_over_.end(), is_link);
   walk(wanted_, [&](const Object& object, const Object&) {
@@ -249,7 +249,7 @@ void Performance::lay_networks() {
                                 wide(network.name).c_str()));
   }
   at(wanted_, "nodes");
-  if (is_other && !(present_.is_real && wanted_.place.line != 0)) beyond_.lay_networks(wanted_);
+  if (is_other && !(present_.is_real && wanted_.place.line != 0)) beyond_.declare_networks(wanted_);
   for (const bool for_nodes : {true, false})
     for (const Object& network : wanted_.networks)
       if (is_for_nodes(network) == for_nodes) set_all(network, network.name);

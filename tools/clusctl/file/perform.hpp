@@ -36,7 +36,7 @@ class Performance {
   void set_all(const Object& object, const std::string& name);
   void set_domain_and_access();
   void ready_nodes();
-  void lay_networks();
+  void declare_networks();
   void make_types();
   void release_witness();
   void choose_witness();

@@ -6,9 +6,9 @@
 
 namespace clus::model {
 
-class RelivedClock final : public Clock {
+class ReplayClock final : public Clock {
  public:
-  RelivedClock(const Clock& real, Millis at_ms) : real_(real), at_ms_(at_ms) {}
+  ReplayClock(const Clock& real, Millis at_ms) : real_(real), at_ms_(at_ms) {}
   Millis now() const override { return at_ms_; }
   Millis utc_offset() const override { return real_.utc_offset(); }
 

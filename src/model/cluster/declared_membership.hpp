@@ -11,23 +11,23 @@
 
 namespace clus::model {
 
-inline constexpr std::uint32_t kMostLaidLosses = 1'000;
+inline constexpr std::uint32_t kMostDeclaredLosses = 1'000;
 
-struct LaidNode {
+struct DeclaredNode {
   std::uint32_t number = 0;
   std::optional<membership::Service> service{};  // nothing: it stays
   bool is_split_off = false, is_quarantined = false, is_cleared = false;
   std::uint32_t losses = 0;  // that count toward quarantine
 };
 
-struct LaidVotes {
+struct DeclaredVotes {
   std::set<std::uint32_t> nodes{};
   bool witness = false;
 };
 
 // A new quarantine or loss begins now. A node that goes down by this is not counted as lost. Without `votes` the members
 // elect. NodeNotFound. NotSupported: the cluster is real. InvalidState: it would lose its quorum.
-Status lay_membership(Context context, const std::string& cluster_id, const std::vector<LaidNode>& nodes,
-                      const std::optional<LaidVotes>& votes);
+Status declare_membership(Context context, const std::string& cluster_id, const std::vector<DeclaredNode>& nodes,
+                          const std::optional<DeclaredVotes>& votes);
 
 }  // namespace clus::model
