@@ -1,11 +1,11 @@
 # A cluster as a file: export, apply, and the commands for what only a file could say otherwise. docs/guides/cluster-files.md
 #   export:  survey -> defaults (condense) -> writer
-#   apply:   reader -> checks -> merge with a survey -> difference -> rehearsal -> perform
+#   apply:   reader -> checks -> merge with a survey -> difference -> preflight -> applier
 add_library(clusctl_file OBJECT
   access.cpp computers.cpp
   apply.cpp beyond_api.cpp checks.cpp commands.cpp defaults.cpp description.cpp difference.cpp edits.cpp export.cpp
-  fault_entries.cpp files.cpp format.cpp json_tree.cpp merge.cpp opened.cpp perform.cpp perform_order.cpp
-  perform_resources.cpp reader.cpp registry.cpp rehearsal.cpp releases.cpp schema.cpp settings.cpp survey.cpp values.cpp
+  fault_entries.cpp files.cpp format.cpp json_tree.cpp merge.cpp opened.cpp applier.cpp applier_order.cpp
+  applier_resources.cpp reader.cpp registry.cpp preflight.cpp releases.cpp schema.cpp settings.cpp survey.cpp values.cpp
   lists.cpp membership.cpp possible_owners.cpp suspects.cpp writer.cpp)
 target_link_libraries(clusctl_file PUBLIC tools_views clus_catalog clus_tasks clus_config clus_faults clus_launch clus_options clus_property_list deps::json)
 target_compile_options(clusctl_file PRIVATE ${clus_warnings})

@@ -10,15 +10,15 @@
 #include "../progress.hpp"
 #include "../session.hpp"
 #include "actions.hpp"
+#include "applier.hpp"
 #include "checks.hpp"
 #include "commands.hpp"
 #include "computers.hpp"
 #include "difference.hpp"
 #include "files.hpp"
 #include "merge.hpp"
-#include "perform.hpp"
+#include "preflight.hpp"
 #include "reader.hpp"
-#include "rehearsal.hpp"
 #include "releases.hpp"
 #include "survey.hpp"
 #include "suspects.hpp"
@@ -83,15 +83,15 @@ tasks::Handle form(const Object& file) {
   }
 }
 
-void update(const Object& wanted, Manner manner) {
+void update(const Object& wanted, ApplyOptions options) {
   const Progress progress("Updating the cluster");
   prepare_computers(wanted);
-  if (wanted.present) Performance(open_cluster(wanted.name).cluster(), wanted, manner).run();
+  if (wanted.present) Applier(open_cluster(wanted.name).cluster(), wanted, options).run();
   describe_computers(wanted);
 }
 
 // A cluster that cannot be completed is taken back, unless it only takes its time.
-void create(Object file, Manner manner, bool has_windows_defaults = false) {
+void create(Object file, ApplyOptions options, bool has_windows_defaults = false) {
   if (file.nodes.empty() && has_windows_defaults)
     advise("--windows-defaults has no effect, because the file has no nodes.");
   if (file.nodes.empty()) return describe_computers(file);
@@ -100,7 +100,7 @@ void create(Object file, Manner manner, bool has_windows_defaults = false) {
   const bool keeps_account = is_prestaged(file.name);
   const tasks::Handle cluster = form(file);
   const auto take_back = [&] {
-    if (manner.is_rehearsal) return;
+    if (options.is_preflight) return;
     try {
       Session().request("cluster discard", file.name);
       if (keeps_account) Session().request("computer account", {}, {{"name", file.name}, {"disabled", true}});
@@ -113,7 +113,7 @@ void create(Object file, Manner manner, bool has_windows_defaults = false) {
     const Object present = survey(cluster.cluster());
     merge(file, present, Rest::IsOfCreate);
     prestage_own_account(file);
-    Performance(cluster.cluster(), file, manner).run();
+    Applier(cluster.cluster(), file, options).run();
     describe_computers(file);
     if (has_windows_defaults) tasks::complete_cluster(task_caller(), cluster);
   } catch (const Mistake&) {
@@ -126,24 +126,24 @@ void create(Object file, Manner manner, bool has_windows_defaults = false) {
 }
 
 // The copy has the ids of the cluster, so the merged description holds for it, too.
-void rehearse_changes(const Object& wanted) {
-  std::optional<Session> source(std::in_place);  // stays with the real state when the rehearsal begins
-  const Rehearsal rehearsal;
-  source->request("cluster copy", wanted.name, {{"folder", rehearsal.folder()}});
+void preflight_changes(const Object& wanted) {
+  std::optional<Session> source(std::in_place);  // stays with the real state when the preflight begins
+  const Preflight preflight;
+  source->request("cluster copy", wanted.name, {{"folder", preflight.folder()}});
   source.reset();
-  rehearsal.require_in_effect();
-  update(wanted, {.is_rehearsal = true});
+  preflight.require_in_effect();
+  update(wanted, {.is_preflight = true});
 }
 
-void rehearse_create(const Object& file) {
-  const Rehearsal rehearsal;
-  rehearsal.require_in_effect();
-  create(file, {.is_rehearsal = true});
+void preflight_create(const Object& file) {
+  const Preflight preflight;
+  preflight.require_in_effect();
+  create(file, {.is_preflight = true});
 }
 
-// A large cluster is built in memory and published whole, which needs no rehearsal and a few commits. A small one
+// A large cluster is built in memory and published whole, which needs no preflight and a few commits. A small one
 // gains little, and might cost more to copy the state. Returns false if nothing was done.
-bool create_in_memory(const Object& file, Manner manner, bool has_windows_defaults) {
+bool create_in_memory(const Object& file, ApplyOptions options, bool has_windows_defaults) {
   constexpr std::size_t kFewestObjects = 100;
   std::size_t objects = 0;
   walk(file, [&](const Object&, const Object&) { ++objects; });
@@ -160,7 +160,7 @@ bool create_in_memory(const Object& file, Manner manner, bool has_windows_defaul
   if (!succeeds("store buffer", {{"existing", true}})) return false;
   std::exception_ptr timeout;
   try {
-    create(file, manner, has_windows_defaults);
+    create(file, options, has_windows_defaults);
   } catch (const Failure& failed) {
     if (failed.status == kFailed) throw;
     timeout = std::current_exception();
@@ -194,7 +194,7 @@ int apply_file(const Call& call) {
   const std::string path = call.word(0);
   const bool is_dry = call.has("--dry-run");
   const Rest rest = call.has("--prune") ? Rest::Goes : Rest::Stays;
-  const Manner manner{{call.number("--timeout", Manner().limit.milliseconds)}};
+  const ApplyOptions options{{call.number("--timeout", ApplyOptions().limit.milliseconds)}};
   if (!is_dry && !has_test_interface()) {
     throw Failure{kFailed,
                   "apply changes only the clusters of this project's library, but a different clusapi is loaded.",
@@ -213,18 +213,18 @@ int apply_file(const Call& call) {
     if (!file.nodes.empty()) changes = changes_to(wanted);
     for (Change& each : changes_to_computers(file)) changes.push_back(std::move(each));
     const bool creates = !wanted.present && !is_dry && !file.nodes.empty();
-    if (creates && create_in_memory(file, manner, call.has("--windows-defaults"))) return;
+    if (creates && create_in_memory(file, options, call.has("--windows-defaults"))) return;
     if (!changes.empty() && has_test_interface()) {
       if (wanted.present)
-        rehearse_changes(wanted);
+        preflight_changes(wanted);
       else
-        rehearse_create(file);
+        preflight_create(file);
     }
-    if (creates) create(file, manner, call.has("--windows-defaults"));
+    if (creates) create(file, options, call.has("--windows-defaults"));
   });
   if ((wanted.present || wanted.nodes.empty()) && !is_dry && !changes.empty()) {
     with_file(path, "Some changes may have been made. --dry-run shows those that are left.",
-              [&] { update(wanted, manner); });
+              [&] { update(wanted, options); });
   }
   if (wanted.present && (!is_dry || changes.empty())) warn_of_old_failures(open_cluster(wanted.name).cluster(), wanted);
   if (call.has("--windows-defaults") && (wanted.present || is_dry))

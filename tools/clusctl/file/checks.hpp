@@ -1,6 +1,6 @@
 #pragma once
 // Checks that the parts of a description fit together. The rules of clusters are left to the library, which is asked in
-// a rehearsal.
+// a preflight.
 #include "description.hpp"
 
 namespace clusctl::file {

@@ -1,11 +1,12 @@
 // Commands for single things that a file can say. Where no function of the API does it, the command changes the
-// description of the cluster and performs that.
+// description of the cluster and applies that.
 #include <algorithm>
 #include <utility>
 
 #include "../explanations.hpp"
 #include "access.hpp"
 #include "actions.hpp"
+#include "applier.hpp"
 #include "base/accounts.hpp"
 #include "base/text.hpp"
 #include "checks.hpp"
@@ -13,7 +14,6 @@
 #include "merge.hpp"
 #include "model/names.hpp"
 #include "model/state/resources/standard_types.hpp"
-#include "perform.hpp"
 #include "releases.hpp"
 #include "survey.hpp"
 #include "values.hpp"
@@ -43,7 +43,7 @@ int edit(const Call& call, Change change) {
     change(wanted, cluster.cluster());
     check_references(wanted);
     merge(wanted, present, Rest::Goes);
-    Performance(cluster.cluster(), wanted, {}).run();
+    Applier(cluster.cluster(), wanted, {}).run();
   });
 }
 

@@ -140,7 +140,7 @@ class Apply(Case):
                     self.assertRegex(told, r"c\.json:\d+: groups.Data.resources.*" + message)
                     self.assertEqual(self.ctl.exported(), before)
 
-    def test_rehearsal_waits_for_nothing_that_holds_up_the_cluster_and_uses_up_no_fault(self):
+    def test_preflight_waits_for_nothing_that_holds_up_the_cluster_and_uses_up_no_fault(self):
         self.ctl.apply(WEB)
         self.ctl("fault", "add", "--resource", "App", "--at", "stop", "--delay", 170_000)
         self.ctl("resource", "offline", "App")

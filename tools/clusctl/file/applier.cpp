@@ -1,4 +1,4 @@
-#include "perform.hpp"
+#include "applier.hpp"
 
 #include <algorithm>
 #include <cstdio>
@@ -48,16 +48,16 @@ bool is_for_nodes(const Object& network) {
 
 }  // namespace
 
-Performance::Performance(HCLUSTER cluster, const Object& wanted, Manner manner)
+Applier::Applier(HCLUSTER cluster, const Object& wanted, ApplyOptions options)
     : cluster_(cluster),
       wanted_(wanted),
       present_(*wanted.present),
-      manner_(manner),
+      options_(options),
       beyond_(wanted.name),
       before_(present_),
       left_over_(left_over(wanted, present_)) {}
 
-void Performance::run() {
+void Applier::run() {
   try {
     all_steps();
   } catch (const Failure& failed) {
@@ -67,7 +67,7 @@ void Performance::run() {
 }
 
 // Whatever could hold up a step is taken away first, and comes last: faults, the order of groups, nodes that are not up.
-void Performance::all_steps() {
+void Applier::all_steps() {
   const bool is_of_file = wanted_.place.line != 0;  // other commands meet faults as any program does
   if (is_of_file) lift_faults();
   ready_nodes();
@@ -83,7 +83,7 @@ void Performance::all_steps() {
       if (is_new == !group.present) make_group(group);
   std::size_t number = 0;
   for (const Object& group : wanted_.groups) {
-    const Progress progress((manner_.is_rehearsal ? "Checking group " : "Configuring group ") +
+    const Progress progress((options_.is_preflight ? "Checking group " : "Configuring group ") +
                             std::to_string(++number) + " of " + std::to_string(wanted_.groups.size()));
     for (const Object& resource : group.resources) {
       const bool stays = resource.present && &before_.container_of(*resource.present) == group.present;
@@ -115,7 +115,7 @@ void Performance::all_steps() {
 }
 
 // A fault that is to stay is left alone, unless it is in the way of the steps.
-void Performance::lift_faults() {
+void Applier::lift_faults() {
   using clus::faults::Kind;
   FaultEntries lifted = beyond_.faults();
   if (!differs(wanted_, "faults")) {
@@ -125,23 +125,23 @@ void Performance::lift_faults() {
 }
 
 // The steps may have used faults up, or deleted them with their objects.
-void Performance::set_faults() {
+void Applier::set_faults() {
   const FaultEntries left = beyond_.faults();
   const auto [surplus, missing] = std::mismatch(left.begin(), left.end(), wanted_.faults.begin(), wanted_.faults.end());
   beyond_.clear_faults({surplus, left.end()});
   for (auto each = missing; each != wanted_.faults.end(); ++each) {
-    if (manner_.is_rehearsal && each->place.line == 0) continue;  // the cluster has it, and its copy has none
+    if (options_.is_preflight && each->place.line == 0) continue;  // the cluster has it, and its copy has none
     place_ = each->place;
     beyond_.add_fault(each->fault);
   }
 }
 
-void Performance::at(const Object& object, std::string_view key) {
+void Applier::at(const Object& object, std::string_view key) {
   place_ = object.place_of(key);
   if (place_.line == 0) place_.path = std::string(noun_of(object.sort)) + " \"" + object.name + '"';
 }
 
-void Performance::set_properties(const Opened& opened, const Object& object, Scope scope) {
+void Applier::set_properties(const Opened& opened, const Object& object, Scope scope) {
   const bool is_common = scope == Scope::Common;
   const auto member = is_common ? &Object::common : &Object::own;
   const char* const key = is_common ? "properties" : "private";
@@ -161,7 +161,7 @@ void Performance::set_properties(const Opened& opened, const Object& object, Sco
   if (listed.empty()) return;
   const DWORD code = is_common ? CLCTL_SET_COMMON_PROPERTIES : CLCTL_SET_PRIVATE_PROPERTIES;
   const DWORD result = opened.send(code, property_list_of(listed));
-  if (result == ERROR_RESOURCE_PROPERTIES_STORED && !manner_.is_rehearsal) {
+  if (result == ERROR_RESOURCE_PROPERTIES_STORED && !options_.is_preflight) {
     warn("The new properties of \"" + object.name + "\" take effect when it comes online again.");
   }
   if (result == ERROR_SUCCESS || result == ERROR_RESOURCE_PROPERTIES_STORED) return;
@@ -178,7 +178,7 @@ void Performance::set_properties(const Opened& opened, const Object& object, Sco
   throw Failure(failed);
 }
 
-void Performance::set_keys(const Opened& opened, const Object& object) {
+void Applier::set_keys(const Opened& opened, const Object& object) {
   if (!differs(object, "registry")) return;
   const Keys none;
   const Keys& present = object.present ? object.present->registry : none;
@@ -194,7 +194,7 @@ void Performance::set_keys(const Opened& opened, const Object& object) {
   }
 }
 
-void Performance::set_all(const Object& object, const std::string& name) {
+void Applier::set_all(const Object& object, const std::string& name) {
   const bool private_differs = object.present ? differs(object, "private") : object.own != initial_settings(object);
   if (!differs(object, "properties") && !private_differs && !differs(object, "registry")) return;
   at(object);
@@ -204,7 +204,7 @@ void Performance::set_all(const Object& object, const std::string& name) {
   set_keys(opened, object);
 }
 
-void Performance::set_domain_and_access() {
+void Applier::set_domain_and_access() {
   if (differs(wanted_, "domain")) {
     at(wanted_, "domain");
     write_value(Opened(cluster_, Sort::Cluster, {}).key(KEY_ALL_ACCESS).get(),
@@ -217,7 +217,7 @@ void Performance::set_domain_and_access() {
   }
 }
 
-void Performance::ready_nodes() {
+void Applier::ready_nodes() {
   for (const Object& node : wanted_.nodes) {
     at(node);
     has_new_nodes_ = has_new_nodes_ || !node.present;
@@ -235,7 +235,7 @@ void Performance::ready_nodes() {
       if (votes == !setting_in(node.common, "NodeWeight")) set_all(node, node.name);
 }
 
-void Performance::declare_networks() {
+void Applier::declare_networks() {
   const auto is_link = [](const Object* each) { return each->sort == Sort::Network || each->sort == Sort::Interface; };
   bool is_other = std::any_of(left_over_.begin(), left_over_.end(), is_link);
   walk(wanted_, [&](const Object& object, const Object&) {
@@ -265,7 +265,7 @@ void Performance::declare_networks() {
     }
 }
 
-void Performance::make_types() {
+void Applier::make_types() {
   for (const Object& type : wanted_.types) {
     at(type);
     if (!type.present) {
@@ -281,7 +281,7 @@ void Performance::make_types() {
   }
 }
 
-void Performance::release_witness() {
+void Applier::release_witness() {
   const auto is_witness = [&](const Object* each) { return each == before_.find(Sort::Resource, present_.witness); };
   if (present_.witness.empty()) return;
   if (!differs(wanted_, "witness") && std::none_of(left_over_.begin(), left_over_.end(), is_witness)) return;
@@ -291,7 +291,7 @@ void Performance::release_witness() {
   has_released_witness_ = true;
 }
 
-void Performance::choose_witness() {
+void Applier::choose_witness() {
   if (differs(wanted_, "lowerPriorityNode")) {
     at(wanted_, "lowerPriorityNode");
     const std::string& node = wanted_.lower_priority_node;
@@ -314,7 +314,7 @@ void Performance::choose_witness() {
     stop(Opened(cluster_, Sort::Resource, wanted_.witness));
 }
 
-void Performance::retire_nodes() {
+void Applier::retire_nodes() {
   bool has_lost_any = false;
   for (const Object* gone : left_over_) {
     if (gone->sort != Sort::Node) continue;

@@ -1,4 +1,4 @@
-// The steps of a performance that concern groups, resources and shared volumes.
+// The steps of an Applier that concern groups, resources and shared volumes.
 #include <algorithm>
 #include <cstdio>
 #include <cstring>
@@ -7,12 +7,12 @@
 #include "../messages.hpp"
 #include "../progress.hpp"
 #include "../relations.hpp"
+#include "applier.hpp"
 #include "base/text.hpp"
 #include "difference.hpp"
 #include "format.hpp"
 #include "model/dependency.hpp"
 #include "model/state/objects/standard_objects.hpp"
-#include "perform.hpp"
 #include "possible_owners.hpp"
 #include "property_list/property_list.hpp"
 #include "values.hpp"
@@ -90,11 +90,11 @@ void warn_of_old_failures(HCLUSTER cluster, const Object& wanted) {
   });
 }
 
-void Performance::wait_for(const std::string& group) {
-  wait_for_groups(cluster_, {group}, manner_.limit, [] { return true; });
+void Applier::wait_for(const std::string& group) {
+  wait_for_groups(cluster_, {group}, options_.limit, [] { return true; });
 }
 
-void Performance::stop(const Opened& resource) {
+void Applier::stop(const Opened& resource) {
   if (is_offline(resource)) return;
   const std::string group = group_of(resource.resource());
   disturbed_.insert(clus::fold_case(group));
@@ -103,7 +103,7 @@ void Performance::stop(const Opened& resource) {
 }
 
 // It only begins the move. A paused node takes no group, so it is resumed until retire_nodes().
-void Performance::move_group(const std::string& group, const std::string& node) {
+void Applier::move_group(const std::string& group, const std::string& node) {
   const Handle opened = open_group(cluster_, group);
   if (same_name(owner_of(opened.group()), node)) return;
   const Handle target = open_node(cluster_, node);
@@ -112,7 +112,7 @@ void Performance::move_group(const std::string& group, const std::string& node) 
 }
 
 // Both groups have to be on one node. They find their places later.
-void Performance::move_resource(const Opened& resource, const std::string& group) {
+void Applier::move_resource(const Opened& resource, const std::string& group) {
   const std::string from = group_of(resource.resource());
   if (same_name(from, group)) return;
   disturbed_.insert({clus::fold_case(from), clus::fold_case(group)});
@@ -123,7 +123,7 @@ void Performance::move_resource(const Opened& resource, const std::string& group
 }
 
 // Takes from a resource what it is not going to have, so that others can take it. Null: the resource is to go.
-void Performance::loosen(const Object& old, const Object* wanted) {
+void Applier::loosen(const Object& old, const Object* wanted) {
   at(wanted ? *wanted : old);
   const Opened opened(cluster_, Sort::Resource, old.name);
   if (old.core && !(wanted && wanted->core)) beyond_.set_core(old.id, false);
@@ -136,7 +136,7 @@ void Performance::loosen(const Object& old, const Object* wanted) {
   }
 }
 
-void Performance::remove_resources() {
+void Applier::remove_resources() {
   std::set<std::string> leaving;  // their groups, or the cluster
   std::map<const Object*, const Object*> successors;
   walk(wanted_, [&](const Object& object, const Object& container) {
@@ -179,7 +179,7 @@ void Performance::remove_resources() {
   }
 }
 
-void Performance::make_group(const Object& group) {
+void Applier::make_group(const Object& group) {
   at(group);
   if (!group.present) {
     CLUSTER_CREATE_GROUP_INFO info{CLUSTER_CREATE_GROUP_INFO_VERSION, ClusGroupTypeUnknown};
@@ -207,10 +207,10 @@ void Performance::make_group(const Object& group) {
 }
 
 // Windows accepts that setting only after the dependency on the name.
-bool Performance::uses_network_name(const Object& resource) { return number_of(resource.own, "UseNetworkName") != 0; }
+bool Applier::uses_network_name(const Object& resource) { return number_of(resource.own, "UseNetworkName") != 0; }
 
 // An empty name of a group leaves it where it is.
-void Performance::make_resource(const Object& resource, const std::string& group) {
+void Applier::make_resource(const Object& resource, const std::string& group) {
   at(resource);
   if (!resource.present) {
     if (!filled_ || filled_->first != group) filled_.emplace(group, open_group(cluster_, group));
@@ -227,7 +227,7 @@ void Performance::make_resource(const Object& resource, const std::string& group
 }
 
 // By ids, because a name may have the brackets of an expression.
-void Performance::set_needs(const Object& resource) {
+void Applier::set_needs(const Object& resource) {
   if (resource.needs.empty() || (!differs(resource, "needs") && !untied_.contains(resource.present))) return;
   at(resource, "needs");
   Needs ids = resource.needs;
@@ -241,7 +241,7 @@ void Performance::set_needs(const Object& resource) {
   check(SetClusterResourceDependencyExpression(opened.resource(), expression.c_str()));
 }
 
-void Performance::set_drives() {
+void Applier::set_drives() {
   for (const Object& group : wanted_.groups)
     for (const Object& disk : group.resources) {
       if (disk.drive.empty() || !differs(disk, "drive")) continue;
@@ -250,7 +250,7 @@ void Performance::set_drives() {
     }
 }
 
-void Performance::make_volumes() {
+void Applier::make_volumes() {
   const auto is_new = [](const Object& volume) { return !volume.present || volume.present->sort != Sort::Volume; };
   const Object* storage = group_of_type(wanted_, kStorageType);
   for (const Object& volume : wanted_.volumes) {
@@ -274,7 +274,7 @@ void Performance::make_volumes() {
 }
 
 // A resource gets new owners before its group moves, and loses the others afterwards.
-void Performance::set_owners(const Object& resource, bool adds) {
+void Applier::set_owners(const Object& resource, bool adds) {
   if (!differs(resource, "possibleOwners") && !(has_new_nodes_ && resource.present)) return;
   at(resource, "possibleOwners");
   const Handle opened = open_resource(cluster_, resource.name);
@@ -288,14 +288,14 @@ void Performance::set_owners(const Object& resource, bool adds) {
 }
 
 // A failure that no change of a file can concern is left alone: a test may have caused it.
-bool Performance::may_be_mended(const Object& group) const {
+bool Applier::may_be_mended(const Object& group) const {
   const auto resources = resources_in(group);
   if (wanted_.place.line == 0 || std::none_of(resources.begin(), resources.end(), was_failed)) return false;
   return differs(group) || changes_surroundings(wanted_) ||
          std::any_of(resources.begin(), resources.end(), [](const Object& each) { return differs(each); });
 }
 
-bool Performance::is_touched(const Object& group) const {
+bool Applier::is_touched(const Object& group) const {
   const auto changes = [&](const Object& each) {
     return !each.present || each.present->sort != each.sort || differs(each, "offline") || differs(each, "node") ||
            differs(each, "possibleOwners");
@@ -305,7 +305,7 @@ bool Performance::is_touched(const Object& group) const {
 }
 
 // A resource that does not come online is no mistake of the file.
-void Performance::start(const Object& group) {
+void Applier::start(const Object& group) {
   const auto resources = resources_in(group);
   const auto warn_unless_begun = [&](DWORD result) {
     if (result == ERROR_SUCCESS || result == ERROR_IO_PENDING) return;
@@ -331,7 +331,7 @@ void Performance::start(const Object& group) {
 }
 
 // A start takes along every alternative that is needed, and one that is refused stores nothing.
-void Performance::finish_states(const Object& group) {
+void Applier::finish_states(const Object& group) {
   const auto store_wish = [](const Opened& opened) {
     if (!is_to_be_online(opened)) write_value(opened.key(KEY_ALL_ACCESS).get(), number_setting("PersistentState", 1));
   };
@@ -347,7 +347,7 @@ void Performance::finish_states(const Object& group) {
 }
 
 // Each step is begun for all groups before any is waited for.
-void Performance::set_states() {
+void Applier::set_states() {
   const Progress progress("Placing and starting the groups");
   const auto has_providers = [](const Object& each) {
     return each.present && !(each.needed_groups.empty() && each.needed_sets.empty());
@@ -373,7 +373,7 @@ void Performance::set_states() {
     if (is_for_other_node(wanted_, group, object)) stop(Opened(cluster_, Sort::Resource, object.name));
     if (object.sort == Sort::Resource || object.sort == Sort::Volume) set_owners(object, false);
   });
-  if (manner_.is_rehearsal) return;
+  if (options_.is_preflight) return;
   for_all([&](const Object& group, const std::string&) { start(group); });
   for_all([&](const Object& group, const std::string&) { finish_states(group); });
   const bool is_of_file = wanted_.place.line != 0;  // apply warns of the old failures in all groups

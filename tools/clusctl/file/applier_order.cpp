@@ -1,10 +1,10 @@
-// The steps of a performance that concern group sets, affinity rules and the dependencies of groups.
+// The steps of an Applier that concern group sets, affinity rules and the dependencies of groups.
 #include <algorithm>
 
+#include "applier.hpp"
 #include "difference.hpp"
 #include "format.hpp"
 #include "model/dependency.hpp"
-#include "perform.hpp"
 #include "property_list/property_list.hpp"
 
 namespace clusctl::file {
@@ -40,7 +40,7 @@ Names missing_in(const Names& others, const Names& some) {
 
 }  // namespace
 
-void Performance::release_order() {
+void Applier::release_order() {
   const Object none;
   std::vector<std::pair<const Object*, const Object*>> changed;  // what is present, and what becomes of it
   for (const Object* gone : left_over_) changed.emplace_back(gone, &none);
@@ -67,7 +67,7 @@ void Performance::release_order() {
   }
 }
 
-void Performance::set_order() {
+void Applier::set_order() {
   const auto new_members = [](const Object& each) {
     return missing_in(each.present ? each.present->members : Names(), each.members);
   };

@@ -12,12 +12,12 @@ namespace clusctl::file {
 
 // While it lives, this process has an empty state folder and no configuration. The library notices the change, and its
 // end, only when no handle is open.
-class Rehearsal {
+class Preflight {
  public:
-  Rehearsal();
-  ~Rehearsal();
-  Rehearsal(const Rehearsal&) = delete;
-  Rehearsal& operator=(const Rehearsal&) = delete;
+  Preflight();
+  ~Preflight();
+  Preflight(const Preflight&) = delete;
+  Preflight& operator=(const Preflight&) = delete;
 
   std::string folder() const { return folder_.path(); }
 

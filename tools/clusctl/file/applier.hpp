@@ -10,23 +10,23 @@
 
 namespace clusctl::file {
 
-struct Manner {
+struct ApplyOptions {
   Limit limit{60'000};        // of each wait
-  bool is_rehearsal = false;  // only what a later step needs is started, and nothing is printed
+  bool is_preflight = false;  // only what a later step needs is started, and nothing is printed
 };
 
 // Warns of the resources that the description wants online, and that were Failed when the cluster was surveyed.
 void warn_of_old_failures(HCLUSTER cluster, const Object& wanted);
 
-class Performance {
+class Applier {
  public:
-  Performance(HCLUSTER cluster, const Object& wanted, Manner manner);
+  Applier(HCLUSTER cluster, const Object& wanted, ApplyOptions options);
 
   // A call that fails is thrown as a Mistake, at the place of the file that has asked for it.
   void run();
 
  private:
-  // perform.cpp: the order of all steps, and the cluster with its nodes, networks and types
+  // applier.cpp: the order of all steps, and the cluster with its nodes, networks and types
   void all_steps();
   void lift_faults();
   void set_faults();
@@ -42,7 +42,7 @@ class Performance {
   void choose_witness();
   void retire_nodes();
 
-  // perform_resources.cpp
+  // applier_resources.cpp
   void wait_for(const std::string& group);
   void stop(const Opened& resource);
   void move_group(const std::string& group, const std::string& node);
@@ -62,14 +62,14 @@ class Performance {
   void finish_states(const Object& group);
   void set_states();
 
-  // perform_order.cpp: what makes groups wait for each other, or keeps them together or apart
+  // applier_order.cpp: what makes groups wait for each other, or keeps them together or apart
   void release_order();
   void set_order();
 
   HCLUSTER cluster_;
   const Object& wanted_;
   const Object& present_;
-  const Manner manner_;
+  const ApplyOptions options_;
   const BeyondApi beyond_;
   const Index before_;
   const std::vector<const Object*> left_over_;

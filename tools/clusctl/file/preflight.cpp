@@ -1,4 +1,4 @@
-#include "rehearsal.hpp"
+#include "preflight.hpp"
 
 #include <cstdlib>
 #include <filesystem>
@@ -46,20 +46,20 @@ auto variables_as_they_are() {
 
 }  // namespace
 
-Rehearsal::Rehearsal() : variables_(variables_as_they_are()), is_strict_(is_strict()) {
+Preflight::Preflight() : variables_(variables_as_they_are()), is_strict_(is_strict()) {
   if (is_strict_) put_variable("CLUSAPI_STRICT", "1");
   for (const char* name : {"CLUSAPI_CONFIG", "CLUSAPI_LOG"}) put_variable(name, std::nullopt);
   put_variable("CLUSAPI_INSTANT", "1");
 }
 
-void Rehearsal::require_in_effect() const {
+void Preflight::require_in_effect() const {
   const auto path_of = [](const std::string& utf8) { return std::u8string(utf8.begin(), utf8.end()); };
   std::error_code unknown;
   if (!std::filesystem::equivalent(path_of(Session().request("store folder").at("folder")), path_of(folder()), unknown))
     throw Failure{kFailed, "The file cannot be tried on a copy, because the library keeps its state open.", {}};
 }
 
-Rehearsal::~Rehearsal() {
+Preflight::~Preflight() {
   for (const auto& [name, value] : variables_) put_variable(name, value);
 }
 
