@@ -6,13 +6,13 @@ clus_layer(node
           commands/runner_launcher.cpp commands/salvage.cpp commands/site_state.cpp commands/steps.cpp
           commands/majority.cpp commands/listed_units.cpp
           daemon/admission.cpp daemon/alive_key.cpp daemon/closing.cpp daemon/daemon.cpp daemon/election.cpp daemon/front.cpp
-          daemon/intake.cpp daemon/interface_row.cpp daemon/life.cpp daemon/lookout.cpp daemon/rounds.cpp
+          daemon/write_gate.cpp daemon/interface_row.cpp daemon/life.cpp daemon/removal_watch.cpp daemon/rounds.cpp
           daemon/network_watch.cpp daemon/probe_history.cpp daemon/probe_socket.cpp daemon/subnet_watch.cpp
           daemon/timekeeping.cpp daemon/upkeep.cpp daemon/voter_watch.cpp host/files.cpp host/last_words.cpp host/process.cpp
           host/lease_clock.cpp host/own_host.cpp site/fallback_addresses.cpp site/peer_proxy.cpp site/reserved.cpp
           host/programs.cpp host/service_manager.cpp host/settings.cpp host/supplies.cpp host/system_user.cpp
           host/units.cpp host/whole_file.cpp site/backup.cpp site/backup_file.cpp site/capacity.cpp
-          site/diagnosis.cpp site/etcd_admin.cpp site/etcd_diet.cpp site/etcd_output.cpp site/etcd_program.cpp
+          site/diagnosis.cpp site/etcd_admin.cpp site/history_limiter.cpp site/etcd_output.cpp site/etcd_program.cpp
           site/etcd_version.cpp site/lineage.cpp site/member.cpp site/rebased_store.cpp site/room.cpp
           site/roster.cpp site/shift_rows.cpp site/site_clock.cpp site/standing.cpp site/status.cpp
           site/stored_voters.cpp site/supervisor.cpp site/survey.cpp site/trouble.cpp site/voters.cpp

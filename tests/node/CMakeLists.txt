@@ -5,7 +5,7 @@ clus_test(node_tests
           daemon/admission_test.cpp daemon/alive_key_test.cpp daemon/front_test.cpp daemon/interface_row_test.cpp
           daemon/probe_history_test.cpp daemon/probe_socket_test.cpp
           host/service_manager_test.cpp site/backup_file_test.cpp site/backup_test.cpp site/capacity_test.cpp
-          site/diagnosis_test.cpp site/etcd_diet_test.cpp site/etcd_program_test.cpp site/etcd_version_test.cpp
+          site/diagnosis_test.cpp site/history_limiter_test.cpp site/etcd_program_test.cpp site/etcd_version_test.cpp
           site/lineage_test.cpp site/member_test.cpp site/rebased_store_test.cpp site/roster_test.cpp site/shift_rows_test.cpp
           site/site_clock_test.cpp site/standing_test.cpp site/status_test.cpp site/supervisor_test.cpp
           site/trouble_test.cpp site/voters_test.cpp

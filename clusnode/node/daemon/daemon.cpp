@@ -8,13 +8,13 @@
 #include "node/daemon/closing.hpp"
 #include "node/daemon/election.hpp"
 #include "node/daemon/front.hpp"
-#include "node/daemon/intake.hpp"
 #include "node/daemon/leader_watch.hpp"
-#include "node/daemon/lookout.hpp"
 #include "node/daemon/network_watch.hpp"
+#include "node/daemon/removal_watch.hpp"
 #include "node/daemon/timekeeping.hpp"
 #include "node/daemon/upkeep.hpp"
 #include "node/daemon/voter_watch.hpp"
+#include "node/daemon/write_gate.hpp"
 #include "node/metrics/exporter.hpp"
 #include "node/metrics/listening.hpp"
 #include "node/refusal.hpp"
@@ -41,7 +41,7 @@ class Parts final : public Daemon {
         origin_(store::open_etcd(members_)),
         rebased_(rebase(store::open_etcd(members_).store, base_of(settings.roster.id))),
         time_(files, tls_),
-        lookout_(files, settings, tls_),
+        removal_watch_(files, settings, tls_),
         replica_(must(store::start_replica(*rebased_, files.copy(),
                                            {.origin = settings.roster.id,
                                             .left_out = store::Bytes(model::keys::kPulses),
@@ -49,9 +49,9 @@ class Parts final : public Daemon {
                                             .last_contact = [this] { return last_contact(); },
                                             .before_current = [this, settings] { begin(settings); }}))),
         room_(files, settings.self.name),
-        intake_(*replica_, files.copy(), room_),
+        write_gate_(*replica_, files.copy(), room_),
         service_(*replica_, files.copy(), *origin_.owners, time_.clock(),
-                 [this](const store::Txn& txn) { return intake_.txn(txn); }),
+                 [this](const store::Txn& txn) { return write_gate_.txn(txn); }),
         survey_(files, settings, tls_, *replica_, service_.copy(), time_.clock(), room_),
         upkeep_(files, tls_, survey_, *members_, *rebased_, *replica_, room_),
         time_rounds_(1s, [this] { time_.round(survey_.settings(), survey_.keeper()); }),
@@ -64,21 +64,21 @@ class Parts final : public Daemon {
     voter_watch_.emplace(tls_, survey_, service_.copy(), *origin_.store);
     leader_watch_.emplace(files, tls_, survey_, *replica_, service_.copy());
     closing_.emplace(pulses_, service_.copy(), *rebased_);
-    lookout_rounds_.emplace(
-        1s, [this] { lookout_.round(survey_.settings(), replica_->wait(0, 0) ? &service_.copy() : nullptr); });
+    removal_watch_rounds_.emplace(
+        1s, [this] { removal_watch_.round(survey_.settings(), replica_->wait(0, 0) ? &service_.copy() : nullptr); });
   }
 
-  bool is_dismissed() const noexcept override { return lookout_.is_dismissed(); }
+  bool is_dismissed() const noexcept override { return removal_watch_.is_dismissed(); }
 
  private:
   // Nobody is to wait for a copy that will not be current again.
   net::Clock::time_point last_contact() {
-    return lookout_.is_dismissed() ? net::Clock::time_point{} : members_->last_contact();
+    return removal_watch_.is_dismissed() ? net::Clock::time_point{} : members_->last_contact();
   }
 
   // Both may wait for a machine that is lost.
   void begin(const Settings& settings) {
-    auto admitted = std::async(std::launch::async, [this] { lookout_.admit_programs(); });
+    auto admitted = std::async(std::launch::async, [this] { removal_watch_.admit_programs(); });
     time_.begin(settings);
     admitted.get();
   }
@@ -96,12 +96,12 @@ class Parts final : public Daemon {
   const store::Opened origin_;                   // with the revisions of etcd, for leases
   const std::unique_ptr<store::Store> rebased_;  // with those that programs see
   Timekeeping time_;
-  Lookout lookout_;
+  RemovalWatch removal_watch_;
   Pulses pulses_;
   const std::unique_ptr<store::Replica> replica_;
   Room room_;
-  Intake intake_;
-  const Lookout::Release release_{lookout_};  // before the replica ends
+  WriteGate write_gate_;
+  const RemovalWatch::Release release_{removal_watch_};  // before the replica ends
   store::remote::Service service_;
   Survey survey_;
   Upkeep upkeep_;
@@ -114,7 +114,8 @@ class Parts final : public Daemon {
   std::optional<VoterWatch> voter_watch_;
   std::optional<LeaderWatch> leader_watch_;
   std::optional<Closing> closing_;
-  std::optional<Rounds> lookout_rounds_;  // ends first, which may take a second: the alive key is still renewed then
+  std::optional<Rounds>
+      removal_watch_rounds_;  // ends first, which may take a second: the alive key is still renewed then
 };
 
 class DismissedDaemon final : public Daemon {

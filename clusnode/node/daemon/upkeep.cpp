@@ -47,7 +47,7 @@ void Upkeep::round(unsigned number) {
   // Not left to the leader's daemon: renewals go on while that is down.
   const store::Revision reached = replica_.revision();
   if (any && any->has_leader && reached > replica_.last_change())
-    (void)diet_.drop_renewals(reached, room_.of_site().history_bytes);
+    (void)limiter_.drop_renewals(reached, room_.of_site().history_bytes);
   remember(settings.roster);
   if (!replica_.wait(0, 0)) return;
   (void)sweep_shifts(*copy_, wants_runner(files_) ? std::string() : settings.self.name);

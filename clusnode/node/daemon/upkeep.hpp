@@ -3,7 +3,7 @@
 // keeps etcd from filling up, and sweeps away the shifts of runners that are gone for good.
 #include "node/daemon/rounds.hpp"
 #include "node/site/etcd_admin.hpp"
-#include "node/site/etcd_diet.hpp"
+#include "node/site/history_limiter.hpp"
 #include "node/site/survey.hpp"
 #include "store/etcd/compactor.hpp"
 #include "store/etcd/members.hpp"
@@ -33,7 +33,7 @@ class Upkeep {
   bool knows_quota_ = false;  // since the member last started
   net::Deadline next_defragmentation_{};
   store::Compactor compactor_{*copy_, {}};  // counts in the copy, and compacts etcd
-  EtcdDiet diet_{origin_};
+  HistoryLimiter limiter_{origin_};
   Roster remembered_;
   Rounds rounds_{std::chrono::seconds(1), [this, number = 0U]() mutable { round(++number); }};
 };

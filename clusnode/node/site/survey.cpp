@@ -12,7 +12,7 @@
 #include "node/refusal.hpp"
 #include "node/site/diagnosis.hpp"
 #include "node/site/etcd_admin.hpp"
-#include "node/site/etcd_diet.hpp"
+#include "node/site/history_limiter.hpp"
 #include "node/site/shift_rows.hpp"
 #include "node/site/stored_voters.hpp"
 #include "node/site/trouble.hpp"

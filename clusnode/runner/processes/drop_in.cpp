@@ -48,20 +48,20 @@ std::string standby_drop_in_text(const std::set<std::string>& users) {
 }
 
 // At a shutdown, a unit that is before the runner stops after it. So the runner can stop its units in their order.
-std::string drop_in_text(const std::string& guard, const std::filesystem::path& permit, const Custody& custody) {
-  const std::string& parameters = custody.parameters;
+std::string drop_in_text(const std::string& guard, const std::filesystem::path& permit, const UnitOptions& options) {
+  const std::string& parameters = options.parameters;
   if (parameters.find('\0') != std::string::npos || valid_utf8(parameters) != parameters.size())
     throw Failure(Error::InvalidParameter, "StartupParameters has a null character, or is not UTF-8. Set it again.");
   std::string text = "# The cluster runs this unit. Its runner deletes this file afterwards.\n[Unit]\n";
   text += "BindsTo=" + guard + ".scope\n";
   text += "After=" + guard + ".scope\n";
   text += "Before=" + guard + ".service " + kRunnerUnit + '\n';
-  if (custody.only_stops) text += "ConditionPathExists=\nAssertPathExists=\n";  // these reset all kinds
+  if (options.only_stops) text += "ConditionPathExists=\nAssertPathExists=\n";  // these reset all kinds
   text += "ConditionPathExists=" + permit.string() + '\n';
   text += "CollectMode=inactive\n";  // a failed stop has to stay in sight
-  if (custody.only_stops) text += "StartLimitIntervalSec=0\n";
+  if (options.only_stops) text += "StartLimitIntervalSec=0\n";
   text += "[Service]\nRestart=no\nRestartForceExitStatus=\n";
-  if (custody.only_stops)
+  if (options.only_stops)
     text +=
         "Type=oneshot\nRemainAfterExit=yes\nExecCondition=\nExecStartPre=\nExecStartPost=\n"
         "ExecStart=\nExecStart=-/bin/true\n";

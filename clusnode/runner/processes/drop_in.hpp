@@ -11,7 +11,7 @@ inline constexpr char kRunnerUnit[] = "clusapi-runner.service";
 std::filesystem::path drop_in_of(const std::string& unit);
 
 // How the cluster has a unit.
-struct Custody {
+struct UnitOptions {
   std::string parameters{};
   bool lingers = false;     // its lock outlasts the runner, so systemd may stop it in its own way and time
   bool only_stops = false;  // its start does nothing, and only lets systemd run the stop commands again
@@ -19,7 +19,7 @@ struct Custody {
 
 // `guard` is the name of the guard's units without their suffixes. The unit can start while `permit` exists.
 // Throws a Failure.
-std::string drop_in_text(const std::string& guard, const std::filesystem::path& permit, const Custody& custody);
+std::string drop_in_text(const std::string& guard, const std::filesystem::path& permit, const UnitOptions& options);
 
 // The drop-in that a unit has while the allowlist lists it. The unit starts only while it has the other one, too.
 inline constexpr char kStandbyDropIn[] = "zz-clusapi-allowlist.conf";

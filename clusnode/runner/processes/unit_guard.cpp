@@ -68,13 +68,13 @@ void UnitGuard::post(const std::stop_token& token) {
   sentinel_ = std::move(sentinel);
 }
 
-void UnitGuard::take(const Unit& unit, const Custody& custody, const std::stop_token& token) {
+void UnitGuard::take(const Unit& unit, const UnitOptions& options, const std::stop_token& token) {
   std::string scope;
   {
     const auto turn = await_turn(token);
     post(token);
-    const std::string text = drop_in_text(name_, permit_of(unit), custody);
-    put_file(folder_ / unit.name(), (custody.lingers ? kNoGuard : name_) + '\n');
+    const std::string text = drop_in_text(name_, permit_of(unit), options);
+    put_file(folder_ / unit.name(), (options.lingers ? kNoGuard : name_) + '\n');
     put_file(drop_in_of(unit.name()), text);
     scope = name_ + ".scope";
   }
@@ -84,7 +84,7 @@ void UnitGuard::take(const Unit& unit, const Custody& custody, const std::stop_t
     const Bus::Values bonds = unit.list("BindsTo");
     return std::count(bonds.begin(), bonds.end(), scope) > 0 && unit.get_of_service("Restart") == "no";
   };
-  if (custody.only_stops || !is_taken()) bus_.call(token, "Reload", "");
+  if (options.only_stops || !is_taken()) bus_.call(token, "Reload", "");
   if (!is_taken())
     throw Failure(Error::BadConfiguration, "Another drop-in overrides " + drop_in_of(unit.name()).string() +
                                                ". Find it with \"systemctl cat " + unit.name() +

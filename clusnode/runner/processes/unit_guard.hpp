@@ -23,7 +23,7 @@ class UnitGuard {
   UnitGuard(Bus& bus, std::filesystem::path folder);
 
   // Lists a unit that is at rest, and gives it its drop-in.
-  void take(const Unit& unit, const Custody& custody, const std::stop_token& token);
+  void take(const Unit& unit, const UnitOptions& options, const std::stop_token& token);
 
   // Keeps sockets, timers and everything else from starting the unit, until it is taken again or released.
   void forbid_start(const Unit& unit);

@@ -33,12 +33,12 @@ void tell_at_least(Revision revision, TxnResult& result) {
 
 }  // namespace
 
-Service::Service(Replica& replica, const std::string& folder, Owners& owners, const Clock& clock, Intake intake)
+Service::Service(Replica& replica, const std::string& folder, Owners& owners, const Clock& clock, WriteGate write_gate)
     : replica_(replica),
       owners_(owners),
       clock_(clock),
       copy_(make_copy_store(folder, {std::shared_ptr<void>(), &replica.origin()})),
-      intake_(std::move(intake)) {}
+      write_gate_(std::move(write_gate)) {}
 
 net::Limits Service::limits() {
   return {.connections = 4'000, .heartbeat = std::chrono::milliseconds(250), .tells_progress = true, .handlers = 32};
@@ -105,7 +105,7 @@ Result<TxnResult> Service::perform(const Txn& txn, const Client& client) {
     guarded.guards.insert(guarded.guards.end(), conditions->begin(), conditions->end());
   }
   const Txn& sent = conditions->empty() ? txn : guarded;
-  auto result = intake_ ? intake_(sent) : copy_->txn(sent);
+  auto result = write_gate_ ? write_gate_(sent) : copy_->txn(sent);
   if (changes) client.permit.note_change(txn, result);
   return result;
 }

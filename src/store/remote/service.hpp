@@ -30,10 +30,10 @@ class Permit {
 // Outlives the server that calls it.
 class Service {
  public:
-  using Intake = std::function<Result<TxnResult>(const Txn&)>;
+  using WriteGate = std::function<Result<TxnResult>(const Txn&)>;
 
-  // The replica keeps its copy in `folder`. The transactions of programs go to `intake`, or without one to copy().
-  Service(Replica& replica, const std::string& folder, Owners& owners, const Clock& clock, Intake intake = {});
+  // The replica keeps its copy in `folder`. The transactions of programs go to `write_gate`, or without one to copy().
+  Service(Replica& replica, const std::string& folder, Owners& owners, const Clock& clock, WriteGate write_gate = {});
 
   static net::Limits limits();  // of that server
   void serve(const net::Request& request, net::Reply reply, Permit& permit);
@@ -70,7 +70,7 @@ class Service {
   Owners& owners_;
   const Clock& clock_;
   const std::unique_ptr<Store> copy_;
-  const Intake intake_;
+  const WriteGate write_gate_;
   std::mutex mutex_;  // of what follows
   std::map<std::shared_ptr<net::Caller>, std::unique_ptr<Owners::Hold>> holds_;
   std::list<net::Reply> parked_;  // they wait without a thread of their own

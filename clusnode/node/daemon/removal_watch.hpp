@@ -8,9 +8,9 @@
 
 namespace clus::node {
 
-class Lookout {
+class RemovalWatch {
  public:
-  Lookout(Files files, Settings settings, Tls tls)
+  RemovalWatch(Files files, Settings settings, Tls tls)
       : files_(std::move(files)), tls_(std::move(tls)), settings_(std::move(settings)) {}
 
   bool is_dismissed() const noexcept { return is_dismissed_; }
@@ -22,13 +22,13 @@ class Lookout {
 
   class Release {
    public:
-    explicit Release(Lookout& lookout) : lookout_(lookout) {}
-    ~Release() { lookout_.released_.count_down(); }
+    explicit Release(RemovalWatch& removal_watch) : removal_watch_(removal_watch) {}
+    ~Release() { removal_watch_.released_.count_down(); }
     Release(const Release&) = delete;
     Release& operator=(const Release&) = delete;
 
    private:
-    Lookout& lookout_;
+    RemovalWatch& removal_watch_;
   };
 
   // To be called once a second. `copy` is null while that is not current. A machine with its alive key is not asked,

@@ -1,4 +1,4 @@
-#include "node/site/etcd_diet.hpp"
+#include "node/site/history_limiter.hpp"
 
 #include <gtest/gtest.h>
 
@@ -30,34 +30,34 @@ class Proposals final : public store::Store {
   std::vector<store::Revision> compacted;
 };
 
-TEST(EtcdDiet, adds_nothing_to_small_changes_or_to_a_few_large_ones) {
+TEST(HistoryLimiter, adds_nothing_to_small_changes_or_to_a_few_large_ones) {
   Proposals etcd;
-  EtcdDiet diet(etcd);
+  HistoryLimiter limiter(etcd);
   for (int round = 0; round < 3; ++round) {
-    diet.thin_out(8 << 20);
-    for (int change = 0; change < 2'000; ++change) diet.thin_out(1'000);
+    limiter.thin_out(8 << 20);
+    for (int change = 0; change < 2'000; ++change) limiter.thin_out(1'000);
   }
   EXPECT_EQ(etcd.count, 0U);
 }
 
-TEST(EtcdDiet, drops_renewals_in_large_steps_and_sooner_under_a_small_quota) {
+TEST(HistoryLimiter, drops_renewals_in_large_steps_and_sooner_under_a_small_quota) {
   Proposals etcd;
-  EtcdDiet diet(etcd);
+  HistoryLimiter limiter(etcd);
   for (store::Revision revision = 10; revision <= 125'000; revision += 10)
-    ASSERT_TRUE(diet.drop_renewals(revision, store::Kept().bytes));
-  ASSERT_TRUE(diet.drop_renewals(125'000, 1 << 20));
+    ASSERT_TRUE(limiter.drop_renewals(revision, store::Kept().bytes));
+  ASSERT_TRUE(limiter.drop_renewals(125'000, 1 << 20));
   EXPECT_EQ(etcd.compacted, (std::vector<store::Revision>{10'010, 20'020, 125'000 - 4'096}));
 }
 
-TEST(EtcdDiet, keeps_any_six_thousand_changes_in_a_row_small) {
+TEST(HistoryLimiter, keeps_any_six_thousand_changes_in_a_row_small) {
   constexpr std::size_t kHeld = 6'000;
   Proposals etcd;
-  EtcdDiet diet(etcd);
+  HistoryLimiter limiter(etcd);
   std::mt19937 random(1);  // NOLINT(cert-msc32-c,cert-msc51-cpp)
   std::deque<std::int64_t> held;
   for (int change = 0; change < 200; ++change) {
     const std::int64_t bytes = std::int64_t{1} << (14 + random() % 10);
-    diet.thin_out(bytes);
+    limiter.thin_out(bytes);
     held.insert(held.end(), etcd.count.exchange(0), 0);
     held.push_back(bytes);
     while (held.size() > kHeld) held.pop_front();
@@ -65,11 +65,11 @@ TEST(EtcdDiet, keeps_any_six_thousand_changes_in_a_row_small) {
   }
 }
 
-TEST(EtcdDiet, compacts_only_what_is_older_than_the_history_that_is_kept) {
+TEST(HistoryLimiter, compacts_only_what_is_older_than_the_history_that_is_kept) {
   Proposals etcd;
-  EtcdDiet diet(etcd);
+  HistoryLimiter limiter(etcd);
   for (store::Revision revision = 1; revision <= 25; ++revision)
-    ASSERT_TRUE(diet.shorten_history(100 * revision, revision, 1'000));
+    ASSERT_TRUE(limiter.shorten_history(100 * revision, revision, 1'000));
   EXPECT_EQ(etcd.compacted, (std::vector<store::Revision>{1, 11}));
 }
 

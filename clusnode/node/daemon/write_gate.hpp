@@ -4,17 +4,17 @@
 #include <mutex>
 
 #include "node/daemon/admission.hpp"
-#include "node/site/etcd_diet.hpp"
+#include "node/site/history_limiter.hpp"
 #include "node/site/room.hpp"
 #include "store/copy/replica.hpp"
 
 namespace clus::node {
 
 // May be used from several threads.
-class Intake {
+class WriteGate {
  public:
   // `folder` has the copy of the replica.
-  Intake(store::Replica& replica, const std::string& folder, const Room& room);
+  WriteGate(store::Replica& replica, const std::string& folder, const Room& room);
 
   Result<store::TxnResult> txn(const store::Txn& txn);
 
@@ -23,7 +23,7 @@ class Intake {
   const Room& room_;
   const std::unique_ptr<store::Store> copy_;
   Admission admission_{*copy_};
-  EtcdDiet diet_{replica_.origin()};
+  HistoryLimiter limiter_{replica_.origin()};
   std::mutex large_;  // large changes go one by one: each is judged with the last, and small ones get in between
 };
 

@@ -1,4 +1,4 @@
-#include "node/daemon/intake.hpp"
+#include "node/daemon/write_gate.hpp"
 
 #include <algorithm>
 
@@ -7,12 +7,12 @@
 
 namespace clus::node {
 
-Intake::Intake(store::Replica& replica, const std::string& folder, const Room& room)
+WriteGate::WriteGate(store::Replica& replica, const std::string& folder, const Room& room)
     : replica_(replica),
       room_(room),
       copy_(store::make_copy_store(folder, {std::shared_ptr<void>(), &replica.origin()})) {}
 
-Result<store::TxnResult> Intake::txn(const store::Txn& txn) {
+Result<store::TxnResult> WriteGate::txn(const store::Txn& txn) {
   constexpr std::int64_t kSmall = 64 << 10, kSmallParts = 1'024;  // bytes, or parts of the capacity
   if (!store::writes(txn)) return copy_->txn(txn);
   if (!replica_.wait(0, 0)) {  // a read waits for the copy, or says why it does not come
@@ -24,8 +24,8 @@ Result<store::TxnResult> Intake::txn(const store::Txn& txn) {
   if (bytes > std::max(kSmall, capacity.bytes / kSmallParts)) alone.lock();
   const store::Usage usage = replica_.usage();
   if (const Status taken = admission_.judge(txn, usage.state, capacity); !taken) return taken.error();
-  (void)diet_.shorten_history(usage.written, replica_.revision(), capacity.history_bytes);  // else the next one does
-  diet_.thin_out(bytes);
+  (void)limiter_.shorten_history(usage.written, replica_.revision(), capacity.history_bytes);  // else the next one does
+  limiter_.thin_out(bytes);
   return copy_->txn(txn);
 }
 

@@ -1,4 +1,4 @@
-#include "node/daemon/lookout.hpp"
+#include "node/daemon/removal_watch.hpp"
 
 #include "base/log.hpp"
 #include "model/keys.hpp"
@@ -6,7 +6,7 @@
 
 namespace clus::node {
 
-void Lookout::admit_programs() {
+void RemovalWatch::admit_programs() {
   std::unique_lock lock(mutex_);
   const Settings settings = settings_;
   lock.unlock();
@@ -16,7 +16,7 @@ void Lookout::admit_programs() {
   throw Refusal("This machine no longer serves programs.");
 }
 
-void Lookout::round(const Settings& settings, store::Store* copy) {
+void RemovalWatch::round(const Settings& settings, store::Store* copy) {
   {
     const std::lock_guard lock(mutex_);
     settings_ = settings;
@@ -33,12 +33,12 @@ void Lookout::round(const Settings& settings, store::Store* copy) {
   ask(settings, missing);
 }
 
-void Lookout::ask(const Settings& settings, const std::vector<Machine>& machines) {
+void RemovalWatch::ask(const Settings& settings, const std::vector<Machine>& machines) {
   if (is_found_) return;
   if (const auto found = judge_standing(settings, ask_around(machines, tls_), tls_)) dismiss(*found);
 }
 
-void Lookout::dismiss(const Dismissal& found) {
+void RemovalWatch::dismiss(const Dismissal& found) {
   if (is_found_.exchange(true)) return;
   log::error(found.reason);
   try {

@@ -16,12 +16,12 @@ namespace clus::node {
 // Sends a change through etcd's log that changes nothing and makes no revision.
 Status propose_nothing(store::Store& origin);
 
-class EtcdDiet {
+class HistoryLimiter {
  public:
   static constexpr std::int64_t kBytesPerChange = 8 << 10;  // on average, but for
   static constexpr std::int64_t kBurst = 16 << 20;
 
-  explicit EtcdDiet(store::Store& origin) : origin_(origin) {}
+  explicit HistoryLimiter(store::Store& origin) : origin_(origin) {}
 
   // To be called before a change of so many bytes is sent.
   void thin_out(std::int64_t bytes);

@@ -1,4 +1,4 @@
-#include "node/site/etcd_diet.hpp"
+#include "node/site/history_limiter.hpp"
 
 #include <algorithm>
 #include <atomic>
@@ -18,7 +18,7 @@ Status propose_nothing(store::Store& origin) {
   return origin.txn({.guards = {{.key = kMissingKey}}, .then = {store::Delete{kMissingKey}}}).error();
 }
 
-void EtcdDiet::thin_out(std::int64_t bytes) {
+void HistoryLimiter::thin_out(std::int64_t bytes) {
   constexpr std::int64_t kAtOnce = 16;  // they share a write to the disk
   std::atomic<std::int64_t> owed = 0;
   {
@@ -39,7 +39,7 @@ void EtcdDiet::thin_out(std::int64_t bytes) {
   pay();
 }
 
-Status EtcdDiet::shorten_history(std::int64_t written, store::Revision revision, std::int64_t kept_bytes) {
+Status HistoryLimiter::shorten_history(std::int64_t written, store::Revision revision, std::int64_t kept_bytes) {
   Mark last;
   {
     const std::lock_guard lock(mutex_);
@@ -50,7 +50,7 @@ Status EtcdDiet::shorten_history(std::int64_t written, store::Revision revision,
   return origin_.compact(last.revision);
 }
 
-Status EtcdDiet::drop_renewals(store::Revision revision, std::int64_t kept_bytes) {
+Status HistoryLimiter::drop_renewals(store::Revision revision, std::int64_t kept_bytes) {
   constexpr std::int64_t kRenewalBytes = 256, kSteps = 10;  // in etcd's database; within what is kept
   const store::Revision kept = std::min(store::Kept().revisions, kept_bytes / kRenewalBytes), first = revision - kept;
   if (first - dropped_ <= kept / kSteps) return {};
