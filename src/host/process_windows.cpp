@@ -57,12 +57,12 @@ class ChildProcess final : public Process {
 };
 
 // A copy of a handle that a child inherits; null if there is no such handle.
-struct Heirloom {
-  explicit Heirloom(HANDLE original) {
+struct InheritedHandle {
+  explicit InheritedHandle(HANDLE original) {
     if (original != INVALID_HANDLE_VALUE)
       DuplicateHandle(GetCurrentProcess(), original, GetCurrentProcess(), &handle, 0, TRUE, DUPLICATE_SAME_ACCESS);
   }
-  ~Heirloom() {
+  ~InheritedHandle() {
     if (handle) CloseHandle(handle);
   }
   HANDLE handle = nullptr;
@@ -94,7 +94,7 @@ class HandleList {
 }  // namespace
 
 Result<std::unique_ptr<Process>> start_process(const std::string& program, std::intptr_t channel) {
-  const Heirloom pipe(reinterpret_cast<HANDLE>(channel)), output(GetStdHandle(STD_ERROR_HANDLE));
+  const InheritedHandle pipe(reinterpret_cast<HANDLE>(channel)), output(GetStdHandle(STD_ERROR_HANDLE));
   const std::wstring path = to_wide(program);
   std::wstring line = L"\"" + path + L"\" --channel " + std::to_wstring(reinterpret_cast<std::intptr_t>(pipe.handle));
   HandleList inherited({pipe.handle, output.handle});

@@ -37,9 +37,9 @@ bool tell_unfinished_vote(const Files& files, bool is_told) {
 }
 
 // Tells systemd how the daemon is. It asks at the socket as a program would, so a daemon that hangs falls silent.
-class Vitals {
+class HealthReporter {
  public:
-  Vitals(const Files& files, const ServiceManager& manager) : socket_(files.socket()), manager_(manager) {}
+  HealthReporter(const Files& files, const ServiceManager& manager) : socket_(files.socket()), manager_(manager) {}
 
   bool is_starting() const { return is_starting_; }
 
@@ -101,11 +101,11 @@ int run_daemon(const Files& files, bool runs_member) {
   log::info("The daemon of " + settings.self.name + " listens on port " + std::to_string(settings.self.port) + ".");
   const timespec second{1, 0}, moment{0, 50'000'000};
   bool is_vote_told = false;
-  for (Vitals vitals(files, manager); !daemon->is_dismissed();) {
+  for (HealthReporter reporter(files, manager); !daemon->is_dismissed();) {
     if (!settings.self.votes) is_vote_told = tell_unfinished_vote(files, is_vote_told);
     if (runs_member && has_vote(files, settings)) supervisor.look();
-    vitals.look();
-    if (::sigtimedwait(&ends, nullptr, vitals.is_starting() ? &moment : &second) < 0) continue;
+    reporter.look();
+    if (::sigtimedwait(&ends, nullptr, reporter.is_starting() ? &moment : &second) < 0) continue;
     log::info("The daemon ends.");
     return 0;
   }

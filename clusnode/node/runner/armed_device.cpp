@@ -11,15 +11,15 @@ namespace clus::node {
 namespace {
 
 // A timeout with one descriptor, see unix(7).
-struct Parcel {
-  Parcel() {
+struct ControlMessage {
+  ControlMessage() {
     message.msg_iov = &data;
     message.msg_iovlen = 1;
     message.msg_control = control.data();
     message.msg_controllen = control.size();
   }
-  Parcel(const Parcel&) = delete;
-  Parcel& operator=(const Parcel&) = delete;
+  ControlMessage(const ControlMessage&) = delete;
+  ControlMessage& operator=(const ControlMessage&) = delete;
 
   Millis timeout_ms = 0;
   iovec data{&timeout_ms, sizeof timeout_ms};
@@ -42,25 +42,25 @@ ArmedDevice::ArmedDevice() {
 
 void ArmedDevice::keep(int device, Millis timeout_ms) const {
   const bool had_one = find().has_value();
-  Parcel parcel;
-  parcel.timeout_ms = timeout_ms;
+  ControlMessage packet;
+  packet.timeout_ms = timeout_ms;
   cmsghdr rights{};
   rights.cmsg_len = CMSG_LEN(sizeof device);
   rights.cmsg_level = SOL_SOCKET;
   rights.cmsg_type = SCM_RIGHTS;
-  std::memcpy(parcel.control.data(), &rights, sizeof rights);
-  std::memcpy(parcel.control.data() + CMSG_LEN(0), &device, sizeof device);
-  if (::sendmsg(*in_, &parcel.message, 0) < 0) throw cannot_keep();
+  std::memcpy(packet.control.data(), &rights, sizeof rights);
+  std::memcpy(packet.control.data() + CMSG_LEN(0), &device, sizeof device);
+  if (::sendmsg(*in_, &packet.message, 0) < 0) throw cannot_keep();
   // NOLINTNEXTLINE(clang-analyzer-unix.BlockInCriticalSection): the socket is non-blocking
   if (had_one) ::recv(*out_, nullptr, 0, 0);
 }
 
 std::optional<ArmedDevice::Kept> ArmedDevice::find() const {
-  Parcel parcel;
+  ControlMessage packet;
   int device = -1;
-  if (::recvmsg(*out_, &parcel.message, MSG_PEEK | MSG_CMSG_CLOEXEC) < 0) return std::nullopt;
-  if (parcel.message.msg_controllen != 0) std::memcpy(&device, parcel.control.data() + CMSG_LEN(0), sizeof device);
-  return Kept{Descriptor(device), parcel.timeout_ms};
+  if (::recvmsg(*out_, &packet.message, MSG_PEEK | MSG_CMSG_CLOEXEC) < 0) return std::nullopt;
+  if (packet.message.msg_controllen != 0) std::memcpy(&device, packet.control.data() + CMSG_LEN(0), sizeof device);
+  return Kept{Descriptor(device), packet.timeout_ms};
 }
 
 void ArmedDevice::drop() const {

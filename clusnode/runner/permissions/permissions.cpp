@@ -43,7 +43,7 @@ Verdict verdict_on_dll(const Rules& rules, const std::string& machine, const std
 }
 
 // Judges the requests of one assignment.
-struct Hearing {
+struct PermissionCheck {
   const Rules& rules;
   const std::string& machine;
   const model::Assignment& assignment;
@@ -140,7 +140,8 @@ class RootsFile final : public Permissions {
   Verdict judge(const model::Assignment& assignment, const Reserved& reserved, const IsTaken& is_taken) override {
     look();
     if (!mistake_.empty()) return refusal_for_mistake();
-    return std::visit(Hearing{rules_, machine_, assignment, reserved, is_taken}, request_of(assignment.wish, reserved));
+    return std::visit(PermissionCheck{rules_, machine_, assignment, reserved, is_taken},
+                      request_of(assignment.wish, reserved));
   }
 
   std::optional<NameGrant> judge(const model::HostName& name, const Reserved& reserved) override {

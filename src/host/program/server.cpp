@@ -35,23 +35,23 @@ void Server::read_requests() {
 
 // No such thread ever ends: Windows would cancel the input and output that the DLL has begun on it.
 void Server::call(const Call& call) {
-  if (idlers_.empty()) return std::thread(&Server::make_calls, this, call).detach();
-  idlers_.back()->call = call;
-  idlers_.back()->is_needed.notify_all();
-  idlers_.pop_back();
+  if (idle_workers_.empty()) return std::thread(&Server::make_calls, this, call).detach();
+  idle_workers_.back()->call = call;
+  idle_workers_.back()->is_needed.notify_all();
+  idle_workers_.pop_back();
 }
 
 void Server::make_calls(Call first) {
-  Idler idler{{}, std::move(first)};
+  IdleWorker worker{{}, std::move(first)};
   for (;;) {
-    const Call call = std::exchange(idler.call, std::nullopt).value();
+    const Call call = std::exchange(worker.call, std::nullopt).value();
     const Outcome outcome = callee_(call);
     with_monitor([&](Monitor& monitor) {
-      idlers_.push_back(&idler);
+      idle_workers_.push_back(&worker);
       monitor.returned(call.number, outcome);
     });
     std::unique_lock lock(mutex_);
-    while (!idler.call) idler.is_needed.wait(lock);
+    while (!worker.call) worker.is_needed.wait(lock);
   }
 }
 

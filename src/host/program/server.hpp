@@ -42,7 +42,7 @@ class Server final : private Monitor::World {
   void make_calls(Call first);
 
   // A thread that waits for its next call.
-  struct Idler {
+  struct IdleWorker {
     Condition is_needed;
     std::optional<Call> call;
   };
@@ -56,7 +56,7 @@ class Server final : private Monitor::World {
   std::optional<Monitor> monitor_;
   Condition is_due_sooner_;
   Millis awaited_ = 0;
-  std::vector<Idler*> idlers_;
+  std::vector<IdleWorker*> idle_workers_;
 };
 
 }  // namespace clus::host
