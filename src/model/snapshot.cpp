@@ -139,19 +139,19 @@ std::vector<std::string> roles_running_on(Transaction& tx, const std::string& cl
 
 Result<NodeImpact> read_node_impact(Context context, const std::string& cluster_id, const std::string& node) {
   return look<NodeImpact>(context, cluster_id, [&](Transaction& tx) {
-    NodeImpact assignments;
+    NodeImpact impact;
     for (const auto& [key, row] : tx.list(keys::run_nodes(cluster_id))) {
       const std::string name =
           tx.read(keys::reg(cluster_id, node_path(number_at(key)))).value_or(Record{}).text("NodeName");
       if (same_folded(name, node))
-        assignments.roles = roles_running_on(tx, cluster_id, number_at(key));
+        impact.roles = roles_running_on(tx, cluster_id, number_at(key));
       else if (state_of(row) != NodeState::Up)
-        assignments.unready[name] = "is down";
+        impact.unready[name] = "is down";
     }
     for (const VolumePaths& volume : read_volume_paths(tx, cluster_id))
       for (const std::string& name : volume.lost_on)
-        if (!same_folded(name, node)) assignments.unready[name] = "has no path to \"" + volume.name + '"';
-    return assignments;
+        if (!same_folded(name, node)) impact.unready[name] = "has no path to \"" + volume.name + '"';
+    return impact;
   });
 }
 

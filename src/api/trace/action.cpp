@@ -15,9 +15,9 @@ Json action_on_computer(const char* action, const std::string& name) {
   const auto engine = process().engine();
   const auto id = engine ? (*engine)->find(name) : engine.error();
   if (!id) return record;
-  if (const auto assignments = model::read_node_impact((*engine)->model(), *id, name)) {
-    record["roles"] = assignments->roles;
-    record["unready"] = assignments->unready;
+  if (const auto impact = model::read_node_impact((*engine)->model(), *id, name)) {
+    record["roles"] = impact->roles;
+    record["unready"] = impact->unready;
   }
   return record;
 }

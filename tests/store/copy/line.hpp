@@ -33,15 +33,15 @@ class Line final : public Store {
     if (is_cut_) return Error::Unavailable;
     auto watch = this->end()->watch(std::move(key), std::move(end), from);
     if (!watch) return watch;
-    return std::unique_ptr<Watch>(std::make_unique<Hearing>(*this, *std::move(watch)));
+    return std::unique_ptr<Watch>(std::make_unique<LineWatch>(*this, *std::move(watch)));
   }
   Status compact(Revision revision) override { return end()->compact(revision); }
   std::uint64_t change_count() const noexcept override { return end()->change_count(); }
 
  private:
-  class Hearing final : public Watch {
+  class LineWatch final : public Watch {
    public:
-    Hearing(const Line& line, std::unique_ptr<Watch> watch) : line_(line), watch_(std::move(watch)) {}
+    LineWatch(const Line& line, std::unique_ptr<Watch> watch) : line_(line), watch_(std::move(watch)) {}
     Result<Batch> next(std::int64_t timeout_ms) override {
       if (line_.is_cut_) return Error::Unavailable;
       if (!heard_) {
