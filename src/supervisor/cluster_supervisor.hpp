@@ -1,5 +1,5 @@
 #pragma once
-// What a supervisor does for one cluster. It gives proxies their places and orders, and stores what comes of them.
+// Supervises the DLL resources of one cluster: gives each proxy its node and its orders, and stores the results.
 #include <map>
 #include <memory>
 #include <set>
@@ -16,7 +16,7 @@ class ClusterSupervisor : public std::enable_shared_from_this<ClusterSupervisor>
   ClusterSupervisor(Dispatcher& dispatcher, std::string cluster_id);
 
   void follow(const model::DllResources& changed);
-  void take_call(const std::string& key, const model::DllCall& call);  // a call that it has is passed over
+  void take_call(const std::string& key, const model::DllCall& call);  // ignores a call that is already in progress
   void order(const std::string& resource_id, failover::Task task, const ResourceProxy::Told& done,
              const ResourceProxy::Told& fails);
 
@@ -30,7 +30,7 @@ class ClusterSupervisor : public std::enable_shared_from_this<ClusterSupervisor>
  private:
   struct Entry {
     std::shared_ptr<ResourceProxy> proxy;
-    std::uint32_t taken = 0;    // the number of the last order that it was given
+    std::uint32_t taken = 0;    // the number of the last order that the proxy was given
     std::uint32_t mourned = 0;  // of the last start of which it was reported that nothing runs
     Millis prolonged_from = 0;  // the last deadline that was moved
   };
@@ -39,7 +39,7 @@ class ClusterSupervisor : public std::enable_shared_from_this<ClusterSupervisor>
   ResourceProxy::Place place_of(const model::DllResource& dll_resource) const;
 
   void follow_setting(model::Setting setting);
-  bool start_types();  // returns whether there was any
+  bool start_types();  // returns whether any type was started
   void start_type(failover::NodeNumber node, const std::string& type);
   void ask_type(failover::NodeNumber node, const std::string& type, const host::Control& control,
                 const ResourceProxy::Replied& replied);
@@ -56,7 +56,7 @@ class ClusterSupervisor : public std::enable_shared_from_this<ClusterSupervisor>
   std::map<std::string, Entry> proxies_;
   std::set<std::pair<failover::NodeNumber, std::string>> started_;  // types that have heard of the start of a node
   std::multiset<failover::NodeNumber> starting_;                    // once for each such notice that is not answered
-  std::set<std::string> calls_;                                     // their keys, until the replies are stored
+  std::set<std::string> calls_;                                     // keys of calls whose replies are not stored yet
 };
 
 }  // namespace clus::supervisor

@@ -1,5 +1,5 @@
 #pragma once
-// What all parts of a supervisor share: the way into its thread, and the way from there into the store.
+// Queues work for the supervisor's thread, and that thread's writes to the store. All parts of a supervisor share it.
 #include <deque>
 #include <functional>
 #include <memory>
@@ -21,7 +21,7 @@ class Dispatcher {
   Dispatcher(model::Context its_context, Settings its_settings)
       : context(its_context), settings(std::move(its_settings)) {}
 
-  // From any thread.
+  // Any thread may post work.
   void post(Work work) {
     const std::lock_guard lock(mutex_);
     posted_.push_back(std::move(work));
@@ -33,14 +33,14 @@ class Dispatcher {
     return std::exchange(posted_, {});
   }
 
-  // The watch in which the thread waits. It may be null.
+  // Returns the watch in which the supervisor's thread waits, or null.
   store::Watch* watch() const { return watch_.get(); }
   void set_watch(std::unique_ptr<store::Watch> watch) {
     const std::lock_guard lock(mutex_);
     watch_ = std::move(watch);
   }
 
-  // Changes are made in their order. One is tried again while the store is in trouble.
+  // Changes are made in their order. A change is retried while the store has a transient error.
   void write(std::function<Status()> change) { unwritten_.push_back(std::move(change)); }
   void flush() {
     while (!unwritten_.empty() && !may_pass(unwritten_.front()().error())) unwritten_.pop_front();
@@ -61,7 +61,7 @@ class Dispatcher {
            error == Error::DiskFull || error == Error::WriteFault || error == Error::ReadFault;
   }
 
-  Mutex mutex_;  // of the next two
+  Mutex mutex_;  // guards posted_ and watch_
   std::deque<Work> posted_;
   std::unique_ptr<store::Watch> watch_;
   std::deque<std::function<Status()>> unwritten_;

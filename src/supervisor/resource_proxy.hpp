@@ -1,5 +1,6 @@
 #pragma once
-// One resource in the hands of its DLL. It is open in one host at most, and is closed there before another one opens it.
+// Passes the calls for one resource to the host of its DLL. The resource is open in at most one host, and is closed
+// there before another host opens it.
 //
 //            it is new, has a new owner,           Online
 //            or something is asked of it         ---------->
@@ -28,7 +29,7 @@ class ResourceProxy : public std::enable_shared_from_this<ResourceProxy> {
   struct Place {
     failover::NodeNumber node = 0;
     std::string node_name{};
-    std::string destination{};  // the node to which its group moves
+    std::string destination{};  // the node to which the resource's group moves
     bool is_starting = false;   // the DLLs there have not heard of the node's start yet
   };
 
@@ -43,7 +44,7 @@ class ResourceProxy : public std::enable_shared_from_this<ResourceProxy> {
   void control(host::Control control, Replied replied = {});
 
   void tend();
-  void fail(const Process& process, const host::Answer& answer);  // as its host says
+  void fail(const Process& process, const host::Answer& answer);  // the host reports a failure
 
   const model::DllResource& dll_resource() const { return dll_resource_; }
   bool runs() const { return runs_; }
@@ -82,18 +83,18 @@ class ResourceProxy : public std::enable_shared_from_this<ResourceProxy> {
   const std::string id_;
   model::DllResource dll_resource_;
   Place place_;
-  std::function<void()> initialized_;  // null once it is called
+  std::function<void()> initialized_;  // null after its call
 
   std::optional<Order> order_;     // that the host has not got yet
-  std::deque<Question> controls_;  // likewise
+  std::deque<Question> controls_;  // that the host has not got yet
   Told fails_;
 
   std::shared_ptr<Process> process_;
   int calls_in_host_ = 0, orders_in_host_ = 0;
-  bool is_busy_ = false;  // it is being opened, terminated or closed, and all else waits
+  bool is_busy_ = false;  // the resource is being opened, terminated or closed, and all else waits
   bool runs_ = false;
   bool is_due_to_open_ = false;  // once: a DLL that crashes in Open gets no second try unasked
-  bool missed_close_ = false;    // its last host has ended on a simulated node
+  bool missed_close_ = false;    // the resource's last host has ended on a simulated node
   bool asks_for_reasons_ = false;
   bool is_gone_ = false;
 };

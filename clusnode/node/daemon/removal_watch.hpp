@@ -1,5 +1,5 @@
 #pragma once
-// Finds out for a daemon that its machine belongs to its site no longer, and remembers that. Threads: any.
+// Detects and records that the daemon's machine was removed from its site. Threads: any.
 #include <atomic>
 #include <latch>
 #include <mutex>
@@ -16,8 +16,8 @@ class RemovalWatch {
   bool is_dismissed() const noexcept { return is_dismissed_; }
 
   // To be called when a majority has been reached, and before the daemon serves: the majority may be of a replaced site.
-  // When it must not serve, this holds its caller until a Release ends, and then throws a Refusal. A replica that tried again
-  // would make readers wait for it.
+  // If the daemon must not serve, the call blocks until a Release ends, and then throws a Refusal. A replica that tried
+  // again would make its readers wait.
   void admit_programs();
 
   class Release {
@@ -31,8 +31,8 @@ class RemovalWatch {
     RemovalWatch& removal_watch_;
   };
 
-  // To be called once a second. `copy` is null while that is not current. A machine with its alive key is not asked,
-  // so a site that is well has no traffic from this, but to its former machines.
+  // To be called once a second. `copy` is null while the replica is not current. A machine with its alive key is not
+  // asked, so a healthy site sends these requests only to its former machines.
   void round(const Settings& settings, store::Store* copy);
 
  private:
@@ -45,7 +45,7 @@ class RemovalWatch {
   std::atomic<unsigned> rounds_{0};
   std::mutex mutex_;  // of settings_
   Settings settings_;
-  std::atomic<bool> is_found_{false}, is_dismissed_{false};  // the second, once it is remembered
+  std::atomic<bool> is_found_{false}, is_dismissed_{false};  // the removal is detected; it is recorded
 };
 
 }  // namespace clus::node

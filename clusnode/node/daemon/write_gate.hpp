@@ -1,5 +1,5 @@
 #pragma once
-// The way of a program's change into the site: it is judged, etcd is readied for it, and it is made.
+// Admits a program's transaction to the site: checks the transaction, prepares etcd for its size, and commits it.
 #include <memory>
 #include <mutex>
 

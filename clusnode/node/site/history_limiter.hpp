@@ -1,10 +1,10 @@
 #pragma once
 // Keeps what etcd holds of past changes small, however large they were. May be used from several threads.
 //
-//   - Its memory has the last 6,000 changes whole, and no flag lowers that in all versions. So large changes are thinned
-//     out with empty ones, which push them out.
-//   - Its database has all changes since the last compaction, and the leader's daemon compacts only now and then. So
-//     whoever writes much compacts, too.
+//   - etcd's memory has the last 6,000 changes whole, and no flag lowers that in all versions. So large changes are
+//     thinned out with empty ones, which push them out.
+//   - etcd's database has all changes since the last compaction, and the leader's daemon compacts only now and then.
+//     So whoever writes much compacts, too.
 //   - Renewals are in no copy, where changes are counted. So they are compacted by their number.
 #include <cstdint>
 #include <mutex>
@@ -18,8 +18,8 @@ Status propose_nothing(store::Store& origin);
 
 class HistoryLimiter {
  public:
-  static constexpr std::int64_t kBytesPerChange = 8 << 10;  // on average, but for
-  static constexpr std::int64_t kBurst = 16 << 20;
+  static constexpr std::int64_t kBytesPerChange = 8 << 10;  // the average that thin_out() keeps
+  static constexpr std::int64_t kBurst = 16 << 20;          // bytes that may exceed that average
 
   explicit HistoryLimiter(store::Store& origin) : origin_(origin) {}
 
@@ -29,8 +29,8 @@ class HistoryLimiter {
   // `written` and `revision` are those of the copy now. Leaves between one and two times `kept_bytes` of history.
   Status shorten_history(std::int64_t written, store::Revision revision, std::int64_t kept_bytes);
 
-  // Leaves the last Kept::revisions before `revision`, or as many renewals as `kept_bytes` has room for. It does so in large
-  // steps, because each compaction goes through all keys. One thread at a time.
+  // Leaves the last Kept::revisions before `revision`, or as many renewals as `kept_bytes` has room for. Compacts in
+  // large steps, because each compaction goes through all keys. One thread at a time.
   Status drop_renewals(store::Revision revision, std::int64_t kept_bytes);
 
  private:
@@ -40,10 +40,10 @@ class HistoryLimiter {
   };
 
   store::Store& origin_;
-  std::mutex mutex_;             // of what follows
+  std::mutex mutex_;             // guards the members below
   std::int64_t excess_ = 0;      // bytes beyond the average
   Mark mark_;                    // the next compaction goes up to here
-  store::Revision dropped_ = 0;  // renewals before it are gone
+  store::Revision dropped_ = 0;  // renewals before this revision are gone
 };
 
 }  // namespace clus::node

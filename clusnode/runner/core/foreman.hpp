@@ -1,6 +1,6 @@
 #pragma once
-// What a runner does next. It compares each assignment with what the machine has of its resource, and stops what no assignment asks
-// for. It goes by states and not by events, so a report that was lost is simply made again.
+// What a runner does next. It compares each assignment with what the machine has of its resource, and stops what
+// no assignment asks for. It goes by states and not by events, so a report that was lost is simply made again.
 //
 //            lock, start              stop
 //   Absent --------------> Running --------> Absent, and the lock is freed

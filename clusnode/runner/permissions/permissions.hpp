@@ -35,8 +35,8 @@ class Permissions {
  public:
   virtual ~Permissions() = default;
 
-  // `is_taken` is asked about the addresses that EnableDhcp could get, the one that it had first. The name of the assignment
-  // stands in the remedy only.
+  // `is_taken` is asked about the addresses that EnableDhcp could get, the one that it had first. The name of the
+  // assignment stands in the remedy only.
   virtual Verdict judge(const model::Assignment& assignment, const Reserved& reserved,
                         const std::function<bool(const Grant&)>& is_taken) = 0;
 

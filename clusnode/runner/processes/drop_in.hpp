@@ -10,11 +10,11 @@ inline constexpr char kRunnerUnit[] = "clusapi-runner.service";
 
 std::filesystem::path drop_in_of(const std::string& unit);
 
-// How the cluster has a unit.
+// How the cluster runs a unit.
 struct UnitOptions {
   std::string parameters{};
-  bool lingers = false;     // its lock outlasts the runner, so systemd may stop it in its own way and time
-  bool only_stops = false;  // its start does nothing, and only lets systemd run the stop commands again
+  bool lingers = false;     // the lock outlasts the runner, so systemd may stop the unit in its own way and time
+  bool only_stops = false;  // the unit's start does nothing, and only lets systemd run the stop commands again
 };
 
 // `guard` is the name of the guard's units without their suffixes. The unit can start while `permit` exists.

@@ -15,7 +15,7 @@ inline constexpr std::uint32_t kMostDeclaredLosses = 1'000;
 
 struct DeclaredNode {
   std::uint32_t number = 0;
-  std::optional<membership::Service> service{};  // nothing: it stays
+  std::optional<membership::Service> service{};  // nothing: the service keeps its state
   bool is_split_off = false, is_quarantined = false, is_cleared = false;
   std::uint32_t losses = 0;  // that count toward quarantine
 };
@@ -26,7 +26,7 @@ struct DeclaredVotes {
 };
 
 // A new quarantine or loss begins now. A node that goes down by this is not counted as lost. Without `votes` the members
-// elect. NodeNotFound. NotSupported: the cluster is real. InvalidState: it would lose its quorum.
+// elect. NodeNotFound. NotSupported: the cluster is real. InvalidState: the cluster would lose its quorum.
 Status declare_membership(Context context, const std::string& cluster_id, const std::vector<DeclaredNode>& nodes,
                           const std::optional<DeclaredVotes>& votes);
 

@@ -1,5 +1,5 @@
 #pragma once
-// A cluster as the supervisor of resource DLLs sees it.
+// The resources of a cluster that DLLs run, as the supervisor reads them.
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -15,7 +15,7 @@ namespace clus::model {
 struct DllResource {
   std::string name{}, type{};
   std::string group_id{}, group_name{};
-  std::map<std::string, std::string> providers{};  // their names, by their ids
+  std::map<std::string, std::string> providers{};  // names of the dependencies, by id
   std::vector<failover::NodeNumber> possible{};    // empty: every node
   bool is_separate = false;                        // SeparateMonitor
   bool is_initialized = false;
@@ -28,7 +28,7 @@ struct DllResource {
   failover::Order order{};
   bool is_held_back = false;  // by a fault: the order is not for the DLL, or not yet
   bool is_online = false;
-  bool may_run = false;  // it is online, pending or stuck
+  bool may_run = false;  // the resource is online, pending or stuck
 };
 
 // What all DLL resources of a cluster share.
@@ -43,9 +43,8 @@ struct Setting {
 };
 
 struct DllResources {
-  std::optional<Setting> setting{};  // with it, `dll_resources` has all that there are
-  std::map<std::string, std::optional<DllResource>>
-      dll_resources{};  // by their ids; nothing: it is gone, or is no DLL resource
+  std::optional<Setting> setting{};                                   // if set, `dll_resources` is complete
+  std::map<std::string, std::optional<DllResource>> dll_resources{};  // by id; nothing: deleted, or run by no DLL
 };
 
 // Every user of a machine may write anything into the simulated clusters of its site. So root's supervisor takes them

@@ -22,7 +22,7 @@ class Applier {
  public:
   Applier(HCLUSTER cluster, const Object& wanted, ApplyOptions options);
 
-  // A call that fails is thrown as a Mistake, at the place of the file that has asked for it.
+  // A call that fails is thrown as a Mistake, at the place of the file that has asked for the call.
   void run();
 
  private:
@@ -77,7 +77,7 @@ class Applier {
   std::set<std::string> disturbed_;  // groups that a step has stopped, moved or taken from; folded
   std::set<const Object*> untied_;   // present resources whose dependencies a step has cleared
   Place place_;                      // of the step that is being done
-  // The group of the last new resource: opening a large one reads its list.
+  // The group of the last new resource: opening a large group reads its list.
   std::optional<std::pair<std::string, Handle>> filled_;
   bool spares_providers_ = false;  // resources are started singly, because a group would start those that it depends on
 };

@@ -10,8 +10,8 @@
 
 namespace clusctl::file {
 
-// While it lives, this process has an empty state folder and no configuration. The library notices the change, and its
-// end, only when no handle is open.
+// While a Preflight lives, this process has an empty state folder and no configuration. The library notices the change,
+// and its end, only when no handle is open.
 class Preflight {
  public:
   Preflight();
@@ -25,7 +25,7 @@ class Preflight {
   void require_in_effect() const;
 
  private:
-  std::vector<std::pair<const char*, std::optional<std::string>>> variables_;  // as they were
+  std::vector<std::pair<const char*, std::optional<std::string>>> variables_;  // the earlier environment
   bool is_strict_;  // asked before folder_ hides the file beside the library
   OwnStateFolder folder_;
 };

@@ -1,8 +1,8 @@
 #pragma once
 // The runner of resources that a resource DLL runs in a state folder, as a transaction sees it.
 //
-// Orders wait in their rows for the supervisor, see dll_resources.hpp. They meet the faults of a simulated resource first. An
-// order with a pledge is not for the DLL: the pledge either ends it, or holds it back until its time.
+// Orders wait in their rows for the supervisor, see dll_resources.hpp. They meet the faults of a simulated resource
+// first. An order with a pledge is not for the DLL: the pledge either ends it, or holds it back until its time.
 #include <memory>
 #include <string>
 
