@@ -410,6 +410,9 @@
 #define CLUSREG_NAME_NETNAME_DNS_SUFFIX         CLUSAPI_TEXT("DnsSuffix")
 #define CLUSREG_NAME_NETNAME_AD_AWARE           CLUSAPI_TEXT("ADAware")
 #define CLUSREG_NAME_NETNAME_DNN_DISABLE_CLONES CLUSAPI_TEXT("DisableClones")
+#define CLUSREG_NAME_NETNAME_USE_DYNAMIC_DNS    CLUSAPI_TEXT("UseDynamicDNS")
+#define CLUSREG_NAME_NETNAME_DNS_AUTHENTICATION CLUSAPI_TEXT("DnsAuthenticationMode")
+#define CLUSREG_NAME_NETNAME_USE_DNS            CLUSAPI_TEXT("DnsEnabled")
 
 /* ---- Print Spooler -------------------------------------------------------------------------------------------- */
 
