@@ -536,7 +536,7 @@ typedef DWORD(WINAPI *PCLUSAPI_GET_CLUSTER_QUORUM_RESOURCE)(HCLUSTER hCluster, L
  * Returns ERROR_SUCCESS; ERROR_RESOURCE_NOT_ONLINE (5004); ERROR_NOT_QUORUM_CAPABLE (5021); ERROR_DEPENDENCY_NOT_ALLOWED
  * (5069): it needs another resource, or is needed; ERROR_INVALID_PARAMETER: CLUS_NODE_MAJORITY_QUORUM with another
  * resource than the quorum resource; ERROR_PATH_NOT_FOUND (3): the path is not on the disk; ERROR_INVALID_NAME: it is no text; ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED,
- * ERROR_RESOURCE_NOT_FOUND (5007), RPC_S_SERVER_UNAVAILABLE.
+ * ERROR_RESOURCE_NOT_AVAILABLE (5006), RPC_S_SERVER_UNAVAILABLE.
  * Source: Microsoft Learn, "SetClusterQuorumResource function". Silent there: most codes. */
 DWORD WINAPI SetClusterQuorumResource(HRESOURCE hResource, LPCWSTR lpszDeviceName, DWORD dwMaxQuoLogSize);
 typedef DWORD(WINAPI *PCLUSAPI_SET_CLUSTER_QUORUM_RESOURCE)(HRESOURCE hResource, LPCWSTR lpszDeviceName,

@@ -239,7 +239,7 @@ typedef HCLUSTER(WINAPI *PCLUSAPI_GET_CLUSTER_FROM_GROUP)(HGROUP hGroup);
  * other depends: Online (all are), Offline (none is, or there are none) or PartialOnline; or ClusterGroupStateUnknown (-1);
  * GetLastError:
  *   ERROR_MORE_DATA (the length is stored, the buffer unchanged), ERROR_INVALID_PARAMETER (a buffer without a count),
- *   ERROR_GROUP_NOT_FOUND (it is gone), ERROR_INVALID_HANDLE, RPC_S_SERVER_UNAVAILABLE
+ *   ERROR_GROUP_NOT_AVAILABLE (it is gone), ERROR_INVALID_HANDLE, RPC_S_SERVER_UNAVAILABLE
  * Source: Microsoft Learn, "GetClusterGroupState function". Silent there: what a too small buffer gives. */
 CLUSTER_GROUP_STATE WINAPI GetClusterGroupState(HGROUP hGroup, LPWSTR lpszNodeName, LPDWORD lpcchNodeName);
 typedef CLUSTER_GROUP_STATE(WINAPI *PCLUSAPI_GET_CLUSTER_GROUP_STATE)(HGROUP hGroup, LPWSTR lpszNodeName,
@@ -249,7 +249,7 @@ typedef CLUSTER_GROUP_STATE(WINAPI *PCLUSAPI_GET_CLUSTER_GROUP_STATE)(HGROUP hGr
  *   lpszGroupName  UTF-16, 1 to 260 characters that can be seen: no control, format or zero-width one; unique among
  *                  groups in any case.
  * Returns ERROR_SUCCESS, ERROR_OBJECT_ALREADY_EXISTS (5010: another group is called so, or has this id), ERROR_INVALID_NAME,
- * ERROR_INVALID_PARAMETER (null), ERROR_GROUP_NOT_FOUND, ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (a handle for
+ * ERROR_INVALID_PARAMETER (null), ERROR_GROUP_NOT_AVAILABLE, ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (a handle for
  * reading), RPC_S_SERVER_UNAVAILABLE, ERROR_INVALID_STATE (5023: the cluster is still being created). Ex: the reason
  * goes to the log.
  * Source: Microsoft Learn, "SetClusterGroupName function". Silent there: the limits, the codes. */
@@ -261,7 +261,7 @@ typedef DWORD(WINAPI *PCLUSAPI_SET_CLUSTER_GROUP_NAME_EX)(HGROUP hGroup, LPCWSTR
 /* What a group has, as it is now.
  *   dwType  CLUSTER_GROUP_ENUM: CONTAINS its resources, NODES the nodes it prefers, the best first; at least one bit.
  * Returns a list to be closed with ClusterGroupCloseEnum, or null; GetLastError: ERROR_INVALID_PARAMETER (no
- * bits), ERROR_GROUP_NOT_FOUND, ERROR_INVALID_HANDLE, RPC_S_SERVER_UNAVAILABLE, ERROR_NOT_ENOUGH_MEMORY.
+ * bits), ERROR_GROUP_NOT_AVAILABLE, ERROR_INVALID_HANDLE, RPC_S_SERVER_UNAVAILABLE, ERROR_NOT_ENOUGH_MEMORY.
  * Source: Microsoft Learn, "ClusterGroupOpenEnum function". Silent there: whether it is a snapshot. */
 HGROUPENUM WINAPI ClusterGroupOpenEnum(HGROUP hGroup, DWORD dwType);
 typedef HGROUPENUM(WINAPI *PCLUSAPI_CLUSTER_GROUP_OPEN_ENUM)(HGROUP hGroup, DWORD dwType);
@@ -294,7 +294,7 @@ typedef DWORD(WINAPI *PCLUSAPI_CLUSTER_GROUP_CLOSE_ENUM)(HGROUPENUM hGroupEnum);
  *   NodeList   handles of nodes of the group's cluster, the best first; they stay open. A repeated node keeps its first
  *              place. May be null with a count of 0.
  * Returns ERROR_SUCCESS, ERROR_INVALID_PARAMETER (a null list with a count, more than twice the cluster's nodes, a node
- * of another cluster), ERROR_CLUSTER_NODE_NOT_FOUND (5042: evicted meanwhile), ERROR_GROUP_NOT_FOUND,
+ * of another cluster), ERROR_CLUSTER_NODE_NOT_FOUND (5042: evicted meanwhile), ERROR_GROUP_NOT_AVAILABLE,
  * ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (a group opened for reading), RPC_S_SERVER_UNAVAILABLE,
  * ERROR_INVALID_STATE, or what the state folder says. Nothing moves for it. Ex: the reason goes to the log. From any
  * thread.
@@ -321,7 +321,7 @@ typedef HGROUP(WINAPI *PCLUSAPI_CREATE_CLUSTER_GROUPEX)(HCLUSTER hCluster, LPCWS
 
 /* Deletes a group that has no resources. The handle stays open and has to be closed.
  * Returns ERROR_SUCCESS, ERROR_DIR_NOT_EMPTY (145: it has resources), ERROR_CORE_RESOURCE (5026: Cluster Group, Available
- * Storage), ERROR_GROUP_NOT_FOUND, ERROR_ACCESS_DENIED (a handle for reading), ERROR_INVALID_HANDLE,
+ * Storage), ERROR_GROUP_NOT_AVAILABLE, ERROR_ACCESS_DENIED (a handle for reading), ERROR_INVALID_HANDLE,
  * RPC_S_SERVER_UNAVAILABLE. Ex: the reason goes to the log.
  * Source: Microsoft Learn, "DeleteClusterGroup function". Silent there: the codes. */
 DWORD WINAPI DeleteClusterGroup(HGROUP hGroup);
@@ -351,7 +351,7 @@ typedef DWORD(WINAPI *PCLUSAPI_DESTROY_CLUSTER_GROUP_EX)(HGROUP hGroup, LPCWSTR 
  * ERROR_CLUSTER_RESOURCE_PROVIDER_FAILED (5942: something that a resource needs has failed),
  * ERROR_SPECIAL_GROUP (1372: the group of a shared volume),
  * ERROR_CLUSTER_GROUP_MOVING (5908), ERROR_DEPENDENCY_NOT_FOUND (5002: a resource lacks what its type cannot do without),
- * ERROR_CLUSTER_NODE_NOT_FOUND, ERROR_GROUP_NOT_FOUND, ERROR_INVALID_PARAMETER (unknown flags, a node of another cluster, a size
+ * ERROR_CLUSTER_NODE_NOT_FOUND, ERROR_GROUP_NOT_AVAILABLE, ERROR_INVALID_PARAMETER (unknown flags, a node of another cluster, a size
  * without a buffer), ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (a handle for reading, also of the node),
  * RPC_S_SERVER_UNAVAILABLE, ERROR_INVALID_STATE. Ex2: the reason goes to the log.
  * Source: Microsoft Learn, "OnlineClusterGroup function", "OnlineClusterGroupEx function". Silent there: most codes. */
@@ -366,7 +366,7 @@ DWORD WINAPI OnlineClusterGroupEx2(HGROUP hGroup, HNODE hDestinationNode, DWORD 
  * quorum resource is left out.
  *   dwOfflineFlags  Ex: CLUSAPI_GROUP_OFFLINE_IGNORE_RESOURCE_STATUS (else a locked resource gives
  *                   ERROR_CLUSTER_RESOURCE_LOCKED_STATUS, 5960). The buffer as in OnlineClusterGroupEx.
- * Returns ERROR_SUCCESS, ERROR_IO_PENDING (997), ERROR_GROUP_NOT_FOUND, ERROR_INVALID_PARAMETER, ERROR_INVALID_HANDLE,
+ * Returns ERROR_SUCCESS, ERROR_IO_PENDING (997), ERROR_GROUP_NOT_AVAILABLE, ERROR_INVALID_PARAMETER, ERROR_INVALID_HANDLE,
  * ERROR_ACCESS_DENIED (a handle for reading), RPC_S_SERVER_UNAVAILABLE, ERROR_INVALID_STATE.
  * Source: Microsoft Learn, "OfflineClusterGroup function", "OfflineClusterGroupEx function". */
 DWORD WINAPI OfflineClusterGroup(HGROUP hGroup);
@@ -400,7 +400,7 @@ DWORD WINAPI MoveClusterGroupEx2(HGROUP hGroup, HNODE hDestinationNode, DWORD dw
 /* A group that is about to move stays where it is, and each resource takes its PersistentState.
  *   dwCancelFlags_RESERVED  0.
  * Returns ERROR_SUCCESS, ERROR_IO_PENDING (997: resources are coming online again),
- * ERROR_INVALID_PARAMETER (flags), ERROR_GROUP_NOT_FOUND, ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (a handle for reading),
+ * ERROR_INVALID_PARAMETER (flags), ERROR_GROUP_NOT_AVAILABLE, ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (a handle for reading),
  * RPC_S_SERVER_UNAVAILABLE, ERROR_INVALID_STATE (5023: there is nothing to cancel).
  * Source: Microsoft Learn, "CancelClusterGroupOperation function". */
 DWORD WINAPI CancelClusterGroupOperation(HGROUP hGroup, DWORD dwCancelFlags_RESERVED);
@@ -419,7 +419,7 @@ DWORD WINAPI CancelClusterGroupOperation(HGROUP hGroup, DWORD dwCancelFlags_RESE
  * has not the format of its property or is out of its range; ERROR_INSUFFICIENT_BUFFER (122): the list is longer than
  * nInBufferSize; RPC_X_BAD_STUB_DATA (1783): a null list; ERROR_INVALID_PARAMETER: another null buffer with a size, a host of another
  * cluster, a property that is not known or not to be set; ERROR_ACCESS_DENIED: a code that changes something, through a handle for
- * reading, also of the host; ERROR_INVALID_HANDLE, ERROR_GROUP_NOT_FOUND, RPC_S_SERVER_UNAVAILABLE.
+ * reading, also of the host; ERROR_INVALID_HANDLE, ERROR_GROUP_NOT_AVAILABLE, RPC_S_SERVER_UNAVAILABLE.
  * The form with a reason logs it.
  * Source: Microsoft Learn, "ClusterGroupControl function". Silent there: most codes. */
 DWORD WINAPI ClusterGroupControl(HGROUP hGroup, HNODE hHostNode, DWORD dwControlCode, LPVOID lpInBuffer,

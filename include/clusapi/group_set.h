@@ -109,7 +109,7 @@ typedef DWORD(WINAPI *PCLUSAPI_DELETE_CLUSTER_GROUP_GROUPSET_EX)(HGROUPSET hGrou
 /* Puts a group into a set, at its end. In an availability set it gets the domains with the fewest groups.
  *   hGroup  a group of the same cluster that is in no set.
  * Returns ERROR_SUCCESS, ERROR_OBJECT_ALREADY_EXISTS (5010: in another set), ERROR_CIRCULAR_DEPENDENCY (1059: it would
- * wait for itself), ERROR_GROUPSET_NOT_AVAILABLE (5991), ERROR_GROUP_NOT_FOUND (they are gone), ERROR_INVALID_PARAMETER
+ * wait for itself), ERROR_GROUPSET_NOT_AVAILABLE (5991), ERROR_GROUP_NOT_AVAILABLE (they are gone), ERROR_INVALID_PARAMETER
  * (of two clusters), ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (one of the handles is for reading),
  * RPC_S_SERVER_UNAVAILABLE, ERROR_INVALID_STATE.
  * Source: Microsoft Learn, "ClusterAddGroupToGroupSet function". Silent there: the codes. */
@@ -128,7 +128,7 @@ typedef DWORD(WINAPI *PCLUSAPI_CLUSTER_ADD_GROUP_TO_GROUPSET_WITH_DOMAINS_EX)(HG
                                                                               LPCWSTR lpszReason);
 
 /* Takes a group out of the set it is in.
- * Returns ERROR_SUCCESS, also when it is in none; ERROR_GROUP_NOT_FOUND (it is gone), ERROR_INVALID_HANDLE,
+ * Returns ERROR_SUCCESS, also when it is in none; ERROR_GROUP_NOT_AVAILABLE (it is gone), ERROR_INVALID_HANDLE,
  * ERROR_ACCESS_DENIED (a handle for reading), RPC_S_SERVER_UNAVAILABLE, ERROR_INVALID_STATE. Ex: the reason goes to the
  * log. Source: Microsoft Learn, "ClusterRemoveGroupFromGroupSet function". */
 DWORD WINAPI ClusterRemoveGroupFromGroupSet(HGROUP hGroup);
@@ -167,7 +167,7 @@ DWORD WINAPI ClusterGroupSetCloseEnum(HGROUPSETENUM hGroupSetEnum);
  * a virtual machine or in strict mode, and nothing goes offline with what it depends on.
  *
  * All functions that add and remove return ERROR_SUCCESS or
- *   ERROR_GROUP_NOT_FOUND (5013), ERROR_GROUPSET_NOT_AVAILABLE (5991)  one of both is gone
+ *   ERROR_GROUP_NOT_AVAILABLE (5012), ERROR_GROUPSET_NOT_AVAILABLE (5991)  one of both is gone
  *   ERROR_INVALID_PARAMETER (87)                                       they are of two clusters
  *   ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (one of the handles is for reading), RPC_S_SERVER_UNAVAILABLE (the
  *   cluster was destroyed), ERROR_INVALID_STATE (5023: it is still being created)
@@ -235,8 +235,8 @@ typedef DWORD(WINAPI *PCLUSAPI_REMOVE_CLUSTER_GROUP_GROUPSET_DEPENDENCY_EX)(HGRO
  *   square
  *                             brackets, with the word "and" between; round brackets count for nothing, and there is no
  *                             "or". Null, empty or blank: it depends on nothing any more.
- * Returns ERROR_SUCCESS, ERROR_INVALID_PARAMETER (malformed, circular), ERROR_GROUP_NOT_FOUND (the group is gone, or a
- * name is that of none), ERROR_INVALID_NAME (no UTF-16, too long), ERROR_INVALID_HANDLE,
+ * Returns ERROR_SUCCESS, ERROR_INVALID_PARAMETER (malformed, circular), ERROR_GROUP_NOT_AVAILABLE (the group is gone),
+ * ERROR_GROUP_NOT_FOUND (a name is that of none), ERROR_INVALID_NAME (no UTF-16, too long), ERROR_INVALID_HANDLE,
  * ERROR_ACCESS_DENIED, RPC_S_SERVER_UNAVAILABLE, ERROR_INVALID_STATE. Ex: the reason goes to the log.
  * Source: Microsoft Learn, "SetGroupDependencyExpression function"; MS-CMRP, ApiSetGroupDependencyExpression. */
 DWORD WINAPI SetGroupDependencyExpression(HGROUP hGroup, LPCWSTR lpszDependencyExpression);
@@ -304,7 +304,7 @@ DWORD WINAPI ClusterRemoveAffinityRule(HCLUSTER hCluster, LPCWSTR ruleName);
 typedef DWORD(WINAPI *PCLUSAPI_CLUSTER_REMOVE_AFFINITY_RULE)(HCLUSTER hCluster, LPCWSTR ruleName);
 
 /* Puts a group of the cluster into a rule. The group may run on, though the rule forbids it.
- * Also: ERROR_OBJECT_ALREADY_EXISTS (5010: it is in this rule), ERROR_GROUP_NOT_FOUND (5013: it is gone). */
+ * Also: ERROR_OBJECT_ALREADY_EXISTS (5010: it is in this rule), ERROR_GROUP_NOT_AVAILABLE (5012: it is gone). */
 DWORD WINAPI ClusterAddGroupToAffinityRule(HCLUSTER hCluster, LPCWSTR ruleName, HGROUP hGroup);
 typedef DWORD(WINAPI *PCLUSAPI_CLUSTER_ADD_GROUP_TO_AFFINITY_RULE)(HCLUSTER hCluster, LPCWSTR ruleName,
     HGROUP hGroup);

@@ -135,7 +135,7 @@ typedef HCLUSTER(WINAPI *PCLUSAPI_GET_CLUSTER_FROM_NET_INTERFACE)(HNETINTERFACE 
 
 /* State of a network: ClusterNetworkUp; Partitioned: an interface is up, another unreachable; Down: none is up, and one is
  * failed or unreachable; Unavailable: all its nodes are down; or ClusterNetworkStateUnknown
- * (-1); GetLastError: ERROR_CLUSTER_NETWORK_NOT_FOUND, ERROR_INVALID_HANDLE, RPC_S_SERVER_UNAVAILABLE.
+ * (-1); GetLastError: ERROR_NETWORK_NOT_AVAILABLE, ERROR_INVALID_HANDLE, RPC_S_SERVER_UNAVAILABLE.
  * Source: Microsoft Learn, "GetClusterNetworkState function". */
 CLUSTER_NETWORK_STATE WINAPI GetClusterNetworkState(HNETWORK hNetwork);
 typedef CLUSTER_NETWORK_STATE(WINAPI *PCLUSAPI_GET_CLUSTER_NETWORK_STATE)(HNETWORK hNetwork);
@@ -151,13 +151,13 @@ typedef CLUSTER_NETINTERFACE_STATE(WINAPI *PCLUSAPI_GET_CLUSTER_NET_INTERFACE_ST
 /* Id of a network, GUID text of 36 characters.
  *   lpszNetworkId  receives it with its terminator; null: only the length is stored (ERROR_MORE_DATA).
  *   lpcchName      characters. In: capacity with the terminator. Out: length without it. Not null.
- * Returns ERROR_SUCCESS, ERROR_MORE_DATA, ERROR_INVALID_PARAMETER, ERROR_CLUSTER_NETWORK_NOT_FOUND,
+ * Returns ERROR_SUCCESS, ERROR_MORE_DATA, ERROR_INVALID_PARAMETER, ERROR_NETWORK_NOT_AVAILABLE,
  * ERROR_INVALID_HANDLE, RPC_S_SERVER_UNAVAILABLE.
  * Source: Microsoft Learn, "GetClusterNetworkId function". */
 DWORD WINAPI GetClusterNetworkId(HNETWORK hNetwork, LPWSTR lpszNetworkId, LPDWORD lpcchName);
 typedef DWORD(WINAPI *PCLUSAPI_GET_CLUSTER_NETWORK_ID)(HNETWORK hNetwork, LPWSTR lpszNetworkId, LPDWORD lpcchName);
 
-/* Gives a network another name: as SetClusterGroupName, unique among networks; ERROR_CLUSTER_NETWORK_NOT_FOUND.
+/* Gives a network another name: as SetClusterGroupName, unique among networks; ERROR_NETWORK_NOT_AVAILABLE.
  * Source: Microsoft Learn, "SetClusterNetworkName function". */
 DWORD WINAPI SetClusterNetworkName(HNETWORK hNetwork, LPCWSTR lpszName);
 typedef DWORD(WINAPI *PCLUSAPI_SET_CLUSTER_NETWORK_NAME)(HNETWORK hNetwork, LPCWSTR lpszName);
@@ -165,7 +165,7 @@ DWORD WINAPI SetClusterNetworkNameEx(HNETWORK hNetwork, LPCWSTR lpszName, LPCWST
 typedef DWORD(WINAPI *PCLUSAPI_SET_CLUSTER_NETWORK_NAME_EX)(HNETWORK hNetwork, LPCWSTR lpszName, LPCWSTR lpszReason);
 
 /* What a network has: CLUSTER_NETWORK_ENUM_NETINTERFACES, its interfaces by name. Lists as ClusterGroupOpenEnum and its
- * family; ERROR_CLUSTER_NETWORK_NOT_FOUND.
+ * family; ERROR_NETWORK_NOT_AVAILABLE.
  * Source: Microsoft Learn, "ClusterNetworkOpenEnum function" and its neighbours. */
 HNETWORKENUM WINAPI ClusterNetworkOpenEnum(HNETWORK hNetwork, DWORD dwType);
 typedef HNETWORKENUM(WINAPI *PCLUSAPI_CLUSTER_NETWORK_OPEN_ENUM)(HNETWORK hNetwork, DWORD dwType);
@@ -226,7 +226,7 @@ DWORD WINAPI GetClusterNetInterfaceEx(HCLUSTER hCluster, LPCWSTR lpszNodeName, L
  * has not the format of its property or is out of its range; ERROR_INSUFFICIENT_BUFFER (122): the list is longer than
  * nInBufferSize; RPC_X_BAD_STUB_DATA (1783): a null list; ERROR_INVALID_PARAMETER: another null buffer with a size, a host of another
  * cluster, a property that is not known or not to be set; ERROR_ACCESS_DENIED: a code that changes something, through a handle for
- * reading, also of the host; ERROR_INVALID_HANDLE, ERROR_CLUSTER_NETWORK_NOT_FOUND, RPC_S_SERVER_UNAVAILABLE.
+ * reading, also of the host; ERROR_INVALID_HANDLE, ERROR_NETWORK_NOT_AVAILABLE, RPC_S_SERVER_UNAVAILABLE.
  * The form with a reason logs it.
  * Source: Microsoft Learn, "ClusterNetworkControl function". Silent there: most codes. */
 DWORD WINAPI ClusterNetworkControl(HNETWORK hNetwork, HNODE hHostNode, DWORD dwControlCode, LPVOID lpInBuffer,

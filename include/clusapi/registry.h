@@ -104,7 +104,7 @@ typedef HKEY(WINAPI *PCLUSAPI_GET_CLUSTER_KEY)(HCLUSTER hCluster, REGSAM samDesi
 /* Opens the key of a group.
  *   hGroup      stays open.
  *   samDesired  as for GetClusterKey.
- * Returns and errors as GetClusterKey; ERROR_GROUP_NOT_FOUND: it is no more.
+ * Returns and errors as GetClusterKey; ERROR_GROUP_NOT_AVAILABLE: it is no more.
  * Source: Microsoft Learn, "GetClusterGroupKey function". Silent there: the codes. */
 HKEY WINAPI GetClusterGroupKey(HGROUP hGroup, REGSAM samDesired);
 typedef HKEY(WINAPI *PCLUSAPI_GET_CLUSTER_GROUP_KEY)(HGROUP hGroup, REGSAM samDesired);
@@ -114,7 +114,7 @@ typedef HKEY(WINAPI *PCLUSAPI_GET_CLUSTER_GROUP_KEY)(HGROUP hGroup, REGSAM samDe
 HKEY WINAPI GetClusterNodeKey(HNODE hNode, REGSAM samDesired);
 typedef HKEY(WINAPI *PCLUSAPI_GET_CLUSTER_NODE_KEY)(HNODE hNode, REGSAM samDesired);
 
-/* Opens the key of a resource; returns and errors as GetClusterKey; ERROR_RESOURCE_NOT_FOUND: it is no more. Its
+/* Opens the key of a resource; returns and errors as GetClusterKey; ERROR_RESOURCE_NOT_AVAILABLE: it is no more. Its
  * private properties are in its subkey Parameters.
  * Source: Microsoft Learn, "GetClusterResourceKey function". Silent there: the codes. */
 HKEY WINAPI GetClusterResourceKey(HRESOURCE hResource, REGSAM samDesired);
@@ -129,7 +129,7 @@ HKEY WINAPI GetClusterResourceTypeKey(HCLUSTER hCluster, LPCWSTR lpszTypeName, R
 typedef HKEY(WINAPI *PCLUSAPI_GET_CLUSTER_RESOURCE_TYPE_KEY)(HCLUSTER hCluster, LPCWSTR lpszTypeName,
                                                              REGSAM samDesired);
 
-/* Opens the key of a network; returns and errors as GetClusterKey; ERROR_CLUSTER_NETWORK_NOT_FOUND: it is no more.
+/* Opens the key of a network; returns and errors as GetClusterKey; ERROR_NETWORK_NOT_AVAILABLE: it is no more.
  * Source: Microsoft Learn, "GetClusterNetworkKey function". Silent there: the codes. */
 HKEY WINAPI GetClusterNetworkKey(HNETWORK hNetwork, REGSAM samDesired);
 typedef HKEY(WINAPI *PCLUSAPI_GET_CLUSTER_NETWORK_KEY)(HNETWORK hNetwork, REGSAM samDesired);

@@ -258,14 +258,14 @@ typedef HCLUSTER(WINAPI *PCLUSAPI_GET_CLUSTER_FROM_RESOURCE)(HRESOURCE hResource
  *   lpszGroupName, lpcchGroupName  the same for its group.
  * Returns ClusterResourceOnline, Offline, Failed, OnlinePending or OfflinePending; or ClusterResourceStateUnknown (-1);
  * GetLastError: ERROR_MORE_DATA (both lengths are stored), ERROR_INVALID_PARAMETER (a buffer without a count),
- * ERROR_RESOURCE_NOT_FOUND, ERROR_INVALID_HANDLE, RPC_S_SERVER_UNAVAILABLE.
+ * ERROR_RESOURCE_NOT_AVAILABLE, ERROR_INVALID_HANDLE, RPC_S_SERVER_UNAVAILABLE.
  * Source: Microsoft Learn, "GetClusterResourceState function". */
 CLUSTER_RESOURCE_STATE WINAPI GetClusterResourceState(HRESOURCE hResource, LPWSTR lpszNodeName, LPDWORD lpcchNodeName,
                                                       LPWSTR lpszGroupName, LPDWORD lpcchGroupName);
 typedef CLUSTER_RESOURCE_STATE(WINAPI *PCLUSAPI_GET_CLUSTER_RESOURCE_STATE)(HRESOURCE hResource, LPWSTR lpszNodeName,
     LPDWORD lpcchNodeName, LPWSTR lpszGroupName, LPDWORD lpcchGroupName);
 
-/* Gives a resource another name: as SetClusterGroupName, unique among resources; ERROR_RESOURCE_NOT_FOUND.
+/* Gives a resource another name: as SetClusterGroupName, unique among resources; ERROR_RESOURCE_NOT_AVAILABLE.
  * Source: Microsoft Learn, "SetClusterResourceName function". */
 DWORD WINAPI SetClusterResourceName(HRESOURCE hResource, LPCWSTR lpszResourceName);
 typedef DWORD(WINAPI *PCLUSAPI_SET_CLUSTER_RESOURCE_NAME)(HRESOURCE hResource, LPCWSTR lpszResourceName);
@@ -279,7 +279,7 @@ typedef DWORD(WINAPI *PCLUSAPI_SET_CLUSTER_RESOURCE_NAME_EX)(HRESOURCE hResource
  * or one that needs it), ERROR_DEPENDENCY_NOT_ALLOWED (5069: one of the two is the quorum resource),
  * ERROR_DEPENDENCY_TREE_TOO_COMPLEX (5929: a chain would have more than 100 resources),
  * ERROR_RESOURCE_ONLINE (5019: the resource is online and the other one is not), ERROR_INVALID_PARAMETER (another group or
- * cluster), ERROR_RESOURCE_NOT_FOUND, ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (a handle for reading),
+ * cluster), ERROR_RESOURCE_NOT_AVAILABLE, ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (a handle for reading),
  * RPC_S_SERVER_UNAVAILABLE, ERROR_INVALID_STATE. Ex: the reason goes to the log.
  * Source: Microsoft Learn, "AddClusterResourceDependency function", which contradicts itself on the last but one. */
 DWORD WINAPI AddClusterResourceDependency(HRESOURCE hResource, HRESOURCE hDependsOn);
@@ -311,7 +311,7 @@ typedef DWORD(WINAPI *PCLUSAPI_SET_CLUSTER_RESOURCE_DEPENDENCY_EXPRESSION)(HRESO
 /* That expression, over ids in square brackets; alternatives are always in round ones.
  *   lpszDependencyExpression   receives UTF-16 text with its terminator; null: only the length is stored, a success.
  *   lpcchDependencyExpression  characters. In: capacity with the terminator. Out: length without it. Not null.
- * Returns ERROR_SUCCESS, ERROR_MORE_DATA, ERROR_INVALID_PARAMETER, ERROR_RESOURCE_NOT_FOUND, ERROR_INVALID_HANDLE,
+ * Returns ERROR_SUCCESS, ERROR_MORE_DATA, ERROR_INVALID_PARAMETER, ERROR_RESOURCE_NOT_AVAILABLE, ERROR_INVALID_HANDLE,
  * RPC_S_SERVER_UNAVAILABLE.
  * Source: Microsoft Learn, "GetClusterResourceDependencyExpression function". Silent there: ids or names. */
 DWORD WINAPI GetClusterResourceDependencyExpression(HRESOURCE hResource, LPWSTR lpszDependencyExpression,
@@ -322,7 +322,7 @@ typedef DWORD(WINAPI *PCLUSAPI_GET_CLUSTER_RESOURCE_DEPENDENCY_EXPRESSION)(HRESO
 /* Whether the first resource may be made to depend on the second: both in one group, not the other way round already, and
  * neither the quorum resource.
  * Returns TRUE or FALSE. FALSE with a last error: ERROR_INVALID_HANDLE, ERROR_INVALID_PARAMETER (two clusters),
- * ERROR_RESOURCE_NOT_FOUND, RPC_S_SERVER_UNAVAILABLE; or the reason why it may not depend on it.
+ * ERROR_RESOURCE_NOT_AVAILABLE, RPC_S_SERVER_UNAVAILABLE; or the reason why it may not depend on it.
  * Source: Microsoft Learn, "CanResourceBeDependent function". */
 BOOL WINAPI CanResourceBeDependent(HRESOURCE hResource, HRESOURCE hResourceDependent);
 typedef BOOL(WINAPI *PCLUSAPI_CAN_RESOURCE_BE_DEPENDENT)(HRESOURCE hResource, HRESOURCE hResourceDependent);
@@ -331,13 +331,13 @@ typedef BOOL(WINAPI *PCLUSAPI_CAN_RESOURCE_BE_DEPENDENT)(HRESOURCE hResource, HR
  *   lpBuffer  receives UTF-16 text with its terminator.
  *   nSize     characters. In: capacity with the terminator. Out: length without it. Not null.
  * Returns TRUE, or FALSE; GetLastError: ERROR_DEPENDENCY_NOT_FOUND (5002: there is none), ERROR_MORE_DATA (also without
- * a buffer), ERROR_INVALID_PARAMETER, ERROR_RESOURCE_NOT_FOUND, ERROR_INVALID_HANDLE, RPC_S_SERVER_UNAVAILABLE.
+ * a buffer), ERROR_INVALID_PARAMETER, ERROR_RESOURCE_NOT_AVAILABLE, ERROR_INVALID_HANDLE, RPC_S_SERVER_UNAVAILABLE.
  * Source: Microsoft Learn, "GetClusterResourceNetworkName function". */
 BOOL WINAPI GetClusterResourceNetworkName(HRESOURCE hResource, LPWSTR lpBuffer, LPDWORD nSize);
 typedef BOOL(WINAPI *PCLUSAPI_GET_CLUSTER_RESOURCE_NETWORK_NAME)(HRESOURCE hResource, LPWSTR lpBuffer, LPDWORD nSize);
 
 /* What a resource has: CLUSTER_RESOURCE_ENUM, DEPENDS what it needs, PROVIDES what needs it, NODES where it may run
- * (all nodes unless it says otherwise). Lists as ClusterGroupOpenEnum and its family; ERROR_RESOURCE_NOT_FOUND. A null
+ * (all nodes unless it says otherwise). Lists as ClusterGroupOpenEnum and its family; ERROR_RESOURCE_NOT_AVAILABLE. A null
  * name in ClusterResourceEnum is a success: the length is stored.
  * Source: Microsoft Learn, "ClusterResourceOpenEnum function" and its neighbours. */
 HRESENUM WINAPI ClusterResourceOpenEnum(HRESOURCE hResource, DWORD dwType);
@@ -354,7 +354,7 @@ typedef DWORD(WINAPI *PCLUSAPI_CLUSTER_RESOURCE_CLOSE_ENUM)(HRESENUM hResEnum);
 /* One more node that a resource may run on.
  *   hResource, hNode  of one cluster, both opened for more than reading.
  * Returns ERROR_SUCCESS, ERROR_OBJECT_ALREADY_EXISTS (5010: it may run there; while nothing was taken from it that is
- * everywhere), ERROR_CLUSTER_NODE_NOT_FOUND (5042: evicted meanwhile), ERROR_RESOURCE_NOT_FOUND,
+ * everywhere), ERROR_CLUSTER_NODE_NOT_FOUND (5042: evicted meanwhile), ERROR_RESOURCE_NOT_AVAILABLE,
  * ERROR_INVALID_PARAMETER (of two clusters), ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (a handle for reading),
  * RPC_S_SERVER_UNAVAILABLE, ERROR_INVALID_STATE, or what the state folder says. Ex: the reason goes to the log. From
  * any thread.
@@ -450,7 +450,7 @@ typedef HRESOURCE(WINAPI *PCLUSAPI_CREATE_CLUSTER_RESOURCE_EX)(HGROUP hGroup, LP
 
 /* Deletes a resource that is offline or has failed. The handle stays open and has to be closed.
  * Returns ERROR_SUCCESS, ERROR_INVALID_STATE (5023: it is neither), ERROR_CORE_RESOURCE (5026),
- * ERROR_DEPENDENT_RESOURCE_EXISTS (5001: another one needs it), ERROR_RESOURCE_NOT_FOUND, ERROR_ACCESS_DENIED (a handle for reading),
+ * ERROR_DEPENDENT_RESOURCE_EXISTS (5001: another one needs it), ERROR_RESOURCE_NOT_AVAILABLE, ERROR_ACCESS_DENIED (a handle for reading),
  * ERROR_INVALID_HANDLE, RPC_S_SERVER_UNAVAILABLE. Ex: the reason goes to the log.
  * Source: Microsoft Learn, "DeleteClusterResource function". Silent there: all but the first two. */
 DWORD WINAPI DeleteClusterResource(HRESOURCE hResource);
@@ -464,7 +464,7 @@ typedef DWORD(WINAPI *PCLUSAPI_DELETE_CLUSTER_RESOURCE_EX)(HRESOURCE hResource, 
  *                  locked resource gives ERROR_CLUSTER_RESOURCE_LOCKED_STATUS, 5960); the others change nothing.
  *   lpInBuffer, cbInBufferSize  Ex: bytes, for a migration; not looked at. May be null with 0.
  * Returns ERROR_SUCCESS (it is online), ERROR_IO_PENDING (997), ERROR_RESOURCE_FAILED (5038: it has failed; its restart policy goes
- * on), ERROR_HOST_NODE_NOT_AVAILABLE (5005: no node is up that could have it), ERROR_SHARING_PAUSED (70: its node is paused), ERROR_NODE_CANT_HOST_RESOURCE (5071: as in OnlineClusterGroup), ERROR_DEPENDENCY_NOT_FOUND (5002: it lacks what its type cannot do without), ERROR_RESOURCE_NOT_FOUND,
+ * on), ERROR_HOST_NODE_NOT_AVAILABLE (5005: no node is up that could have it), ERROR_SHARING_PAUSED (70: its node is paused), ERROR_NODE_CANT_HOST_RESOURCE (5071: as in OnlineClusterGroup), ERROR_DEPENDENCY_NOT_FOUND (5002: it lacks what its type cannot do without), ERROR_RESOURCE_NOT_AVAILABLE,
  * ERROR_NETWORK_NOT_AVAILABLE (5035: it is an address of another subnet),
  * ERROR_INVALID_PARAMETER (unknown flags, a size without a buffer), ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (a handle for
  * reading), RPC_S_SERVER_UNAVAILABLE, ERROR_INVALID_STATE. Ex2: the reason goes to the log.
@@ -481,7 +481,7 @@ DWORD WINAPI OnlineClusterResourceEx2(HRESOURCE hResource, DWORD dwOnlineFlags, 
  *                   once), _IGNORE_RESOURCE_STATUS (as in OnlineClusterResourceEx); the others change nothing.
  * Returns ERROR_SUCCESS, ERROR_IO_PENDING (997), ERROR_INVALID_OPERATION_ON_QUORUM (5068: a quorum resource whose vote
  * is needed, or that of a real cluster),
- * ERROR_RESOURCE_NOT_FOUND, ERROR_INVALID_PARAMETER, ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (a handle for reading),
+ * ERROR_RESOURCE_NOT_AVAILABLE, ERROR_INVALID_PARAMETER, ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (a handle for reading),
  * RPC_S_SERVER_UNAVAILABLE, ERROR_INVALID_STATE (5023: it is pending).
  * Source: Microsoft Learn, "OfflineClusterResource function", "OfflineClusterResourceEx function". */
 DWORD WINAPI OfflineClusterResource(HRESOURCE hResource);
@@ -492,7 +492,7 @@ DWORD WINAPI OfflineClusterResourceEx2(HRESOURCE hResource, DWORD dwOfflineFlags
                                        DWORD cbInBufferSize, LPCWSTR lpszReason);
 
 /* Makes a resource fail, as if by itself: it is restarted, or its group fails over, as its properties say.
- * Returns ERROR_SUCCESS, ERROR_INVALID_STATE (5023: it is offline or has failed), ERROR_RESOURCE_NOT_FOUND,
+ * Returns ERROR_SUCCESS, ERROR_INVALID_STATE (5023: it is offline or has failed), ERROR_RESOURCE_NOT_AVAILABLE,
  * ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (a handle for reading), RPC_S_SERVER_UNAVAILABLE.
  * Source: Microsoft Learn, "FailClusterResource function". Silent there: the codes. */
 DWORD WINAPI FailClusterResource(HRESOURCE hResource);
@@ -503,7 +503,7 @@ typedef DWORD(WINAPI *PCLUSAPI_FAIL_CLUSTER_RESOURCE_EX)(HRESOURCE hResource, LP
 /* Takes a resource, with all that need it, offline, and online again unless its persistent state is offline.
  *   dwFlags  reserved and ignored.
  * Returns ERROR_SUCCESS, ERROR_IO_PENDING (997), ERROR_INVALID_STATE (5023: it is pending), ERROR_RESOURCE_FAILED (5038: it did not come online
- * again), ERROR_SHARING_PAUSED (70: it would not start there again), ERROR_RESOURCE_NOT_FOUND, ERROR_INVALID_HANDLE,
+ * again), ERROR_SHARING_PAUSED (70: it would not start there again), ERROR_RESOURCE_NOT_AVAILABLE, ERROR_INVALID_HANDLE,
  * ERROR_ACCESS_DENIED (a handle for reading),
  * RPC_S_SERVER_UNAVAILABLE, ERROR_INVALID_STATE.
  * Source: Microsoft Learn, "RestartClusterResource function"; MS-CMRP 3.1.4.2.142. Silent there: flags and codes. */
@@ -518,7 +518,7 @@ typedef DWORD(WINAPI *PCLUSAPI_RESTART_CLUSTER_RESOURCE_EX)(HRESOURCE hResource,
  *   Flags   Ex: CLUSAPI_CHANGE_RESOURCE_GROUP_FORCE_MOVE_TO_CSV allows the group of a shared volume, and no other
  *           (ERROR_CLUSTER_INVALID_REQUEST, 5048).
  * Returns ERROR_SUCCESS, ERROR_ALREADY_EXISTS (183: it is there already), ERROR_HOST_NODE_NOT_GROUP_OWNER (5016: the groups are on two nodes),
- * ERROR_CLUSTER_GROUP_MOVING (5908), ERROR_CORE_RESOURCE (5026), ERROR_RESOURCE_NOT_FOUND, ERROR_GROUP_NOT_FOUND,
+ * ERROR_CLUSTER_GROUP_MOVING (5908), ERROR_CORE_RESOURCE (5026), ERROR_RESOURCE_NOT_AVAILABLE, ERROR_GROUP_NOT_AVAILABLE,
  * ERROR_INVALID_PARAMETER (another cluster, other flags), ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (a handle for reading),
  * RPC_S_SERVER_UNAVAILABLE, ERROR_INVALID_STATE. Ex2: the reason goes to the log.
  * Source: Microsoft Learn, "ChangeClusterResourceGroup function". Silent there: the codes. */
@@ -544,7 +544,7 @@ typedef DWORD(WINAPI *PCLUSAPI_CHANGE_CLUSTER_RESOURCE_GROUP_EX2)(HRESOURCE hRes
  * has not the format of its property or is out of its range; ERROR_INSUFFICIENT_BUFFER (122): the list is longer than
  * nInBufferSize; RPC_X_BAD_STUB_DATA (1783): a null list; ERROR_INVALID_PARAMETER: another null buffer with a size, a host of another
  * cluster, a property that is not known or not to be set; ERROR_ACCESS_DENIED: a code that changes something, through a handle for
- * reading, also of the host; ERROR_INVALID_HANDLE, ERROR_RESOURCE_NOT_FOUND, RPC_S_SERVER_UNAVAILABLE.
+ * reading, also of the host; ERROR_INVALID_HANDLE, ERROR_RESOURCE_NOT_AVAILABLE, RPC_S_SERVER_UNAVAILABLE.
  * ERROR_HOST_NODE_NOT_RESOURCE_OWNER (5015): another host; ERROR_RESOURCE_PROPERTIES_STORED (5024): private properties are
  * stored, and take effect when the resource comes online the next time.
  * The form with a reason logs it; the forms of a user do the same.

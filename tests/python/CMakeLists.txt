@@ -28,10 +28,12 @@ if(TARGET clusctl)
   set_property(TEST python_test.slow_refusals APPEND PROPERTY LABELS long)
   python_test(python_test.time_and_calls time_and_calls_test.py)
   python_test(python_test.boundaries boundaries_test.py)
+  python_test(python_test.deleted_objects deleted_objects_test.py)
   python_test(python_test.abilities ../fixtures/abilities_test.py)
   python_test(fixtures.list ../fixtures/list_test.py)
   python_test(docs.computers ../docs/computers_test.py)
 endif()
-# The first is the package's smoke test. The others test the library's rules for setup.
+# The first is the package's smoke test. The others test the library's own rules.
 clus_front_end_tests(python_test.testing
-  python_test.boundaries python_test.computers python_test.creation python_test.refusals python_test.setup)
+  python_test.boundaries python_test.computers python_test.creation python_test.deleted_objects python_test.refusals
+  python_test.setup)
