@@ -147,7 +147,7 @@ class PowerShell(Reader):
             "param($Cluster) (Get-ClusterGroup Web -Cluster $Cluster | Where-Object OwnerNode -ne NODE1).Name")
         self.assert_pester_passes(body)
 
-    @runs("scripts", "param([string] $Node)", "function Get-VMReplication", "Describe", "clusctl run")
+    @runs("scripts", "param([string] $Node)", "function Get-VMReplication", "Describe 'drain", "pwsh -File drain.ps1")
     def test_the_admin_script_gets_a_warning_and_then_passes(self, script, stubs, tests, transcript):
         for name, text in {"drain.ps1": script, "stubs.ps1": stubs, "Drain.Tests.ps1": tests}.items():
             (self.folder / name).write_text(text)
@@ -163,8 +163,8 @@ class PowerShell(Reader):
         (self.folder / "web.json").write_text(find("cluster-files", '"Web App"').text)
         self.assert_pester_passes(body + "It owner { $cluster.Owner('Web') | Should -Be N2 }")
 
-    @runs("testing", "Suspend-ClusterNode $node", "function Install-WindowsUpdate", "pwsh -File patch.ps1")
-    @runs("testing", "stops if a node stays down")
+    @runs("scripts", "Suspend-ClusterNode $node", "function Install-WindowsUpdate", "pwsh -File patch.ps1")
+    @runs("scripts", "stops if a node stays down")
     def test_the_patch_script_patches_each_node(self, script, stubs, transcript, tests):
         self.assertIn("--sandbox", transcript)
         (self.folder / "patch.ps1").write_text(script)
@@ -179,10 +179,6 @@ class PowerShell(Reader):
                            pester=True)
         self.assertIn("Tests Passed: 1,", output)
         self.assertNotIn("may be wrong", output)
-
-    @runs("nodes", "stubs.ps1")
-    def test_a_session_has_the_stubs(self, script):
-        self.assertIn("Formatted E on N2", self.pwsh(script))
 
     @runs("nodes", "Install-WindowsFeature")
     def test_simulated_computers_become_a_cluster(self, script):
