@@ -94,6 +94,10 @@ class Commands(unittest.TestCase):
     def test_the_demo_forms_a_cluster(self, transcript):
         self.replay(transcript)
 
+    def test_explore_finds_nothing_in_the_program_of_the_readme(self):
+        self.compile("lab", find("README", "main(").text)
+        self.assertIn("Findings: 0. Doubtful: 0.", self.sh("clusctl explore -- ./lab"))
+
     @runs("create-cluster", "phase 201", "--delay", "--at create", "--feature missing")
     def test_the_installer_reports_success_partial_success_and_failure(self, *transcripts):
         self.environment["CLUSAPI_STRICT"] = "1"
