@@ -116,10 +116,10 @@ class Codes(unittest.TestCase):
         self.assert_no(fault for page in pages() for fault in wrong_phases(page))
 
     def test_the_phases_of_a_scenario_are_those_that_the_configuration_takes(self):
-        rows = Page.read(ROOT / "docs/reference/configuration.md").table("number", "name")
+        sentence = Page.read(ROOT / "docs/reference/configuration.md").text.split("phases) is one of")[1].split(".")[0]
         listed = (ROOT / "src/config/config.cpp").read_text(encoding="utf-8").split("kNodePhases{")[1].split("}")[0]
         taken = re.findall(r"Phase::(\w+)", listed)
-        self.assertEqual([(int(number), name) for number, name in rows], [(PHASES[name], name) for name in taken])
+        self.assertEqual([int(number) for number in re.findall(r"\d+", sentence)], [PHASES[name] for name in taken])
 
     def test_a_planted_wrong_number_is_found_in_the_table(self):
         self.assertEqual(faults_planted_by("| 5007 |", "| 5008 |"),
