@@ -1,6 +1,6 @@
 #pragma once
-// A runner on each node, with its own truth of what runs there. It learns of the cluster only by its DLL resources, and by
-// the loss of its node. It reads late or never, and its work fails or hangs. Its reports come late, twice or never.
+// A runner on each node, with its own truth of what runs there. It learns of the cluster only by its DLL resources, and
+// by the loss of its node. It reads late or never, and its work fails or hangs. Its reports come late, twice or never.
 #include <functional>
 #include <map>
 #include <string>

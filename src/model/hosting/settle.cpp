@@ -49,7 +49,7 @@ Status settle_groups(Context context, const std::string& cluster_id, const Other
   context.only_looks = true;
   // Where the call stops following the clock, so that what recurs faster than it is applied does not hold the caller.
   Millis end_ms = context.clock.now();
-  bool relives = true;
+  bool replays = true;
   int moments = 0;
   LagWatch lag;
   for (bool more = true; more; ++moments) {
@@ -58,17 +58,17 @@ Status settle_groups(Context context, const std::string& cluster_id, const Other
       const Agenda agenda(tx, cluster_id);
       const Agenda::Next next = agenda.next(now_ms);
       const bool is_due = next.work == Agenda::Work::Due;
-      if (is_due && relives) {
+      if (is_due && replays) {
         if (next.at_ms > end_ms) lag.note(agenda, next.at_ms, now_ms);
-        relives = moments < kMomentsReplayed && !lag.keeps_growing();
-        if (!relives) end_ms = now_ms;
+        replays = moments < kMomentsReplayed && !lag.keeps_growing();
+        if (!replays) end_ms = now_ms;
       }
-      const Millis until_ms = is_due && relives ? next.at_ms : std::min(end_ms, now_ms);
+      const Millis until_ms = is_due && replays ? next.at_ms : std::min(end_ms, now_ms);
       const bool has_backlog = next.work == Agenda::Work::Backlog;
       more = !has_backlog && others && others(tx, until_ms);
       if (more || next.work == Agenda::Work::None || !standing_cluster(tx, cluster_id)) return {};
       tx.leave_durability_to_later();
-      if (is_due && !relives) {
+      if (is_due && !replays) {
         const ReplayClock then(context.clock, until_ms);
         more = Hosting(tx, looking_at(context, then), cluster_id).advance_all(kGroupsAtOnce);
         return {};
