@@ -39,7 +39,7 @@ asan_first='^(api_tests|state_folder_tests|store_tests|fuzz\..*|stress\..*)$'
 site_first='^(site\..*|runner_(core|processes)_tests)$'
 simulators='^sim\.' long_site='^(site\.|store_etcd_|net_etcd_)' old_library='^old_version' consumers='^consumers\.'
 # The tests that read the manual. Name a new one docs.*.
-docs='^(docs\..*|every_function_is_tested_and_on_its_page|clusctl\.(pages_are_.*|file\.schema)|host_contract_tests|host\.page_.*'
+docs='^(docs\..*|every_function_is_tested_and_on_its_page|clusctl\.(pages_are_.*|file\.schema)|host\.page_.*'
 docs+='|python_test(\.constants)?)$'
 site_docs='^site\.(deploy|nodes|postgresql)$' package_docs='^(packages\.(tar|zip_.*)|docs\.package_commands)$'
 etcd_update='^site\.etcd_update$'  # takes two versions of etcd

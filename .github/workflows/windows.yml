@@ -312,7 +312,7 @@ jobs:
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
-      - run: scripts/test
+      - run: scripts/test quick docs front-ends sim install
 
   release-packages:
     if: github.ref_type == 'tag'

@@ -1,5 +1,6 @@
 clus_test(host_contract_tests SOURCES log_format_test.cpp monitor_test.cpp rules_test.cpp wire_test.cpp USES clus_host)
 target_compile_definitions(host_contract_tests PRIVATE RESOURCE_DLLS_PAGE="${PROJECT_SOURCE_DIR}/docs/guides/resource-dlls.md")
+add_test(NAME docs.host_rules COMMAND host_contract_tests --gtest_filter=Rules.AreAllInTheManual)
 if(NOT TARGET clushost)
   return()
 endif()

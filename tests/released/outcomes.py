@@ -42,7 +42,8 @@ FRAMEWORKS: dict[str, Reader] = {
     r"^\[=+\] (\d+) tests? from .* ran\.": of_googletest,
     r" Total: (\d+), Errors: 0,": below_headings(r"^ +(\S.*) \[FAIL\]$"),
     r"^(\d+) passed, (\d+) failed$": below_headings(r"^ *\[-\] (.*?)(?: [\d.]+m?s \(.*\))?$")}
-SKIPS = r"(?:skipped=|\[  SKIPPED \] |Skipped: |Not Run: )(\d+)"  # after the summary. That of Pester omits them
+SKIPS = r"(?:skipped=|\[  SKIPPED \] |Skipped: |Not Run: )(\d+)"  # after the summary, which includes them
+SKIPS_OF_PESTER = r"Tests Passed: .*?Skipped: (\d+)"  # before the summary, which omits them
 
 
 def read(program: str, status: int, output: str) -> Outcome:
@@ -54,6 +55,7 @@ def read(program: str, status: int, output: str) -> Outcome:
             failures = [Failure(f"{program}: {case}", text) for case, text in failures_in(output) if status]
             skipped = sum(map(int, re.findall(SKIPS, output[ends[-1].end():])))
             passed = sum(map(int, ends[-1].groups())) - len({each.case for each in failures}) - skipped
+            skipped += sum(map(int, re.findall(SKIPS_OF_PESTER, output, re.DOTALL)[-1:]))
             is_explained = status == 0 or (status == 1 and failures)
             return Outcome(max(passed, 0), failures if is_explained else [*failures, Failure(program, output)], skipped)
     return Outcome(0, [Failure(program, output)]) if status else Outcome(1, [])
