@@ -9,7 +9,8 @@
 //                     the `cluster`, the `nodes` that it has failed, its `faults`, and whether the program is `cut_off`
 //                     After a reboot that fails, `stays_away` is true
 //   action            "shutdown" or "stop" (of its cluster service) for a computer, "offline" or "create" for a role.
-//                     With the `object`. For a node, with the `roles` that it ran, and the `unready` other nodes
+//                     With the `object` and the `call`. For a node, with whether it was `up`, the `roles` that it ran,
+//                     the `unready` and the `leaving` other nodes, and whether the cluster `loses_quorum`
 //   entered           a function that is called for the `count`th time at a place; only some counts are written
 //   failed            a function that has returned the error `code`, once for each pair
 //   retried           the disturbed function has succeeded for the same object since

@@ -9,6 +9,8 @@
 #include "model/state/computers/volume_paths.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/running_groups.hpp"
+#include "model/state/nodes/membership_rows.hpp"
+#include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/resources/resource_rows.hpp"
@@ -135,19 +137,36 @@ std::vector<std::string> roles_running_on(Transaction& tx, const std::string& cl
   return names;
 }
 
+// Returns the facts after the node has handed its vote over and left, as in NodePower::stop_service().
+membership::ClusterFacts after_stop(membership::ClusterFacts facts, std::uint32_t node) {
+  for (membership::NodeFacts& each : facts.nodes)
+    if (each.number == node) each.service = membership::Service::Stopped;
+  const membership::Occasion handover{membership::Occasion::Kind::Decision};
+  return membership::derive(facts, membership::survives(facts, handover) ? handover : membership::Occasion{}).cluster;
+}
+
 }  // namespace
 
 Result<NodeImpact> read_node_impact(Context context, const std::string& cluster_id, const std::string& node) {
   return look<NodeImpact>(context, cluster_id, [&](Transaction& tx) {
     NodeImpact impact;
+    membership::ClusterFacts facts = MembershipRows(tx, cluster_id).facts();
+    std::uint32_t number = 0;
     for (const auto& [key, row] : tx.list(keys::run_nodes(cluster_id))) {
       const std::string name =
           tx.read(keys::reg(cluster_id, node_path(number_at(key)))).value_or(Record{}).text("NodeName");
-      if (same_folded(name, node))
-        impact.roles = roles_running_on(tx, cluster_id, number_at(key));
-      else if (state_of(row) != NodeState::Up)
+      if (same_folded(name, node)) {
+        number = number_at(key);
+        impact.is_up = state_of(row) == NodeState::Up;
+        impact.roles = roles_running_on(tx, cluster_id, number);
+      } else if (state_of(row) != NodeState::Up) {
         impact.unready[name] = "is down";
+      } else if (power::is_shutting_down(row)) {
+        impact.leaving.push_back(name);
+        facts = after_stop(facts, number_at(key));
+      }
     }
+    impact.loses_quorum = facts.has_quorum && !after_stop(facts, number).has_quorum;
     for (const VolumePaths& volume : read_volume_paths(tx, cluster_id))
       for (const std::string& name : volume.lost_on)
         if (!same_folded(name, node)) impact.unready[name] = "has no path to \"" + volume.name + '"';

@@ -21,6 +21,9 @@ Result<std::vector<SnapshotFact>> read_snapshot(Context context, const std::stri
 struct NodeImpact {
   std::vector<std::string> roles;              // that run there, and are neither starting nor failed
   std::map<std::string, std::string> unready;  // other nodes, each with a predicate such as "is down"
+  std::vector<std::string> leaving;            // other nodes that are still up, but are shutting down
+  bool is_up = false;
+  bool loses_quorum = false;  // once those nodes have left, too
 };
 
 Result<NodeImpact> read_node_impact(Context context, const std::string& cluster_id, const std::string& node);

@@ -18,6 +18,9 @@ Json action_on_computer(const char* action, const std::string& name) {
   if (const auto impact = model::read_node_impact((*engine)->model(), *id, name)) {
     record["roles"] = impact->roles;
     record["unready"] = impact->unready;
+    record["leaving"] = impact->leaving;
+    record["up"] = impact->is_up;
+    record["loses_quorum"] = impact->loses_quorum;
   }
   return record;
 }

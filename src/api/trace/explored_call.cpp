@@ -59,6 +59,7 @@ ExploredCall::ExploredCall(ExploredProcess& explored, std::string_view prototype
       interference_ = {RPC_S_SERVER_UNAVAILABLE};
   }
   if (call_.changes_cluster) action_ = action_of(call_, arguments);
+  if (!action_.is_null()) action_.update({{"call", seen_.function}, {"place", place()}});
   explored.note_entry(seen_);
 }
 

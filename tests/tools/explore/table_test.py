@@ -41,7 +41,7 @@ RUNS = int(os.environ.get("CLUS_EXPLORE_RUNS", "1"))
 
 
 class Table(unittest.TestCase):
-    def explore(self, *arguments, command=COMMAND, cluster=CLUSTER, only=None, timeout_ms=600_000):
+    def explore(self, *arguments, command=COMMAND, cluster=CLUSTER, only=None, timeout_ms=600_000, part="findings"):
         scope = "--only=" + only if only else "--jobs=4"
         with tempfile.TemporaryDirectory() as folder:
             pathlib.Path(folder, "lab.json").write_text(json.dumps(cluster))
@@ -50,7 +50,7 @@ class Table(unittest.TestCase):
                                   cwd=folder, env={**os.environ, "TMPDIR": folder}, stdin=subprocess.DEVNULL,
                                   capture_output=True, text=True, check=False)
         self.assertTrue(done.stdout, done.stderr)
-        return done.returncode, json.loads(done.stdout.splitlines()[-1])["findings"]
+        return done.returncode, json.loads(done.stdout.splitlines()[-1])[part]
 
     def check(self, program, symptom):
         line = SOURCE.read_text().split("bug: " + program)[0].count("\n") + 1
@@ -82,6 +82,9 @@ class Table(unittest.TestCase):
     def test_patch_that_is_correct(self):
         for only in ([*SHOWN_BY.values()] or [None]) * RUNS:
             self.assertEqual((0, []), self.explore("none", command=PATCH, cluster=PATCHED, only=only), only)
+
+    def test_patch_that_is_correct_does_no_harm(self):
+        self.assertEqual((0, []), self.explore("none", command=PATCH, cluster=PATCHED, only="none", part="doubtful"))
 
     def test_patch_that_reboots_after_a_failed_drain(self):
         self.check_patch("drain", "drain", "while role .Web. runs there")

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/contains.hpp"
 #include "base/text.hpp"
 
 namespace clusctl::explore {
@@ -12,25 +13,67 @@ std::size_t times_done(const Trial& run, const Observation::Actions::key_type& w
   return found == run.seen.actions.end() ? 0 : found->second.size();
 }
 
+struct Harm {
+  const char *topic, *text;
+};
+constexpr Harm kRunningRole{"running-role", "takes a node down under a running role"},
+    kUnreadyNode{"unready-node", "takes a node down while another is not ready"},
+    kLostQuorum{"lost-quorum", "takes down a node that the quorum needs"},
+    kOfflineRole{"offline-role", "takes a running role offline"};
+
+void note_harm(Trial& trial, const Json& record, const Harm& harm, const std::string& sentence) {
+  constexpr std::size_t kShown = 5;
+  if (trial.disturbance != kUndisturbed) return;
+  const CallSite site{record.value("call", ""), record.value("place", Json())};
+  auto found = std::ranges::find_if(trial.harm, [&](const Finding& each) {
+    return each.topic == harm.topic && each.site.function == site.function && each.site.place == site.place;
+  });
+  if (found == trial.harm.end())
+    found = trial.harm.insert(found, Finding{.kind = "harm",
+                                             .text = std::string("without a disturbance, the command ") + harm.text,
+                                             .site = site,
+                                             .is_doubtful = true,
+                                             .topic = harm.topic});
+  if (found->details.size() > kShown || clus::contains(found->details, sentence)) return;
+  found->details.push_back(found->details.size() < kShown ? sentence : "There are further cases.");
+}
+
+void take_loss_of_node(const Json& record, const std::string& clause, Trial& trial) {
+  Observation::Actions& actions = trial.seen.actions;
+  const auto note = [&](const Harm& harm, const std::string& sentence) {
+    if (record.value("up", true)) note_harm(trial, record, harm, sentence);
+  };
+  for (const std::string& role : record.at("roles").get<Lines>()) {
+    const std::string sentence = clause + " while role \"" + role + "\" runs there.";
+    actions[{Action::Interruption, role}].push_back(sentence);
+    note_harm(trial, record, kRunningRole, sentence);
+  }
+  for (const auto& node : record.at("unready").items()) {
+    const std::string sentence = clause + " while " + node.key() + ' ' + node.value().get<std::string>() + '.';
+    if (actions.contains({Action::Shutdown, node.key()})) actions[{Action::Overlap, node.key()}] = {sentence};
+    note(kUnreadyNode, sentence);
+  }
+  for (const std::string& node : record.value("leaving", Lines()))
+    note(kUnreadyNode, clause + " while " + node + " is shutting down.");
+  if (record.value("loses_quorum", false)) note(kLostQuorum, clause + ", so the cluster loses its quorum.");
+}
+
 }  // namespace
 
-void Conduct::take(const Json& record, Observation::Actions& actions) {
+void Conduct::take(const Json& record, Trial& trial) {
   const std::string action = record.value("action", ""), object = record.value("object", "");
   if (action == "create") created_roles_.insert(clus::fold_case(object));
-  if (action == "offline" && !created_roles_.contains(clus::fold_case(object)))
-    actions[{Action::Offline, object}] = {"It takes role \"" + object + "\" offline."};
+  if (action == "offline" && !created_roles_.contains(clus::fold_case(object))) {
+    const std::string sentence = "It takes role \"" + object + "\" offline.";
+    trial.seen.actions[{Action::Offline, object}] = {sentence};
+    note_harm(trial, record, kOfflineRole, sentence);
+  }
   const std::string clause = (action == "stop" ? "It stops the cluster service of " : "It shuts down ") + object;
   if (action == "shutdown") {
-    Lines& times = actions[{Action::Shutdown, object}];
+    Lines& times = trial.seen.actions[{Action::Shutdown, object}];
     times.push_back(clause + (times.empty() ? "." : " once more."));
   }
-  if (!record.contains("roles")) return;
-  for (const std::string& role : record.at("roles").get<Lines>())
-    actions[{Action::Interruption, role}].push_back(clause + " while role \"" + role + "\" runs there.");
-  for (const auto& node : record.at("unready").items())
-    if (actions.contains({Action::Shutdown, node.key()}))
-      actions[{Action::Overlap, node.key()}] = {clause + " while " + node.key() + ' ' +
-                                                node.value().get<std::string>() + '.'};
+  if (record.contains("roles")) take_loss_of_node(record, clause, trial);
 }
 
 ActionDifferences further_actions(Action action, const Trial& trial, const std::vector<Trial>& undisturbed) {

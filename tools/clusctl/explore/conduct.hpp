@@ -7,6 +7,9 @@
 //   Overlap       it took a node down while one that it had restarted was not ready again
 //
 // Only the program's calls count, so a disturbance never appears here. comparison.cpp chooses the actions to compare.
+//
+// No comparison shows harm that the program does in every run. So an undisturbed run also lists its own harm, once for
+// each topic and place. It is only doubtful, because the program may be meant to do it.
 #include "explore/trial.hpp"
 
 namespace clusctl::explore {
@@ -16,7 +19,7 @@ using Action = Observation::Action;
 // Takes the "action" lines of a journal, in their order.
 class Conduct {
  public:
-  void take(const Json& record, Observation::Actions& actions);
+  void take(const Json& record, Trial& trial);
 
  private:
   std::set<std::string> created_roles_;  // folded

@@ -133,7 +133,7 @@ SourcePlace symbolize_mingw(const std::string& file, std::uint64_t offset) {
 std::string line_of(const SourcePlace& source) { return source.file.empty() ? "" : ':' + std::to_string(source.line); }
 
 std::string id_of(const Finding& finding, const std::string& called, const SourcePlace& source) {
-  Lines parts{finding.kind, is_cmdlet(finding.site.place) ? "" : called, source.caller,
+  Lines parts{finding.kind, finding.topic, is_cmdlet(finding.site.place) ? "" : called, source.caller,
               name_of_file(source.file) + line_of(source)};
   std::erase(parts, "");
   return joined(parts, ":");

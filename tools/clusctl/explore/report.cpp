@@ -143,7 +143,10 @@ void print_doubts(const std::vector<Cause>& doubts) {
   std::puts("Doubtful, and not counted as findings:");
   for (const Cause& each : doubts) {
     print_safe_line(stdout, "  %s", each.finding->text.c_str());
-    if (!each.finding->details.empty()) print_safe_line(stdout, "    %s", each.finding->details.front().c_str());
+    for (const std::string& line : each.finding->details) {
+      print_safe_line(stdout, "    %s", line.c_str());
+      if (each.finding->kind != "harm") break;
+    }
     print_safe_line(stdout, "    id %s, with --only %s", shell_word(each.finding->id).c_str(),
                     shell_word(each.trial->disturbance).c_str());
   }
@@ -258,7 +261,8 @@ std::string report_as_junit(const Exploration& exploration) {
     } else if (!has_happened(trial)) {
       content = skip("not applicable");
     } else if (!trial.doubts.empty()) {
-      content = "<system-out>doubtful: " + for_xml(trial.doubts.front().text) + "</system-out>";
+      for (const Finding& each : trial.doubts) texts.push_back("doubtful: " + each.text);
+      content = "<system-out>" + for_xml(joined(texts, "; ")) + "</system-out>";
     } else if (trial.status != 0) {
       content = "<system-out>exit status " + std::to_string(trial.status) + "</system-out>";
     }

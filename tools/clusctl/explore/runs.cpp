@@ -107,7 +107,7 @@ void Runs::locate_and_filter(Trial& trial) {
 void Runs::judge(Trial& trial) {
   auto& findings = trial.findings;
   std::erase_if(findings, [](const Finding& each) { return each.kind == "wrong-result"; });
-  trial.doubts.clear();
+  trial.doubts = trial.harm;
   const bool is_compared = !undisturbed_.empty() && !call_.has("--workload") && !trial.is_settled &&
                            !has_kind(trial, {"check", "crash", "hang"});
   if (auto found = is_compared ? compare(trial, undisturbed_, criteria_) : std::nullopt) {

@@ -6,9 +6,35 @@
 #include "config/exploration.hpp"
 
 namespace clusctl::explore {
+namespace {
+
+Json whole_json_of_findings(const std::vector<Finding>& findings) {
+  Json all = Json::array();
+  for (const Finding& each : findings)
+    all.emplace_back(json_of(each))
+        .update({{"place", each.site.place},
+                 {"symptoms", each.symptoms},
+                 {"doubtful", each.is_doubtful},
+                 {"topic", each.topic}});
+  return all;
+}
+
+CallSite site_in(const Json& object) { return {object.value("function", ""), object.at("place")}; }
+
+std::vector<Finding> findings_in(const Json& array) {
+  std::vector<Finding> all;
+  for (const Json& each : array)
+    all.push_back({each.value("kind", ""), each.value("text", ""), site_in(each), each.at("details").get<Lines>(),
+                   each.at("symptoms").get<std::set<std::string>>(), each.value("doubtful", false),
+                   each.value("topic", "")});
+  return all;
+}
+
+}  // namespace
 
 std::vector<std::string> finding_kinds() {
-  return {"crash", "hang", "leak", "use-after-close", "invalid-handle", "wrong-result", "recovery", "check", "error"};
+  return {"crash",        "hang",     "leak",  "use-after-close", "invalid-handle",
+          "wrong-result", "recovery", "check", "error",           "harm"};
 }
 
 std::string called_name(const CallSite& site) {
@@ -63,9 +89,9 @@ Json json_of(const Trial& trial) {
 
 Json whole_json_of(const Trial& trial) {
   Json json = json_of(trial);
-  for (std::size_t i = 0; i < trial.findings.size(); ++i)
-    json["findings"][i].update({{"place", trial.findings[i].site.place}, {"symptoms", trial.findings[i].symptoms}});
-  json.update({{"function", trial.site.function},
+  json.update({{"findings", whole_json_of_findings(trial.findings)},
+               {"harm", whole_json_of_findings(trial.harm)},
+               {"function", trial.site.function},
                {"place", trial.site.place},
                {"lastOutput", trial.last_output},
                {"output", trial.seen.output},
@@ -81,16 +107,14 @@ Json whole_json_of(const Trial& trial) {
 }
 
 Trial trial_of(const Json& json) {
-  const auto site_in = [](const Json& object) { return CallSite{object.value("function", ""), object.at("place")}; };
   Trial trial;
   json.at("disturbance").get_to(trial.disturbance);
   json.at("disturbed").get_to(trial.disturbed);
   json.at("interrupted").get_to(trial.interrupted);
   json.at("status").get_to(trial.status);
   json.at("milliseconds").get_to(trial.milliseconds);
-  for (const Json& each : json.at("findings"))
-    trial.findings.push_back({each.value("kind", ""), each.value("text", ""), site_in(each),
-                              each.at("details").get<Lines>(), each.at("symptoms").get<std::set<std::string>>()});
+  trial.findings = findings_in(json.at("findings"));
+  trial.harm = findings_in(json.at("harm"));
   trial.site = site_in(json);
   json.at("lastOutput").get_to(trial.last_output);
   json.at("output").get_to(trial.seen.output);

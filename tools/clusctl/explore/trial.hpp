@@ -30,6 +30,7 @@ struct Finding {
   Lines details{};
   std::set<std::string> symptoms{};  // by which causes.hpp recognizes it at other places
   bool is_doubtful = false;
+  std::string topic{};  // a part of the id that tells apart the kinds of harm at one place
 
   // From Places::locate():
   std::string id{};  // equal findings have the same
@@ -74,6 +75,7 @@ struct Trial {
   std::size_t calls = 0;
   bool truncated = false;  // there were more
   std::vector<std::string> disturbances;
+  std::vector<Finding> harm;  // see conduct.hpp
 };
 
 bool has_kind(const Trial& trial, std::initializer_list<std::string_view> kinds);
