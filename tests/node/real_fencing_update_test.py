@@ -1,5 +1,6 @@
 """A released real cluster with fencing is upgraded machine by machine while a role serves, and its backup is restored.
-CLUS_RELEASE names the folder with the programs and the library of that release."""
+CLUS_RELEASE names the folder with the programs and the library of that release. CLUS_RELEASE_RECORDS_STARTS is set if
+the release remembers failed starts."""
 import json
 import os
 import pathlib
@@ -13,6 +14,7 @@ from real_cluster import ADDRESS, CORE, RealCluster
 
 RELEASE = pathlib.Path(os.environ.get("CLUS_RELEASE", "/nowhere"))
 BACKUP = "/var/tmp/release.backup"
+RECORDS_STARTS = "CLUS_RELEASE_RECORDS_STARTS" in os.environ
 
 
 class Update(RealCluster):
@@ -34,6 +36,7 @@ class Update(RealCluster):
         began = time.monotonic()
         self.old.remove(machine)
         self.on(machine, "clusnode stop")
+        self.client.await_owner(lambda owner: owner != machine)
         self.on(machine, "clusnode start")
         self.await_rest()
         self.await_finding("CLUSTER OK")
@@ -54,11 +57,28 @@ class Update(RealCluster):
         entries = [each for role in ("Disk", CORE) for each in json.loads(self.ctl(f"role history '{role}' --json"))]
         return [each["text"] for each in entries if "ERROR_" in each["text"]]
 
+    def fail_a_start(self):
+        flag = Agent(self, "Picky", "n3").flag("n3", "start-fails")
+        flag.touch()
+        self.ctl("role set Picky FailoverThreshold=100")
+        self.ctl("role online Picky", None)
+        self.await_state("Picky", "Online n[12]")
+        flag.unlink()  # so that no later version can write the record again
+        self.expect_record_of_failed_start()
+
+    def expect_record_of_failed_start(self):
+        """The health report shows it only while n3 is a possible owner."""
+        self.ctl("resource owners Picky --set n1,n2,n3")
+        self.await_finding('n3, where the last start of resource "Picky" failed')
+        self.ctl("resource owners Picky --set n1,n2")
+
     def test_fences_in_a_mixed_site_and_restores_without_a_failure(self):
         self.switches = PowerSwitches(self)
         self.switches.configure({machine: self.switches.entry(machine) for machine in self.NODES})
         Agent(self, "Disk", "n2")
         self.ctl("role online Disk --wait")
+        if RECORDS_STARTS:
+            self.fail_a_start()
         self.serve_on("n2")
         self.on("n1", "clusnode backup " + BACKUP)
         before = self.failures()
@@ -67,6 +87,8 @@ class Update(RealCluster):
         self.fail_over("n1", "n2")
         self.upgrade("n2")
         self.upgrade("n3")
+        if RECORDS_STARTS:
+            self.expect_record_of_failed_start()
         self.fail_over("n2", "n3")
 
         for machine in self.NODES:
@@ -80,6 +102,8 @@ class Update(RealCluster):
         soon(self.is_at_rest)
         self.await_finding("CLUSTER OK")
         self.assertEqual(self.failures(), before)
+        if RECORDS_STARTS:
+            self.expect_record_of_failed_start()
 
 
 if not (RELEASE / "clusctl").exists() or not shutil.which("ipmi_sim"):
