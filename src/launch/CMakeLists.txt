@@ -1,6 +1,6 @@
 # How the programs of a test are started. clusctl links it, and the fixtures reach it through the test interface.
 if(WIN32)
-  set(system adoption_windows.cpp background_process_windows.cpp)
+  set(system adoption_windows.cpp background_process_windows.cpp module_path_windows.cpp)
 else()
   set(system adoption_posix.cpp background_process_posix.cpp libraries_posix.cpp processes_posix.cpp)
 endif()

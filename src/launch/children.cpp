@@ -1,6 +1,7 @@
 #include "launch/children.hpp"
 
 #include "config/caller.hpp"
+#include "launch/module_path.hpp"
 #include "launch/paths.hpp"
 #include "launch/powershell_hook.hpp"
 
@@ -31,6 +32,7 @@ ChildSetup prepare_children(const Installation& installation, [[maybe_unused]] c
   const std::string hook = missing_powershell_hook(installation);
   if (!hook.empty()) setup.prepend("DOTNET_STARTUP_HOOKS", hook);
 #if defined(_WIN32)
+  setup.variables["CLUSCTL_PROGRAM"] = installation.clusctl;
   if (const std::string path = module_path_with(hook); !path.empty()) setup.variables["PSModulePath"] = path;
 #else
   offer_libraries(installation, link_folder, setup);

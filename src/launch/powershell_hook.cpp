@@ -3,7 +3,6 @@
 #include <sstream>
 #include <utility>
 
-#include "base/text.hpp"
 #include "config/caller.hpp"
 #include "launch/paths.hpp"
 
@@ -74,21 +73,6 @@ std::string missing_powershell_hook(const Installation& installation) {
     if (!error && file.find(kListSeparator) == std::u8string::npos) return {file.begin(), file.end()};
   }
   return {};
-}
-
-std::string module_path_with(const std::string& hook) {
-  std::filesystem::path module = path_from(hook).parent_path();
-  if (module.filename() != "FailoverClusters") module = module.parent_path();  // it was the folder of a version
-  if (module.filename() != "FailoverClusters") return {};
-  const std::u8string parent = module.parent_path().u8string();
-  std::string ours = kListSeparator + std::string(parent.begin(), parent.end()), path;
-  std::istringstream before(config::variable_called("PSModulePath"));
-  for (std::string each; std::getline(before, each, kListSeparator);) {
-    if (fold_case(each).find(fold_case(R"(\WindowsPowerShell\v1.0)")) != std::string::npos)
-      path += std::exchange(ours, {});
-    path += kListSeparator + each;
-  }
-  return (path + ours).substr(1);
 }
 
 bool has_powershell_hook(const Installation& installation) {

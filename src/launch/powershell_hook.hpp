@@ -11,10 +11,6 @@ namespace clus::launch {
 // has the hook already, or there is no module: no .NET program starts while it names a missing file.
 std::string missing_powershell_hook(const Installation& installation);
 
-// Returns a PSModulePath in which the module of this hook comes before Windows' own modules, so that importing
-// FailoverClusters does not load Microsoft's. The user's folders before those keep their place. Empty: it needs no change.
-std::string module_path_with(const std::string& hook);
-
 // Returns whether the variable has the hook, or will get it.
 bool has_powershell_hook(const Installation& installation);
 

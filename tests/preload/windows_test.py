@@ -119,10 +119,19 @@ class Preload(Case):
         self.run_command("probe", "start", r".\powershell.exe")
         self.assertEqual(self.errors.count("Import-Module FailoverClusters"), 1, self.errors)
 
-    def test_module_comes_before_that_of_windows(self):
+    def install_module(self):
         module = self.root / "powershell/FailoverClusters"
         module.mkdir(parents=True)
         (module / "FailoverClusters.Startup.dll").touch()
+
+    def test_windows_powershell_keeps_the_modules_of_its_user(self):
+        self.install_module()
+        self.environment["PSModulePath"] = ""
+        self.assertRegex(self.run_command("cmd", "/c", "set PSModulePath")[0],
+                         r"=[^;]*Documents\\WindowsPowerShell\\Modules;.*powershell")
+
+    def test_module_comes_before_that_of_windows(self):
+        self.install_module()
         self.environment["PSModulePath"] = r"C:\own;C:\Windows\System32\WindowsPowerShell\v1.0\Modules"
         self.assertRegex(self.run_command("cmd", "/c", "set PSModulePath")[0], r"=C:\\own;[^;]*powershell;C:\\Windows")
 
