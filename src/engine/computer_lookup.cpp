@@ -1,24 +1,54 @@
 #include "engine/computer_lookup.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 #include <utility>
 
 #include "base/cause.hpp"
 #include "engine/computer_name.hpp"
 #include "model/look.hpp"
+#include "model/state/faults/stored_faults.hpp"
 #include "model/state/nodes/membership_rows.hpp"
+#include "model/state/nodes/network_states.hpp"
 
 namespace clus::engine {
 namespace {
+
+std::string name_of_caller(Engine& engine) {
+  return engine.played_computers().of_this_thread().value_or(engine.own_name());
+}
 
 // A caller that is no node reaches both sides of a split, as in connections.cpp.
 bool is_cut_off(Engine& engine, model::Transaction& tx, const model::ClusterView& view, std::uint32_t number) {
   if (std::ranges::all_of(view.nodes, &model::NodeView::runs)) return false;
   model::MembershipRows rows(tx, view.id);
-  const model::NodeView* const own = view.find(engine.played_computers().of_this_thread().value_or(engine.own_name()));
+  const model::NodeView* const own = view.find(name_of_caller(engine));
   const membership::NodeFacts *const from = own != nullptr ? rows.find(own->number) : nullptr, *const to =
                                                                                                    rows.find(number);
   return to != nullptr && (from != nullptr ? !membership::are_connected(*from, *to) : !to->has_link);
+}
+
+// A node's address is reached over its network, so a fault at either end cuts it off, even if other networks work.
+bool is_address_cut_off(Engine& engine, model::Transaction& tx, const model::ClusterView& view,
+                        const IpAddress& address) {
+  const model::NetworkFaults faults(model::StoredFaults(tx, view.id).all());
+  if (faults.empty()) return false;
+  const auto interfaces = tx.list(model::keys::reg_objects(view.id, model::ObjectKind::Interface));
+  const auto target = std::ranges::find_if(interfaces, [&](const auto& each) {
+    const auto is_it = [&](const std::string& text) { return parse_ip(text) == address; };
+    return std::ranges::any_of(each.second.list("IPv4Addresses"), is_it) ||
+           std::ranges::any_of(each.second.list("IPv6Addresses"), is_it);
+  });
+  if (target == interfaces.end()) return false;
+  const std::string network = target->second.text("Network");
+  const model::NodeView* const own = view.find(name_of_caller(engine));
+  return std::ranges::any_of(interfaces, [&](const auto& each) {
+    const model::Record& key = each.second;
+    const model::NodeView* const node =
+        view.find(static_cast<std::uint32_t>(std::strtoul(key.text("Node").c_str(), nullptr, 10)));
+    const bool is_an_end = key.name == target->second.name || (node == own && key.text("Network") == network);
+    return is_an_end && node != nullptr && faults.of({key.name, network, node->name}) != nullptr;
+  });
 }
 
 // Returns the owner of its group, or else the name itself.
@@ -39,14 +69,16 @@ Result<std::string> describe_access_point(Engine& engine, const NameMatch& match
 }
 
 Status describe_computer(Engine& engine, const std::string& name, const std::string& default_domain,
-                         NamedComputer& found) {
+                         const std::optional<IpAddress>& address, NamedComputer& found) {
   const auto host = model::find_host(engine.model(), name);
   if (!host) return host.error();
   const auto view = *host ? settled_view(engine, *engine.views((*host)->cluster_id)) : nullptr;
   const model::ComputerStatus& status = found.status;
   const Status read = model::inspect(engine.model(), {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) {
     found.status = model::Inventory(tx).status(name);
-    found.is_cut_off = view && status.node != 0 && is_cut_off(engine, tx, *view, status.node);
+    found.is_cut_off =
+        view && status.node != 0 &&
+        (is_cut_off(engine, tx, *view, status.node) || (address && is_address_cut_off(engine, tx, *view, *address)));
     return Status();
   });
   if (view && view->of_machines) found.is_simulated = false;
@@ -72,7 +104,8 @@ Result<NamedComputer> find_computer(Engine& engine, const std::string& name, con
   // A role is often called www or mail, so it must not hide such a name in another domain.
   if (match.access_point && (match.access_point->is_core || !match.is_in_other_domain))
     computer = describe_access_point(engine, match, found);
-  const Status read = computer ? describe_computer(engine, *computer, default_domain, found) : computer.error();
+  const Status read =
+      computer ? describe_computer(engine, *computer, default_domain, parse_ip(name), found) : computer.error();
   if (!read) return read.error();
   return found;
 }
