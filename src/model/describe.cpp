@@ -81,7 +81,8 @@ Result<std::vector<Described>> describe_groups(Context context, const std::strin
 
 Result<std::vector<Described>> describe_resources(Context context, const std::string& cluster_id, const Wanted& wanted) {
   return describe(context, cluster_id, ObjectKind::Resource, wanted, [&](Transaction& tx) {
-    return [&, groups = names_of(tx, cluster_id, ObjectKind::Group, "Name")](Described& one, const Record&) {
+    return [&, groups = names_of(tx, cluster_id, ObjectKind::Group, "Name")](Described& one, const Record& key) {
+      one.type = key.text("Type");
       const auto row = tx.read(keys::run_resource(cluster_id, one.id));
       if (!row) return;
       one.is_real = is_real_resource(*row) || represents_voter(tx, cluster_id, one.id);

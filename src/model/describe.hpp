@@ -20,6 +20,7 @@ struct Described {
   std::string owner;                             // of a group: name of its node
   bool core = false;                             // of a group
   std::string group, group_id;                   // of a resource: the group that it is in
+  std::string type;                              // of a resource
   bool is_real = false;                          // of a resource
   std::vector<ListedProperty> properties, read_only;
 };

@@ -69,6 +69,7 @@ Result<Json> stored_resources(model::Context context, const std::string& id) {
                    {"id", each.id},
                    {"state", static_cast<int>(status->state)},
                    {"group", each.group},
+                   {"type", each.type},
                    {"owner", status->owner},
                    {"real", each.is_real}});
   }

@@ -7,10 +7,10 @@
 
 namespace clus::model {
 
-std::vector<VolumePaths> read_volume_paths(Transaction& tx, const std::string& cluster_id) {
+std::vector<VolumePaths> read_volume_paths(Transaction& tx, const std::string& cluster_id, bool of_all_disks) {
   std::vector<VolumePaths> volumes;
   for (const VirtualDisk& disk : read_disks(tx, cluster_id))
-    if (!disk.volume.empty()) volumes.push_back({disk.resource_id, disk.name});
+    if (of_all_disks || !disk.volume.empty()) volumes.push_back({disk.resource_id, disk.name});
   StoredFaults stored(tx, cluster_id);
   for (const auto& [key, row] : tx.list(keys::run_nodes(cluster_id))) {
     if (state_of(row) != NodeState::Up) continue;

@@ -14,6 +14,7 @@ struct VolumePaths {
   std::vector<std::string> lost_on{};  // names of nodes that are up
 };
 
-std::vector<VolumePaths> read_volume_paths(Transaction& tx, const std::string& cluster_id);
+// `of_all_disks` adds the clustered disks that are no shared volumes.
+std::vector<VolumePaths> read_volume_paths(Transaction& tx, const std::string& cluster_id, bool of_all_disks = false);
 
 }  // namespace clus::model

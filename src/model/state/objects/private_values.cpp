@@ -23,10 +23,16 @@ std::uint32_t registration_status(Transaction& tx, const std::string& cluster_id
   return is_resource_online(tx, cluster_id, resource_id) ? 0 : 0xFFFF'FFFF;
 }
 
-// As Hyper-V numbers the states of a virtual machine.
+// As Hyper-V numbers the states of a virtual machine. One that has run is saved when it goes offline, unless its
+// OfflineAction says otherwise. Source: Microsoft, "VmState" and "OfflineAction".
 std::uint32_t virtual_machine_state(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
-  constexpr std::uint32_t kRunning = 2, kOff = 3;
-  return is_resource_online(tx, cluster_id, resource_id) ? kRunning : kOff;
+  constexpr std::uint32_t kRunning = 2, kOff = 3, kSaved = 32'769, kSave = 1;
+  const Record row = tx.read(keys::run_resource(cluster_id, resource_id)).value_or(Record{});
+  const auto state = static_cast<ResourceState>(row.number(value::kState));
+  if (state != ResourceState::Offline) return state == ResourceState::Online ? kRunning : kOff;
+  const auto parameters = tx.read(keys::reg(cluster_id, parameters_path(ObjectKind::Resource, resource_id)));
+  const bool saves = parameters.value_or(Record{}).number("OfflineAction", kSave) == kSave;
+  return saves && row.find(value::kStateSince) ? kSaved : kOff;
 }
 
 std::uint32_t migration_failure(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
