@@ -137,6 +137,6 @@ public sealed class GetClusterResourceDependencyReportCommand : ClusterObjectCom
         });
         WriteObject(new Report($"Dependencies of {subject.Label}")
             .Table(new[] { "Resource", "Type", "State", "Depends on" }, rows)
-            .Save(Path.Combine(Path.GetTempPath(), $"{System.Guid.NewGuid()}.htm")));
+            .Save(Path.Combine(DefaultFolders.Temporary, $"{System.Guid.NewGuid()}.htm")));
     }
 }

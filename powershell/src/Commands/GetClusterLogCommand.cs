@@ -67,7 +67,7 @@ public sealed class GetClusterLogCommand : ClusterObjectCommand
 
     private protected override void Process(Connection connection, ClusterObject? input)
     {
-        var folder = Destination is null ? Path.GetTempPath() : GetUnresolvedProviderPathFromPSPath(Destination);
+        var folder = Destination is null ? DefaultFolders.Reports : GetUnresolvedProviderPathFromPSPath(Destination);
         if (!Directory.Exists(folder)) throw Errors.Argument($"The folder '{folder}' does not exist.");
         var nodes = Node is null ? Kinds.Node.All(connection) : Targets(connection, null, Kinds.Node, Node);
         var lines = Lines().ToList();
@@ -75,7 +75,7 @@ public sealed class GetClusterLogCommand : ClusterObjectCommand
         foreach (var node in nodes)
         {
             var file = Destination is null && StrictMode.Selects("log-folder")
-                ? Path.Combine(Directory.CreateDirectory(Path.Combine(folder, $"{node.Name}_Reports")).FullName, "Cluster.log")
+                ? Path.Combine(DefaultFolders.ReportsOf(node.Name) ?? Directory.CreateDirectory(Path.Combine(folder, $"{node.Name}_Reports")).FullName, "Cluster.log")
                 : Path.Combine(folder, $"{node.Name}_cluster.log");
             if (asOnWindows != null) WindowsLog.Save(file, asOnWindows);
             else File.WriteAllLines(file, State(connection, node).Concat(lines));

@@ -91,7 +91,7 @@ public sealed class NewClusterCommand : ClusterCommand
     {
         var time = DateTime.Now;
         var name = string.Concat(CommonName().Take(63).Select(each => char.IsLetterOrDigit(each) || each is '-' or '.' ? each : '_')); // it may be invalid
-        var file = Path.Combine(Path.GetTempPath(), $"Create Cluster Wizard {name} on {time:yyyy.MM.dd} At {time:HH.mm.ss}.htm");
+        var file = Path.Combine(DefaultFolders.Reports, $"Create Cluster Wizard {name} on {time:yyyy.MM.dd} At {time:HH.mm.ss}.htm");
         new Report($"Create Cluster {Name}")
             .Table(new[] { "Step", "Object", "Result" }, issues)
             .Save(file);

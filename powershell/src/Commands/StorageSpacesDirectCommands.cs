@@ -91,7 +91,7 @@ public sealed class EnableClusterStorageSpacesDirectCommand : StorageSpacesDirec
         var rows = groups.SelectMany(group => group.Resources(connection)).Select(item => new[] { item.Name, item.OwnerGroup.Name, item.State.ToString() });
         var report = new Report($"Storage Spaces Direct on {connection.Cluster.Name}")
             .Table(new[] { "Resource", "Role", "State" }, rows)
-            .Save(Path.Combine(Path.GetTempPath(), $"EnableClusterS2D {Guid.NewGuid()}.htm"));
+            .Save(Path.Combine(DefaultFolders.Reports, $"EnableClusterS2D {Guid.NewGuid()}.htm"));
         WriteObject(new ClusterStorageSpacesDirectEnable(Answering(connection, null), report.FullName));
     });
 }

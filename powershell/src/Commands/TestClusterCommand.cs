@@ -98,7 +98,7 @@ public sealed class TestClusterCommand : ClusterCommand
     {
         var time = DateTime.Now;
         var path = ReportName is null
-            ? Path.Combine(Path.GetTempPath(), $"Validation Report {time:yyyy.MM.dd} At {time:HH.mm.ss}.htm")
+            ? Path.Combine(DefaultFolders.Validation, $"Validation Report {time:yyyy.MM.dd} At {time:HH.mm.ss}.htm")
             : GetUnresolvedProviderPathFromPSPath(ReportName) + ".htm";
         return new Report("Failover Cluster Validation Report")
             .Table(["Node"], ClusterTask.Texts(done.Element("nodes")).Select(name => new[] { name }))

@@ -7,11 +7,36 @@ namespace Microsoft.FailoverClusters.PowerShell;
 internal static class TestFolder
 {
     internal const string SharedStorage = "ClusterStorage";
+    internal const string Profile = "Users/Administrator", Documents = Profile + "/Documents", Temporary = Profile + "/AppData/Local/Temp";
+    internal const string Reports = "Windows/Cluster/Reports";
+
+    private const string Computers = "computers";
+
+    /// <summary>False if the user has turned the readers, the short names and the Windows folders off.</summary>
+    internal static bool HasReaders => Variable("CLUSAPI_READERS") != "0";
 
     /// <summary>Null outside a test.</summary>
     internal static string? Current => Variable("CLUSAPI_STATE_DIR") is { } state && Directory.Exists(state) ? Path.GetFullPath(state) : null;
 
     internal static string? Variable(string name) => Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
+
+    /// <summary>
+    /// Returns the folder that stands for C: of a computer, by default the local one. Null: the process runs on no simulated computer,
+    /// and neither under `clusctl run` nor in a fixture.
+    /// </summary>
+    internal static string? DriveOf(string? computer)
+    {
+        var local = Variable("CLUSAPI_COMPUTER_NAME");
+        if ((local ?? Variable("CLUSCTL_PROGRAM")) is null || Current is not { } state) return null;
+        return Path.Combine(state, Computers, (computer ?? local)?.Split('.')[0].ToUpperInvariant().Replace('/', '_') ?? "localhost", "C");
+    }
+
+    /// <summary>Creates a folder on that drive, and returns its path, or null.</summary>
+    internal static string? OnComputer(string? computer, string folder) =>
+        DriveOf(computer) is { } drive && Path.GetFullPath(Path.Combine(drive, folder)) is var path && Try(() => Directory.CreateDirectory(path)) ? path : null;
+
+    internal static bool IsOfComputers(string path) =>
+        Current is { } state && Array.Exists([Computers, SharedStorage], each => path.StartsWith(Path.Combine(state, each) + '/', StringComparison.Ordinal));
 
     /// <summary>Creates the folder of a shared volume, if the nodes have Windows folders.</summary>
     internal static void AddVolume(string folder)
