@@ -7,32 +7,37 @@ $aliases = @{
 }
 foreach ($name in $aliases.Keys) { Set-Alias $name $aliases[$name] -WhatIf:$false -Confirm:$false }
 
-# Linux has programs of the next three names. They still get each call that looks meant for them.
-function Get-Program([string] $Name) { @(Get-Command $Name -CommandType Application)[0] }
-
+# Linux has programs of the next three names: see src/Startup/ShortNames.cs. A copy of each function runs in its caller's
+# scope, so it can use nothing else of this module.
 function sort {
-    $items = @($input)
-    $isForCmdlet = ($args -match '^-(desc|prop|uniq|case)') -or $args.Where({ $_ -is [scriptblock] }) -or
-        ($items.Where({ $_ -isnot [string] }, 'First').Count -and -not ($args -cmatch '^-[nrkthV-]')) -or
-        ($args -and -not ($args -like '-*'))
-    if (-not $MyInvocation.ExpectingInput) { & (Get-Program sort) @args }
-    elseif ($isForCmdlet) { $items | Sort-Object @args }
-    else { $items | & (Get-Program sort) @args }
+    $private:shortNames, $private:pipedToSort = [Microsoft.FailoverClusters.PowerShell.Startup.ShortNames], @($input)
+    $private:linuxProgram = $ExecutionContext.InvokeCommand.GetCommands('sort', 'Application', $false)
+    if (-not $MyInvocation.ExpectingInput) { & @($linuxProgram)[0] @args }
+    elseif ($shortNames::IsForPowerShell('sort', $args, $pipedToSort.Where({ $_ -isnot [string] }, 'First').Count)) { $pipedToSort | Sort-Object @args }
+    else { $pipedToSort | & @($linuxProgram)[0] @args }
+    if (-not $?) { $shortNames::FailCall() }
 }
 
 function sleep {
-    if ($args -match '^[\d.]+[smhd]$|^--|^inf') { & (Get-Program sleep) @args } else { Start-Sleep @args }
+    $private:shortNames = [Microsoft.FailoverClusters.PowerShell.Startup.ShortNames]
+    if ($shortNames::IsForPowerShell('sleep', $args, $false)) { Start-Sleep @args }
+    else { & @($ExecutionContext.InvokeCommand.GetCommands('sleep', 'Application', $false))[0] @args }
+    if (-not $?) { $shortNames::FailCall() }
 }
 
 function mkdir {
-    if ($args -match '^[A-Z]:|\\|^-(Path|Name|Force|ErrorAction|ea)') { New-Item -ItemType Directory @args } else { & (Get-Program mkdir) @args }
+    $private:shortNames = [Microsoft.FailoverClusters.PowerShell.Startup.ShortNames]
+    if ($shortNames::IsForPowerShell('mkdir', $args, $false)) { New-Item -ItemType Directory @args }
+    else { & @($ExecutionContext.InvokeCommand.GetCommands('mkdir', 'Application', $false))[0] @args }
+    if (-not $?) { $shortNames::FailCall() }
 }
 
 function shutdown.exe {
     if (-not $env:CLUSCTL_PROGRAM) { throw 'shutdown is simulated only under "clusctl run" or a fixture.' }
     & $env:CLUSCTL_PROGRAM __power windows shutdown.exe @args
+    if (-not $?) { [Microsoft.FailoverClusters.PowerShell.Startup.ShortNames]::FailCall() }
 }
 
-function shutdown { shutdown.exe @args }
+$function:shutdown = ${function:shutdown.exe}
 
 Export-ModuleMember -Function sort, sleep, mkdir, shutdown, shutdown.exe -Alias ac, compare, gin, gsv, iwmi, sasv, spsv, start, tnc, write

@@ -11,7 +11,7 @@ namespace clus::launch {
 namespace {
 
 std::filesystem::path folder_of_gaps(const std::string& state_dir, Gap kind) {
-  constexpr std::array kFolders{"missing", "changed", "unguarded", "desktop"};
+  constexpr std::array kFolders{"missing", "changed", "unguarded", "desktop", "supplied"};
   return path_from(state_dir) / "gaps" / kFolders.at(static_cast<std::size_t>(kind));
 }
 
@@ -83,6 +83,9 @@ std::string describe_gaps(Gap kind, const std::set<std::string>& names) {
     case Gap::Unguarded:
       return "These programs ran on Windows, outside WSL, where nothing is simulated or guarded: " +
              list_of_gaps(names) + ". Stub them, or allow them with CLUSAPI_ALLOW_ON_HOST.";
+    case Gap::Supplied:
+      return "The script checked whether these exist, and found those of clusapi: " + list_of_gaps(names) +
+             ". To use your own stubs, define them without that check, or set CLUSAPI_READERS=0.";
     case Gap::Desktop:
       break;
   }

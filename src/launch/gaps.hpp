@@ -15,9 +15,10 @@ enum class Gap {
   Missing,    // "missing": a command, or another part of Windows, that is not simulated
   Changed,    // "changed": a command with which a program on a node has changed the host
   Unguarded,  // "unguarded": a program that WSL has passed to Windows
-  Desktop     // "desktop": the ID of a Windows PowerShell, until it imports our module
+  Desktop,    // "desktop": the ID of a Windows PowerShell, until it imports our module
+  Supplied    // "supplied": a command, module or drive that a script has looked for, and that only we supply
 };
-inline constexpr std::array kGaps{Gap::Missing, Gap::Changed, Gap::Unguarded, Gap::Desktop};
+inline constexpr std::array kGaps{Gap::Missing, Gap::Changed, Gap::Unguarded, Gap::Desktop, Gap::Supplied};
 
 // Does nothing without a state folder.
 void note_gap(const std::string& state_dir, Gap kind, const std::string& name);

@@ -1,5 +1,6 @@
 using System;
 using System.Collections.Concurrent;
+using System.IO;
 using System.Management.Automation;
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
@@ -13,6 +14,8 @@ namespace Microsoft.FailoverClusters.PowerShell.Startup;
 /// </summary>
 internal static class GapWatch
 {
+    private const string OnlyOnWindows = @"^Microsoft\.PowerShell\.\w+ (Com|ComObject|ComputerName|Cn)$";
+
     private static readonly ConcurrentDictionary<string, string> OnlyAskedFor = new(StringComparer.OrdinalIgnoreCase);
     private static readonly ConditionalWeakTable<CommandInfo, string?> Subjects = new();
 
@@ -47,11 +50,18 @@ internal static class GapWatch
         var missing = thrown switch
         {
             CommandNotFoundException command => NameOf(command.CommandName),
-            DriveNotFoundException drive when Matches(drive.ItemName, "^([A-Z]|HKLM|HKCU|Cert|WSMan)$") => $"drive {drive.ItemName}:",
-            ParameterBindingException { ErrorId: "NamedParameterNotFound", CommandInvocation.MyCommand: { } reader } binding
-                when Readers.Includes(reader) => $"{reader.Name} -{binding.ParameterName}",
+            System.Management.Automation.DriveNotFoundException drive when Matches(drive.ItemName, "^([A-Z]|HKLM|HKCU|Cert|WSMan)$") => $"drive {drive.ItemName}:",
+            ParameterBindingException { ErrorId: "NamedParameterNotFound", CommandInvocation.MyCommand: { } command } binding
+                when Readers.Includes(command) || (command is CmdletInfo && Matches($"{command.ModuleName} {binding.ParameterName}", OnlyOnWindows))
+                => $"{command.Name} -{binding.ParameterName}",
             PlatformNotSupportedException { Source: { } assembly } when RunningScript.Cmdlet is null or { MyInvocation.MyCommand.Name: "New-Object" }
                 && RunningScript.Statement != null => assembly,
+            ExtendedTypeSystemException { InnerException: PlatformNotSupportedException ofMethod } => ofMethod.Source,
+            ExtendedTypeSystemException { InnerException: DllNotFoundException library } => $"library {QuotedIn(library.Message)}",
+            FileNotFoundException or DirectoryNotFoundException when thrown.Message.Contains("/C:") => "C: in .NET methods",
+            ItemNotFoundException file when RunningScript.Cmdlet?.MyInvocation.MyCommand?.Name == "Add-Type" => $"assembly {Path.GetFileName(file.ItemName)}",
+            ScriptRequiresException { MissingPSSnapIns: { Count: > 0 } modules } => $"module {QuotedIn(modules[0])}",
+            RuntimeException type when type.Message.Contains("[") && Matches(type.ErrorRecord.FullyQualifiedErrorId, "^TypeNotFound") => TypeIn(type.Message),
             _ => null,
         };
         if (missing != null && !RunningScript.IsPester) Gaps.NoteMissing(missing);
@@ -71,5 +81,11 @@ internal static class GapWatch
         return name;
     }
 
-    private static bool Matches(string text, string pattern) => Regex.IsMatch(text, pattern, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
+    private static string QuotedIn(string message) => Regex.Replace(message, "(?s)^.*?'(.*?)'.*", "$1");
+
+    // A script may try a type of its own before it compiles that type.
+    private static string? TypeIn(string message) => Regex.Match(message, @"\[[\w.+]+\]").Value is { Length: > 0 } type &&
+        (Matches(type, @"^.(Microsoft|System)\.") || !RunningScript.Mentions("Add-Type")) ? type : null;
+
+    internal static bool Matches(string text, string pattern) => Regex.IsMatch(text, pattern, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant);
 }

@@ -13,6 +13,8 @@ internal static class Gaps
 
     internal static void ForgetMissing(string name) => Change("missing", name, File.Delete);
 
+    internal static void NoteSupplied(string name) => Change("supplied", name, Create);
+
     internal static void NoteChangeOfHost(string command) => Change("changed", command, Create);
 
     private static void Create(string file)

@@ -58,6 +58,7 @@ public sealed class LookupListener : EventListener
         {
             if (!actsAlways && !IsInTest) return;
             WindowsModules.Offer();
+            Readers.RemoveIfTurnedOff(engine);
             ComputerModule.ImportFor(command);
             GapWatch.BeforeLookup(command);
             Subscribe(engine.InvokeCommand);
@@ -87,13 +88,16 @@ public sealed class LookupListener : EventListener
     {
         if (((lookup.Command as AliasInfo)?.ResolvedCommand ?? lookup.Command) is not { } found) return;
         GapWatch.AfterLookup(found);
-        if (Readers.FindInPlaceOf(lookup.CommandName, found) is { } function) lookup.Command = function;
-        if (found is not CmdletInfo cmdlet || !NounsOfPaths.Contains(cmdlet.Noun)) return;
+        if (ShortNames.FindInPlaceOf(lookup.CommandName, found) is { } function) lookup.Command = function;
+        if (found is not CmdletInfo cmdlet) return;
+        var takesPaths = NounsOfPaths.Contains(cmdlet.Noun);
+        ArgumentWatchAttribute.AddTo(cmdlet, takesPaths);
+        if (!takesPaths) return;
         ComputerModule.ImportIfRegistryIsMentioned();
         NodeFolders.AddVolumesIfMentioned();
     });
 
-    private static void DuringTest(Action action)
+    internal static void DuringTest(Action action)
     {
         if (!isBusy && IsInTest) Exclusively(action);
     }

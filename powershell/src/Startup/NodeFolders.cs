@@ -17,27 +17,30 @@ internal static class NodeFolders
 {
     // It tells a child process which of the inherited values are ours.
     private const string RootVariable = "CLUSCTL_SYSTEM_DRIVE";
-    private const string Profile = "Users/Administrator";
+    private const string Profile = TestFolder.Profile;
 
     private static readonly (string Names, string Folder)[] Folders =
     [
-        ("Temp Tmp", Profile + "/AppData/Local/Temp"), ("UserProfile", Profile), ("AppData", Profile + "/AppData/Roaming"),
+        ("Temp Tmp", TestFolder.Temporary), ("UserProfile", Profile), ("AppData", Profile + "/AppData/Roaming"),
         ("LocalAppData", Profile + "/AppData/Local"), ("Public", "Users/Public"), ("SystemRoot WinDir", "Windows"),
         ("ProgramData AllUsersProfile", "ProgramData"), ("ProgramFiles", "Program Files"), ("ProgramFiles(x86)", "Program Files (x86)"),
     ];
 
-    private static readonly string[] OtherFolders = [Profile + "/Desktop", Profile + "/Documents", "Windows/Temp", "Windows/System32", "Windows/Cluster/Reports"];
+    private static readonly string[] OtherFolders = [Profile + "/Desktop", TestFolder.Documents, "Windows/Temp", "Windows/System32", TestFolder.Reports];
 
     private static readonly object Gate = new();
     private static string? listedRoot;
 
-    /// <summary>Returns the folder that stands for C:, or null.</summary>
+    /// <summary>The folder that stands for C:, or null.</summary>
+    internal static string? Root => TestFolder.Variable(RootVariable);
+
+    /// <summary>Returns the new <see cref="Root"/>.</summary>
     internal static string? Update()
     {
         if (RuntimeInformation.IsOSPlatform(OSPlatform.Windows)) return null;
         lock (Gate)
         {
-            var (before, root) = (TestFolder.Variable(RootVariable), WantedRoot());
+            var (before, root) = (Root, TestFolder.HasReaders ? TestFolder.DriveOf(null) : null);
             if (root != null && root != before && !TestFolder.Try(() => Create(root))) root = null;
             if (root == before) return root;
             foreach (var (old, wanted) in Variables(before).Zip(Variables(root), (old, wanted) => (old, wanted)))
@@ -56,7 +59,7 @@ internal static class NodeFolders
     {
         lock (Gate)
         {
-            if (TestFolder.Variable(RootVariable) is not { } root || root == listedRoot || !RunningScript.Mentions(TestFolder.SharedStorage)) return;
+            if (Root is not { } root || root == listedRoot || !RunningScript.Mentions(TestFolder.SharedStorage)) return;
             listedRoot = root;
             var clusctl = Path.Combine(Path.GetDirectoryName(typeof(NodeFolders).Assembly.Location), "clusctl");
             using var listing = Process.Start(new ProcessStartInfo(clusctl, "volume list --json")
@@ -68,13 +71,6 @@ internal static class NodeFolders
             listing.BeginErrorReadLine();
             foreach (Match each in Regex.Matches(listing.StandardOutput.ReadToEnd(), "\"folder\": \"(.+)\"")) TestFolder.AddVolume(Regex.Unescape(each.Groups[1].Value));
         }
-    }
-
-    // A script that a test starts on no computer needs the folders, too.
-    private static string? WantedRoot()
-    {
-        var name = TestFolder.Variable("CLUSAPI_COMPUTER_NAME")?.Split('.')[0].ToUpperInvariant() ?? (TestFolder.Variable("CLUSCTL_PROGRAM") is null ? null : "localhost");
-        return name != null && TestFolder.Current is { } state ? Path.Combine(state, "computers", name.Replace('/', '_'), "C") : null;
     }
 
     private static void Create(string root)

@@ -4,6 +4,7 @@ using System.IO;
 using System.Linq;
 using System.Management.Automation;
 using System.Management.Automation.Runspaces;
+using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 
 namespace Microsoft.FailoverClusters.PowerShell.Startup;
@@ -18,23 +19,33 @@ internal static class Readers
 
     private static readonly Lazy<ILookup<string, string>> Files = new(() => Exports().ToLookup(each => each.Name, each => each.File, StringComparer.OrdinalIgnoreCase));
 
+    private static readonly ConditionalWeakTable<EngineIntrinsics, HashSet<PSModuleInfo>> Loaded = new();
+
     internal static bool Includes(CommandInfo command) => command.Module?.ModuleBase == Folder;
 
     /// <summary>Returns null if no reader has this name, or the script has a stub for it.</summary>
-    internal static CommandInfo? Import(string name) =>
-        Files.Value.Contains(name) && !RunningScript.LooksBeforeDefining(name) ? Load(name, intoScript: true) : null;
+    internal static CommandInfo? Import(string name) => Offers(name) ? Load(name, intoScript: true) : null;
+
+    /// <summary>Removes the readers that an earlier test has loaded into this runspace.</summary>
+    internal static void RemoveIfTurnedOff(EngineIntrinsics engine)
+    {
+        if (TestFolder.HasReaders || !Loaded.TryGetValue(engine, out var modules)) return;
+        Loaded.Remove(engine);
+        using var shell = System.Management.Automation.PowerShell.Create(RunspaceMode.CurrentRunspace);
+        shell.AddCommand(@"Microsoft.PowerShell.Core\Remove-Module").AddParameter("ModuleInfo", modules.ToArray()).AddParameter("Verbose", false)
+            .AddParameter("WhatIf", false).AddParameter("Confirm", false).Invoke();
+    }
 
     /// <summary>Serves a name such as Hyper-V\Get-VM, unless the system or the user has that module.</summary>
     internal static CommandInfo? FindQualified(string qualified) =>
-        qualified.Split('\\') is { Length: 2 } parts && WindowsModules.IsPlaceholder(parts[0]) &&
+        qualified.Split('\\') is { Length: 2 } parts && Files.Value.Contains(parts[1]) && WindowsModules.IsPlaceholder(parts[0]) &&
         !ComputerModule.Engine!.InvokeCommand.GetCommands(qualified, CommandTypes.All, nameIsPattern: false).Any() ? Load(parts[1], intoScript: false) : null;
 
-    /// <summary>Returns the function for a Linux program that has the name of an alias of Windows, or null.</summary>
-    internal static CommandInfo? FindInPlaceOf(string asked, CommandInfo found) =>
-        asked is "sort" or "sleep" or "mkdir" && found is ApplicationInfo program && Path.GetDirectoryName(program.Path) is "/usr/bin" or "/bin"
-            ? Load(asked, intoScript: false) : null;
+    /// <summary>Returns whether a lookup of this name finds a reader, and would fail without one.</summary>
+    internal static bool IsOnlyOurs(string name) =>
+        Offers(name) && ComputerModule.Engine!.InvokeCommand.GetCommand(name, CommandTypes.All) is var found && (found is null || Includes(found));
 
-    private static CommandInfo? Load(string name, bool intoScript)
+    internal static CommandInfo? Load(string name, bool intoScript)
     {
         if (Files.Value[name].FirstOrDefault() is not { } file) return null;
         var imported = intoScript ? name : "-";
@@ -42,8 +53,11 @@ internal static class Readers
         var module = shell.AddCommand(@"Microsoft.PowerShell.Core\Import-Module").AddParameter("Name", file).AddParameter("Global")
             .AddParameter("Function", imported).AddParameter("Alias", imported).AddParameter("PassThru").AddParameter("Verbose", false)
             .Invoke<PSModuleInfo>().FirstOrDefault();
+        if (module != null) Loaded.GetOrCreateValue(ComputerModule.Engine!).Add(module);
         return module?.ExportedCommands[name];
     }
+
+    private static bool Offers(string name) => TestFolder.HasReaders && Files.Value.Contains(name) && !RunningScript.LooksBeforeDefining(name);
 
     private static IEnumerable<(string Name, string File)> Exports() =>
         from file in Directory.Exists(Folder) ? Directory.GetFiles(Folder, "*.psm1") : []

@@ -30,6 +30,10 @@ internal static class RunningScript
         !IsPester && Statement is { } statement && Contains(statement.Text, "Get-Command") &&
         Regex.IsMatch($"{statement.StartScriptPosition.GetFullScript()}", $@"(?i)function(\s+|:\\?)(\w+:)?({Regex.Escape(name)}\b|\$)");
 
+    /// <summary>Returns a function of the running script or module. It is defined in a scope that ends at once.</summary>
+    internal static CommandInfo NewFunction(string name, string body) => (CommandInfo)ScriptBlock.Create(
+        $"function {name} {{ {body} }} $ExecutionContext.InvokeProvider.Item.Get('Function:{name}')").Invoke().Single().BaseObject;
+
     internal static bool Contains(string? text, params string[] words) =>
         Array.Exists(words, word => text?.IndexOf(word, StringComparison.OrdinalIgnoreCase) >= 0);
 

@@ -1,7 +1,4 @@
 using System;
-using System.Collections;
-using System.Collections.Generic;
-using System.Globalization;
 using System.Linq;
 using System.Management.Automation;
 using System.Text.RegularExpressions;
@@ -17,19 +14,8 @@ namespace Microsoft.FailoverClusters.PowerShell.Computers;
 internal sealed class RegistryPathAttribute(string command, bool onlyReads) : ValidateArgumentsAttribute
 {
     /// <summary>Uses internals of PowerShell. Should they change, a write still fails beneath it, as "access denied".</summary>
-    internal static void AddTo(CmdletInfo cmdlet)
-    {
-        static object Member(object owner, string name) => owner.GetType().GetProperty(name, SimulatedConnection.AnyMember).GetValue(owner);
-        var parameters = (IDictionary)Member(Member(Member(cmdlet, "CommandMetadata"), "StaticCommandParameterMetadata"), "BindableParameters");
-        foreach (var parameter in new[] { parameters["Path"], parameters["LiteralPath"] }.Where(each => each != null).Select(each => Member(each, "Parameter")))
-        {
-            var field = parameter.GetType().GetFields(SimulatedConnection.AnyMember)
-                .Single(each => typeof(IEnumerable<ValidateArgumentsAttribute>).IsAssignableFrom(each.FieldType));
-            var checks = (field.GetValue(parameter) as IEnumerable<ValidateArgumentsAttribute> ?? [])
-                .Where(each => each is not RegistryPathAttribute).Append(new RegistryPathAttribute(cmdlet.Name, HostCommands.OnlyReads(cmdlet)));
-            field.SetValue(parameter, LanguagePrimitives.ConvertTo(checks.ToArray(), field.FieldType, CultureInfo.InvariantCulture));
-        }
-    }
+    internal static void AddTo(CmdletInfo cmdlet) =>
+        Startup.ParameterChecks.Add(cmdlet, new RegistryPathAttribute(cmdlet.Name, HostCommands.OnlyReads(cmdlet)), "Path", "LiteralPath");
 
     protected override void Validate(object arguments, EngineIntrinsics engineIntrinsics)
     {

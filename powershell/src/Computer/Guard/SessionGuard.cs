@@ -1,6 +1,5 @@
 using System;
 using System.Diagnostics;
-using System.Linq;
 using System.Management.Automation;
 using System.Runtime.CompilerServices;
 
@@ -92,8 +91,6 @@ public static class SessionGuard
             body = $"{ProxyCommand.GetCmdletBindingAttribute(metadata)} param({ProxyCommand.GetParamBlock(metadata)}) process {{ {refuse} }}";
         }
 
-        // The function is defined in a scope that ends at once.
-        var definition = $"function {original.Name} {{ {body} }} $ExecutionContext.InvokeProvider.Item.Get('Function:{original.Name}')";
-        return (CommandInfo)ScriptBlock.Create(definition).Invoke().Single().BaseObject;
+        return Startup.RunningScript.NewFunction(original.Name, body);
     }
 }
