@@ -72,6 +72,31 @@ try { Set-Date -NoSuchParameter } catch { }
     }
 }
 
+Describe 'two tests that run at once' -Skip:$IsWindows {
+    It 'read their own logs, and leave nothing in the home folder or the temporary folder' {
+        $folders = New-Item $TestDrive/home, $TestDrive/temp -ItemType Directory
+        Set-Content $TestDrive/files.ps1 @'
+param($Name, $Other)
+$ErrorActionPreference, $WarningPreference = 'Stop', 'SilentlyContinue'
+$null = New-VirtualClusterFixture N1, N2 -Name $Name -ComputerName N1 -Instant
+try {
+    $log = Get-ClusterLog -Node N1
+    $null = (Test-Cluster), (Get-ClusterResourceDependencyReport -Group 'Cluster Group'), (Enable-ClusterS2D -Confirm:$false)
+    Invoke-Command N2 { Set-Content relative.txt 1; $null = (Get-ClusterLog), (New-TemporaryFile) }
+}
+finally { Set-Content $PSScriptRoot/$Name '' }
+while (-not (Test-Path $PSScriptRoot/$Other)) { Start-Sleep -Milliseconds 50 }
+Get-Content $log -First 1
+Remove-VirtualClusterFixture
+'@
+        # PowerShell keeps its own caches in the XDG folders.
+        $variables = "HOME=$($folders[0])", "TMPDIR=$($folders[1])", "XDG_CACHE_HOME=$TestDrive", "XDG_DATA_HOME=$TestDrive", "XDG_CONFIG_HOME=$TestDrive"
+        env @variables sh -c '"$@" ONE TWO & "$@" TWO ONE; wait' sh $pwsh -NoProfile -File $TestDrive/files.ps1 | Sort-Object |
+            Should -Be '[=== Cluster ONE ===]', '[=== Cluster TWO ===]'
+        (Get-ChildItem $folders -Force).Name | Should -BeNullOrEmpty
+    }
+}
+
 Describe 'a job of a shell without the startup hook' -Skip:$IsWindows {
     It 'is guarded by the means of the edition <_>' -ForEach Core, Desktop {
         $mark = New-Item $TestDrive/mark -Force

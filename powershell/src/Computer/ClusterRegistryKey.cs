@@ -66,7 +66,12 @@ public sealed class ClusterRegistryKey
     internal static ClusterRegistryKey? Open(string providerPath)
     {
         var names = providerPath.Split(['\\', '/'], StringSplitOptions.RemoveEmptyEntries);
-        if (names.FirstOrDefault()?.ToUpperInvariant() is not (Machine or "HKLM")) return NotSimulated();
+        if (names.FirstOrDefault()?.ToUpperInvariant() is var hive and not (Machine or "HKLM"))
+        {
+            // To expand a wildcard, PowerShell also tries paths without their hive.
+            return hive?.StartsWith("HK", StringComparison.Ordinal) == true ? NotSimulated() : null;
+        }
+
         var below = string.Join(@"\", names.Skip(1));
         var opened = Startup.RunningScript.Cmdlet is { MyInvocation.ExpectingInput: false } cmdlet ? OpenedBy.GetOrCreateValue(cmdlet) : [];
         if (opened.TryGetValue(below, out var key)) return key;

@@ -1,7 +1,10 @@
 using System;
+using System.Collections.Generic;
 using System.Diagnostics;
 using System.Globalization;
+using System.Linq;
 using System.Management.Automation;
+using System.Text.RegularExpressions;
 using System.Threading;
 using System.Xml.Linq;
 
@@ -82,6 +85,11 @@ public sealed class ClusterService
     public void Dispose() => Close();
 
     public override string ToString() => Fact("name");
+
+    /// <summary>Returns whether a piece of a script has the name of one of these services, or a pattern for the cluster service.</summary>
+    internal static bool IsNamedIn(string? text, IEnumerable<ClusterService> services) => services
+        .SelectMany(each => new[] { each.Name, each.DisplayName }).Append(Key).Select(Regex.Escape).Append(@"clus\w*[*%]")
+        .Any(name => Regex.IsMatch($"{text}", $@"(?<![\w$-]){name}(?!\w)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant));
 
     internal static ClusterService[] AllOf(SimulatedComputer computer, string? machineName) =>
         Array.ConvertAll(computer.Facts("services"), each => new ClusterService(computer, machineName, each));

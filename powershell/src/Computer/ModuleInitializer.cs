@@ -1,5 +1,6 @@
 using System.Linq;
 using System.Management.Automation;
+using System.Management.Automation.Runspaces;
 using Microsoft.FailoverClusters.PowerShell.Startup;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
@@ -12,6 +13,7 @@ public sealed class ModuleInitializer : IModuleAssemblyInitializer
         LookupListener.Start(always: SimulatedComputer.InSession);
         if (ComputerModule.Engine?.InvokeCommand is not { } commands) return;
         ClusterRegistryProvider.AddUnderWindowsName(ComputerModule.Engine.SessionState);
+        if (RunningScript.Member(RunningScript.Context, "TypeTable") is TypeTable types) UnsimulatedProperties.Register(types);
         commands.PostCommandLookupAction -= AfterLookup;
         commands.PostCommandLookupAction += AfterLookup;
     }

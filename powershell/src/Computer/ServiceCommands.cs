@@ -169,6 +169,13 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
             else ForwardNames(others, null, excluded);
         }
 
+        // A full list is no gap if the statement goes on to pick a simulated service.
+        var picksOurs = ClusterService.IsNamedIn(MyInvocation.Line, services);
+        foreach (var pattern in patterns.Except(literal).Where(each => !asksHost && (each == "*" ? !picksOurs : !ours.Contains(each))))
+        {
+            Gaps.NoteMissing($"{CommandName} {pattern}");
+        }
+
         foreach (var name in literal.Where(name => ours.Contains(name) ? !services.Any(each => Selects(name, each)) : !asksHost))
         {
             if (!ours.Contains(name)) Gaps.NoteMissing($"{CommandName} {name}");

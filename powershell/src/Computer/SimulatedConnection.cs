@@ -97,7 +97,7 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
         RunOnComputer(Process.StartInfo);
         using var withoutHost = (Runspace)typeof(RunspaceFactory).GetMethod("CreateOutOfProcessRunspace", [typeof(TypeTable), server.GetType()])
             .Invoke(null, [null, server]);
-        var runspace = RunspaceFactory.CreateRunspace(withoutHost.ConnectionInfo, host, TypeTable.LoadDefaultTypeFiles());
+        var runspace = RunspaceFactory.CreateRunspace(withoutHost.ConnectionInfo, host, UnsimulatedProperties.Register(TypeTable.LoadDefaultTypeFiles()));
         runspace.StateChanged += (_, change) =>
         {
             if (change.RunspaceStateInfo.State is not (RunspaceState.Closed or RunspaceState.Broken)) return;
@@ -114,6 +114,12 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
             shell.Runspace = runspace;
             shell.AddCommand("Import-Module").AddParameter("ErrorAction", "Stop")
                 .AddArgument(Modules.Select(module => Path.Combine(Library.Folder, module + ".psd1")).ToArray()).Invoke();
+            if (TestFolder.OnComputer(computer.Name, TestFolder.Documents) is { } documents)
+            {
+                shell.Commands.Clear();
+                shell.AddCommand("Set-Location").AddParameter("LiteralPath", documents).Invoke();
+            }
+
             if (script != null)
             {
                 shell.Commands.Clear();
@@ -151,5 +157,8 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
             $"-- \"{start.FileName}\" -s -NoLogo -NoProfile";
         start.FileName = Path.Combine(Library.Folder, Library.OnWindows ? "clusctl.exe" : "clusctl");
         start.Environment[Startup.ComputerModule.SessionVariable] = Library.Folder;
+
+        // A session ends by being killed, so .NET and PowerShell cannot delete their pipes.
+        if (!Library.OnWindows && TestFolder.OnComputer(computer.Name, "../tmp") is { } temporary) start.Environment["TMPDIR"] = temporary;
     }
 }

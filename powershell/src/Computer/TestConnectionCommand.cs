@@ -99,7 +99,7 @@ public sealed partial class TestConnectionCommand : SystemCommand
 
     private IPAddress? AddressOf(SimulatedComputer computer, string name) => IPAddress.TryParse(name, out var given) ? given
         : computer.Facts("addresses").Select(each => IPAddress.Parse(each.Value.Split('/')[0]))
-            .OrderBy(each => each.AddressFamily == AddressFamily.InterNetworkV6 != IPv6).FirstOrDefault();
+            .OrderBy(each => each.AddressFamily == AddressFamily.InterNetworkV6 != IPv6).ThenBy(each => !SimulatedComputer.Read($"{each}").Answers).FirstOrDefault();
 
     private PSObject PortStatus(SimulatedComputer computer, string name, int number) => Result("TcpPortStatus",
         ("Id", number), ("Source", Computer.Name), ("Target", name), ("TargetAddress", AddressOf(computer, name)), ("Port", TcpPort),

@@ -1,3 +1,5 @@
+using System.Management.Automation;
+using System.Management.Automation.Runspaces;
 using Clusapi.Testing;
 
 namespace Microsoft.FailoverClusters.PowerShell;
@@ -14,4 +16,11 @@ public static class Simulation
 
     /// <summary>Adds a name to the test's warning about what is not simulated.</summary>
     public static void NoteMissing(string name) => Gaps.NoteMissing(name);
+
+    /// <summary>Returns a property that runs a block with this argument at each read. The block sees nothing of its module.</summary>
+    public static PSNoteProperty LiveProperty(string name, ScriptBlock read, object argument)
+    {
+        object? last = null;
+        return new ComputedProperty(name, () => Runspace.DefaultRunspace is null ? last : last = ScriptBlock.Create($"{read}").Invoke(argument)[0].BaseObject);
+    }
 }

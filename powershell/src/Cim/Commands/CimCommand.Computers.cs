@@ -135,14 +135,31 @@ public abstract partial class CimCommand
         {
             throw NotSimulated(CimStatus.NotSupported, "The classes of a simulated computer have no static methods.");
         }
+        else if (IsService(className))
+        {
+            var picksOurs = ClusterService.IsNamedIn(hasCondition ? condition : MyInvocation.Line, ClusterService.AllOf(computer, name));
+            if (!picksOurs || Parse(condition, @"\b(OR|NOT)\b|<>|!=").Success) Gaps.NoteMissing($"{CommandName} {className} {condition?.Trim()}".Trim());
+        }
+        else if (hasCondition && found.Count == 0)
+        {
+            NoteGapsOfFilter(computer, className, condition!);
+        }
 
         found.ForEach(Deliver);
+    }
+
+    // On Windows, the filter might have matched the value of a property that is null here.
+    private static void NoteGapsOfFilter(SimulatedComputer computer, string className, string condition)
+    {
+        bool Names(string word) => Parse(condition, $@"\b{Regex.Escape(word)}\b").Success;
+        if (ComputerInstance.Query(computer.AskedName, null, className, null).FirstOrDefault() is not { } any) return;
+        foreach (var name in any.Unsimulated.Where(Names)) Gaps.NoteMissing($"{any.ClassName}.{name}");
     }
 
     private void Deliver(ComputerInstance instance)
     {
         if (this is GetCimAssociatedInstanceCommand) throw NotSimulated(CimStatus.NotSupported, $"{instance} has no simulated associations.");
-        if (Given("MethodName") is not string method) WriteObject(WithHardware(instance));
+        if (Given("MethodName") is not string method) WriteObject(instance.WithGaps(WithHardware(instance)));
         else if (ShouldProcess(instance.ToString(), method)) WriteObject(instance.Call(method, Given("Arguments") as System.Collections.IDictionary));
     }
 }

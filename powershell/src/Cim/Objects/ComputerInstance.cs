@@ -6,19 +6,23 @@ using System.Management.Automation;
 namespace Microsoft.FailoverClusters.PowerShell.Cim;
 
 /// <summary>An instance in root\cimv2 of a simulated computer. The engine has its members and performs its methods.</summary>
-public sealed class ComputerInstance
+public sealed class ComputerInstance : SimulatedObject
 {
     private static readonly (string, object?) Namespace = ("namespace", "root/cimv2");
 
     private readonly EmbeddedValues values;
 
-    private ComputerInstance(object values, string? computerName) => (this.values, PSComputerName) = ((EmbeddedValues)values, computerName);
+    private ComputerInstance(object values, string? computerName) : base(((EmbeddedValues)values).Name, ((EmbeddedValues)values).Path) =>
+        (this.values, PSComputerName) = ((EmbeddedValues)values, computerName);
 
     public string? PSComputerName { get; }
 
     internal string ClassName => values.Name;
 
     internal string Server => values.Server;
+
+    /// <summary>Only Workgroup is null on Windows, too.</summary>
+    internal IEnumerable<string> Unsimulated => values.Properties(asWmi: false).Where(each => each.Value is null && each.Name != "Workgroup").Select(each => each.Name);
 
     public PSObject StartService() => Call(nameof(StartService));
 
@@ -29,8 +33,6 @@ public sealed class ComputerInstance
     public PSObject Shutdown() => Call(nameof(Shutdown));
 
     public PSObject Win32Shutdown(int flags, int reserved = 0) => Call(nameof(Win32Shutdown), new Hashtable { ["Flags"] = flags, ["Reserved"] = reserved });
-
-    public override string ToString() => values.Path;
 
     internal static bool HasClass(string name) => Engine.Request("isOfComputer", new Source(null), [("class", name)]).IsYes;
 
@@ -45,6 +47,22 @@ public sealed class ComputerInstance
     {
         var shown = WithProperties(new PSObject(this), values, asWmi);
         if (asWmi) shown.Methods.Add(new PSCodeMethod(nameof(ConvertToDateTime), typeof(ComputerInstance).GetMethod(nameof(ConvertToDateTime))));
+        return shown;
+    }
+
+    /// <summary>Lets the shown instance record the reads whose result may be wrong.</summary>
+    internal PSObject WithGaps(PSObject shown)
+    {
+        const string bootTime = "LastBootUpTime";
+        var unknown = Unsimulated.Where(name => shown.Properties[name].Value is null).ToArray();
+        UnsimulatedProperties.AddTo(shown, ClassName, unknown);
+        if (!values.Properties(asWmi: false).Any(each => each.Name == bootTime && each.Value as System.DateTime? > System.DateTime.Now)) return shown;
+        var time = shown.Properties[bootTime].Value;
+        shown.Properties.Add(new ComputedProperty(bootTime, () =>
+        {
+            if (Startup.RunningScript.Mentions("Get-Date", "]::Now", "New-TimeSpan")) Gaps.NoteMissing("Get-Date after the clock was advanced");
+            return time;
+        }));
         return shown;
     }
 
