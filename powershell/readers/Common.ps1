@@ -30,48 +30,63 @@ function Get-ComputerStatus($Computer, [hashtable] $More = @{}) {
 function Invoke-OnComputer($Reader, [object[]] $Computers, [scriptblock] $Read) {
     if (-not $Computers) { $Computers = '.' }
     foreach ($computer in $Computers) {
-        $answer = try {
+        $answer = @()
+        try {
             $status = Get-ComputerStatus $computer @{ connect = $Reader.MyInvocation.MyCommand.Name }
             if (-not $status.known) {
                 Add-Gap "$($Reader.MyInvocation.MyCommand) on $($status.name)"
                 throw "$($status.name) is not a simulated computer. Name a node, or use `"clusctl run --as NODE`"."
             }
-            & $Read $status.name (Send-Request 'computer show' @{ name = $status.name }).cluster
+            $answer = @(& $Read $status.name (Send-Request 'computer show' @{ name = $status.name }).cluster)
         }
-        catch { $Reader.WriteError($_) }
+        catch { Write-Failure $Reader $_ }
         $answer
     }
 }
 
+$memories = [System.Runtime.CompilerServices.ConditionalWeakTable[object, hashtable]]::new()
+
+# Returns a table that lives as long as its owner. With a reader, that is one call with all of its pipeline input.
+# Its keys are case-sensitive.
+function Get-Memory($Owner) { $memories.GetOrCreateValue($Owner) }
+
 # Returns an object that shows its first four members. Any other property is $null, and reading it counts as a gap.
-# Those of $NotSimulated also count when the whole object is exported, or leaves a session.
-function New-Answer([string] $Type, [System.Collections.IDictionary] $Members, [string[]] $NotSimulated) {
+# Those of $NotSimulated also count when the whole object is exported. A script block runs with $Source at each read.
+function New-Answer([string] $Type, [System.Collections.IDictionary] $Members, [string[]] $NotSimulated = @(), $Source) {
     $answer = New-Object Microsoft.FailoverClusters.PowerShell.SimulatedObject $Type, "$(@($Members.Values)[0])"
-    foreach ($name in $Members.Keys) { $answer.PSObject.Members.Add([psnoteproperty]::new($name, $Members[$name])) }
-    $answer.PSTypeNames.Insert(0, "Simulated.$Type")
-    foreach ($name in $NotSimulated) {
-        $getter = [scriptblock]::Create("[Microsoft.FailoverClusters.PowerShell.Simulation]::NoteMissing('$Type.$name')")
-        $answer.PSObject.Members.Add([psscriptproperty]::new($name, $getter))
+    foreach ($name in $Members.Keys) {
+        $value = $Members[$name]
+        $member = if ($value -isnot [scriptblock]) { [psnoteproperty]::new($name, $value) }
+        else { [Microsoft.FailoverClusters.PowerShell.Simulation]::LiveProperty($name, $value, $Source) }
+        $answer.PSObject.Members.Add($member)
     }
+    $answer.PSTypeNames.Insert(0, "Simulated.$Type")
+    [Microsoft.FailoverClusters.PowerShell.UnsimulatedProperties]::AddTo($answer, $Type, $NotSimulated)
     $shown = [System.Management.Automation.PSPropertySet]::new('DefaultDisplayPropertySet', [string[]] @($Members.Keys)[0..3])
-    $answer | Add-Member MemberSet PSStandardMembers ([System.Management.Automation.PSMemberInfo[]] $shown) -PassThru
+    $answer | Add-Member MemberSet PSStandardMembers ([System.Management.Automation.PSMemberInfo[]] $shown) -Force -PassThru
 }
 
-# Keeps the objects that match the reader's parameters of these names. A value without wildcards must match one.
-function Select-Answer($Reader, [string[]] $Parameters) {
+# Keeps the objects that match the reader's parameters of these names. Unless -MayBeEmpty, a value without wildcards must match one.
+function Select-Answer($Reader, [string[]] $Parameters, [switch] $MayBeEmpty) {
     $answers = @($input)
     foreach ($name in $Parameters) {
         if (-not $Reader.MyInvocation.BoundParameters.ContainsKey($name)) { continue }
         $answers = foreach ($pattern in $Reader.MyInvocation.BoundParameters[$name]) {
-            $found = @($answers | Where-Object { "$($_.$name)" -like $pattern })
+            $found = @($answers | Where-Object { "$($_.$name)" -eq $pattern -or "$($_.$name)" -like $pattern })
             $found
-            if ($found -or [WildcardPattern]::ContainsWildcardCharacters($pattern)) { continue }
+            if ($found -or $MayBeEmpty -or [WildcardPattern]::ContainsWildcardCharacters($pattern)) { continue }
             Write-NotFound $Reader "No object has the $name '$pattern'."
         }
     }
     $answers
 }
 
+# A module does not see the preference variables of its caller, which a cmdlet obeys. -ErrorAction still wins.
+function Write-Failure($Reader, [System.Management.Automation.ErrorRecord] $Failure) {
+    $ErrorActionPreference = $Reader.GetVariableValue('ErrorActionPreference')
+    $Reader.WriteError($Failure)
+}
+
 function Write-NotFound($Reader, [string] $Message, [string] $Id = 'ObjectNotFound') {
-    $Reader.WriteError([System.Management.Automation.ErrorRecord]::new([Exception]::new($Message), $Id, 'ObjectNotFound', $null))
+    Write-Failure $Reader ([System.Management.Automation.ErrorRecord]::new([Exception]::new($Message), $Id, 'ObjectNotFound', $null))
 }

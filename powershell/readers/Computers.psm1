@@ -16,10 +16,13 @@ function Test-NetConnection {
         elseif ($Port -notin 0, 135, 445, 3343, 3389, 5985) { Add-Gap "Test-NetConnection -Port $Port" }
         $answers = $status.known -and $status.answers
         $succeeds = $answers -and ($Port -ne 3343 -or $status.service -eq 'Running')
-        if (-not $succeeds) { Write-Warning "$ComputerName does not answer." }
+        $WarningPreference = $PSCmdlet.GetVariableValue('WarningPreference')
+        if (-not $succeeds) { $PSCmdlet.WriteWarning("$ComputerName does not answer.") }
         if ($InformationLevel -eq 'Quiet') { return $succeeds }
+        $addresses = if ($ComputerName -match '^[\d.]+$|:') { , $ComputerName } else { @($status.addresses) -replace '/.*' }
+        $address = @($addresses.Where({ (Get-ComputerStatus $_).answers }, 'First'); $addresses)[0]
         New-Answer NetConnection ([ordered] @{
-                ComputerName = $ComputerName; RemoteAddress = (@($status.addresses)[0] -replace '/.*') -as [ipaddress]
+                ComputerName = $ComputerName; RemoteAddress = $address -as [ipaddress]
                 PingSucceeded = $answers; TcpTestSucceeded = $Port -and $succeeds; RemotePort = $Port; NameResolutionSucceeded = $status.known
             }) InterfaceAlias, PingReplyDetails, SourceAddress
     }
@@ -29,7 +32,14 @@ function Test-WSMan {
     param([Parameter(Position = 0, ValueFromPipeline)] [Alias('Cn')] [string] $ComputerName, $Authentication, $Credential)
     process {
         Invoke-OnComputer $PSCmdlet $ComputerName {
-            [pscustomobject] @{ ProductVendor = 'Microsoft Corporation'; ProductVersion = 'OS: 0.0.0 SP: 0.0 Stack: 3.0' }
+            $status = Get-ComputerStatus $ComputerName @{ with = , 'system' }
+            if (-not $status.answers) { throw "WinRM cannot complete the operation. $ComputerName does not answer." }
+            $version = if ($Authentication -and $Authentication -ne 'None') { $status.system.version } else { '0.0.0' }
+            New-Answer WSMan ([ordered] @{
+                    wsmid = 'http://schemas.dmtf.org/wbem/wsman/identity/1/wsmanidentity.xsd'
+                    ProtocolVersion = 'http://schemas.dmtf.org/wbem/wsman/1/wsman.xsd'
+                    ProductVendor = 'Microsoft Corporation'; ProductVersion = "OS: $version SP: 0.0 Stack: 3.0"
+                })
         }
     }
 }
@@ -60,12 +70,22 @@ function Invoke-WmiMethod {
     )
     process {
         $targets = $InputObject
-        if ($Path -match '^(\w+)\.(\w+=.+)$') { $targets = Get-WmiObject $Matches[1] -Filter $Matches[2] -Namespace $Namespace -ComputerName $ComputerName }
+        if ($Path -match '^(\w+)\.(\w+=.+)$') {
+            $targets = Get-WmiObject $Matches[1] -Filter $Matches[2] -Namespace $Namespace -ComputerName $ComputerName -ErrorAction Continue 2>&1
+            $failures, $targets = @($targets).Where({ $_ -is [System.Management.Automation.ErrorRecord] }, 'Split')
+            foreach ($failure in $failures) { Write-Failure $PSCmdlet $failure }
+            if ($failures -and -not $targets) { return }
+        }
         if (-not $targets -or $ArgumentList.Count -gt 1 -or -not @($targets)[0].PSObject.Methods[$Name]) {
             Add-Gap ("Invoke-WmiMethod $Class $Name" -replace ' +', ' ')
             return Write-NotFound $PSCmdlet "This call of $Name is not simulated. Use Invoke-CimMethod." NotSupported
         }
-        foreach ($target in $targets) { if ($PSCmdlet.ShouldProcess("$target", $Name)) { $target.$Name.Invoke($ArgumentList) } }
+        $WhatIfPreference, $ConfirmPreference = $PSCmdlet.GetVariableValue('WhatIfPreference'), $PSCmdlet.GetVariableValue('ConfirmPreference')
+        foreach ($target in $targets) {
+            if (-not $PSCmdlet.ShouldProcess("$target", $Name)) { continue }
+            $result = try { $target.$Name.Invoke($ArgumentList) } catch { Write-Failure $PSCmdlet $_ }
+            $result
+        }
     }
 }
 

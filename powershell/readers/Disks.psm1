@@ -2,48 +2,81 @@
 # With Storage Spaces Direct, each node has one drive in the pool, and each shared volume is a virtual disk.
 . $PSScriptRoot/Common.ps1
 
-function Read-Disk([string] $Node) {
-    $shared = Get-ClusterSharedVolume -Cluster $Node
+# Returns the disks as one node sees them. A disk that is no shared volume is attached only to its owner.
+function Read-Disk([string] $Node, [string] $Cluster, $Pool) {
+    $folders, $lostOn = @{}, @{}
+    foreach ($each in Get-ClusterSharedVolume -Cluster $Node) { $folders[$each.Name] = $each.SharedVolumeInfo.FriendlyVolumeName }
+    foreach ($each in Send-Request 'volume paths' @{ all = $true } $Cluster) { $lostOn[$each.name] = $each.lostOn }
     foreach ($resource in Get-CimInstance MSCluster_Resource -Namespace root/MSCluster -ComputerName $Node -Filter "Type = 'Physical Disk'") {
         $disk = $resource | Get-CimAssociatedInstance -ResultClassName MSCluster_Disk
-        $state = [Microsoft.FailoverClusters.PowerShell.ClusterResourceState] [int] $resource.State
+        $folder = $folders[$resource.Name]
         [pscustomobject] @{
             Name = $resource.Name; Id = $resource.Id; Number = $disk.Number; Size = $disk.Size; Guid = $disk.GptGuid; Signature = $disk.Signature
-            IsClustered = $true; State = "$state"; Health = $(if ($state -eq 'Failed') { 'Unhealthy' } else { 'Healthy' })
+            IsClustered = $true; State = "$([Microsoft.FailoverClusters.PowerShell.ClusterResourceState] [int] $resource.State)"
             Partition = $resource | Get-CimAssociatedInstance -ResultClassName MSCluster_DiskPartition
-            Folder = ($shared | Where-Object Name -EQ $resource.Name).SharedVolumeInfo.FriendlyVolumeName
+            Folder = $folder; IsAttached = $folder -or $resource.OwnerNode -eq $Node; IsLost = $Node -in $lostOn[$resource.Name]
+            IsVirtual = $Pool -and ($folder -or $resource.Name -like 'Cluster Virtual Disk*')
         }
     }
     foreach ($disk in Get-CimInstance MSCluster_AvailableDisk -Namespace root/MSCluster -ComputerName $Node) {
         [pscustomobject] @{
             Name = "Disk $($disk.Number)"; Id = $disk.Id; Number = $disk.Number; Size = $disk.Size; Guid = $disk.GptGuid; Signature = $disk.Signature
-            IsClustered = $false; State = 'Offline'; Health = 'Healthy'
+            IsClustered = $false; State = 'Offline'
         }
     }
 }
 
+function Read-NodeStorage([string] $Node, [string] $Cluster) {
+    $nodes = @(Get-ClusterNode -Cluster $Node)
+    $pool = Get-ClusterResource -Cluster $Node | Where-Object ResourceType -EQ 'Storage Pool' | Select-Object -First 1
+    $disks, $byId = @(Read-Disk $Node $Cluster $pool | Sort-Object Number), @{}
+    foreach ($disk in $disks) { $byId["$($disk.Id)"] = $disk }
+    $absent = @($nodes | Where-Object { "$($_.State)" -notin 'Up', 'Paused' })
+    @{
+        Cluster = $Cluster; Nodes = $nodes; AbsentNodes = $absent.Name; Pool = $pool; Disks = $disks; DisksById = $byId
+        IsDegraded = $pool -and $absent; Works = $disks.State -notcontains 'Failed' -and (-not $pool -or $pool.State -eq 'Online')
+    }
+}
+
+# Narrows the storage of a node to what belongs to an object of another reader.
+function Select-Storage([hashtable] $Storage, $Related) {
+    $part = $Storage.Clone()
+    if ($id = $Related.PSObject.Properties['ObjectId'].Value) {
+        $part.Disks = @($Storage.DisksById["$id"] | Where-Object { $_ })
+        if (-not $part.Disks.IsVirtual) { $part.Pool = $null }
+    }
+    elseif ($Related.PSTypeNames[0] -match 'Pool$|PhysicalDisk$') { $part.Disks = @($Storage.Disks | Where-Object IsVirtual) }
+    $part
+}
+
+# Returns whether a call asks for the system disk, by a parameter or further on in its statement.
+function Test-SystemDisk($Reader) {
+    $given = $Reader.MyInvocation.BoundParameters
+    $statement = (Get-PSCallStack).Where({ $_.ScriptName -ne $PSCommandPath }, 'First').Position.Text
+    $given['DriveLetter'] -contains 'C' -or $given['Number'] -contains 0 -or $given['DiskNumber'] -contains 0 -or
+    $statement -match 'DriveLetter\s+-(eq|in|like|match)\s[^|}]*(\bC\b|SystemDrive)|Number\s+-eq\s+0\b' -or
+    $statement -match '(?<!(-not|!)\W*_?\.?)\bIs(Boot|System)\b(?!\s+-(ne\s+\$true|eq\s+\$false))'
+}
+
 # Runs a block with the storage of each computer. An object from the pipeline selects its computer and its disk.
 function Read-Storage($Reader, [string[]] $Filters, [scriptblock] $Describe) {
-    $related = @{}
-    foreach ($each in $Reader.MyInvocation.BoundParameters['InputObject'].PSObject.Properties) {
-        if ($each.Name -in 'ObjectId', 'PSComputerName') { $related[$each.Name] = $each.Value }
-    }
-    $sessions = $Reader.MyInvocation.BoundParameters['CimSession']
-    if (-not $sessions) { $sessions = $related.PSComputerName }
-    Invoke-OnComputer $Reader $sessions {
-        param($node, $cluster)
-        if (-not $cluster) {
-            Add-Gap "$($Reader.MyInvocation.MyCommand) outside a cluster"
-            throw "$node is in no cluster, and only the disks of a cluster are simulated."
+    $given, $memory = $Reader.MyInvocation.BoundParameters, (Get-Memory $Reader)
+    if (Test-SystemDisk $Reader) { Add-Gap 'the system disk' }
+    $inputs = if ($given.ContainsKey('InputObject')) { $given['InputObject'] | Where-Object { $_ } } else { $false }
+    $answers = foreach ($related in $inputs) {
+        if ($related -and $related.PSTypeNames[0] -notmatch 'Simulated') { Add-Gap "$($Reader.MyInvocation.MyCommand) of a $($related.GetType().Name)" }
+        $sessions = if ($given['CimSession']) { $given['CimSession'] } else { $related.PSComputerName }
+        Invoke-OnComputer $Reader $sessions {
+            param($node, $cluster)
+            if (-not $cluster) {
+                Add-Gap "$($Reader.MyInvocation.MyCommand) outside a cluster"
+                throw "$node is in no cluster, and only the disks of a cluster are simulated."
+            }
+            if (-not $memory[$node]) { $memory[$node] = Read-NodeStorage $node $cluster }
+            & $Describe (Select-Storage $memory[$node] $related) | Add-Member PSComputerName $node -PassThru
         }
-        $nodes = @(Get-ClusterNode -Cluster $node)
-        $pool = Get-ClusterResource -Cluster $node | Where-Object ResourceType -EQ 'Storage Pool' | Select-Object -First 1
-        $disks = @(Read-Disk $node | Where-Object { -not $related.ObjectId -or $related.ObjectId -eq $_.Id } | Sort-Object Number)
-        & $Describe @{
-            Cluster = $cluster; Nodes = $nodes; Pool = $pool; Disks = $disks; IsDegraded = $pool -and $nodes.State -contains 'Down'
-            VirtualDisks = @($disks | Where-Object { $pool -and ($_.Folder -or $_.Name -like 'Cluster Virtual Disk*') })
-        } | Add-Member PSComputerName $node -PassThru
-    } | Select-Answer $Reader $Filters
+    }
+    $answers | Select-Answer $Reader $Filters
 }
 
 # Returns HealthStatus and OperationalStatus. $Failure is the latter of an object that does not work.
@@ -68,10 +101,13 @@ function Get-Disk {
         Read-Storage $PSCmdlet Number, FriendlyName, UniqueId {
             param($storage)
             foreach ($disk in $storage.Disks | Where-Object Number) {
+                $health, $operation = if ($disk.IsLost) { 'Unhealthy', 'Lost Communication' }
+                elseif ($disk.State -eq 'Failed') { 'Unhealthy', 'Failed' }
+                elseif ($disk.State -eq 'Online' -and $disk.IsAttached) { 'Healthy', 'Online' }
+                else { 'Healthy', 'Offline' }
                 New-Answer Disk ([ordered] @{
-                        Number = $disk.Number; FriendlyName = $disk.Name; HealthStatus = $disk.Health
-                        OperationalStatus = $(if ($disk.State -in 'Online', 'Failed') { $disk.State } else { 'Offline' })
-                        IsOffline = $disk.State -ne 'Online'; IsClustered = $disk.IsClustered; IsBoot = $false; IsSystem = $false; Size = $disk.Size
+                        Number = $disk.Number; FriendlyName = $disk.Name; HealthStatus = $health; OperationalStatus = $operation
+                        IsOffline = $operation -ne 'Online'; IsClustered = $disk.IsClustered; IsBoot = $false; IsSystem = $false; Size = $disk.Size
                         PartitionStyle = $(if ($disk.Guid) { 'GPT' } else { 'MBR' }); Guid = $disk.Guid; Signature = $disk.Signature
                         DiskNumber = $disk.Number; UniqueId = $disk.Id; ObjectId = $disk.Id
                     }) BusType, IsReadOnly, Model, SerialNumber
@@ -88,11 +124,11 @@ function Get-Partition {
     process {
         Read-Storage $PSCmdlet DiskNumber, PartitionNumber, DriveLetter {
             param($storage)
-            foreach ($disk in $storage.Disks | Where-Object { $_.Partition -and $_.State -eq 'Online' }) {
+            foreach ($disk in $storage.Disks | Where-Object { $_.Partition -and $_.IsAttached -and $_.State -eq 'Online' }) {
                 $letter = Get-Letter $disk
                 New-Answer Partition ([ordered] @{
                         DiskNumber = $disk.Number; PartitionNumber = $disk.Partition.PartitionNumber; DriveLetter = $letter
-                        Size = [uint64] $disk.Partition.TotalSize * 1MB; Type = 'Basic'; ObjectId = $disk.Id
+                        Size = [uint64] $disk.Partition.TotalSize * 1MB; Type = $(if ($disk.Guid) { 'Basic' } else { 'IFS' }); ObjectId = $disk.Id
                         AccessPaths = @(if ($letter) { "${letter}:\" }; if ($disk.Folder) { "$($disk.Folder)\" }; Get-VolumePath $disk)
                     })
             }
@@ -108,10 +144,9 @@ function Get-Volume {
     process {
         Read-Storage $PSCmdlet DriveLetter, FileSystemLabel, Path {
             param($storage)
-            if ($DriveLetter -contains 'C') { Add-Gap 'Get-Volume C' }
-            foreach ($disk in $storage.Disks | Where-Object { $_.IsClustered -and $_.Number }) {
+            foreach ($disk in $storage.Disks | Where-Object { $_.IsAttached -and $_.Number }) {
                 $partition = $disk.Partition
-                $health = Get-Health ($disk.State -eq 'Online') Offline ($storage.IsDegraded -and $disk -in $storage.VirtualDisks)
+                $health = Get-Health ($disk.State -eq 'Online') Offline ($storage.IsDegraded -and $disk.IsVirtual)
                 New-Answer Volume ([ordered] @{ DriveLetter = Get-Letter $disk; FileSystemLabel = $partition.VolumeLabel } + $health + [ordered] @{
                         FileSystem = $(if ($disk.Folder) { 'CSVFS' } else { $partition.FileSystem }); DriveType = 'Fixed'
                         FileSystemType = $(if ($disk.Folder) { 'CSVFS_NTFS' } else { $partition.FileSystem })
@@ -132,13 +167,14 @@ function Get-PhysicalDisk {
         Read-Storage $PSCmdlet FriendlyName, UniqueId, HealthStatus, CanPool {
             param($storage)
             $unknown = 'BusType', 'FirmwareVersion', 'MediaType', 'Model', 'SerialNumber'
-            foreach ($disk in $storage.Disks | Where-Object { $_ -notin $storage.VirtualDisks }) {
-                New-Answer PhysicalDisk ([ordered] @{ FriendlyName = $disk.Name } + (Get-Health ($disk.State -ne 'Failed') 'IO Error') + [ordered] @{
+            foreach ($disk in $storage.Disks | Where-Object { -not $_.IsVirtual }) {
+                $health = if ($disk.IsLost) { Get-Health $false 'Lost Communication' } else { Get-Health ($disk.State -ne 'Failed') 'IO Error' }
+                New-Answer PhysicalDisk ([ordered] @{ FriendlyName = $disk.Name } + $health + [ordered] @{
                         Usage = 'Auto-Select'; CanPool = $false; DeviceId = "$($disk.Number)"; Size = $disk.Size; UniqueId = $disk.Id; ObjectId = $disk.Id
                     }) $unknown
             }
             foreach ($each in $storage.Nodes | Where-Object { $storage.Pool }) {
-                $health, $operation = if ($each.State -eq 'Down') { 'Warning', 'Lost Communication' } else { 'Healthy', 'OK' }
+                $health, $operation = if ($each.Name -in $storage.AbsentNodes) { 'Warning', 'Lost Communication' } else { 'Healthy', 'OK' }
                 New-Answer PhysicalDisk ([ordered] @{
                         FriendlyName = "Drive of $each"; HealthStatus = $health; OperationalStatus = $operation
                         Usage = 'Auto-Select'; CanPool = $false; DeviceId = "$($each.Id)000"; UniqueId = "$($storage.Pool.Id):$($each.Id)"
@@ -156,7 +192,7 @@ function Get-VirtualDisk {
     process {
         Read-Storage $PSCmdlet FriendlyName, UniqueId, HealthStatus {
             param($storage)
-            foreach ($disk in $storage.VirtualDisks) {
+            foreach ($disk in $storage.Disks | Where-Object IsVirtual) {
                 $health = Get-Health ($disk.State -eq 'Online' -and $storage.Pool.State -eq 'Online') Detached $storage.IsDegraded
                 New-Answer VirtualDisk ([ordered] @{ FriendlyName = Get-VirtualName $disk } + $health + [ordered] @{
                         Size = $disk.Size; UniqueId = $disk.Id; ObjectId = $disk.Id
@@ -176,7 +212,9 @@ function Get-StoragePool {
             param($storage)
             if (-not $storage.Pool) { return }
             $isOnline = $storage.Pool.State -eq 'Online'
-            New-Answer StoragePool ([ordered] @{ FriendlyName = "S2D on $($storage.Cluster)" } + (Get-Health $isOnline Read-only $storage.IsDegraded) +
+            $name = ($storage.Pool | Get-ClusterParameter | Where-Object Name -EQ Name).Value
+            if (-not $name) { $name = "S2D on $($storage.Cluster)" }
+            New-Answer StoragePool ([ordered] @{ FriendlyName = $name } + (Get-Health $isOnline Read-only $storage.IsDegraded) +
                 [ordered] @{ IsPrimordial = $false; IsReadOnly = -not $isOnline; IsClustered = $true; UniqueId = $storage.Pool.Id }) AllocatedSize, Size
         }
     }
@@ -190,9 +228,8 @@ function Get-StorageSubSystem {
     process {
         Read-Storage $PSCmdlet FriendlyName, Model, HealthStatus {
             param($storage)
-            $works = $storage.Disks.State -notcontains 'Failed' -and (-not $storage.Pool -or $storage.Pool.State -eq 'Online')
             New-Answer StorageSubSystem ([ordered] @{ FriendlyName = "Clustered Windows Storage on $($storage.Cluster)" } +
-                (Get-Health $works Error $storage.IsDegraded) + [ordered] @{ Name = $storage.Cluster; Model = 'Clustered Windows Storage' })
+                (Get-Health $storage.Works Error $storage.IsDegraded) + [ordered] @{ Name = $storage.Cluster; Model = 'Clustered Windows Storage' })
         }
     }
 }
@@ -206,7 +243,7 @@ function Get-StorageJob {
     process {
         Read-Storage $PSCmdlet Name, JobState {
             param($storage)
-            foreach ($disk in $storage.VirtualDisks | Where-Object { $storage.IsDegraded }) {
+            foreach ($disk in $storage.Disks | Where-Object { $_.IsVirtual -and $storage.IsDegraded }) {
                 New-Answer StorageJob ([ordered] @{
                         Name = "$(Get-VirtualName $disk)-Repair"; JobState = 'Suspended'; PercentComplete = 0; IsBackgroundTask = $true; BytesProcessed = 0
                     }) BytesTotal, ElapsedTime

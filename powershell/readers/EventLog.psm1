@@ -4,12 +4,14 @@
 
 $provider = 'Microsoft-Windows-FailoverClustering'
 $levels = 'LogAlways', 'Critical', 'Error', 'Warning', 'Information'
+$wordsOfXPath = 'Event', 'System', 'Provider', '@Name', 'EventID', 'Level', 'TimeCreated', '@SystemTime', 'timediff', 'Channel', 'Computer', 'and', 'or'
+$failure = '^Resource "(?<resource>.+?)" failed (?:[a-z ]+ )?on (?<on>\S+) with '
 
 # The group "on" has the nodes that log the event. Values names the groups that fill the message.
 $rules = @(
-    @{ Id = 1069; Level = 2; Log = 'System'; Line = '^Resource "(?<resource>.+?)" failed (?:[a-z ]+ )?on (?<on>\S+) with '
-        Values = 'resource', 'role'; Message = "Cluster resource '{0}' in clustered role '{1}' failed." }
-    @{ Id = 1205; Level = 2; Log = 'System'; Line = '^Resource "(?<resource>.+?)" failed to \w+ \w+ on (?<on>\S+) with '
+    @{ Id = 1069; Level = 2; Log = 'System'; Line = $failure
+        Values = 'resource', 'role', 'type'; Message = "Cluster resource '{0}' of type '{2}' in clustered role '{1}' failed." }
+    @{ Id = 1205; Level = 2; Log = 'System'; Line = $failure
         Values = , 'role'; Message = "The Cluster service failed to bring clustered role '{0}' completely online or offline." }
     @{ Id = 1135; Level = 1; Log = 'System'; Line = '^Node (?<node>\S+) left unexpectedly\. Remaining nodes: (?<on>.+)\.$'
         Values = , 'node'; Message = "Cluster node '{0}' was removed from the active failover cluster membership." }
@@ -19,28 +21,46 @@ $rules = @(
         Values = 'role', 'on', 'to'; Message = "Clustered role '{0}' is moving from cluster node '{1}' to cluster node '{2}'." }
 )
 
-# Returns the events of a node, the oldest first.
-function Read-Event([string] $Node, [string] $Cluster) {
-    $roles = @{}
-    if ($Cluster) { foreach ($each in (Send-Request 'cluster show' @{ with = , 'resources' } $Cluster).resources) { $roles[$each.name] = $each.group } }
+# Returns the time and text of the clusters' lines in the log, without those with which clusctl sets a new cluster up.
+function Read-Log {
     $log = Join-Path (Send-Request 'store folder').folder cluster.log
     $lines = @("$log.1", $log | Where-Object { Test-Path -LiteralPath $_ } | ForEach-Object { Get-Content -LiteralPath $_ -Encoding UTF8 })
     if (-not ($lines -like '*] INFO *')) { Add-Gap 'Get-WinEvent without the default cluster log' }
-    $number = 0
+    $programs, $creator = @{}, $null
     foreach ($line in $lines) {
-        if ($line -notmatch '^(\S+) (\S+) \[.*?\] \w+ \S+: (.*)') { continue }
-        $time, $text = [datetime] "$($Matches[1])T$($Matches[2])Z", $Matches[3]
+        if ($line -notmatch '^(\S+) (\S+) \[(\d+).*?\] \w+ (.*)') { continue }
+        $time, $process, $text = "$($Matches[1])T$($Matches[2])Z", $Matches[3], $Matches[4]
+        if ($process -ne $creator) { $creator = $null }
+        if ($text -like 'clusapi * in program *') { $programs[$process] = $true }
+        elseif ($text -like 'cluster * was created with *' -and -not $programs[$process]) { $creator = $process }
+        elseif ($creator -and $text -like '*, because a program requested it.') { continue }
+        elseif ($text -match '^\S+: (.*)') { @{ Time = [datetime] $time; Text = $Matches[1] } }
+    }
+}
+
+# Returns the members of the events of a node, the oldest first.
+# A role has not failed if its resource is restarted there at once, rather than after its RetryPeriodOnFailure.
+function Read-Event([string] $Node, [string] $Cluster) {
+    $resources, $failedRoles, $recovered, $number = @{}, @{}, @{}, 0
+    if ($Cluster) { foreach ($each in (Send-Request 'cluster show' @{ with = , 'resources' } $Cluster).resources) { $resources[$each.name] = $each } }
+    $entries = foreach ($line in Read-Log) {
+        if ($line.Text -match '^Resource "(.+?)" is restarted on (\S+),' -and $Matches[2] -eq $Node -and ($failed = $failedRoles[$Matches[1]])) {
+            $recovered[$failed.RecordId] = $line.Time -lt $failed.TimeCreated.AddMinutes(5)
+        }
         foreach ($rule in $rules) {
-            if ($text -notmatch $rule.Line -or $Node -notin $Matches.on.Split(',').Trim()) { continue }
-            if ($Matches.resource) { $Matches.role = $roles[$Matches.resource] }
+            if ($line.Text -notmatch $rule.Line -or $Node -notin $Matches.on.Split(',').Trim()) { continue }
+            if ($Matches.resource) { $Matches.role, $Matches.type = $resources[$Matches.resource].group, $resources[$Matches.resource].type }
             $values = @(foreach ($name in $rule.Values) { "$($Matches[$name])" })
-            New-Answer Event ([ordered] @{
-                    TimeCreated = $time; Id = $rule.Id; LevelDisplayName = $levels[$rule.Level]; Message = $rule.Message -f $values
-                    Level = $rule.Level; LogName = $rule.Log; ProviderName = $provider; MachineName = $Node; RecordId = (++$number)
-                    Properties = @(foreach ($value in $values) { [pscustomobject] @{ Value = $value } })
-                })
+            $entry = [ordered] @{
+                TimeCreated = $line.Time; Id = $rule.Id; LevelDisplayName = $levels[$rule.Level]; Message = $rule.Message -f $values
+                Level = $rule.Level; LogName = $rule.Log; ProviderName = $provider; MachineName = $Node; RecordId = (++$number)
+                Properties = @(foreach ($value in $values) { [pscustomobject] @{ Value = $value } })
+            }
+            if ($rule.Id -eq 1205) { $failedRoles[$Matches.resource] = $entry }
+            $entry
         }
     }
+    $entries | Where-Object { -not $recovered[$_.RecordId] }
 }
 
 function Test-Like([string] $Value, $Patterns) { $null -eq $Patterns -or @($Patterns | Where-Object { $Value -like $_ }).Count -gt 0 }
@@ -61,6 +81,13 @@ function Test-Filter($Entry, [hashtable] $Filter) {
     -not $Filter.XPath -or (Test-XPath $Entry $Filter.XPath)
 }
 
+# Returns whether only events of the listed IDs can match: the query is false without them, whatever else holds.
+function Test-ListOfIds([string] $XPath) {
+    $comparison = '(timediff\([^)]*\)|@?\w+)\s*[<>!=]+\s*(\d+|''.*?''|".*?")'
+    $skeleton = $XPath -replace 'EventID\s*=\s*[''"]?\d+[''"]?', 'false()' -replace '(\w+/)*false\(\)', 'false()' -replace "(\w+/)*$comparison", 'true()'
+    try { $XPath -match 'EventID' -and -not (Test-XPath @{ TimeCreated = [datetime]::Now } $skeleton) } catch { $false }
+}
+
 # Returns what a filter asks for that no rule can produce.
 function Find-NotSimulated([hashtable] $Filter) {
     $Filter.Keys | Where-Object { $_ -notin 'LogName', 'ProviderName', 'Id', 'Level', 'StartTime', 'EndTime', 'XPath' }
@@ -68,8 +95,9 @@ function Find-NotSimulated([hashtable] $Filter) {
     $inXPath = { param($pattern) [regex]::Matches("$($Filter.XPath)", $pattern) | ForEach-Object { $_.Groups[1].Value } }
     @($Filter.ProviderName; & $inXPath '@Name\s*=\s*.([^''"]+)') | Where-Object { $_ -and $provider -notlike $_ }
     @($Filter.Id; & $inXPath 'EventID\s*=\s*[''"]?(\d+)') | Where-Object { $_ -and $_ -notin $rules.Id }
-    & $inXPath '(EventData|UserData|Keywords)'
-    if (-not $Filter.Id -and "$($Filter.XPath)" -notmatch 'EventID') { "IDs other than $($rules.Id -join '/')" }
+    $words = [regex]::Matches(("$($Filter.XPath)" -replace '''.*?''|".*?"'), '@?[A-Za-z]\w*') | ForEach-Object { $_.Value }
+    $words | Where-Object { $_ -cnotin $wordsOfXPath }
+    if (-not $Filter.Id -and -not (Test-ListOfIds "$($Filter.XPath)")) { "IDs other than $($rules.Id -join '/')" }
 }
 
 function ConvertFrom-QueryList([xml] $List, [string] $Element) {
@@ -90,14 +118,16 @@ function Get-WinEvent {
     else { @{ LogName = $LogName; ProviderName = $ProviderName; XPath = $FilterXPath } }
     $unwanted = if ($FilterXml) { ConvertFrom-QueryList $FilterXml Suppress }
     foreach ($filter in $wanted) { foreach ($gap in Find-NotSimulated $filter) { Add-Gap "Get-WinEvent $gap" } }
+    $hasDates = $wanted | Where-Object { $_.StartTime -or $_.EndTime -or "$($_.XPath)" -match '@SystemTime\s*[<>]' }
 
     Invoke-OnComputer $PSCmdlet $ComputerName {
         param($node, $cluster)
         $found = foreach ($entry in Read-Event $node $cluster) {
+            if ($hasDates -and $entry.TimeCreated -gt [datetime]::Now) { Add-Gap 'Get-Date after the clock was advanced' }
             if (($wanted | Where-Object { Test-Filter $entry $_ }) -and -not ($unwanted | Where-Object { Test-Filter $entry $_ })) { $entry }
         }
         if (-not $found) { Write-NotFound $PSCmdlet 'No events were found that match the specified selection criteria.' NoMatchingEventsFound }
-        $found | Sort-Object RecordId -Descending:(-not $Oldest) | Select-Object -First $MaxEvents
+        $found | Sort-Object { $_.RecordId } -Descending:(-not $Oldest) | Select-Object -First $MaxEvents | ForEach-Object { New-Answer Event $_ }
     }
 }
 

@@ -21,7 +21,7 @@ Describe 'the readers' -Skip:$IsWindows {
         (Hyper-V\Get-VM).Name | Should -Be DC1
         { Get-VM Web1 -ErrorAction Stop } | Should -Throw '*Web1*'
         $null = Stop-ClusterGroup Web1 | Move-ClusterGroup -Node HV1
-        & $read | Should -Be 'Off HV1 False '
+        & $read | Should -Be 'Saved HV1 False '
         (Get-VM -ComputerName (Get-ClusterNode)).ComputerName | Should -Be HV1, HV1, HV2
         (Get-VMNetworkAdapter -ManagementOS).Status | Should -Be Ok, Ok, Ok
         $null = $lab.Request('fault add', '{"kind": "network", "name": "Storage"}')
@@ -55,6 +55,7 @@ Describe 'the readers' -Skip:$IsWindows {
     }
 
     It 'give each node the events that it has seen' {
+        Get-WinEvent *Clustering/Operational -ErrorAction SilentlyContinue | Should -BeNullOrEmpty
         $null = Stop-ClusterNode HV3 | Start-ClusterNode
         { Get-WinEvent System -ErrorAction Stop } | Should -Throw -ErrorId 'NoMatchingEventsFound*'
         $null = Add-VirtualClusterFault 'Virtual Machine DC1' -ErrorCode 31 -Times 1
@@ -64,10 +65,10 @@ Describe 'the readers' -Skip:$IsWindows {
         $null = Start-VirtualClusterNode HV3
         (Get-WinEvent *Clustering/Operational -ComputerName HV3).Message | Should -BeLike "*'Web1' is moving from cluster node 'HV3'*"
         $null = Block-VirtualClusterQuorum
-        (Get-WinEvent System -Oldest).Id | Should -Be 1069, 1205, 1135, 1135, 1135, 1177
-        (Get-WinEvent @{ LogName = 'System'; Id = 1069; StartTime = (Get-Date).AddDays(-1) }).Properties.Value | Should -Be 'Virtual Machine DC1', DC1
+        (Get-WinEvent System -Oldest).Id | Should -Be 1069, 1135, 1135, 1135, 1177
+        (Get-WinEvent @{ LogName = 'System'; Id = 1069; StartTime = (Get-Date).AddDays(-1) }).Properties.Value | Should -Be 'Virtual Machine DC1', DC1, 'Virtual Machine'
         $query = "<QueryList><Query Path='System'><Select>*[System[Level=2 and TimeCreated[timediff(@SystemTime) &lt; 86400000]]]</Select></Query></QueryList>"
-        (Get-WinEvent -FilterXml $query -MaxEvents 1).Id | Should -Be 1205
+        (Get-WinEvent -FilterXml $query -MaxEvents 1).Id | Should -Be 1069
         $null = $lab.Run('clock', 'advance', '25h')
         Get-WinEvent -FilterXml $query -ErrorAction SilentlyContinue | Should -BeNullOrEmpty
     }
@@ -111,11 +112,64 @@ Describe 'the readers' -Skip:$IsWindows {
         Get-VM DC1 | Should -Be mock
     }
 
-    It 'leave the calls that are meant for Linux to its programs' {
-        (Get-ClusterNode | sort Name -Descending).Name | Should -Be HV3, HV2, HV1
-        '10', '9' | sort -n | Should -Be 9, 10
-        (mkdir C:\Logs\Old).Name | Should -Be Old
-        mkdir -p $TestDrive/a/b | Should -BeNullOrEmpty
-        "$TestDrive/a/b" | Should -Exist
+    It 'can be turned off, together with the short names and the folders' {
+        Get-VM | Should -Not -BeNullOrEmpty
+        $env:CLUSAPI_READERS = '0'
+        try {
+            @(Get-Command Get-VM, gsv -ErrorAction Ignore; Get-Module Hyper-V -ListAvailable; Get-PSDrive C*) | Should -BeNullOrEmpty
+            10, 9 | sort | Should -Be 10, 9
+        }
+        finally { $env:CLUSAPI_READERS = $null }
+        Get-VM | Should -Not -BeNullOrEmpty
+    }
+
+    It 'obey the preferences of their caller, unless a parameter overrides them' {
+        $ErrorActionPreference, $WarningPreference, $WhatIfPreference = 'SilentlyContinue', 'Stop', $true
+        Get-VM Unknown 2>&1 | Should -BeNullOrEmpty
+        { Get-VM Unknown -ErrorAction Stop } | Should -Throw '*Unknown*'
+        { Test-NetConnection Unknown 3> $null } | Should -Throw '*does not answer*'
+        Invoke-WmiMethod -Path "Win32_Service.Name='ClusSvc'" -Name StopService -ComputerName HV3
+        $WarningPreference, $WhatIfPreference = 'Continue', $false
+        (Get-ClusterNode HV3).State | Should -Be Up
+    }
+
+    It 'find a virtual machine in any case, and by a copy of its members' {
+        $drive = Get-VM dc1 | Select-Object Name, ComputerName | Get-VMHardDiskDrive
+        ($drive.Path.ToLower(), ($drive | Select-Object Path) | Get-VHD).Attached | Should -Be $true, $true
+        (Get-ClusterNode | Get-VM).Name | Should -Be DC1, DC2, Web1
+        Remove-ClusterGroup DC1 -RemoveResources -Force
+        { Get-VM dc1 -ErrorAction Stop } | Should -Throw 'No virtual machine*'
+    }
+
+    It 'return nothing for no input or no match' {
+        @(Get-VMHardDiskDrive -VM @(); Get-VM | Get-VMHardDiskDrive -ControllerType IDE; $null | Get-Volume; Get-VM None*).Count | Should -Be 0
+    }
+
+    It 'let a kept virtual machine follow its resource' {
+        $vm = Get-VM DC1
+        $null = Stop-ClusterGroup DC1
+        $vm | ForEach-Object -Parallel { $_.State } | Should -Be Saved
+        Get-ClusterResource 'Virtual Machine DC1' | Set-ClusterParameter OfflineAction 2
+        $null = Start-ClusterGroup DC1 | Stop-ClusterGroup
+        (Get-VM DC1).State, (Add-ClusterVirtualMachineRole New | Get-VM).State | Should -Be Off, Off
+    }
+
+    It 'show a lost path only on its node' {
+        $null = $lab.Run('fault', 'add', '--resource', 'Cluster Disk 1', '--at', 'path', '--node', 'HV3')
+        (Get-Disk 1 -CimSession HV1, HV3).OperationalStatus | Should -Be Online, 'Lost Communication'
+        (Get-Disk 1 -CimSession HV3 | Get-Volume).HealthStatus | Should -Be Healthy
+    }
+
+    It 'make no more calls for each object of a longer pipeline' {
+        $pipelines = { Get-VM | Get-VMHardDiskDrive | Get-VHD }, { (Get-VM).Name | Get-VM }, { (Get-VM).Id | ForEach-Object { Get-VHD $_ } }, { Get-ClusterGroup vm* | Get-VM }
+        function Get-CallCount { [IO.File]::ReadAllLines("$($lab.Folder)/calls.jsonl").Count }
+        $costs = foreach ($round in 1..3) {
+            1..2 | ForEach-Object { $null = Add-ClusterVirtualMachineRole "vm$round$_" | Where-Object OwnerNode -NE HV1 | Move-ClusterGroup -Node HV1 }
+            $before = Get-CallCount
+            foreach ($each in $pipelines) { @(& $each).Count | Should -BeGreaterOrEqual (2 * $round) }
+            (Get-CallCount) - $before
+        }
+        $costs[2] - $costs[1] | Should -Be ($costs[1] - $costs[0])
+        $costs[1] | Should -BeGreaterThan $costs[0]
     }
 }
