@@ -50,7 +50,9 @@ Describe 'faults' {
 
     It 'a failed resource is restarted' {
         $null = Test-ClusterResourceFailure WebSvc
-        while ((Get-ClusterResource WebSvc).State -ne 'Online') { Start-Sleep -Milliseconds 20 }
+        $null = clusctl clock advance 1m
+        (Get-ClusterResource WebSvc).State | Should -Be Online
+        "$env:CLUSAPI_STATE_DIR/cluster.log" | Should -FileContentMatch 'Resource "WebSvc" is restarted'
     }
 
     It 'an evicted node is free, and the last one leaves with its cluster' {

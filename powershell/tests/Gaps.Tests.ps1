@@ -1,0 +1,82 @@
+# What a script asks of Windows and does not get is in the last warning, and nothing else is.
+
+Describe 'the last warning' -Skip:$IsWindows {
+    BeforeAll {
+        $lab = New-VirtualClusterFixture -Path $PSScriptRoot/../../samples/clusters/hyper-v.json -ComputerName HV1 -Instant
+        $session = New-PSSession HV2
+
+        # The text is a script of its own, because some rules read the whole script.
+        function Get-Gap([string] $Script) {
+            Remove-Item "$($lab.Folder)/gaps" -Recurse -ErrorAction Ignore
+            Set-Content $TestDrive/script.ps1 $Script
+            try { & $TestDrive/script.ps1 *>&1 | Out-Null } catch { }
+            @(($lab.Request('warning list') | ConvertFrom-Json).advisories.text) -like 'The script*' -replace '^.*?(simulated|clusapi): (.*)\. (See|To) .*', '$2'
+        }
+        Push-Location $TestDrive
+    }
+    AfterAll { Pop-Location; Remove-PSSession $session; Remove-VirtualClusterFixture -WarningAction SilentlyContinue }
+
+    It 'names the gap of <Script>' -ForEach @(
+        @{ Script = 'Import-Module ClusterAwareUpdating'; Gap = 'module ClusterAwareUpdating' }
+        @{ Script = 'Get-Module -ListAvailable ActiveDirectory'; Gap = 'module ActiveDirectory' }
+        @{ Script = '#Requires -Modules DnsClient'; Gap = 'module DnsClient' }
+        @{ Script = '[Microsoft.HyperV.PowerShell.VMState]::Running'; Gap = '[Microsoft.HyperV.PowerShell.VMState]' }
+        @{ Script = 'New-Object Microsoft.SqlServer.Management.Smo.Server'; Gap = '[Microsoft.SqlServer.Management.Smo.Server]' }
+        @{ Script = 'Add-Type -AssemblyName System.Windows.Forms'; Gap = 'assembly System.Windows.Forms.dll' }
+        @{ Script = 'New-Object -ComObject Microsoft.Update.Session'; Gap = 'New-Object -ComObject' }
+        @{ Script = 'Get-Process -ComputerName HV2'; Gap = 'Get-Process -ComputerName' }
+        @{ Script = '[CmdletBinding()] param() [Security.Principal.WindowsIdentity]::GetCurrent()'; Gap = 'System.Security.Principal.Windows' }
+        @{ Script = '(Get-CimInstance Win32_Processor).LoadPercentage'; Gap = 'Win32_Processor.LoadPercentage' }
+        @{ Script = '(Get-WmiObject Win32_Processor).VoltageCaps'; Gap = 'Win32_Processor.VoltageCaps' }
+        @{ Script = 'Get-CimInstance Win32_Processor -Filter "LoadPercentage = 100"'; Gap = 'Win32_Processor.LoadPercentage' }
+        @{ Script = 'Get-CimInstance Win32_Service -Filter "Name=''vmms''"'; Gap = "Get-CimInstance Win32_Service Name='vmms'" }
+        @{ Script = 'Get-Service MSSQL*'; Gap = 'Get-Service MSSQL*' }
+        @{ Script = 'Get-Service | Where-Object Name -Like MSSQL*'; Gap = 'Get-Service *' }
+        @{ Script = 'Get-Volume | Where-Object DriveLetter -EQ C'; Gap = 'the system disk' }
+        @{ Script = 'Get-Partition -DriveLetter C'; Gap = 'the system disk' }
+        @{ Script = "Get-Disk |`n Where-Object IsBoot"; Gap = 'the system disk' }
+        @{ Script = 'Get-CimInstance Win32_Service | Where-Object Name -EQ $cluster'; Gap = 'Get-CimInstance Win32_Service' }
+        @{ Script = '(Start-Job { Get-VM } | Receive-Job -Wait -AutoRemoveJob).Uptime'; Gap = 'VM.Uptime' }
+        @{ Script = '$vm = Get-VM; Invoke-Command $session { ($using:vm).Version }'; Gap = 'VM.Version' }
+        @{ Script = 'Get-Disk 0'; Gap = 'the system disk' }
+        @{ Script = 'Get-VHD C:\base.vhdx'; Gap = 'Get-VHD C:\base.vhdx' }
+        @{ Script = '(Get-VM).Refresh()'; Gap = 'VM.Refresh' }
+        @{ Script = '(Invoke-Command $session { Get-VM }).CPUUsage'; Gap = 'VM.CPUUsage' }
+        @{ Script = 'Get-WinEvent System -FilterXPath "*[System[EventID != 1069]]"'; Gap = 'Get-WinEvent IDs other than 1069/1205/1135/1177/1641' }
+        @{ Script = 'Get-WinEvent System -FilterXPath "*[System[EventID=1069 or Level=1]]"'; Gap = 'Get-WinEvent IDs other than 1069/1205/1135/1177/1641' }
+        @{ Script = 'Get-WinEvent System -FilterXPath "*[System[EventID=1069 and Task=3]]"'; Gap = 'Get-WinEvent Task' }
+        @{ Script = 'Test-Path \\HV2\logs'; Gap = 'shares (\\computer\name)' }
+        @{ Script = '1 | tee C:\out'; Gap = 'tee with a Windows path' }
+        @{ Script = '[IO.File]::ReadAllText("C:\Windows\win.ini")'; Gap = 'C: in .NET methods' }
+        @{ Script = 'Invoke-Command $session { 1 > C:\one }; Copy-Item C:\one . -FromSession $session'; Gap = 'a file on C: in a copy between sessions' }
+        @{ Script = 'Copy-Item script.ps1 C:\new.ps1 -ToSession $session'; Gap = 'a file on C: in a copy between sessions' }
+        @{ Script = 'Rename-Item C:\ClusterStorage\Volume2 Data'; Gap = 'renaming the folder of a CSV' }
+        @{ Script = 'Get-Command Get-VirtualDisk'; Gap = 'Get-VirtualDisk' }
+        @{ Script = 'Get-Module Hyper-V -ListAvailable'; Gap = 'module Hyper-V' }
+        @{ Script = 'if (-not (Test-Path C:)) { New-PSDrive C FileSystem . }'; Gap = 'drive C:' }
+    ) {
+        Get-Gap $Script | Should -Be $Gap
+    }
+
+    It 'is absent after <_>' -ForEach @(
+        'Get-ItemProperty HKLM:\Cluster\Nodes\*'
+        'Invoke-Command $session { Get-VM; Get-CimInstance Win32_Processor } | Out-String'
+        'Get-Disk | Where-Object { -not $_.IsBoot -and $_.IsSystem -eq $false }'
+        'Get-CimInstance Win32_OperatingSystem | Out-String; Get-VM | Get-Member | Out-String; (Get-VM).Where({ $_ })'
+        'Import-Module hyper-v, FailoverClusters; Get-Module Own | Where-Object Name -Like O*'
+        '1 > C:\own.txt; Copy-Item C:\own.txt C:\Windows -ToSession $session'
+        'Get-Service clus*; Get-Service | Where-Object Name -EQ ClusSvc'
+        'Get-WinEvent System -FilterXPath "*[System[(EventID=1069 or EventID=1135) and Level=2]]"'
+        'function Get-Disk { }; Get-Command Get-Disk, Get-Cluster, sort'
+        'try { [Own.Helper] } catch { "Add-Type comes here" }'
+    ) {
+        Get-Gap $_ | Should -BeNullOrEmpty
+    }
+
+    It 'names the host''s date once the cluster is ahead of it' {
+        $scripts = '(Get-Date) - (Get-CimInstance Win32_OperatingSystem -ComputerName HV3).LastBootUpTime', 'Get-WinEvent @{ Id = 1135; EndTime = Get-Date }'
+        $scripts | ForEach-Object { Get-Gap $_ } | Should -BeNullOrEmpty
+        $null = $lab.Run('clock', 'advance', '1h'), $lab.Run('computer', 'off', 'HV3'), $lab.Run('computer', 'on', 'HV3')
+        $scripts | ForEach-Object { Get-Gap $_ } | Should -Be (, 'Get-Date after the clock was advanced' * 2)
+    }
+}
