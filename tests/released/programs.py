@@ -67,8 +67,9 @@ def replace_libraries(tree: Path) -> None:
             file.unlink()
     link_missing(LIBRARIES, build / "bin")
     version = re.findall(r"project\(clusapi VERSION (\S+)", (tree / "CMakeLists.txt").read_text())[0]
-    if not (library := build / f"bin/libclusapi.so.{version}").exists():
-        library.symlink_to("libclusapi.so.1")
+    for name in "clusapi", "resutils":
+        if not (library := build / f"bin/lib{name}.so.{version}").exists():
+            library.symlink_to(f"lib{name}.so.1")
 
 
 def build_against_own_headers(tree: Path, programs: list[Program]) -> None:
