@@ -22,7 +22,7 @@ std::string text_in_registry(HKEY hive, const wchar_t* key, const wchar_t* name)
 }
 
 // Windows PowerShell joins the user's folders and the machine's only while the variable is unset, or has its value of
-// the registry. So whoever changes the variable must join them. Source: Microsoft, "about_PSModulePath".
+// the registry. So whoever changes the variable must join them. See GetModulePath in open-source PowerShell.
 std::string module_path_of_windows_powershell() {
   constexpr wchar_t kVariable[] = L"PSModulePath";
   const std::string inherited = config::variable_called("PSModulePath");
