@@ -2,6 +2,7 @@
 
 CLUS_SITE_SEED chooses the losses and returns of RandomLosses, and CLUS_SITE_RUNS how many there are.
 """
+import json
 import os
 import pty
 import random
@@ -60,6 +61,28 @@ class TwoNodes(VotingSite):
         self.on("n1", "clusnode start")
         self.await_nodes("n1", n1="Up", n2="Up")
 
+    def apply(self, cluster, status=0):
+        self.file("n1", "/tmp/cluster.json").write_text(json.dumps(cluster))
+        return self.on("n1", "clusctl apply /tmp/cluster.json", status)
+
+    def a_file_that_only_suits_a_simulation_changes_nothing(self):
+        self.await_resource(WITNESS, "Online")
+        exported = self.ctl("export")
+        self.apply(json.loads(exported))
+
+        cluster = json.loads(exported)
+        cluster["groups"]["Web"] = {}
+        cluster["groups"]["Cluster Group"]["resources"][WITNESS]["offline"] = True
+        self.assertIn("witness of a real cluster has to be online", self.apply(cluster, 1))
+
+        cluster = json.loads(exported)
+        cluster["groups"]["Web"] = {"node": "n1", "offline": True, "resources": {
+            "East": {"type": "Generic Application", "possibleOwners": ["n1"]},
+            "West": {"type": "Generic Application", "possibleOwners": ["n2"]},
+            "Front": {"type": "Generic Application", "needs": [["East", "West"]]}}}
+        self.assertIn("n1 is not among the possible owners", self.apply(cluster, 1))
+        self.assertEqual(self.ctl("export"), exported)
+
     def the_witness_becomes_a_node(self):
         self.on("n3", "clusnode allow " + ALLOWED)
         self.ctl("node add n3")
@@ -85,6 +108,7 @@ class TwoNodes(VotingSite):
     def test_from_two_machines_to_a_witness_and_a_third_node(self):
         self.without_a_third_voter()
         self.with_a_witness()
+        self.a_file_that_only_suits_a_simulation_changes_nothing()
         self.the_witness_becomes_a_node()
         self.a_vote_moves_while_the_address_answers()
 
