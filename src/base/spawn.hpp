@@ -46,8 +46,8 @@ struct Spawned {
   SpawnFailure failure{};
 };
 
-// The first argument names the program. A library must not copy its process or run its fork handlers: neither happens
-// with `inherits_files`, and otherwise only `environment`, `streams`, `leads` and `signal_mask`.
+// The first argument names the program. A library must not copy its process or run its fork handlers. The call does
+// neither if `inherits_files` is set, and no other option but `environment`, `streams`, `leads` and `signal_mask`.
 Spawned spawn_program(const std::vector<std::string>& arguments, const SpawnOptions& options);
 
 }  // namespace clus

@@ -38,7 +38,7 @@ sigset_t signals_of_runner() {
   ::_exit(1);
 }
 
-// Their lifetimes stand still while the machine is suspended.
+// The lifetimes of addresses stand still while the machine is suspended.
 void remove_addresses_of_last_shift() {
   try {
     runner::remove_floating_addresses();
