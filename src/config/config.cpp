@@ -39,8 +39,12 @@ constexpr char kBesideLibrary[] = "clusapi.json";
 constexpr Millis kHour = 3'600'000;
 
 Millis duration_at(const JsonCursor& value, Millis least) {
-  const auto with_unit = value.is_text() ? read_duration(value.text()) : std::nullopt;
-  return with_unit && *with_unit >= least && *with_unit <= kHour ? *with_unit : value.number(least, kHour);
+  if (!value.is_text()) return value.number(least, kHour);
+  const auto with_unit = read_duration(value.text());
+  if (with_unit && *with_unit >= least && *with_unit <= kHour) return *with_unit;
+  value.refuse("is " + value.described() + "; expected " + std::to_string(least) + " to " + std::to_string(kHour) +
+               " ms, as a number or with a unit such as \"10s\"");
+  return least;
 }
 
 // The phases in which a node takes part: what can go wrong with it.
@@ -69,6 +73,8 @@ std::uint32_t read_phase(const JsonCursor& at, std::span<const Phase> phases, co
 
 Error read_status(const JsonCursor& at) {
   const std::uint32_t named = code_called(text_or_nothing(at)).value_or(0);
+  if (at.is_text() && named == 0 && !read_dword(text_or_nothing(at)))
+    at.refuse("is " + at.described() + "; expected a known error name such as \"ERROR_TIMEOUT\", or an error's number");
   return from_win32(named != 0 ? named : at.code(1));
 }
 

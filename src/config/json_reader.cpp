@@ -53,6 +53,16 @@ class CountingIterator {
   Position* position_;
 };
 
+// Returns advice for the common mistakes that the parser's message does not name.
+const char* remedy_for(std::string_view message) {
+  const auto says = [&](std::string_view words) { return message.find(words) != std::string_view::npos; };
+  if (says("backslash") || says("'\\u' must")) return "; write a backslash as \\\\";
+  if (says("last read: '0x'")) return "; put a hexadecimal number in quotes";
+  const bool begins_value = says(" literal; expected") || says("unexpected '{'") || says("unexpected '['");
+  const bool follows_value = message.ends_with("expected '}'") || message.ends_with("expected ']'");
+  return begins_value && follows_value ? "; is a comma missing after the previous value?" : "";
+}
+
 // Receives the parser's events and builds the values. A handler that returns false ends the parse.
 class Builder {
  public:
@@ -91,9 +101,8 @@ class Builder {
     if (what.starts_with("parse error")) {
       if (const auto colon = what.find(": "); colon != std::string::npos) what.erase(0, colon + 2);
     }
-    const bool backslash = what.find("backslash") != std::string::npos || what.find("'\\u' must") != std::string::npos;
     return refuse("is not valid JSON: " + shortened(what, 300) +  // it quotes the last token, however long
-                  (backslash ? "; write a backslash as \\\\" : ""));
+                  remedy_for(what));
   }
 
  private:

@@ -238,7 +238,7 @@ void Call::effect(const membership::Finish& finish) {
   over_ = true;
   if (status_ != Error::None) return;
   for (const Phase phase : faults_.untriggered_phases())
-    log::warning("scenario.phases: the entry for phase " + phase_in_words(phase) + " had no effect: the call skipped that phase, or its nodes");
+    log::warning("scenario.phases: the entry for phase " + phase_in_words(phase) + " had no effect: the call skipped that phase, or ran it on no node that the entry names");
 }
 
 void run(Call& call, WaitingLink& link) {

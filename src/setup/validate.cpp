@@ -60,7 +60,7 @@ Error check_management(const CreateRequest& request, const StrictMode& strict) {
   const auto violation = violation_of_access_point(request);
   if (!violation) return Error::None;
   if (strict.selects(violation->leniency)) return refuse(violation->error, "managementPointType", violation->cause());
-  log::warning("CREATE_CLUSTER_CONFIG.managementPointType: NONE takes no addresses, and there are some: taken for CNO");
+  log::warning("CREATE_CLUSTER_CONFIG.managementPointType: NONE takes no addresses, so the cluster is created as with CNO");
   return Error::None;
 }
 

@@ -75,7 +75,13 @@ const Refusal kBrokenText[] = {
      "'}'"},
     {"comma_missing", "{\n\"strict\": true\n\"engine\": \"embedded\"}",
      "c.json:3: strict: is not valid JSON: syntax error while parsing object - unexpected string literal; expected "
-     "'}'"},
+     "'}'; is a comma missing after the previous value?"},
+    {"comma_missing_in_an_array", "{\"disks\": [{}\n{}]}",
+     "c.json:2: disks[0]: is not valid JSON: syntax error while parsing array - unexpected '{'; expected ']'; is a comma "
+     "missing after the previous value?"},
+    {"hexadecimal_number", "{\"status\": 0x5}",
+     "c.json:1: status: is not valid JSON: syntax error while parsing object - invalid literal; last read: '0x'; expected "
+     "'}'; put a hexadecimal number in quotes"},
     {"comma_without_an_element", "{\n\"disks\": [,]}",
      "c.json:2: disks: is not valid JSON: syntax error while parsing value - unexpected ','; expected '[', '{', or a literal"},
     {"two_commas_at_the_end", "{\n\"strict\": true,\n,}",
@@ -170,7 +176,10 @@ const Refusal kWrongTypes[] = {
     {"number_out_of_range_with_a_fraction_of_nothing", "{\"timeouts\": {\"grace_ms\": 3600001.0}}",
      "c.json:1: timeouts.grace_ms: is 3600001.0; expected a whole number from 0 to 3600000"},
     {"number_as_text", "{\"timeouts\": {\"grace_ms\": \"5\"}}",
-     "c.json:1: timeouts.grace_ms: is \"5\"; expected a whole number from 0 to 3600000"},
+     "c.json:1: timeouts.grace_ms: is \"5\"; expected 0 to 3600000 ms, as a number or with a unit such as \"10s\""},
+    {"mistyped_error_name", node("{\"status\": \"ERROR_TIMOUT\"}"),
+     "c.json:2: scenario.nodes.N2.status: is \"ERROR_TIMOUT\"; expected a known error name such as \"ERROR_TIMEOUT\", or an "
+     "error's number"},
     {"node_as_number", node("5"), "c.json:2: scenario.nodes.N2: is 5; expected an object or an array of objects"},
     {"node_as_array_of_numbers", node("[{\"status\": 5},\n5]"),
      "c.json:3: scenario.nodes.N2[1]: is 5; expected an object"},
