@@ -135,7 +135,17 @@ Describe 'a simulated computer' {
             Get-State NODE2 | Should -Be Down
             Invoke-Command $session { FailoverClusters.Computer\Restart-Computer -ComputerName NODE2.invalid -Force }
             Get-State NODE2 | Should -Be Up
-            { Invoke-Command $session { 1 } } | Should -Throw
+            { Invoke-Command $session { 1 } } | Should -Throw -ErrorId '*InvalidSessionState*'
+            $session.State | Should -Be Broken
+        }
+        finally { Remove-PSSession $session }
+    }
+
+    It 'breaks a session whose process is killed, without waiting for its answer' {
+        $session = New-PSSession NODE2
+        try {
+            [Diagnostics.Process]::GetProcessById((Invoke-Command $session { $PID })).Kill()
+            for ($tries = 300; $tries -and $session.State -eq 'Opened'; --$tries) { [Threading.Thread]::Sleep(100) }
             $session.State | Should -Be Broken
         }
         finally { Remove-PSSession $session }

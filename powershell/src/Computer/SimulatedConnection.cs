@@ -9,6 +9,7 @@ using System.Management.Automation.Remoting;
 using System.Management.Automation.Runspaces;
 using System.Reflection;
 using System.Threading;
+using System.Threading.Tasks;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
@@ -108,6 +109,7 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
             HostAnswers.TellNoted(Warn);
             Warnings.Tell(Warn, isLast: true);
         };
+        BreakOnExit(runspace);
         runspace.Open();
         using (var shell = System.Management.Automation.PowerShell.Create())
         {
@@ -134,6 +136,30 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
         }
 
         return (PSSession)Activator.CreateInstance(typeof(PSSession), AnyMember, null, [runspace], null);
+    }
+
+    // When the process exits, PowerShell asks it to close the session, and waits a minute for the answer. Only an exit
+    // during that wait breaks the runspace at once, so the event is raised again.
+    private void BreakOnExit(Runspace runspace)
+    {
+        const int intervalMs = 50;
+        async Task RepeatExit()
+        {
+            for (var waitedMs = 0; waitedMs < ShutdownGraceMs; waitedMs += intervalMs)
+            {
+                await Task.Delay(intervalMs).ConfigureAwait(false);
+                if (runspace.RunspaceStateInfo.State is RunspaceState.Closed or RunspaceState.Broken) return;
+                typeof(Process).GetMethod("OnExited", AnyMember).Invoke(Process, null);
+            }
+        }
+
+        void OnFirstExit(object sender, EventArgs arguments)
+        {
+            Process.Exited -= OnFirstExit;
+            _ = RepeatExit();
+        }
+
+        Process.Exited += OnFirstExit;
     }
 
     // Windows cannot delete the state folder while clusctl has it open.
