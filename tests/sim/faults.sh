@@ -90,7 +90,7 @@ replace() {
 }
 
 mkdir -p "$tree"
-for part in CMakeLists.txt CMakePresets.json LICENSE vcpkg.json cmake clusnode fuzz src include tests scripts exports.def; do
+for part in CMakeLists.txt CMakePresets.json LICENSE vcpkg.json cmake clusnode fuzz src include samples tests scripts exports.def; do
   mkdir -p "$tree"
   rm -rf "${tree:?}/$part"
   cp -a "$source/$part" "$tree/$part"
@@ -102,7 +102,8 @@ for fault in "${faults[@]}"; do
   # A fault then costs the compilation of one file, and not of its whole batch.
   echo "set_source_files_properties(${file##*/} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)" >>"$tree/${file%/*}/CMakeLists.txt"
 done
-cmake -S "$tree" --preset linux -DCLUSAPI_SAMPLES=OFF >"$work/log" 2>&1   # so that ccache knows most of it already
+# With this preset, ccache knows most of it already.
+cmake -S "$tree" --preset linux -DCLUSAPI_SAMPLES=OFF >"$work/log" 2>&1 || { tail -n 30 "$work/log"; exit 1; }
 simulate() {
   cmake --build "$tree/build/linux" --target cluster_sim >>"$work/log" 2>&1 || { tail -n 30 "$work/log"; exit 1; }
   "$tree/build/linux/bin/cluster_sim" --world "$world" --seeds "$seeds" >"$work/run" 2>&1
