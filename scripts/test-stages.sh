@@ -47,7 +47,7 @@ etcd_update='^site\.etcd_update$'  # takes two versions of etcd
 # Adds the PowerShell module to the linux build, once in a run.
 build_module() { ((${has_module-0})) || { prepare powershell/test --build && has_module=1; }; }
 
-last_release=adbdb89c
+last_release=bd1b24e8
 
 # test_release COMMIT [--api]
 test_release() {
@@ -95,7 +95,7 @@ stage_processes() { build linux && run_tests long -E "$simulators|$long_site|$ol
 stage_simulators() { build release cluster_sim && run_tests release -L long -R "$simulators"; }
 stage_site-docs() { build linux && run_tests long -R "$site_docs"; }
 stage_released-api() { test_release $last_release --api; }
-stage_earlier-release() { test_release 3dfd5bd && test_release 8d835bab; }
+stage_earlier-release() { test_release 3dfd5bd && test_release 8d835bab && test_release adbdb89c; }
 stage_old-library() { build linux && run_tests long -R "$old_library"; }
 stage_consumers() { build linux quick_tests && run_tests long -R "$consumers"; }
 stage_more-browser() { build linux clusctl && run_tests long -R '^browser\.'; }
