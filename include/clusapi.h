@@ -1,7 +1,7 @@
 /* clusapi.h: the Windows Failover Cluster API, for C and C++, on Windows and on Linux.
  *
- * Names, layouts and values are those of the Windows SDK; this header needs none of it, and takes the place of the
- * toolchain's own clusapi.h: name this folder first. A program that is compiled with it runs with any clusapi.dll.
+ * Names, tags, layouts and values are those of the Windows SDK; this header needs none of it, and takes the place of
+ * the toolchain's own clusapi.h: name this folder first. A program that is compiled with it runs with any clusapi.dll.
  *
  *   Text       UTF-16 with 16-bit units everywhere; u"..." on Linux, L"..." on Windows. Names are compared in any case.
  *   Counts     "cch" counts characters and "cb" bytes. In: capacity with the terminator. Out: length without it.

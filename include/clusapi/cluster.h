@@ -48,7 +48,7 @@ typedef enum CLUSTER_QUORUM_VALUE {
 
 /* Steps of a setup call. 1 to 109 prepare nodes, 200 to 206 form a cluster, 300 to 303 add a node, 400 to 406 evict
  * and destroy, 500 and 501 repair, 999 cleans up what failed. */
-typedef enum CLUSTER_SETUP_PHASE {
+typedef enum _CLUSTER_SETUP_PHASE {
   ClusterSetupPhaseInitialize                 = 1,
   ClusterSetupPhaseValidateNodeState          = 100,
   ClusterSetupPhaseValidateNetft              = 102,
@@ -82,20 +82,20 @@ typedef enum CLUSTER_SETUP_PHASE {
   ClusterSetupPhaseRepairDNSPermissions       = 501
 } CLUSTER_SETUP_PHASE;
 
-typedef enum CLUSTER_SETUP_PHASE_TYPE {
+typedef enum _CLUSTER_SETUP_PHASE_TYPE {
   ClusterSetupPhaseStart    = 1,
   ClusterSetupPhaseContinue = 2,
   ClusterSetupPhaseEnd      = 3,
   ClusterSetupPhaseReport   = 4
 } CLUSTER_SETUP_PHASE_TYPE;
 
-typedef enum CLUSTER_SETUP_PHASE_SEVERITY {
+typedef enum _CLUSTER_SETUP_PHASE_SEVERITY {
   ClusterSetupPhaseInformational = 1,
   ClusterSetupPhaseWarning       = 2,
   ClusterSetupPhaseFatal         = 3
 } CLUSTER_SETUP_PHASE_SEVERITY;
 
-typedef enum CLUSTER_UPGRADE_PHASE {
+typedef enum _CLUSTER_UPGRADE_PHASE {
   ClusterUpgradePhaseInitialize              = 1,
   ClusterUpgradePhaseValidatingUpgrade       = 2,
   ClusterUpgradePhaseUpgradingComponents     = 3,
@@ -152,7 +152,7 @@ typedef enum CLUSTERSET_OBJECT_TYPE {
 
 /* One address of the cluster: lpszIpAddress is IPv4 or IPv6 text; with all bits behind the prefix zero it names a
  * network, and an address of it is taken by DHCP. */
-typedef struct CLUSTER_IP_ENTRY {
+typedef struct _CLUSTER_IP_ENTRY {
   PCWSTR lpszIpAddress;
   DWORD  dwPrefixLength; /* bits: at most 32 for IPv4, 128 for IPv6 */
 } CLUSTER_IP_ENTRY, *PCLUSTER_IP_ENTRY;
@@ -161,7 +161,7 @@ typedef struct CLUSTER_IP_ENTRY {
  * CLUSAPI_VERSION fits the form this header declares.
  * managementPointType NONE takes no addresses. It is 0, which source written for the shorter form of Server 2008 leaves there:
  * with addresses it counts as CNO, with a warning; strict mode refuses it. */
-typedef struct CREATE_CLUSTER_CONFIG {
+typedef struct _CREATE_CLUSTER_CONFIG {
   DWORD                      dwVersion;
   PCWSTR                     lpszClusterName;        /* 1 to 63 characters */
   DWORD                      cNodes;
@@ -183,7 +183,7 @@ typedef struct CREATE_CLUSTER_CONFIG {
 } CREATE_CLUSTER_CONFIG, *PCREATE_CLUSTER_CONFIG;
 
 /* What CreateClusterNameAccount is to make. */
-typedef struct CREATE_CLUSTER_NAME_ACCOUNT {
+typedef struct _CREATE_CLUSTER_NAME_ACCOUNT {
   DWORD                      dwVersion;
   PCWSTR                     lpszClusterName;
   DWORD                      dwFlags; /* 0 */
@@ -197,7 +197,7 @@ typedef struct CREATE_CLUSTER_NAME_ACCOUNT {
 #endif
 } CREATE_CLUSTER_NAME_ACCOUNT, *PCREATE_CLUSTER_NAME_ACCOUNT;
 
-typedef struct REPAIR_CLUSTER_NAME_ACCOUNT_CONFIG {
+typedef struct _REPAIR_CLUSTER_NAME_ACCOUNT_CONFIG {
   DWORD  dwVersion;
   DWORD  dwFlags;
   PCWSTR pszUserName;
@@ -229,7 +229,7 @@ typedef struct CLUSTERVERSIONINFO {
 } CLUSTERVERSIONINFO, *LPCLUSTERVERSIONINFO, *PCLUSTERVERSIONINFO;
 
 /* An item of ClusterEnumEx and ClusterNodeEnumEx. The texts lie in the caller's buffer behind the structure. */
-typedef struct CLUSTER_ENUM_ITEM {
+typedef struct _CLUSTER_ENUM_ITEM {
   DWORD  dwVersion; /* CLUSTER_ENUM_ITEM_VERSION */
   DWORD  dwType;    /* CLUSTER_ENUM or CLUSTER_NODE_ENUM, one bit */
   DWORD  cbId;      /* bytes of lpszId */
@@ -238,7 +238,7 @@ typedef struct CLUSTER_ENUM_ITEM {
   LPWSTR lpszName;
 } CLUSTER_ENUM_ITEM, *PCLUSTER_ENUM_ITEM;
 
-typedef struct CLUSTER_MEMBERSHIP_INFO {
+typedef struct _CLUSTER_MEMBERSHIP_INFO {
   BOOL  HasQuorum;
   DWORD UpnodesSize;
   BYTE  Upnodes[1]; /* UpnodesSize bytes, one bit for each node that is up */
@@ -255,7 +255,7 @@ typedef enum CLUSTER_SET_PASSWORD_FLAGS {
 } CLUSTER_SET_PASSWORD_FLAGS;
 
 /* Told of every call that takes a reason and was given none; see ClusapiSetReasonHandler. */
-typedef struct CLUSAPI_REASON_HANDLER {
+typedef struct _CLUSAPI_REASON_HANDLER {
   LPVOID lpParameter;
   DWORD(WINAPI *pfnHandler)(LPVOID lpParameter, HANDLE hHandle, ULONG HandleType, LPWSTR szReason, PDWORD cchReason);
 } CLUSAPI_REASON_HANDLER, *PCLUSAPI_REASON_HANDLER;

@@ -151,13 +151,13 @@ typedef enum PLACEMENT_OPTIONS {
 
 /* ---- structures ----------------------------------------------------------------------------------------------- */
 
-typedef struct CLUSTER_CREATE_GROUP_INFO {
+typedef struct _CLUSTER_CREATE_GROUP_INFO {
   DWORD          dwVersion; /* CLUSTER_CREATE_GROUP_INFO_VERSION */
   CLUSGROUP_TYPE groupType;
 } CLUSTER_CREATE_GROUP_INFO, *PCLUSTER_CREATE_GROUP_INFO;
 
 /* An item of ClusterGroupEnumEx. Texts and property lists lie in the caller's buffer behind the structure. */
-typedef struct CLUSTER_GROUP_ENUM_ITEM {
+typedef struct _CLUSTER_GROUP_ENUM_ITEM {
   DWORD               dwVersion; /* CLUSTER_GROUP_ENUM_ITEM_VERSION */
   DWORD               cbId;
   LPWSTR              lpszId;
@@ -183,7 +183,7 @@ typedef struct GROUP_FAILURE_INFO_BUFFER {
   GROUP_FAILURE_INFO Info;
 } GROUP_FAILURE_INFO_BUFFER, *PGROUP_FAILURE_INFO_BUFFER;
 
-typedef struct CLUSCTL_GROUP_GET_LAST_MOVE_TIME_OUTPUT {
+typedef struct _CLUSCTL_GROUP_GET_LAST_MOVE_TIME_OUTPUT {
   ULONGLONG  GetTickCount64;
   SYSTEMTIME GetSystemTime;
   DWORD      NodeId;

@@ -203,7 +203,7 @@ typedef enum CLUSTER_CHANGE_NODE_UPGRADE_PHASE_V2 {
 /* ---- structures ----------------------------------------------------------------------------------------------- */
 
 /* What a notification port is to report: objects of one type and the changes, CLUSTER_CHANGE_<type>_V2 bits. */
-typedef struct NOTIFY_FILTER_AND_TYPE {
+typedef struct _NOTIFY_FILTER_AND_TYPE {
   DWORD    dwObjectType; /* CLUSTER_OBJECT_TYPE */
   LONGLONG FilterFlags;
 } NOTIFY_FILTER_AND_TYPE, *PNOTIFY_FILTER_AND_TYPE;

@@ -17,7 +17,7 @@ extern "C" {
 /* ---- enumerations --------------------------------------------------------------------------------------------- */
 
 /* Commands of a batch, and what a reply or notification tells. */
-typedef enum CLUSTER_REG_COMMAND {
+typedef enum _CLUSTER_REG_COMMAND {
   CLUSREG_COMMAND_NONE              = 0,
   CLUSREG_SET_VALUE                 = 1,
   CLUSREG_CREATE_KEY                = 2,
@@ -42,7 +42,7 @@ typedef enum CLUSTER_REG_COMMAND {
 
 /* ---- structures ----------------------------------------------------------------------------------------------- */
 
-typedef struct CLUSTER_BATCH_COMMAND {
+typedef struct _CLUSTER_BATCH_COMMAND {
   CLUSTER_REG_COMMAND Command;
   DWORD               dwOptions;
   LPCWSTR             wzName;
@@ -50,7 +50,7 @@ typedef struct CLUSTER_BATCH_COMMAND {
   DWORD               cbData;
 } CLUSTER_BATCH_COMMAND, *PCLUSTER_BATCH_COMMAND;
 
-typedef struct CLUSTER_READ_BATCH_COMMAND {
+typedef struct _CLUSTER_READ_BATCH_COMMAND {
   CLUSTER_REG_COMMAND Command;
   DWORD               dwOptions;
   LPCWSTR             wzSubkeyName;

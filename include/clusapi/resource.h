@@ -168,7 +168,7 @@ typedef enum CLUSTER_SHARED_VOLUME_SNAPSHOT_STATE {
 /* ---- structures ----------------------------------------------------------------------------------------------- */
 
 /* An item of ClusterResourceEnumEx. Texts and property lists lie in the caller's buffer behind the structure. */
-typedef struct CLUSTER_RESOURCE_ENUM_ITEM {
+typedef struct _CLUSTER_RESOURCE_ENUM_ITEM {
   DWORD  dwVersion; /* CLUSTER_RESOURCE_ENUM_ITEM_VERSION */
   DWORD  cbId;
   LPWSTR lpszId;
@@ -199,13 +199,13 @@ typedef struct RESOURCE_TERMINAL_FAILURE_INFO_BUFFER {
   DWORD restartPeriodRemaining;
 } RESOURCE_TERMINAL_FAILURE_INFO_BUFFER, *PRESOURCE_TERMINAL_FAILURE_INFO_BUFFER;
 
-typedef struct CLUSCTL_RESOURCE_STATE_CHANGE_REASON_STRUCT {
+typedef struct _CLUSCTL_RESOURCE_STATE_CHANGE_REASON_STRUCT {
   DWORD                                dwSize;
   DWORD                                dwVersion; /* CLUSCTL_RESOURCE_STATE_CHANGE_REASON_VERSION_1 */
   CLUSTER_RESOURCE_STATE_CHANGE_REASON eReason;
 } CLUSCTL_RESOURCE_STATE_CHANGE_REASON_STRUCT, *PCLUSCTL_RESOURCE_STATE_CHANGE_REASON_STRUCT;
 
-typedef struct CLUS_PROVIDER_STATE_CHANGE_INFO {
+typedef struct _CLUS_PROVIDER_STATE_CHANGE_INFO {
   DWORD                  dwSize;
   CLUSTER_RESOURCE_STATE resourceState;
   WCHAR                  szProviderId[1];

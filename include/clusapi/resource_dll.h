@@ -65,7 +65,7 @@ extern "C" {
 #define LOCKED_MODE_FLAGS_DONT_REMOVE_FROM_MOVE_QUEUE                 0x00000001
 #define SET_APPINSTANCE_CSV_FLAGS_VALID_ONLY_IF_CSV_COORDINATOR       0x00000001
 
-typedef enum CLUSTER_ROLE {
+typedef enum _CLUSTER_ROLE {
   ClusterRoleDHCP                        = 0,
   ClusterRoleDTC                         = 1,
   ClusterRoleFileServer                  = 2,
@@ -100,7 +100,7 @@ typedef enum CLUSTER_ROLE {
   ClusterRoleVirtualMachineReplicaBroker = 31
 } CLUSTER_ROLE;
 
-typedef enum CLUSTER_ROLE_STATE {
+typedef enum _CLUSTER_ROLE_STATE {
   ClusterRoleUnknown     = -1,
   ClusterRoleClustered   = 0,
   ClusterRoleUnclustered = 1
@@ -131,13 +131,13 @@ typedef enum RESOURCE_MONITOR_STATE {
   RmonDeadlocked           = 15
 } RESOURCE_MONITOR_STATE;
 
-typedef enum RESOURCE_EXIT_STATE {
+typedef enum _RESOURCE_EXIT_STATE {
   ResourceExitStateContinue  = 0,
   ResourceExitStateTerminate = 1,
   ResourceExitStateMax       = 2
 } RESOURCE_EXIT_STATE;
 
-typedef enum FAILURE_TYPE {
+typedef enum _FAILURE_TYPE {
   FAILURE_TYPE_GENERAL      = 0x00000000,
   FAILURE_TYPE_EMBEDDED     = 0x00000001,
   FAILURE_TYPE_NETWORK_LOSS = 0x00000002
@@ -186,7 +186,7 @@ typedef struct MONITOR_STATE {
   BOOL                   ResmonStop;
 } MONITOR_STATE, *PMONITOR_STATE;
 
-typedef struct CLUSTER_HEALTH_FAULT {
+typedef struct _CLUSTER_HEALTH_FAULT {
   LPWSTR Id;
   DWORD  ErrorType;
   DWORD  ErrorCode;
@@ -196,7 +196,7 @@ typedef struct CLUSTER_HEALTH_FAULT {
   DWORD  Reserved;
 } CLUSTER_HEALTH_FAULT, *PCLUSTER_HEALTH_FAULT;
 
-typedef struct CLUSTER_HEALTH_FAULT_ARRAY {
+typedef struct _CLUSTER_HEALTH_FAULT_ARRAY {
   DWORD                 numFaults;
   PCLUSTER_HEALTH_FAULT faults;
 } CLUSTER_HEALTH_FAULT_ARRAY, *PCLUSTER_HEALTH_FAULT_ARRAY;

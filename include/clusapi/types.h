@@ -4,6 +4,7 @@
 
 #include "platform.h"
 #include "errors.h"
+#include "old_tags.h"
 
 #if defined(__cplusplus)
 extern "C" {

@@ -17,7 +17,7 @@ file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/named_codes.inc CONTENT "${nam
 set(header ${PROJECT_SOURCE_DIR}/include/clusapi/cluster.h)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${header})
 file(READ ${header} text)
-string(REGEX MATCH "enum CLUSTER_SETUP_PHASE {[^}]*" text "${text}")
+string(REGEX MATCH "enum _CLUSTER_SETUP_PHASE {[^}]*" text "${text}")
 string(REGEX MATCHALL "ClusterSetupPhase[A-Za-z]+ += [0-9]+" phases "${text}")
 list(TRANSFORM phases REPLACE "ClusterSetupPhase([A-Za-z]+) += ([0-9]+)" "{\\2, \"\\1\"},\n")
 list(SORT phases COMPARE NATURAL)

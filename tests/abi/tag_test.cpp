@@ -1,0 +1,1 @@
+#include "tag_test.c"  // NOLINT(bugprone-suspicious-include)
