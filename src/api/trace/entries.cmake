@@ -55,6 +55,6 @@ function(clus_add_entries target)
   set_source_files_properties(${folder}/entries.cpp ${ARGN} PROPERTIES
     COMPILE_DEFINITIONS CLUS_CALLS_ENTRIES SKIP_UNITY_BUILD_INCLUSION ON)
   if(NOT WIN32)
-    target_compile_options(${target} PRIVATE "SHELL:-include ${folder}/renamed.hpp")
+    target_compile_options(${target} PRIVATE "SHELL:-include \"${folder}/renamed.hpp\"")
   endif()
 endfunction()
