@@ -26,9 +26,6 @@ class Frames {
   void skip(std::uint64_t steps) { skip_to(begun_ + steps); }
   void skip_to(std::uint64_t steps);
 
-  // A phase whose work is already done.
-  void both(Effects& out, Phase phase) { start(out, phase); end(out, phase, kNoNode); }
-
   bool is_open(Phase phase, NodeIndex node) const { return open_.contains({node, phase}); }
   std::uint32_t percent() const;
 

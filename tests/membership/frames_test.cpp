@@ -14,7 +14,8 @@ TEST(Frames, percent_is_the_floor_of_steps_begun) {
     Frames frames(all);
     Effects out;
     for (std::uint64_t done = 1; done <= all; ++done) {
-      frames.both(out, Phase::CreateGroups);
+      frames.start(out, Phase::CreateGroups);
+      frames.end(out, Phase::CreateGroups, kNoNode);
       EXPECT_EQ(frames.percent(), 100 * done / all) << done << " of " << all;
     }
   }
@@ -23,7 +24,8 @@ TEST(Frames, percent_is_the_floor_of_steps_begun) {
 TEST(Frames, a_step_counts_from_its_start) {
   Frames frames(4);
   Effects out;
-  frames.both(out, Phase::CreateGroups);
+  frames.start(out, Phase::CreateGroups);
+  frames.end(out, Phase::CreateGroups, kNoNode);
   EXPECT_EQ(out, (Effects{Report{Phase::CreateGroups, Mark::Start, Severity::Informational, 25, kNoNode, Error::None},
                           Report{Phase::CreateGroups, Mark::End, Severity::Informational, 25, kNoNode, Error::None}}));
 }

@@ -2,6 +2,7 @@
 // A cluster with an address on each of its networks, and the group Web on N1.
 #include "failover/world.hpp"
 #include "fixture.hpp"
+#include "formats.hpp"
 #include "model/groups/groups.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/properties/properties.hpp"

@@ -14,6 +14,7 @@ namespace {
 
 using clus::test::Child;
 using clus::test::Kind;
+using test::machine_authorities;
 using test::site;
 
 constexpr char kClientVariable[] = "CLUS_NET_CLIENT";

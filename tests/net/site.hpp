@@ -11,6 +11,8 @@ inline Deadline soon() { return Clock::now() + std::chrono::seconds(60); }  // n
 
 inline SiteKeys site(std::uint8_t number = 1) { return {SiteKey{number}}; }
 
+inline std::string machine_authorities(const SiteKeys& keys) { return machine_identity(keys, "n1", {})->authorities; }
+
 inline Identity machine(const SiteKeys& keys = site(), const std::string& host = "127.0.0.1") {
   Identity made = *machine_identity(keys, "n1", {host});
   made.authorities += program_authorities(keys);

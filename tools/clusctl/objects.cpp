@@ -118,8 +118,6 @@ Handle open_resource(HCLUSTER cluster, const std::string& name) { return open_ob
 
 Handle open_network(HCLUSTER cluster, const std::string& name) { return open_object(cluster, Kind::Network, name); }
 
-Handle open_interface(HCLUSTER cluster, const std::string& name) { return open_object(cluster, Kind::Interface, name); }
-
 std::vector<std::string> names_of(HCLUSTER cluster, Kind kind) { return Handle(cluster).list(info(kind).listed); }
 
 }  // namespace clusctl

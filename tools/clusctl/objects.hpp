@@ -33,7 +33,6 @@ Handle open_node(HCLUSTER cluster, const std::string& name);
 Handle open_group(HCLUSTER cluster, const std::string& name);
 Handle open_resource(HCLUSTER cluster, const std::string& name);
 Handle open_network(HCLUSTER cluster, const std::string& name);
-Handle open_interface(HCLUSTER cluster, const std::string& name);
 
 // Returns nothing after any failure.
 std::optional<Handle> open_if_possible(HCLUSTER cluster, Kind kind, const std::string& name);

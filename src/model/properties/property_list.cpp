@@ -17,10 +17,6 @@ ListedValue listed_value(const Value& value, Format format) {
   return {syntax::kListValue | static_cast<std::uint32_t>(format), value.data};
 }
 
-Format format_of(ValueType type) {
-  return static_cast<Format>(property_list::format_of_registry_type(static_cast<std::uint32_t>(type)));
-}
-
 Result<Value> registry_value(const std::string& name, const ListedValue& value) {
   auto stored = property_list::stored_value(value);
   if (!stored) return stored.error();

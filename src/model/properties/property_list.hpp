@@ -26,7 +26,6 @@ Result<std::vector<ListedProperty>> read_property_list(std::string_view bytes);
 
 // A value of the registry as one of a list, and back: see property_list/registry_values.hpp.
 ListedValue listed_value(const Value& value, Format format);
-Format format_of(ValueType type);
 Result<Value> registry_value(const std::string& name, const ListedValue& value);
 ListedValue listed_unknown(const Value& value);
 

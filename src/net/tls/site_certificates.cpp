@@ -195,7 +195,6 @@ Holder holder_of(const CertificateFacts& certificate) {
   return is_of(kLocal) ? Holder::LocalProgram : Holder::Reader;
 }
 
-std::string machine_authorities(const SiteKeys& keys) { return authorities(keys, kMachines); }
 std::string program_authorities(const SiteKeys& keys) { return authorities(keys, kPrograms); }
 std::string reader_authorities(const SiteKeys& keys) { return authorities(keys, kReaders); }
 std::string local_authorities(const SiteKeys& keys, const std::string& machine_id) {

@@ -23,7 +23,6 @@ enum class Holder {
 Holder holder_of(const CertificateFacts& certificate);
 
 // PEM text, with one certificate for each key.
-std::string machine_authorities(const SiteKeys& keys);
 std::string program_authorities(const SiteKeys& keys);
 std::string reader_authorities(const SiteKeys& keys);
 std::string local_authorities(const SiteKeys& keys, const std::string& machine_id);

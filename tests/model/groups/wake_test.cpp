@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "../fixture.hpp"
+#include "../formats.hpp"
 #include "model/groups/affinity.hpp"
 #include "model/groups/drain.hpp"
 #include "model/groups/group_dependencies.hpp"

@@ -2,6 +2,7 @@
 #include "model/hosting/effects.hpp"
 #include "model/state/resources/virtual_disks.hpp"
 
+#include "../formats.hpp"
 #include "../registry_fixture.hpp"
 #include "failover/needs.hpp"
 #include "model/groups/groups.hpp"

@@ -1,6 +1,7 @@
 // What changes a resource that rests does not read its group, and leaves nothing undone that a look would do.
 #include <random>
 
+#include "../formats.hpp"
 #include "hosted.hpp"
 #include "model/groups/owners.hpp"
 #include "model/properties/properties.hpp"

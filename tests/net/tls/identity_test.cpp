@@ -16,6 +16,7 @@ namespace clus::net {
 namespace {
 
 using test::machine;
+using test::machine_authorities;
 using test::program;
 using test::site;
 using test::soon;

@@ -11,6 +11,7 @@
 namespace clus::net {
 namespace {
 
+using test::machine_authorities;
 using test::site;
 
 bool is_served(const Identity& client, const Identity& by) {
