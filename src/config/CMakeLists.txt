@@ -1,4 +1,5 @@
 clus_layer(config
-  SOURCES config.cpp environment.cpp json_cursor.cpp json_reader.cpp nearest.cpp saved_text.cpp site.cpp use_marker.cpp
+  SOURCES config.cpp environment.cpp json_cursor.cpp json_reader.cpp nearest.cpp saved_text.cpp
+          scenario_reader.cpp site.cpp use_marker.cpp
   USES clus_base clus_faults
   HIDES deps::json)

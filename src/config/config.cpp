@@ -1,28 +1,23 @@
 #include "config/config.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cctype>
 #include <cerrno>
 #include <cstdio>
 #include <filesystem>
 #include <memory>
 #include <new>
-#include <span>
 #include <stdexcept>
 #include <system_error>
 
-#include "base/error_names.hpp"
 #include "base/guid_text.hpp"
 #include "base/process_identity.hpp"
 #include "base/text.hpp"
-#include "base/user_values.hpp"
 #include "config/json_cursor.hpp"
 #include "config/json_reader.hpp"
 #include "config/saved_text.hpp"
+#include "config/scenario_reader.hpp"
 #include "config/trace.hpp"
-#include "faults/phases.hpp"
-#include "faults/words.hpp"
 #if defined(_WIN32)
 #include "base/file_retry_windows.hpp"
 #include "base/windows_path.hpp"
@@ -36,190 +31,6 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t kMaxFileBytes = 1u << 20;
 constexpr char kBesideLibrary[] = "clusapi.json";
-constexpr Millis kHour = 3'600'000;
-
-Millis duration_at(const JsonCursor& value, Millis least) {
-  if (!value.is_text()) return value.number(least, kHour);
-  const auto with_unit = read_duration(value.text());
-  if (with_unit && *with_unit >= least && *with_unit <= kHour) return *with_unit;
-  value.refuse("is " + value.described() + "; expected " + std::to_string(least) + " to " + std::to_string(kHour) +
-               " ms, as a number or with a unit such as \"10s\"");
-  return least;
-}
-
-// The phases in which a node takes part: what can go wrong with it.
-constexpr auto kValidateNodeState = static_cast<std::uint32_t>(Phase::ValidateNodeState);
-constexpr std::array kNodePhases{Phase::ValidateNodeState, Phase::ValidateNetft,   Phase::ValidateClusDisk,
-                                 Phase::ConfigureClusSvc,  Phase::StartingClusSvc, Phase::GettingCurrentMembership,
-                                 Phase::AddNodeToCluster,  Phase::NodeUp,          Phase::CleanupNode};
-
-std::string text_or_nothing(const JsonCursor& at) { return at.is_text() && !at.is_text("") ? at.text() : std::string(); }
-
-std::uint32_t read_phase(const JsonCursor& at, std::span<const Phase> phases, const std::string& owner) {
-  std::string known;
-  std::vector<std::string_view> names;
-  const std::string given = text_or_nothing(at);
-  for (const Phase phase : phases) {
-    const auto number = static_cast<std::uint32_t>(phase);
-    const std::string_view name = phase_name(phase);
-    if (same_folded(given, name) || same_folded(given, "ClusterSetupPhase" + std::string(name)) || at.is_number(number)) return number;
-    names.push_back(name);
-    known += (known.empty() ? "" : ", ") + std::to_string(number) + " " + std::string(name);
-  }
-  at.refuse("is " + at.described() + JsonCursor::suggestion(at.is_text() ? at.described() : "", names) +
-            "a phase of " + owner + ", by number or name: " + known);
-  return 0;
-}
-
-Error read_status(const JsonCursor& at) {
-  const std::uint32_t named = code_called(text_or_nothing(at)).value_or(0);
-  if (at.is_text() && named == 0 && !read_dword(text_or_nothing(at)))
-    at.refuse("is " + at.described() + "; expected a known error name such as \"ERROR_TIMEOUT\", or an error's number");
-  return from_win32(named != 0 ? named : at.code(1));
-}
-
-// Appends what the entry makes happen to its node.
-void read_fault(const JsonCursor& at, std::vector<Fault>& faults) {
-  Fault fault;
-  bool says_something = false, already_member = false;
-  const auto effect = [&](JsonCursor::Visit read) {
-    return [&says_something, read](const JsonCursor& value) {
-      says_something = true;
-      read(value);
-    };
-  };
-  at.members({
-      {"phase", [&](const JsonCursor& value) { fault.phase = read_phase(value, kNodePhases, "a node"); }},
-      {"delay_ms", effect([&](const JsonCursor& value) { fault.delay_ms = duration_at(value, 0); })},
-      {"unreachable", effect([&](const JsonCursor& value) { fault.unreachable = value.flag(); })},
-      {"status", effect([&](const JsonCursor& value) { fault.status = read_status(value); })},
-      {"already_member", effect([&](const JsonCursor& value) { already_member = value.flag(); })},
-      {"times", [&](const JsonCursor& value) { fault.once = value.choice<bool>({{"always", false}, {"once", true}}); }},
-  });
-  if (!says_something) at.refuse("has no outcome; expected delay_ms, unreachable, status or already_member");
-  if ((fault.status != Error::None) + fault.unreachable + already_member > 1) {
-    at.refuse("has several outcomes; expected one of unreachable, status, already_member");
-  }
-  if (already_member) {
-    if (fault.phase != 0 && fault.phase != kValidateNodeState) {
-      at.refuse("has already_member in phase " + std::to_string(fault.phase) + "; expected phase 100, or none");
-    }
-    fault.phase = kValidateNodeState;
-    fault.status = Error::NodeAlreadyMember;
-  }
-  if (fault.delay_ms > 0 || fault.unreachable || fault.status != Error::None) faults.push_back(fault);
-}
-
-// Makes sure that names are names and that no two of them mean the same.
-class Names {
- public:
-  // Key of a name of the scenario; `label` takes what counts of it.
-  std::string key(const std::string& name, const JsonCursor& at, std::string_view (*label)(std::string_view)) {
-    const std::string_view counts = label(name);
-    if (counts.empty()) at.refuse("has an empty name; expected a name or \"*\"");
-    if (has_unseen(name)) at.refuse("has invisible characters in its name; expected a name or \"*\"");
-    const auto [other, is_new] = seen_.try_emplace(fold_case(counts), Seen{name, at.line()});
-    if (!is_new) {
-      at.refuse("is the same name as \"" + shortened(other->second.name) + "\" on line " +
-                std::to_string(other->second.line));
-    }
-    return other->first;
-  }
-
- private:
-  struct Seen {
-    std::string name;
-    std::size_t line;
-  };
-  std::map<std::string, Seen> seen_;
-};
-
-// read_into() puts the file before the place.
-void mention(Scenario& scenario, bool is_of_node, const std::string& name, const JsonCursor& at) {
-  scenario.mentions.push_back({is_of_node, name, std::to_string(at.line()) + ": " + at.path()});
-}
-
-void read_nodes(const JsonCursor& at, Scenario& scenario) {
-  Names names;
-  at.each_member([&](const std::string& name, const JsonCursor& entry) {
-    std::vector<Fault>& faults = scenario.nodes[names.key(name, entry, first_label)];
-    if (first_label(name) != "*") mention(scenario, true, name, entry);
-    entry.each_of_one_or_more([&](const JsonCursor& fault) { read_fault(fault, faults); });
-  });
-}
-
-constexpr std::array kSetupCalls{faults::kCreate, faults::kAdd, faults::kEvict, faults::kDestroy};
-
-std::vector<Phase> phases_of_all_calls() {
-  std::set<Phase> all;
-  for (const std::string_view call : kSetupCalls)
-    for (const faults::CallPhase& each : faults::phases_of(call)) all.insert(each.phase);
-  return {all.begin(), all.end()};
-}
-
-// An entry without a call applies to every call that has its phase.
-std::vector<std::string_view> calls_of_entry(const faults::Fault& entry) {
-  if (!entry.name.empty()) return {entry.name};
-  std::vector<std::string_view> calls;
-  for (const std::string_view call : kSetupCalls)
-    if (std::ranges::count(faults::phases_of(call), static_cast<Phase>(entry.phase), &faults::CallPhase::phase) != 0) calls.push_back(call);
-  return calls;
-}
-
-void read_phase_fault(const JsonCursor& at, Scenario& scenario) {
-  faults::Fault entry{.kind = faults::Kind::Phase};
-  at.members({
-      {"phase", [&](const JsonCursor& value) { entry.phase = read_phase(value, phases_of_all_calls(), "a setup call"); }},
-      {"call", [&](const JsonCursor& value) { entry.name = value.text(); }},
-      {"nodes",
-       [&](const JsonCursor& value) {
-         value.each_text([&](const std::string& name, const JsonCursor& node) {
-           entry.nodes.push_back(name);
-           mention(scenario, true, name, node);
-         });
-       }},
-      {"delay_ms", [&](const JsonCursor& value) { entry.delay_ms = duration_at(value, 0); }},
-      {"status", [&](const JsonCursor& value) { entry.status = read_status(value); }},
-      {"at", [&](const JsonCursor& value) { entry.step = value.choice<faults::Step>({{"create", faults::Step::Create}}); }},
-      {"times", [&](const JsonCursor& value) { entry.times = value.choice<std::uint32_t>({{"always", faults::kAlways}, {"once", 1}}); }},
-  });
-  if (entry.phase == 0) at.refuse("has no phase; expected phase");
-  if (!entry.has_outcome() && entry.step == faults::Step::Create) at.refuse("has at and no status; expected status");
-  if (!entry.has_outcome() && !entry.delay_ms) at.refuse("has no outcome; expected status or delay_ms");
-  for (const std::string_view call : calls_of_entry(entry)) {
-    faults::Fault& fault = scenario.phases.emplace_back(entry);
-    fault.name = call;
-    for (const std::string& why : {faults::objection_to_phase(fault), faults::objection_to(fault)})
-      if (!why.empty()) at.refuse("is not a valid fault. " + why);
-  }
-}
-
-void read_resource(const JsonCursor& at, ResourceFault& fault, Scenario& scenario) {
-  Names nodes;
-  at.members({
-      {"status", [&](const JsonCursor& value) { fault.status = read_status(value); }},
-      {"nodes",
-       [&](const JsonCursor& value) {
-         value.each_text([&](const std::string& name, const JsonCursor& entry) {
-           fault.nodes.insert(nodes.key(name, entry, first_label));
-           mention(scenario, true, name, entry);
-         });
-       }},
-      {"online_ms", [&](const JsonCursor& value) { fault.online_ms = duration_at(value, 0); }},
-      {"offline_ms", [&](const JsonCursor& value) { fault.offline_ms = duration_at(value, 0); }},
-  });
-  if (fault == ResourceFault{}) at.refuse("has no outcome; expected status, online_ms or offline_ms");
-  if (!fault.nodes.empty() && fault.status == Error::None) at.refuse("names nodes and no status; expected status");
-}
-
-void read_resources(const JsonCursor& at, Scenario& scenario) {
-  Names names;
-  at.each_member([&](const std::string& name, const JsonCursor& entry) {
-    const std::string key = names.key(name, entry, [](std::string_view whole) { return whole; });
-    if (name != "*") mention(scenario, false, name, entry);
-    read_resource(entry, scenario.resources[key], scenario);
-  });
-}
 
 void read_disk(const JsonCursor& at, std::vector<Disk>& disks) {
   constexpr std::size_t kMost = 256;
@@ -254,7 +65,7 @@ void read_disk(const JsonCursor& at, std::vector<Disk>& disks) {
 
 void read_timeouts(const JsonCursor& at, Timeouts& timeouts) {
   const auto time = [](Millis& into, Millis least) {
-    return [&into, least](const JsonCursor& value) { into = duration_at(value, least); };
+    return [&into, least](const JsonCursor& value) { into = value.duration(least, kLongestTime_ms); };
   };
   at.members({
       {"create_ms", time(timeouts.create_ms, 1)},
@@ -342,18 +153,7 @@ std::optional<JsonFault> read_config(const JsonValue& root, Config& config) {
        [&](const JsonCursor& value) {
          value.each_of_one_or_more([&](const JsonCursor& disk) { read_disk(disk, config.disks); });
        }},
-      {"scenario",
-       [&](const JsonCursor& value) {
-         value.members({
-             {"nodes", [&](const JsonCursor& nodes) { read_nodes(nodes, config.scenario); }},
-             {"resources", [&](const JsonCursor& resources) { read_resources(resources, config.scenario); }},
-             {"phases",
-              [&](const JsonCursor& phases) {
-                phases.each_of_one_or_more([&](const JsonCursor& entry) { read_phase_fault(entry, config.scenario); });
-              }},
-             {"pace_ms", [&](const JsonCursor& pace) { config.scenario.pace_ms = duration_at(pace, 0); }},
-         });
-       }},
+      {"scenario", [&](const JsonCursor& value) { read_scenario(value, config.scenario); }},
       {"clusnode", [&](const JsonCursor& value) { read_site(value, config.clusnode); }},
       {"instant", [&](const JsonCursor& value) { config.is_instant = value.flag(); }},
       {"release", [&](const JsonCursor& value) { config.release = read_release(value); }},

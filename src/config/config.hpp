@@ -67,6 +67,8 @@ struct Disk {
   bool operator==(const Disk&) const = default;
 };
 
+inline constexpr Millis kLongestTime_ms = 3'600'000;   // of every duration in the file
+
 struct Timeouts {
   Millis create_ms = 120'000;          // CreateCluster and AddClusterNode give up
   Millis grace_ms = 2'000;             // after a majority has joined: how long the call waits for the rest

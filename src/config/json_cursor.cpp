@@ -94,6 +94,15 @@ std::uint32_t JsonCursor::code(std::uint32_t least) const {
   return static_cast<std::uint32_t>(number(least, 0xFFFF'FFFF));
 }
 
+std::int64_t JsonCursor::duration(std::int64_t least_ms, std::int64_t most_ms) const {
+  if (!is_text()) return number(least_ms, most_ms);
+  const auto with_unit = read_duration(text());
+  if (with_unit && *with_unit >= least_ms && *with_unit <= most_ms) return *with_unit;
+  refuse("is " + described() + "; expected " + std::to_string(least_ms) + " to " + std::to_string(most_ms) +
+         " ms, as a number or with a unit such as \"10s\"");
+  return least_ms;
+}
+
 std::string JsonCursor::text() const {
   const auto* value = std::get_if<std::string>(&value_.data);
   if (!value || value->empty()) {

@@ -37,6 +37,7 @@ class JsonCursor {
   bool flag() const;
   std::int64_t number(std::int64_t least, std::int64_t most) const;
   std::uint32_t code(std::uint32_t least) const;  // a number of 32 bits, also as a text such as "0x5B4"
+  std::int64_t duration(std::int64_t least_ms, std::int64_t most_ms) const;  // milliseconds, or a text such as "10s"
   std::string text() const;  // not empty, without control characters
 
   // The value that stands for the text.

@@ -189,7 +189,7 @@ std::variant<JsonValue, JsonFault> read_json(std::string_view bytes) {
   Builder builder(position);
   const CountingIterator begin(text.data(), &position), end(text.data() + text.size(), &position);
   constexpr bool kToTheEnd = true, kWithComments = true;
-  if (Json::sax_parse(begin, end, &builder, nlohmann::detail::input_format_t::json, kToTheEnd, kWithComments)) return builder.take();
+  if (Json::sax_parse(begin, end, &builder, Json::input_format_t::json, kToTheEnd, kWithComments)) return builder.take();
   return builder.fault().value_or(JsonFault{position.token_line(), "", "is not valid JSON"});
 }
 
