@@ -24,15 +24,6 @@ enum class Engine { Embedded, Clusnode };
 // Where the nodes run: CLUSTER_CLOUD_TYPE.
 enum class Cloud : std::uint32_t { None = 0, Azure = 1 };
 
-// What happens to a virtual node in one step of a setup call.
-struct Fault {
-  std::uint32_t phase = 0;             // CLUSTER_SETUP_PHASE number; 0: every phase of the node, a status no clean-up
-  Millis delay_ms = 0;                 // before the answer, whatever it is
-  bool unreachable = false;            // no answer: the status is 5051, and the step is tried again
-  Error status = Error::None;          // answered with this failure
-  bool once = false;                   // only the first time within one setup call; otherwise always
-};
-
 // What a virtual resource does when it is brought online or offline.
 struct ResourceFault {
   Error status = Error::None;                   // with which it fails to come online
@@ -51,11 +42,13 @@ struct Mention {
 // Names are folded (base/text.hpp); that of a node is its first label. The entry "*" holds for every node or resource,
 // after the named ones. An entry of the file that makes nothing happen ("unreachable": false) is not in the list.
 struct Scenario {
-  std::map<std::string, std::vector<Fault>> nodes;
+  std::map<std::string, std::vector<faults::Fault>> nodes;   // in setup calls; phase 0 stands for all phases
   std::map<std::string, ResourceFault> resources;
   std::vector<Mention> mentions{};     // in the order of the file, without the entries "*"
   std::vector<faults::Fault> phases{}; // of setup calls; their counts start again with each call
   Millis pace_ms = 0;                  // that a setup call takes from 0 to 100 percent
+
+  bool has_setup_faults() const { return !nodes.empty() || !phases.empty(); }
 };
 
 // A virtual disk that all nodes of a cluster see: a Physical Disk resource of every cluster that is made. One of the two says

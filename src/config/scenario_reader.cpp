@@ -22,6 +22,10 @@ constexpr std::array kNodePhases{Phase::ValidateNodeState, Phase::ValidateNetft,
 
 Millis read_time(const JsonCursor& at) { return at.duration(0, kLongestTime_ms); }
 
+std::uint32_t read_times(const JsonCursor& at) {
+  return at.choice<std::uint32_t>({{"always", faults::kAlways}, {"once", 1}});
+}
+
 std::string text_or_nothing(const JsonCursor& at) {
   return at.is_text() && !at.is_text("") ? at.text() : std::string();
 }
@@ -51,8 +55,8 @@ Error read_status(const JsonCursor& at) {
 }
 
 // Appends an entry of scenario.nodes, unless it has no effect.
-void read_node_fault(const JsonCursor& at, std::vector<Fault>& faults) {
-  Fault fault;
+void read_node_fault(const JsonCursor& at, std::vector<faults::Fault>& entries) {
+  faults::Fault fault{.kind = faults::Kind::Phase};
   bool has_effect_key = false, already_member = false;
   const auto effect = [&](const JsonCursor::Visit& read) {
     return [&has_effect_key, read](const JsonCursor& value) {
@@ -63,16 +67,13 @@ void read_node_fault(const JsonCursor& at, std::vector<Fault>& faults) {
   at.members({
       {"phase", [&](const JsonCursor& value) { fault.phase = read_phase(value, kNodePhases, "a node"); }},
       {"delay_ms", effect([&](const JsonCursor& value) { fault.delay_ms = read_time(value); })},
-      {"unreachable", effect([&](const JsonCursor& value) { fault.unreachable = value.flag(); })},
+      {"unreachable", effect([&](const JsonCursor& value) { fault.hangs = value.flag(); })},
       {"status", effect([&](const JsonCursor& value) { fault.status = read_status(value); })},
       {"already_member", effect([&](const JsonCursor& value) { already_member = value.flag(); })},
-      {"times",
-       [&](const JsonCursor& value) {
-         fault.once = value.choice<bool>({{"always", false}, {"once", true}});
-       }},
+      {"times", [&](const JsonCursor& value) { fault.times = read_times(value); }},
   });
   if (!has_effect_key) at.refuse("has no outcome; expected delay_ms, unreachable, status or already_member");
-  if ((fault.status != Error::None) + fault.unreachable + already_member > 1) {
+  if ((fault.status != Error::None) + fault.hangs + already_member > 1) {
     at.refuse("has several outcomes; expected one of unreachable, status, already_member");
   }
   if (already_member) {
@@ -82,7 +83,7 @@ void read_node_fault(const JsonCursor& at, std::vector<Fault>& faults) {
     fault.phase = kValidateNodeState;
     fault.status = Error::NodeAlreadyMember;
   }
-  if (fault.delay_ms > 0 || fault.unreachable || fault.status != Error::None) faults.push_back(fault);
+  if (fault.delay_ms.value_or(0) != 0 || fault.has_outcome()) entries.push_back(fault);
 }
 
 // Refuses names that are invalid, or that repeat an earlier one.
@@ -116,9 +117,9 @@ void mention(Scenario& scenario, bool is_of_node, const std::string& name, const
 void read_nodes(const JsonCursor& at, Scenario& scenario) {
   Names names;
   at.each_member([&](const std::string& name, const JsonCursor& entry) {
-    std::vector<Fault>& faults = scenario.nodes[names.key(name, entry, first_label)];
+    std::vector<faults::Fault>& entries = scenario.nodes[names.key(name, entry, first_label)];
     if (first_label(name) != "*") mention(scenario, true, name, entry);
-    entry.each_of_one_or_more([&](const JsonCursor& fault) { read_node_fault(fault, faults); });
+    entry.each_of_one_or_more([&](const JsonCursor& fault) { read_node_fault(fault, entries); });
   });
 }
 
@@ -160,10 +161,7 @@ void read_phase_fault(const JsonCursor& at, Scenario& scenario) {
        [&](const JsonCursor& value) {
          entry.step = value.choice<faults::Step>({{"create", faults::Step::Create}});
        }},
-      {"times",
-       [&](const JsonCursor& value) {
-         entry.times = value.choice<std::uint32_t>({{"always", faults::kAlways}, {"once", 1}});
-       }},
+      {"times", [&](const JsonCursor& value) { entry.times = read_times(value); }},
   });
   if (entry.phase == 0) at.refuse("has no phase; expected phase");
   if (!entry.has_outcome() && entry.step == faults::Step::Create) at.refuse("has at and no status; expected status");

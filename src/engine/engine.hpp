@@ -12,7 +12,7 @@
 #include "model/cluster/test_clock.hpp"
 #include "model/cluster/view.hpp"
 #include "model/state/cluster.hpp"
-#include "setup/call.hpp"
+#include "setup/environment.hpp"
 #include "setup/scenario.hpp"
 #include "setup/scenario_names.hpp"
 #include "store/open.hpp"

@@ -48,7 +48,7 @@ struct Fault {
   // what it does
   std::optional<Millis> delay_ms{};  // in place of the usual time
   Error status = Error::None;
-  bool hangs = false;
+  bool hangs = false;        // in scenario.nodes: the node is unreachable
   bool loses_reply = false;  // the call takes effect before it fails
 
   bool has_outcome() const { return hangs || status != Error::None; }
@@ -79,7 +79,7 @@ struct Effect {
   std::uint32_t fault = 0;  // number of the one that has the outcome
   bool loses_reply = false;
   bool prevents_creation = false;  // the outcome is that of Step::Create
-  bool is_of_scenario = false;     // a fault of scenario.phases has the outcome
+  bool is_of_scenario = false;     // an entry of scenario.phases or scenario.nodes has the outcome
 
   bool is_injected() const { return fault != 0 || is_of_scenario; }
   bool has_outcome() const { return hangs || status != Error::None; }

@@ -19,8 +19,8 @@ using membership::Change;
 using membership::Committed;
 
 AddCall::AddCall(const Environment& environment, NodeLink& link, std::string cluster_id, std::string node,
-                 Progress progress, PhaseFaults stored, std::string spelling)
-    : Call(environment, link, std::move(progress), std::move(stored)),
+                 Progress progress, PhaseFaults injected, std::string spelling)
+    : Call(environment, link, std::move(progress), std::move(injected)),
       cluster_id_(std::move(cluster_id)),
       node_(std::move(node)),
       spelling_(spelling.empty() ? node_ : std::move(spelling)),
@@ -72,12 +72,12 @@ Status AddCall::undo() {
 
 std::string AddCall::why(Error status) const {
   if (status == Error::NodeUnreachable && !why_unreachable_.empty()) return why_unreachable_;
-  if (!is_asked_for(status) && number_ == 0 && check_computer().error() == status) {
+  if (!failures_.is_injected(status) && number_ == 0 && check_computer().error() == status) {
     if (const std::string_view told = cause::kept_for(status); !told.empty()) return std::string(told);
   }
-  if (status != Error::Timeout || is_asked_for(status)) return describe_stopped(status);
+  if (status != Error::Timeout || failures_.is_injected(status)) return failures_.cause_of(status);
   return "Node " + node_ + " did not join in time. timeouts.create_ms allows " +
-         std::to_string(environment_.config.timeouts.create_ms) + " ms." + hint_at_delays();
+         std::to_string(environment_.config.timeouts.create_ms) + " ms." + faults_.hint_at_delays();
 }
 
 void AddCall::explain() const {
@@ -97,11 +97,11 @@ Result<std::uint32_t> add_node(const Environment& environment, WaitingLink& link
   }
   if (const Status recovered = recover(environment); !recovered) return recovered.error();
   if (const Status freed = free_if_cleaned(environment, {*name}); !freed) return freed.error();
-  auto stored = PhaseFaults::read(environment.model(), faults::kAdd, cluster_id, environment.config.scenario.phases);
-  if (!stored) return stored.error();
+  auto injected = PhaseFaults::read(environment.model(), faults::kAdd, cluster_id, environment.config.scenario);
+  if (!injected) return injected.error();
   const auto of_cluster = for_cluster(environment, cluster_id);
   if (!of_cluster) return of_cluster.error();
-  AddCall call(*of_cluster, link, cluster_id, *name, progress, std::move(*stored), node);
+  AddCall call(*of_cluster, link, cluster_id, *name, progress, std::move(*injected), node);
   try {
     run(call, link);
     if (call.status() == Error::None) {

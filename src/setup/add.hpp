@@ -8,7 +8,7 @@ namespace clus::setup {
 class AddCall final : public Call {
  public:
   AddCall(const Environment& environment, NodeLink& link, std::string cluster_id, std::string node, Progress progress,
-          PhaseFaults stored = {}, std::string spelling = {});
+          PhaseFaults injected = {}, std::string spelling = {});
 
   std::uint32_t number() const { return number_; }    // of the node, once it is a member
 

@@ -10,9 +10,7 @@
 #include "model/cluster/members.hpp"
 #include "model/cluster/real_machines.hpp"
 #include "model/keys.hpp"
-#include "model/look.hpp"
 #include "model/state/computers/directory.hpp"
-#include "model/state/nodes/site_voters.hpp"
 #include "setup/embedded_link.hpp"
 #include "setup/recover.hpp"
 #include "setup/scenario.hpp"
@@ -37,7 +35,7 @@ model::Plan with_ids(model::Plan plan, const Environment& environment, const std
   return plan;
 }
 
-membership::FormRequest form_request(const model::Plan& plan, const config::Config& config, const PhaseFaults& stored,
+membership::FormRequest form_request(const model::Plan& plan, const config::Config& config, const PhaseFaults& injected,
                                      const Findings& findings) {
   membership::FormRequest request;
   request.weights.assign(plan.nodes.size(), 1);
@@ -45,7 +43,7 @@ membership::FormRequest form_request(const model::Plan& plan, const config::Conf
   request.network_name = plan.name_resource != model::NameResource::None;
   request.creates_account = model::gets_account(plan) && !findings.has_account;
   request.retries = config.timeouts.retries;
-  request.checked = stored.phases();
+  request.checked = injected.phases();
   if (plan.is_real) request.checked.insert({Phase::CreateIPAddressResources, Phase::CreateNetworkName});
   for (const auto& [place, defect] : findings.refusals) {
     request.checked.insert(place.first);
@@ -73,12 +71,14 @@ faults::Simulation with_present_names(faults::Simulation simulation, const model
 
 }  // namespace
 
-CreateCall::CreateCall(const Environment& environment, NodeLink& link, model::Plan plan, Progress progress, PhaseFaults stored,
+CreateCall::CreateCall(const Environment& environment, NodeLink& link, model::Plan plan, Progress progress, PhaseFaults injected,
                        const Findings& findings)
-    : Call(environment, link, std::move(progress), std::move(stored)),
+    : Call(environment, link, std::move(progress), std::move(injected)),
       plan_(with_ids(std::move(plan), environment, attempt_id_)),
       refusals_(findings.refusals),
-      machine_(form_request(plan_, environment.config, faults_, findings)) {}
+      machine_(form_request(plan_, environment.config, faults_, findings)) {
+  if (real_) real_->follow_creation(plan_, machine_);
+}
 
 const model::Defect* CreateCall::refusal_at(Phase phase, membership::NodeIndex object) const {
   const auto found = refusals_.find({phase, object});
@@ -121,10 +121,10 @@ Result<std::vector<faults::Fault>> CreateCall::meet_faults_of_resources() {
   const bool has_name = plan_.name_resource != model::NameResource::None;
   for (const auto& [phase, address, steps] : membership::closing_phases(static_cast<std::uint32_t>(plan_.addresses.size()), has_name)) {
     const bool is_of_resource = membership::is_phase_of_resource(phase), is_of_address = address != membership::kNoNode;
-    if (!is_of_resource && faults_.foresee(phase).has_outcome()) break;   // the call will not get further
+    if (!is_of_resource && faults_.predict(phase).has_outcome()) break;   // the call will not get further
     if (!is_of_resource || (!is_of_address && !has_name)) continue;
     const std::string& id = is_of_address ? plan_.address_ids[address] : plan_.name_resource_id;
-    const faults::Effect met = faults_.meet_ahead(environment_.model(), phase);
+    const faults::Effect met = faults_.trigger_ahead(environment_.model(), phase).effect;
     if (met.status == Error::None) continue;
     if (!met.is_injected()) return met.status;
     if (met.prevents_creation) omitted_[is_of_address ? address : plan_.addresses.size()] = met.status;
@@ -153,84 +153,21 @@ Committed CreateCall::complete(const membership::Commit& commit) {
   context.simulation = &simulation;
   auto statuses = model::complete(context, plan_, planned(commit), *first_faults);
   if (!statuses) return {commit.change, statuses.error()};
-  if (plan_.is_real) statuses->clear();   // real_outcome() tells them
+  if (plan_.is_real) statuses->clear();   // the runners report them
   for (const auto& [at, status] : omitted_)
     statuses->insert(statuses->begin() + static_cast<std::ptrdiff_t>(std::min(at, statuses->size())), status);
   return {commit.change, Error::None, std::move(*statuses)};
 }
 
-// All resources are judged together, once restarts and failovers are over: so what is told of them is how they stay.
-bool CreateCall::have_starts_ended() {
-  if (!starts_.empty()) return true;
-  auto starts = model::look_at_starts(environment_.model(), plan_.cluster_id, plan_.core_group_id);
-  if (starts && starts->go_on && !is_late()) return false;
-  if (starts) starts_ = std::move(starts->resources);
-  const Error unknown = starts ? Error::ResourceNotFound : starts.error();
-  const std::size_t addresses = plan_.addresses.size();
-  starts_.resize(addresses + 1, {unknown, "The outcome of its start is unknown. " + std::string(cause::kept_for(unknown))});
-  for (model::Prospect& each : starts_) {
-    if (each.outcome != Error::IoPending) continue;
-    each = {Error::Timeout, each.why + (each.why.empty() ? "" : " ") + "The start continues. timeouts.create_ms allows the call " +
-                                std::to_string(environment_.config.timeouts.create_ms) + " ms."};
-  }
-  const auto has_failed = [](const model::Prospect& each) { return each.outcome != Error::None; };
-  if (model::Prospect& name = starts_.back(); addresses > 0 && name.outcome == Error::ProviderFailed)
-    name = {std::find_if(starts_.begin(), starts_.end(), has_failed)->outcome,
-            std::string(model::kNameResource) + " stays offline until one of its addresses is online."};
-  return true;
-}
-
-std::optional<Error> CreateCall::real_outcome(Phase phase) {
-  const bool is_of_resource = phase == Phase::CreateIPAddressResources || phase == Phase::CreateNetworkName;
-  if (!is_of_resource || machine_.state() != membership::Form::State::Closing) return Error::None;
-  if (!have_starts_ended()) return std::nullopt;
-  const model::Prospect& start = phase == Phase::CreateNetworkName ? starts_.back() : starts_[machine_.address_in_hand()];
-  if (start.outcome != Error::None) log::warning(plan_.name + ": " + start.why);
-  return start.outcome;
-}
-
-std::string CreateCall::why_warning(const membership::Report& report) const {
-  const bool is_name = report.phase == Phase::CreateNetworkName;
-  if (!is_name && report.phase != Phase::CreateIPAddressResources) return Call::why_warning(report);
-  if (starts_.empty()) return {};
-  const model::Prospect& start = is_name ? starts_.back() : starts_[report.node];
-  return start.outcome == report.status ? start.why : std::string();
-}
-
-// No phase is about the quorum, so the last one tells of it.
-std::vector<Call::Remark> CreateCall::remarks_before(const membership::Report& report) const {
-  if (report.phase != Phase::ClusterGroupOnline || report.mark != Mark::End || report.severity == Severity::Fatal) return {};
-  using Remarks = std::vector<Remark>;
-  const auto found = model::look<Remarks>(environment_.model(), plan_.cluster_id, [&](model::Transaction& tx) -> Result<Remarks> {
-    Remarks remarks;
-    const auto votes = model::SiteVotes::read(tx, plan_.cluster_id);
-    if (!votes) return remarks;
-    if (const std::string voter = votes->voter_of_witness(); !voter.empty())
-      remarks.push_back({Severity::Informational, std::string(model::kShareWitnessType) + " represents the vote of " + voter + "."});
-    for (std::string& warning : votes->warnings()) remarks.push_back({Severity::Warning, std::move(warning)});
-    return remarks;
-  });
-  return found ? *found : Remarks();
-}
-
-Millis CreateCall::time_to_join(membership::NodeIndex node) {
-  const Phase step = machine_.step_of(node);
-  Millis sum_ms = link_.left_behind(plan_.nodes[node], step) + held_back_ms(node);
-  const auto after = [](Phase each) { return membership::step_after(membership::kCreateSteps, each); };
-  for (auto later = after(step); later; later = after(*later))
-    sum_ms += faults_.foresee(*later, plan_.nodes[node]).delay_ms.value_or(0);
-  return sum_ms;
-}
-
-std::vector<model::PlannedMember> CreateCall::planned(const membership::Commit& commit) {
+// A member that is not up gets the time at which it joins by itself, or tries to.
+std::vector<model::PlannedMember> CreateCall::planned(const membership::Commit& commit) const {
+  const Millis now_ms = environment_.clock.now(), rejoin_ms = environment_.config.timeouts.rejoin_ms;
   std::vector<model::PlannedMember> members;
-  for (const auto& member : commit.members) {
-    model::PlannedMember planned{member.node, member.state, 0, environment_.config.timeouts.rejoin_ms};
-    if (member.state == NodeState::Joining)
-      planned.due_ms = environment_.clock.now() + time_to_join(member.node);
-    else if (member.state == NodeState::Down)
-      planned.due_ms = environment_.clock.now() + environment_.config.timeouts.rejoin_ms;
-    members.push_back(planned);
+  for (const auto& [node, state] : commit.members) {
+    Millis due_ms = 0;
+    if (state == NodeState::Joining) due_ms = now_ms + faults_.time_to_join(plan_.nodes[node], machine_.step_of(node), now_ms, rejoin_ms);
+    else if (state == NodeState::Down) due_ms = now_ms + rejoin_ms;
+    members.push_back({node, state, due_ms, rejoin_ms});
   }
   return members;
 }
@@ -250,9 +187,9 @@ std::string CreateCall::object_of(const membership::Report& report) const {
 }
 
 std::string CreateCall::why(Error status) const {
-  const bool is_by_fault = is_asked_for(status);
-  if (is_by_fault && stopped(status)->node.empty()) return describe_stopped(status);
-  if (status == Error::AccessDenied && !environment_.is_administrator) return describe_stopped(status);
+  const bool is_by_fault = failures_.is_injected(status);
+  if (is_by_fault && failures_.last_with(status)->node.empty()) return failures_.cause_of(status);
+  if (status == Error::AccessDenied && !environment_.is_administrator) return failures_.cause_of(status);
   for (const auto& [place, defect] : refusals_)
     if (defect.status == status && !is_by_fault) return defect.with_remedy();
   if (status == Error::ClusterNameExists && !is_by_fault)
@@ -262,15 +199,15 @@ std::string CreateCall::why(Error status) const {
                 : "");
   if (status == Error::Timeout && !is_by_fault)
     return "No majority of the " + std::to_string(plan_.nodes.size()) + " nodes joined in time. timeouts.create_ms allows " +
-           std::to_string(environment_.config.timeouts.create_ms) + " ms." + hint_at_delays();
-  const std::string node = describe_stopped(status);
+           std::to_string(environment_.config.timeouts.create_ms) + " ms." + faults_.hint_at_delays();
+  const std::string node = failures_.cause_of(status);
   return !node.empty() && plan_.nodes.size() > 1 && !machine_.was_refused() ? node + " The other nodes are not a majority." : node;
 }
 
 std::string CreateCall::why_fatal(const membership::Report& report) const {
   if (const auto* refusal = refusal_at(report.phase, report.node); refusal && refusal->status == report.status) return refusal->why;
   const bool is_own_answer = report.node != membership::kNoNode && report.status != Error::Timeout;
-  const std::string told = is_own_answer ? describe_stopped(report.status) : why(report.status);
+  const std::string told = is_own_answer ? failures_.cause_of(report.status) : why(report.status);
   return told.empty() ? describe_phase(report.phase, report.status) : told;
 }
 
@@ -296,7 +233,7 @@ Status carry_out(CreateCall& call, WaitingLink& link, model::Attempt& attempt) {
 bool can_create_at_once(const Environment& environment, const WaitingLink& link, const model::Plan& plan, const Progress& progress,
                         const Findings& findings) {
   const config::Scenario& scenario = environment.config.scenario;
-  const bool waits = plan.is_real || scenario.pace_ms != 0 || !scenario.phases.empty() || !link.answers_at_once(plan.nodes);
+  const bool waits = plan.is_real || scenario.pace_ms != 0 || scenario.has_setup_faults() || !link.answers_at_once(plan.nodes);
   const bool fails = !environment.is_administrator || !findings.refusals.empty();
   const std::size_t interfaces = plan.nodes.size() * std::max<std::size_t>({plan.addresses.size(), plan.networks.size(), 1});
   return !progress && !waits && !fails && interfaces <= kMostInterfacesAtOnce;
@@ -313,7 +250,7 @@ std::optional<Status> create_at_once(const Environment& environment, const model
     if (!tried) return {};
     const Environment inside{environment.store, *unseen, environment.random, environment.clock, environment.config,
                              environment.simulation, &tx, environment.of_machines};
-    const auto link = make_embedded_link(inside);
+    const auto link = make_embedded_link();
     CreateCall call(inside, *link, plan, {});
     return carry_out(call, *link, attempt);
   }, {{model::keys::faults_of_create(plan.name)}, {}});
@@ -334,9 +271,9 @@ Result<bool> decide_real(const Environment& environment, const model::Plan& plan
 Status create_in_steps(Environment environment, WaitingLink& link, model::Plan plan, const Progress& progress,
                        const Findings& findings, model::Attempt& attempt) {
   environment.is_real = plan.is_real;
-  auto stored = PhaseFaults::read(environment.model(), faults::kCreate, plan.name, environment.config.scenario.phases);
-  if (!stored) return stored.error();
-  CreateCall call(environment, link, std::move(plan), progress, std::move(*stored), findings);
+  auto injected = PhaseFaults::read(environment.model(), faults::kCreate, plan.name, environment.config.scenario);
+  if (!injected) return injected.error();
+  CreateCall call(environment, link, std::move(plan), progress, std::move(*injected), findings);
   return carry_out(call, link, attempt);
 }
 

@@ -2,7 +2,6 @@
 // CreateCluster: a plan, the form machine, and its commits.
 #include "membership/form.hpp"
 #include "model/cluster/attempt.hpp"
-#include "model/hosting/first_start.hpp"
 #include "setup/call.hpp"
 #include "setup/computer_plan.hpp"
 #include "setup/validate.hpp"
@@ -12,7 +11,7 @@ namespace clus::setup {
 class CreateCall final : public Call {
  public:
   // `plan` comes from validate(); its ids are chosen here.
-  CreateCall(const Environment& environment, NodeLink& link, model::Plan plan, Progress progress, PhaseFaults stored = {},
+  CreateCall(const Environment& environment, NodeLink& link, model::Plan plan, Progress progress, PhaseFaults injected = {},
              const Findings& findings = {});
 
   const model::Plan& plan() const { return plan_; }
@@ -27,9 +26,6 @@ class CreateCall final : public Call {
   std::optional<Error> known_answer(const membership::AskNode& ask) const override;
   std::string object_of(const membership::Report& report) const override;
   std::string why_fatal(const membership::Report& report) const override;
-  std::optional<Error> real_outcome(Phase phase) override;
-  std::string why_warning(const membership::Report& report) const override;
-  std::vector<Remark> remarks_before(const membership::Report& report) const override;
   std::string node_name(membership::NodeIndex node) const override { return plan_.nodes[node]; }
   std::string cluster_id() const override { return plan_.cluster_id; }
 
@@ -39,15 +35,12 @@ class CreateCall final : public Call {
   membership::Committed complete(const membership::Commit& commit);
   Result<std::vector<faults::Fault>> meet_faults_of_resources();
   void omit_resources();
-  bool have_starts_ended();
-  Millis time_to_join(membership::NodeIndex node);
-  std::vector<model::PlannedMember> planned(const membership::Commit& commit);
+  std::vector<model::PlannedMember> planned(const membership::Commit& commit) const;
 
   model::Plan plan_;
   Refusals refusals_;
   std::set<std::size_t> taken_;       // nodes that could not be reserved
   std::map<std::size_t, Error> omitted_;   // resources that are not created: each address by its position, then the name
-  std::vector<model::Prospect> starts_;   // of a real cluster, once they have ended: each address, then the name
   membership::Form machine_;
 };
 

@@ -17,8 +17,8 @@ using membership::Change;
 using membership::Committed;
 
 DestroyCall::DestroyCall(const Environment& environment, NodeLink& link, std::string cluster_id, std::string name,
-                         std::vector<std::string> nodes, Progress progress, PhaseFaults stored)
-    : Call(environment, link, std::move(progress), std::move(stored)),
+                         std::vector<std::string> nodes, Progress progress, PhaseFaults injected)
+    : Call(environment, link, std::move(progress), std::move(injected)),
       cluster_id_(std::move(cluster_id)),
       name_(std::move(name)),
       nodes_(std::move(nodes)),
@@ -28,7 +28,7 @@ Committed DestroyCall::commit(const membership::Commit& commit) {
   const auto model = environment_.model();
   switch (commit.change) {
     case Change::Condemn: {
-      const bool deletes = deletes_account_ && !faults_.foresee(Phase::CleanupCOs).has_outcome();
+      const bool deletes = deletes_account_ && !faults_.predict(Phase::CleanupCOs).has_outcome();
       const auto account = deletes ? model::AccountFate::Deleted : model::AccountFate::Disabled;
       return {commit.change, model::condemn(model, cluster_id_, attempt_id_, account).error()};
     }
@@ -54,13 +54,13 @@ std::string DestroyCall::hint_at_limit() const {
 }
 
 void DestroyCall::explain() const {
-  if (is_asked_for(status()))
+  if (failures_.is_injected(status()))
     (void)cause::tell(status(), "Cluster " + name_ + (destroyed() ? " is destroyed, but with errors. " : " is not destroyed. ") +
-                                    describe_stopped(status()));
-  else if (const Stopped* const node = destroyed() ? stopped(status()) : nullptr)
+                                    failures_.cause_of(status()));
+  else if (const Failure* const node = destroyed() ? failures_.last_with(status()) : nullptr)
     (void)cause::tell(status(), "Cluster " + name_ + " is destroyed, but node " + node->node + " did not confirm its cleanup. " +
                                     (out_of_reach_.contains(model::name_key(node->node)) ? "When it is back, it needs Clear-ClusterNode, or \"clusctl computer clear\"." : "It can still join another cluster.") +
-                                    (status() == Error::Timeout ? hint_at_limit() + hint_at_delays() + hint_at_running(node->node) : ""));
+                                    (status() == Error::Timeout ? hint_at_limit() + faults_.hint_at_delays() + hint_at_running(environment_, node->node) : ""));
 }
 
 Status destroy_cluster(const Environment& environment, WaitingLink& link, const std::string& cluster_id,
@@ -71,13 +71,13 @@ Status destroy_cluster(const Environment& environment, WaitingLink& link, const 
   if (!view->exists) return Error::RpcServerUnavailable;
   std::vector<std::string> nodes;
   for (const auto& node : view->nodes) nodes.push_back(node.name);
-  auto stored = PhaseFaults::read(environment.model(), faults::kDestroy, cluster_id, environment.config.scenario.phases);
-  if (!stored) return stored.error();
+  auto injected = PhaseFaults::read(environment.model(), faults::kDestroy, cluster_id, environment.config.scenario);
+  if (!injected) return injected.error();
   const auto of_cluster = for_cluster(environment, cluster_id);
   if (!of_cluster) return of_cluster.error();
   config::Config config = environment.config;
   if (of_cluster->is_real) config.timeouts.grace_ms = config.timeouts.create_ms;     // a real stop takes its time
-  DestroyCall call(of_cluster->with(config), link, cluster_id, view->name, std::move(nodes), progress, std::move(*stored));
+  DestroyCall call(of_cluster->with(config), link, cluster_id, view->name, std::move(nodes), progress, std::move(*injected));
   if (auto lost = model::computers_out_of_reach(environment.model(), cluster_id)) call.set_out_of_reach(*std::move(lost));
   call.set_deletes_account(deletes_account);
   run(call, link);

@@ -1,5 +1,7 @@
 #pragma once
 // DestroyCluster.
+#include <set>
+
 #include "membership/destroy.hpp"
 #include "setup/call.hpp"
 
@@ -8,7 +10,7 @@ namespace clus::setup {
 class DestroyCall final : public Call {
  public:
   DestroyCall(const Environment& environment, NodeLink& link, std::string cluster_id, std::string name,
-              std::vector<std::string> nodes, Progress progress, PhaseFaults stored = {});
+              std::vector<std::string> nodes, Progress progress, PhaseFaults injected = {});
 
   bool destroyed() const { return machine_.state() == membership::Destroy::State::Done; }   // also when not all went well
 

@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "setup/asio.hpp"
-#include "setup/scenario.hpp"
 
 namespace clus::setup {
 namespace {
@@ -16,12 +15,8 @@ using membership::Event;
 
 class EmbeddedLink final : public WaitingLink {
  public:
-  explicit EmbeddedLink(const Environment& environment)
-      : environment_(environment), scenario_(environment.config.scenario) {}
-
   void ask(const Question& question) override {
-    const Behaviour behaviour = scenario_.next(question.node, question.step);
-    deliver(membership::NodeAnswered{question.index, question.ask, behaviour.status}, question.delay_ms + behaviour.delay_ms);
+    deliver(membership::NodeAnswered{question.index, question.ask, Error::None}, question.delay_ms);
   }
 
   void arm(const Event& event, Millis delay_ms) override { deliver(event, delay_ms); }
@@ -32,12 +27,7 @@ class EmbeddedLink final : public WaitingLink {
     paused_ += Clock::now() - began;
   }
 
-  Millis left_behind(const std::string& node, Phase step) override {
-    const Behaviour rest = scenario_.rest_of_the_way(node, step);
-    return rest.status == Error::None ? rest.delay_ms : environment_.config.timeouts.rejoin_ms;
-  }
-
-  bool answers_at_once(const std::vector<std::string>&) const override { return environment_.config.scenario.nodes.empty(); }
+  bool answers_at_once(const std::vector<std::string>&) const override { return true; }
 
   Event next() override {
     if (arrived_.empty()) {
@@ -67,8 +57,6 @@ class EmbeddedLink final : public WaitingLink {
     io_->run();
   }
 
-  const Environment environment_;
-  ScenarioRun scenario_;
   std::optional<boost::asio::io_context> io_;
   Clock::duration paused_{};
   std::multimap<Clock::time_point, Event> later_;   // by their due time, without the pauses
@@ -77,8 +65,6 @@ class EmbeddedLink final : public WaitingLink {
 
 }  // namespace
 
-std::unique_ptr<WaitingLink> make_embedded_link(const Environment& environment) {
-  return std::make_unique<EmbeddedLink>(environment);
-}
+std::unique_ptr<WaitingLink> make_embedded_link() { return std::make_unique<EmbeddedLink>(); }
 
 }  // namespace clus::setup

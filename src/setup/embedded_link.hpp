@@ -3,11 +3,10 @@
 // thread is the only one.
 #include <memory>
 
-#include "setup/call.hpp"
 #include "setup/node_link.hpp"
 
 namespace clus::setup {
 
-std::unique_ptr<WaitingLink> make_embedded_link(const Environment& environment);
+std::unique_ptr<WaitingLink> make_embedded_link();
 
 }  // namespace clus::setup

@@ -19,8 +19,8 @@ using membership::Committed;
 }  // namespace
 
 EvictCall::EvictCall(const Environment& environment, NodeLink& link, std::string cluster_id, std::uint32_t number,
-                     std::string node, PhaseFaults stored)
-    : Call(environment, link, {}, std::move(stored)),
+                     std::string node, PhaseFaults injected)
+    : Call(environment, link, {}, std::move(injected)),
       cluster_id_(std::move(cluster_id)),
       node_(std::move(node)),
       number_(number),
@@ -43,20 +43,26 @@ Status EvictCall::clean_up() {
   return model::release_host(environment_.model(), node_, attempt_id_);
 }
 
+Failure EvictCall::failure() const {
+  const Phase phase = is_left_uncleaned() ? Phase::CleanupNode : Phase::EvictNode;
+  return {node_, phase, is_left_uncleaned() ? cleanup_status() : status(), faults_.last_injection(phase, node_)};
+}
+
 void EvictCall::explain() const {
   const bool is_out = is_left_uncleaned();
-  const Error why = is_out ? cleanup_status() : status();
+  const Failure failed = failure();
+  const Error why = failed.status;
   const std::string result = "Node " + node_ + (is_out ? " is evicted, but not cleaned up." : " is not evicted.");
-  if (const auto stop = stopped_by_fault(0, is_out ? Phase::CleanupNode : Phase::EvictNode, why))
-    (void)cause::keep(status(), result + " " + describe(environment_.model(), *stop, environment_.of_machines));
-  else if (why == Error::Timeout && !hint_at_delays().empty())
-    (void)cause::keep(status(), result + hint_at_delays());
+  if (failed.is_injected())
+    (void)cause::keep(status(), result + " " + describe(environment_, failed));
+  else if (why == Error::Timeout && !faults_.hint_at_delays().empty())
+    (void)cause::keep(status(), result + faults_.hint_at_delays());
   else if (is_out && eviction_.cleanup == model::Cleanup::Impossible)
     (void)cause::keep(status(), result + " Its computer cannot be reached. When it is back, run Clear-ClusterNode, or "
                                          "\"clusctl computer clear " + node_ + "\".");
   else if (is_out)
     (void)cause::keep(status(), result + " It did not confirm its cleanup: " + error_in_words(why) +
-                                    ". The eviction need not be repeated." + hint_at_running(node_));
+                                    ". The eviction need not be repeated." + hint_at_running(environment_, node_));
 }
 
 void EvictCall::leave_uncleaned() {
@@ -69,11 +75,11 @@ Evicted evict_node(const Environment& environment, WaitingLink& link, const std:
   if (const Status recovered = recover(environment); !recovered) return {recovered.error()};
   config::Config config = environment.config;
   config.timeouts.create_ms = std::min(config.timeouts.create_ms, timeout_ms);
-  auto stored = PhaseFaults::read(environment.model(), faults::kEvict, cluster_id, environment.config.scenario.phases);
-  if (!stored) return {stored.error()};
+  auto injected = PhaseFaults::read(environment.model(), faults::kEvict, cluster_id, environment.config.scenario);
+  if (!injected) return {injected.error()};
   const auto of_cluster = for_cluster(environment, cluster_id);
   if (!of_cluster) return {of_cluster.error()};
-  EvictCall call(of_cluster->with(config), link, cluster_id, number, node, std::move(*stored));
+  EvictCall call(of_cluster->with(config), link, cluster_id, number, node, std::move(*injected));
   run(call, link);
   Evicted evicted{call.status(), call.cleanup_status()};
   if (evicted.status == Error::None && call.has_assumed_cleanup()) {
@@ -82,7 +88,7 @@ Evicted evict_node(const Environment& environment, WaitingLink& link, const std:
                                "Accept this result, and run Clear-ClusterNode when the computer is back."});
   }
   if (call.is_left_uncleaned()) call.leave_uncleaned();
-  if (evicted.status == Error::CantEvictActiveNode && call.is_refused()) {
+  if (evicted.status == Error::CantEvictActiveNode && !call.failure().is_injected()) {
     const std::string why = "Without node " + node + " the cluster would have no node, or no majority of its votes.";
     evicted.status = config.strict_mode().refuse(
         {Leniency{"eviction-error"}, model::refusal::kBadEviction, "EvictClusterNode", why, "Start more nodes first, or destroy the cluster."},
@@ -91,8 +97,8 @@ Evicted evict_node(const Environment& environment, WaitingLink& link, const std:
   call.explain();
   if (evicted.status == Error::None) log::info("node " + node + " was evicted");
   else if (!call.is_left_uncleaned())
-    log::warning("node " + node + " was not evicted: " + error_in_words(evicted.status));
-  else log::warning("node " + node + " was evicted and not cleaned up: " + error_in_words(evicted.cleanup));
+    log::warning("node " + node + " was not evicted: " + error_in_words(evicted.status) + origin_in_log(call.failure()));
+  else log::warning("node " + node + " was evicted and not cleaned up: " + error_in_words(evicted.cleanup) + origin_in_log(call.failure()));
   return evicted;
 }
 

@@ -9,13 +9,13 @@ namespace clus::setup {
 class EvictCall final : public Call {
  public:
   EvictCall(const Environment& environment, NodeLink& link, std::string cluster_id, std::uint32_t number,
-            std::string node, PhaseFaults stored = {});
+            std::string node, PhaseFaults injected = {});
 
   Error cleanup_status() const { return machine_.cleanup_status(); }
   bool is_left_uncleaned() const { return machine_.state() == membership::Evict::State::Evicted; }
-  bool is_refused() const { return !is_asked_for(status()); }   // by the cluster, and not by a fault
   bool has_assumed_cleanup() const { return eviction_.cleanup == model::Cleanup::Assumed; }
-  void explain() const;       // tells of a stored fault that has made it fail
+  Failure failure() const;    // of the cleanup if the node is out, and else of the eviction
+  void explain() const;       // tells why its cleanup has failed, or of a fault that has made it fail
   void leave_uncleaned();     // the node stays taken until somebody cleans it up
 
  protected:

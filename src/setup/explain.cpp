@@ -19,23 +19,40 @@ std::string cluster_of(model::Context context, const std::string& node) {
 }
 
 // Empty: it was not the machine's own answer.
-std::string describe_machine(model::Context context, const Stopped& stopped) {
-  if (stopped.status == Error::RpcServerUnavailable)
-    return "The site did not say whether " + stopped.node + " is there. See \"clusnode status\".";
-  const auto presence = model::find_presence(context, stopped.node);
+std::string describe_machine(model::Context context, const Failure& failure) {
+  if (failure.status == Error::RpcServerUnavailable)
+    return "The site did not say whether " + failure.node + " is there. See \"clusnode status\".";
+  const auto presence = model::find_presence(context, failure.node);
   if (!presence) return {};
   if (!presence->alive)
-    return stopped.status == Error::NodeUnreachable ? model::why_absent(stopped.node, *presence) : std::string();
-  if (stopped.status != Error::IncompatibleVersions || presence->alive->format == model::kSiteFormat) return {};
-  return "The machine " + stopped.node + " runs clusnode " + presence->alive->version +
+    return failure.status == Error::NodeUnreachable ? model::why_absent(failure.node, *presence) : std::string();
+  if (failure.status != Error::IncompatibleVersions || presence->alive->format == model::kSiteFormat) return {};
+  return "The machine " + failure.node + " runs clusnode " + presence->alive->version +
          ", which this library cannot work with. Upgrade the older one.";
 }
 
-std::string describe_failed_phase(const Stopped& stopped) {
-  const std::string phase = phase_in_words(stopped.phase);
-  const std::string status = " with " + error_in_words(stopped.status) + ".";
-  if (stopped.node.empty()) return "Setup phase " + phase + " failed" + status;
-  return "Node " + stopped.node + " failed in setup phase " + phase + status;
+std::string describe_failed_phase(const Failure& failure) {
+  const std::string phase = phase_in_words(failure.phase);
+  const std::string status = " with " + error_in_words(failure.status) + ".";
+  if (failure.node.empty()) return "Setup phase " + phase + " failed" + status;
+  return "Node " + failure.node + " failed in setup phase " + phase + status;
+}
+
+// Empty: the machine is not alive, or has no objection with this status to joining a real cluster.
+std::string describe_real_machine(model::Context context, const Failure& failure) {
+  const auto presence = model::find_presence(context, failure.node);
+  if (!presence || !presence->alive) return {};
+  const model::Objection objection = model::objection_to_joining(context, failure.node);
+  return objection.status == failure.status ? objection.why : std::string();
+}
+
+std::string describe_silence(const Failure& failure) { return "No response from node " + failure.node + "."; }
+
+std::string describe_injected(const config::Config& config, const Failure& failure) {
+  const auto& [effect, key] = failure.injection;
+  const std::string cause =
+      (effect.hangs ? describe_silence(failure) : describe_failed_phase(failure)) + " " + faults::origin_of(effect);
+  return key.empty() ? cause : cause + " See " + key + (config.file.empty() ? "" : " in " + config.file) + ".";
 }
 
 }  // namespace
@@ -44,24 +61,39 @@ std::string phase_in_words(Phase phase) {
   return std::to_string(static_cast<std::uint32_t>(phase)) + " (" + std::string(phase_name(phase)) + ")";
 }
 
-std::string describe(model::Context context, const Stopped& stopped, bool is_machine) {
-  if (stopped.is_asked_for()) return describe_failed_phase(stopped) + " " + faults::origin_of(stopped.asked);
-  if (std::string told = is_machine ? describe_machine(context, stopped) : std::string(); !told.empty()) return told;
-  const std::string node = "Node " + stopped.node;
-  if (stopped.status == Error::NodeUnreachable) return "No response from node " + stopped.node + ".";
-  if (stopped.status == Error::NodeAlreadyMember) {
-    const std::string cluster = cluster_of(context, stopped.node);
-    return node + " belongs to " + (cluster.empty() ? "another cluster" : "cluster " + cluster) +
+std::string describe(const Environment& environment, const Failure& failure) {
+  if (failure.is_injected()) return describe_injected(environment.config, failure);
+  if (failure.status == Error::AccessDenied && !environment.is_administrator)
+    return "The account of CLUSAPI_ACCOUNT is not an administrator of node " + failure.node +
+           ". Add the group Administrators to it.";
+  const model::Context context = environment.model();
+  std::string of_machine = environment.is_real ? describe_real_machine(context, failure) : std::string();
+  if (of_machine.empty() && environment.of_machines) of_machine = describe_machine(context, failure);
+  if (!of_machine.empty()) return of_machine;
+  if (failure.status == Error::NodeUnreachable) return describe_silence(failure);
+  if (failure.status == Error::NodeAlreadyMember) {
+    const std::string cluster = cluster_of(context, failure.node);
+    return "Node " + failure.node + " belongs to " + (cluster.empty() ? "another cluster" : "cluster " + cluster) +
            " already. Evict it there first, or name another node.";
   }
-  return describe_failed_phase(stopped);
+  return describe_failed_phase(failure);
 }
 
-std::string describe_real_machine(model::Context context, const Stopped& stopped) {
-  const auto presence = model::find_presence(context, stopped.node);
-  if (!presence || !presence->alive) return {};
-  const model::Objection objection = model::objection_to_joining(context, stopped.node);
-  return objection.status == stopped.status ? objection.why : std::string();
+std::string origin_in_log(const Failure& failure) {
+  const auto& [effect, key] = failure.injection;
+  const std::string scenario = "the scenario (" + key + ")";
+  if (failure.is_injected()) return ", by " + (key.empty() ? "fault " + std::to_string(effect.fault) : scenario);
+  if (failure.status != Error::Timeout || failure.injection.delay_ms() == 0) return {};
+  return ", delayed by " + (key.empty() ? "a fault" : scenario);
+}
+
+std::string hint_at_running(const Environment& environment, const std::string& machine) {
+  if (!environment.is_real) return {};
+  const auto locks = model::locks_of_machine(environment.model(), machine);
+  if (!locks || locks->empty()) return {};
+  std::string names;
+  for (const std::string& lock : *locks) names += (names.empty() ? "" : ", ") + lock;
+  return " Its runner has not yet stopped " + names + ". The log of that runner says why.";
 }
 
 std::string describe_phase(Phase phase, Error status) {

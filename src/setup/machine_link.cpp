@@ -12,20 +12,18 @@ namespace {
 
 class MachineLink final : public WaitingLink {
  public:
-  explicit MachineLink(const Environment& environment)
-      : context_(environment.model()), scenario_(make_embedded_link(environment)) {}
+  explicit MachineLink(const Environment& environment) : context_(environment.model()), timers_(make_embedded_link()) {}
 
   void ask(const Question& question) override {
     asked_.insert_or_assign(question.index, question);
-    scenario_->ask(question);
+    timers_->ask(question);
   }
 
-  void arm(const membership::Event& event, Millis delay_ms) override { scenario_->arm(event, delay_ms); }
-  void pause(Millis duration_ms) override { scenario_->pause(duration_ms); }
-  Millis left_behind(const std::string& node, Phase step) override { return scenario_->left_behind(node, step); }
+  void arm(const membership::Event& event, Millis delay_ms) override { timers_->arm(event, delay_ms); }
+  void pause(Millis duration_ms) override { timers_->pause(duration_ms); }
 
   membership::Event next() override {
-    membership::Event event = scenario_->next();
+    membership::Event event = timers_->next();
     auto* const answer = std::get_if<membership::NodeAnswered>(&event);
     const auto asked = answer != nullptr && answer->status == Error::None ? asked_.find(answer->node) : asked_.end();
     if (asked != asked_.end() && asked->second.ask == answer->ask) {  // else it is late, or the call's own
@@ -39,14 +37,14 @@ class MachineLink final : public WaitingLink {
   }
 
   bool answers_at_once(const std::vector<std::string>& nodes) const override {
-    return scenario_->answers_at_once(nodes) && std::all_of(nodes.begin(), nodes.end(), [&](const std::string& node) {
-             return machine_answer(context_, node, Phase::ValidateNodeState) == Error::None;
-           });
+    return std::all_of(nodes.begin(), nodes.end(), [&](const std::string& node) {
+      return machine_answer(context_, node, Phase::ValidateNodeState) == Error::None;
+    });
   }
 
  private:
   const model::Context context_;
-  const std::unique_ptr<WaitingLink> scenario_;
+  const std::unique_ptr<WaitingLink> timers_;
   bool has_caught_up_ = false;
   std::map<membership::NodeIndex, Question> asked_;  // last, of each node: answers to earlier questions do not count
 };
@@ -64,7 +62,7 @@ Error machine_answer(model::Context context, const std::string& machine, Phase s
 
 std::unique_ptr<WaitingLink> make_link(const Environment& environment) {
   if (environment.of_machines) return std::make_unique<MachineLink>(environment);
-  return make_embedded_link(environment);
+  return make_embedded_link();
 }
 
 }  // namespace clus::setup

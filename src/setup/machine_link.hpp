@@ -1,8 +1,9 @@
 #pragma once
-// The machines of a site as nodes. Stored faults and the caller's scenario come first. Where they let a step pass, the machine's alive key answers.
+// The machines of a site as nodes. Where the injected faults let a phase pass, the machine's alive key answers.
+// In a real cluster, real_cluster.hpp then checks that answer with the machine's runner.
 #include <memory>
 
-#include "setup/call.hpp"
+#include "setup/environment.hpp"
 #include "setup/node_link.hpp"
 
 namespace clus::setup {

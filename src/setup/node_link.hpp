@@ -15,7 +15,7 @@ struct Question {
   std::string node;
   Phase step = Phase::ValidateNodeState;
   std::string cluster_id, attempt_id;   // for which the node is asked; it undoes nothing but this
-  Millis delay_ms = 0;                  // a stored fault holds the answer back so much longer
+  Millis delay_ms = 0;                  // an injected fault holds the answer back so much longer
 };
 
 class NodeLink {
@@ -30,9 +30,6 @@ class NodeLink {
 
   // Blocks for so long, and postpones every pending event as much. A link with simulated time has nothing to do.
   virtual void pause(Millis) {}
-
-  // A member is left on its way at `step`: how long it will take to have joined by itself.
-  virtual Millis left_behind(const std::string& node, Phase step) = 0;
 };
 
 // What an exported function waits on, on the caller's thread.
@@ -40,7 +37,7 @@ class WaitingLink : public NodeLink {
  public:
   virtual membership::Event next() = 0;
 
-  // Returns whether these nodes agree to every step without delay, so that a call never waits.
+  // Returns whether these nodes agree to every step without delay, so that a call without faults never waits.
   virtual bool answers_at_once(const std::vector<std::string>&) const { return false; }
 };
 

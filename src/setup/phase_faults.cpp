@@ -1,102 +1,247 @@
 #include "setup/phase_faults.hpp"
 
 #include <algorithm>
-#include <utility>
+#include <functional>
 
+#include "base/log.hpp"
 #include "faults/at_phase.hpp"
+#include "faults/phases.hpp"
+#include "membership/walk.hpp"
 #include "model/keys.hpp"
+#include "model/names.hpp"
 #include "model/state/faults/stored_faults.hpp"
+#include "setup/explain.hpp"
 
 namespace clus::setup {
 namespace {
 
-std::vector<faults::Fault> phase_faults_among(std::vector<faults::Fault> all, std::string_view call) {
-  std::erase_if(all,
-                [&](const faults::Fault& fault) { return fault.kind != faults::Kind::Phase || fault.name != call; });
+using faults::Fault;
+
+constexpr char kPhasesKey[] = "scenario.phases", kNodesKey[] = "scenario.nodes.";
+
+std::vector<Fault> phase_faults_among(std::vector<Fault> all, std::string_view call) {
+  std::erase_if(all, [&](const Fault& fault) { return fault.kind != faults::Kind::Phase || fault.name != call; });
   return all;
 }
 
+// Selects the entries of scenario.nodes that apply to a phase of a node.
+faults::Applies node_entries_at(Phase phase) {
+  if (phase == Phase::FailureCleanup) phase = Phase::CleanupNode;
+  return [phase](const Fault& entry) {
+    if (entry.phase != 0) return static_cast<Phase>(entry.phase) == phase;
+    return phase != Phase::EvictNode && (phase != Phase::CleanupNode || entry.status == Error::None);
+  };
+}
+
+// Returns whether a call that succeeds has a phase for this entry of scenario.nodes.
+bool is_node_entry_of(std::string_view call, const Fault& entry) {
+  return std::ranges::any_of(faults::phases_of(call), [&](const faults::CallPhase& each) {
+    return each.is_of_node && each.phase != Phase::FailureCleanup && node_entries_at(each.phase)(entry);
+  });
+}
+
+bool is_lasting(const Fault& entry) { return entry.times == faults::kAlways; }
+
+Error status_of(const faults::Effect& effect) { return effect.hangs ? Error::NodeUnreachable : effect.status; }
+
 }  // namespace
 
+// ---- reading the lists -----------------------------------------------------------------------------------------------
+
+PhaseFaults::PhaseFaults(std::string_view call, const config::Scenario& scenario)
+    : call_(call), scenario_(&scenario), has_faults_(scenario.has_setup_faults()) {
+  if (!has_faults_) return;
+  of_phases_ = {kPhasesKey, phase_faults_among(scenario.phases, call)};
+  unreached_[kPhasesKey] = of_phases_.left;
+  for (const auto& [node, entries] : scenario.nodes)
+    for (const Fault& entry : entries)
+      if (is_node_entry_of(call, entry)) unreached_[kNodesKey + node].push_back(entry);
+}
+
 Result<PhaseFaults> PhaseFaults::read(model::Context context, std::string_view call, const std::string& cluster,
-                                      const std::vector<faults::Fault>& scenario) {
+                                      const config::Scenario& scenario) {
   const std::string key =
       call == faults::kCreate ? model::keys::faults_of_create(cluster) : model::keys::faults(cluster);
   const auto found = context.store.range({key, "", 1});
   if (!found) return found.error();
-  PhaseFaults stored;
-  stored.call_ = call;
-  stored.of_scenario_ = phase_faults_among(scenario, call);
-  stored.untriggered_ = stored.phases();
-  if (found->kvs.empty()) return stored;
+  PhaseFaults all(call, scenario);
+  if (found->kvs.empty()) return all;
   const auto record = model::decode(found->kvs.front().value);
   if (!record) return Error::DatabaseCorrupt;
-  stored.cluster_ = cluster;
-  stored.known_ = phase_faults_among(model::faults_in(*record), call);
-  return stored;
+  all.cluster_ = cluster;
+  all.stored_ = phase_faults_among(model::faults_in(*record), call);
+  all.has_faults_ = all.has_faults_ || !all.stored_.empty();
+  return all;
 }
 
 bool PhaseFaults::has_none_for_create(model::Transaction& tx, const std::string& name) {
   return phase_faults_among(model::StoredFaults::of_create(tx, name).all(), faults::kCreate).empty();
 }
 
-std::set<Phase> PhaseFaults::phases() const {
-  std::set<Phase> all;
-  for (const auto* list : {&known_, &of_scenario_})
-    for (const faults::Fault& fault : *list) all.insert(static_cast<Phase>(fault.phase));
-  return all;
+PhaseFaults::NodeEntries::NodeEntries(const config::Scenario& scenario, const std::string& node) {
+  const auto entries_of = [&](const std::string& name) {
+    const auto found = scenario.nodes.find(name);
+    return found == scenario.nodes.end() ? Entries() : Entries{kNodesKey + name, found->second};
+  };
+  own = entries_of(model::name_key(node));
+  of_all = entries_of(std::string(faults::kEvery));
 }
 
+PhaseFaults::Entries& PhaseFaults::NodeEntries::for_phase(Phase phase) {
+  return std::ranges::any_of(own.left, node_entries_at(phase)) ? own : of_all;
+}
+
+// Selects the stored faults, and the entries of scenario.phases, that apply.
 faults::Applies PhaseFaults::at(Phase phase, const std::string& node) const {
-  return
-      [call = call_, phase, node](const faults::Fault& fault) { return faults::is_at_phase(fault, call, phase, node); };
+  return [call = call_, phase, node](const Fault& fault) { return faults::is_at_phase(fault, call, phase, node); };
 }
 
-faults::Effect PhaseFaults::foresee(Phase phase, const std::string& node) const {
-  if (known_.empty() && of_scenario_.empty()) return {};
-  return faults::effect_of(of_scenario_, at(phase, node), faults::effect_of(known_, at(phase, node)));
+// ---- injecting -------------------------------------------------------------------------------------------------------
+
+Injection PhaseFaults::trigger(model::Context context, Phase phase, const std::string& node) {
+  if (!has_faults_) return {};
+  std::deque<Triggered>& ahead = ahead_[phase];
+  Triggered& last = last_[{phase, node}];
+  last = ahead.empty() ? trigger_lists(context, phase, node) : ahead.front();
+  if (!ahead.empty()) ahead.pop_front();
+  last.due_ms = context.clock.now() - paused_ms_ + last.injection.delay_ms();
+  return last.injection;
 }
 
-faults::Effect PhaseFaults::meet(model::Context context, Phase phase, const std::string& node) {
-  const auto ahead = met_ahead_.find(phase);
-  if (ahead == met_ahead_.end() || ahead->second.empty()) return meet_now(context, phase, node);
-  const faults::Effect effect = ahead->second.front();
-  ahead->second.pop_front();
-  return effect;
+Injection PhaseFaults::trigger_ahead(model::Context context, Phase phase) {
+  return has_faults_ ? ahead_[phase].emplace_back(trigger_lists(context, phase, {})).injection : Injection();
 }
 
-faults::Effect PhaseFaults::meet_ahead(model::Context context, Phase phase) {
-  if (known_.empty() && of_scenario_.empty()) return {};
-  return met_ahead_[phase].emplace_back(meet_now(context, phase, {}));
+PhaseFaults::Triggered PhaseFaults::trigger_lists(model::Context context, Phase phase, const std::string& node) {
+  Injection injection{trigger_stored(context, phase, node)};
+  trigger_entries(of_phases_, at(phase, node), injection);
+  const Millis other_delay_ms = injection.delay_ms();
+  if (!node.empty() && !scenario_->nodes.empty()) {
+    NodeEntries& entries = of_nodes_.try_emplace(node, *scenario_, node).first->second;
+    trigger_entries(entries.for_phase(phase), node_entries_at(phase), injection);
+  }
+  return {.injection = injection, .node_delay_ms = injection.delay_ms() - other_delay_ms};
 }
 
-faults::Effect PhaseFaults::meet_now(model::Context context, Phase phase, const std::string& node) {
-  faults::Effect effect = meet_in_store(context, phase, node);
-  has_stored_delay_ = has_stored_delay_ || effect.delay_ms.value_or(0) != 0;
-  if (of_scenario_.empty() || effect.has_outcome()) return effect;
-  const faults::Applies applies = at(phase, node);
-  if (std::ranges::any_of(of_scenario_, applies)) untriggered_.erase(phase);
-  effect = faults::effect_of(of_scenario_, applies, effect);
-  effect.is_of_scenario = effect.has_outcome();
-  faults::use_up(of_scenario_, applies);
-  return effect;
-}
-
-faults::Effect PhaseFaults::meet_in_store(model::Context context, Phase phase, const std::string& node) {
-  if (known_.empty() || std::ranges::none_of(known_, at(phase, node))) return {};
+faults::Effect PhaseFaults::trigger_stored(model::Context context, Phase phase, const std::string& node) {
+  if (std::ranges::none_of(stored_, at(phase, node))) return {};
   const bool is_create = call_ == faults::kCreate;
   const std::string scope = is_create ? std::string(model::keys::kSeq) : model::keys::seq(cluster_);
   faults::Effect effect;
-  std::vector<faults::Fault> left;
-  const Status met = model::run(context, {scope}, [&](model::Transaction& tx) -> Status {
+  std::vector<Fault> left;
+  const Status committed = model::run(context, {scope}, [&](model::Transaction& tx) -> Status {
     auto stored = is_create ? model::StoredFaults::of_create(tx, cluster_) : model::StoredFaults(tx, cluster_);
     effect = stored.meet(at(phase, node));
     left = stored.all();
     return {};
   });
-  if (!met) return {.status = met.error()};
-  known_ = phase_faults_among(std::move(left), call_);
+  if (!committed) return {.status = committed.error()};
+  stored_ = phase_faults_among(std::move(left), call_);
+  has_stored_delay_ = has_stored_delay_ || effect.delay_ms.value_or(0) != 0;
   return effect;
+}
+
+void PhaseFaults::trigger_entries(Entries& entries, const faults::Applies& applies, Injection& injection) {
+  faults::Effect& effect = injection.effect;
+  if (effect.has_outcome()) return;
+  for (const Fault& entry : entries.left) {
+    if (!applies(entry)) continue;
+    std::vector<Fault>& unreached = unreached_[entries.key];
+    if (const auto found = std::ranges::find(unreached, entry); found != unreached.end()) unreached.erase(found);
+    injection.key = entries.key;
+    has_scenario_delay_ = has_scenario_delay_ || entry.delay_ms.value_or(0) != 0;
+    if (entry.has_outcome()) break;
+  }
+  effect = faults::effect_of(entries.left, applies, effect);
+  effect.status = status_of(effect);
+  effect.is_of_scenario = effect.has_outcome();
+  faults::use_up(entries.left, applies);
+}
+
+// ---- predicting ------------------------------------------------------------------------------------------------------
+
+std::set<Phase> PhaseFaults::phases() const {
+  std::set<Phase> all;
+  for (const auto* list : {&stored_, &of_phases_.left})
+    for (const Fault& fault : *list) all.insert(static_cast<Phase>(fault.phase));
+  return all;
+}
+
+faults::Effect PhaseFaults::predict(Phase phase, const std::string& node) const {
+  if (!has_faults_) return {};
+  return faults::effect_of(of_phases_.left, at(phase, node), faults::effect_of(stored_, at(phase, node)));
+}
+
+Error PhaseFaults::lasting_error(const config::Scenario& scenario, const std::string& node) {
+  for (const Phase phase : membership::kCreateSteps)
+    for (const Fault& entry : scenario.phases)
+      if (is_lasting(entry) && entry.has_outcome() && faults::is_at_phase(entry, faults::kCreate, phase, node))
+        return entry.status;
+  return NodeEntries(scenario, node).lasting_error(membership::kCreateSteps);
+}
+
+// The time is the rest of the running delay, plus the delays of the phases to come. An error that scenario.nodes still
+// has for the node makes the share of that list at least `rejoin_ms`. A lasting error makes it exactly that.
+Millis PhaseFaults::time_to_join(const std::string& node, Phase phase, Millis now_ms, Millis rejoin_ms) const {
+  const auto found = last_.find({phase, node});
+  if (found == last_.end()) return 0;
+  const Triggered& last = found->second;
+  const std::span<const Phase> rest(std::ranges::find(membership::kCreateSteps, phase), membership::kCreateSteps.end());
+  const Millis running_ms = std::max<Millis>(last.due_ms + paused_ms_ - now_ms, 0);
+  const Millis running_of_node_ms = std::min(running_ms, last.node_delay_ms);
+
+  Millis time_ms = running_ms - running_of_node_ms;
+  for (const Phase later : rest.subspan(1)) time_ms += predict(later, node).delay_ms.value_or(0);
+
+  const auto entries = of_nodes_.find(node);
+  if (entries == of_nodes_.end()) return time_ms;
+  if (entries->second.lasting_error(rest) != Error::None) return time_ms + rejoin_ms;
+  const bool is_repeated = last.injection.effect.has_outcome();
+  const faults::Effect to_come = entries->second.predict(is_repeated ? rest : rest.subspan(1));
+  const Millis of_node_ms = running_of_node_ms + to_come.delay_ms.value_or(0);
+  return time_ms + (to_come.has_outcome() ? std::max(of_node_ms, rejoin_ms) : of_node_ms);
+}
+
+Error PhaseFaults::NodeEntries::lasting_error(std::span<const Phase> phases) const {
+  NodeEntries lasting = *this;
+  for (Entries* const list : {&lasting.own, &lasting.of_all}) std::erase_if(list->left, std::not_fn(is_lasting));
+  return lasting.predict(phases).status;
+}
+
+faults::Effect PhaseFaults::NodeEntries::predict(std::span<const Phase> phases) const {
+  NodeEntries copy = *this;
+  faults::Effect sum;
+  for (const Phase phase : phases) {
+    std::vector<Fault>& entries = copy.for_phase(phase).left;
+    const faults::Effect effect = faults::effect_of(entries, node_entries_at(phase));
+    faults::use_up(entries, node_entries_at(phase));
+    sum.delay_ms = sum.delay_ms.value_or(0) + effect.delay_ms.value_or(0);
+    if (!sum.has_outcome()) sum.status = status_of(effect);
+  }
+  return sum;
+}
+
+// ---- explaining ------------------------------------------------------------------------------------------------------
+
+Injection PhaseFaults::last_injection(Phase phase, const std::string& node) const {
+  const auto found = last_.find({phase, node});
+  return found == last_.end() ? Injection() : found->second.injection;
+}
+
+std::string PhaseFaults::hint_at_delays() const {
+  std::string hint;
+  if (has_stored_delay_) hint += " A fault delayed a phase. \"clusctl fault list\" shows the remaining faults.";
+  if (has_scenario_delay_)
+    hint += " The scenario has a delay_ms. To slow a call down without a timeout, use scenario.pace_ms.";
+  return hint;
+}
+
+void PhaseFaults::warn_of_unreached() const {
+  for (const auto& [key, entries] : unreached_)
+    for (const Fault& entry : entries)
+      log::warning(key + ": the entry for " +
+                   (entry.phase == 0 ? "all phases" : "phase " + phase_in_words(static_cast<Phase>(entry.phase))) +
+                   " had no effect: the call skipped its phase or its nodes, or another fault took precedence");
 }
 
 }  // namespace clus::setup

@@ -6,7 +6,7 @@
 #include "model/cluster/real_machines.hpp"
 #include "model/state/cluster.hpp"
 #include "setup/machine_link.hpp"
-#include "setup/scenario.hpp"
+#include "setup/phase_faults.hpp"
 
 namespace clus::setup {
 namespace {
@@ -33,9 +33,9 @@ Result<bool> is_clean_up_failed_by_fault(const Environment& environment, const s
   const auto host = model::find_host(environment.model(), node);
   if (!host) return host.error();
   if (!*host) return false;
-  auto stored = PhaseFaults::read(environment.model(), faults::kEvict, (*host)->cluster_id, environment.config.scenario.phases);
-  if (!stored) return stored.error();
-  return stored->meet(environment.model(), Phase::CleanupNode, node).has_outcome();
+  auto injected = PhaseFaults::read(environment.model(), faults::kEvict, (*host)->cluster_id, environment.config.scenario);
+  if (!injected) return injected.error();
+  return injected->trigger(environment.model(), Phase::CleanupNode, node).effect.has_outcome();
 }
 
 }  // namespace
@@ -57,8 +57,6 @@ Status free_if_cleaned(const Environment& environment, const std::vector<std::st
     const auto fails = is_clean_up_failed_by_fault(environment, node);
     if (!fails) return fails.error();
     if (*fails) continue;
-    ScenarioRun scenario(environment.config.scenario);
-    if (scenario.next(node, Phase::CleanupNode).status != Error::None) continue;
     if (environment.of_machines && machine_answer(environment.model(), node, Phase::CleanupNode) != Error::None) continue;
     if (const Status released = model::release_host(environment.model(), node); !released) return released;
   }

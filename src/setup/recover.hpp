@@ -1,6 +1,9 @@
 #pragma once
 // What a setup call left behind whose caller has died is ended by whoever meets it.
-#include "setup/call.hpp"
+#include <string>
+#include <vector>
+
+#include "setup/environment.hpp"
 
 namespace clus::setup {
 

@@ -38,11 +38,11 @@ Loaded load_text(std::string_view text) {
   return loaded;
 }
 
-std::string described(const std::vector<Fault>& faults) {
+std::string described(const std::vector<faults::Fault>& entries) {
   std::ostringstream text;
-  for (const Fault& fault : faults) {
-    text << '[' << fault.phase << " +" << fault.delay_ms << (fault.unreachable ? " unreachable " : " ")
-         << to_win32(fault.status) << (fault.once ? " once]" : " always]");
+  for (const faults::Fault& fault : entries) {
+    text << '[' << fault.phase << " +" << fault.delay_ms.value_or(0) << (fault.hangs ? " unreachable " : " ")
+         << to_win32(fault.status) << (fault.times == 1 ? " once]" : " always]");
   }
   return text.str();
 }

@@ -127,7 +127,7 @@ TEST_F(KeeperTest, a_majority_that_goes_at_once_takes_the_quorum_until_it_is_for
 
 TEST_F(KeeperTest, a_node_that_a_scenario_holds_back_joins_when_that_ends) {
   ASSERT_TRUE(setup::take_back(site(), id_));
-  config_.scenario.nodes["A"] = {{.unreachable = true}};
+  config_.scenario.nodes["A"] = {{.hangs = true}};
   ASSERT_EQ(form(), Error::None);
   EXPECT_EQ(keep(kLong_ms), kWithoutA);
   config_.scenario.nodes.clear();

@@ -179,7 +179,7 @@ TEST_F(Evict, who_is_no_member_is_not_found) {
 TEST_F(Evict, node_that_is_cleaned_later_is_free_by_then) {
   link_.script[{"N3", Phase::CleanupNode}] = {{Error::GenFailure, 0}};
   ASSERT_EQ(evict(3, "N3").status, Error::EvictWithoutCleanup);
-  config_.scenario.nodes["N3"] = {{405, 0, false, Error::GenFailure, false}};
+  config_.scenario.nodes["N3"] = {{.phase = 405, .status = Error::GenFailure}};
   ASSERT_TRUE(free_if_cleaned(environment(), {"N3"}));
   EXPECT_FALSE(is_free("N3")) << "it still cannot be cleaned";
   config_.scenario.nodes.clear();

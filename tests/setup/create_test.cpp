@@ -85,12 +85,12 @@ TEST_F(Create, a_node_that_answers_in_the_end_is_up) {
 }
 
 TEST_F(Create, a_late_node_is_joining_until_it_has_gone_the_rest_of_its_way) {
-  link_.script[{"N3", Phase::ValidateNetft}] = {{Error::None, 5'000}};
+  config_.scenario.nodes["N3"] = {{.phase = 102, .delay_ms = 5'000}, {.phase = 302, .delay_ms = 77}};
   const auto id = create("CL", {"N1", "N2", "N3"});
   ASSERT_TRUE(id);
   EXPECT_EQ(members(*id), "1 N1 Up, 2 N2 Up, 3 N3 Joining");
   EXPECT_TRUE(reported("end 102 N3 warning 1460"));
-  EXPECT_EQ(model::read_view(context_, *id)->next_due_ms, 1'000'000 + config_.timeouts.grace_ms + 77);
+  EXPECT_EQ(model::read_view(context_, *id)->next_due_ms, 1'000'000 + 5'000 + 77);
 }
 
 TEST_F(Create, waits_between_the_questions_longer_each_time_and_never_more_than_five_seconds) {

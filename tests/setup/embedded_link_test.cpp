@@ -17,7 +17,7 @@ class Embedded : public SetupTest {
     CreateRequest request;
     request.name = name;
     for (std::size_t i = 0; i < nodes; ++i) request.nodes.push_back(name + "-n" + std::to_string(i));
-    const auto link = make_embedded_link(environment());
+    const auto link = make_embedded_link();
     const auto began = std::chrono::steady_clock::now();
     const auto id = create_cluster(environment(), *link, request, {});
     EXPECT_EQ(id.error(), Error::None);
@@ -28,7 +28,7 @@ class Embedded : public SetupTest {
     CreateRequest request;
     request.name = "CL";
     request.nodes = std::move(nodes);
-    const auto link = make_embedded_link(environment());
+    const auto link = make_embedded_link();
     return create_cluster(environment(), *link, request, recorder()).error();
   }
 };
@@ -53,7 +53,7 @@ TEST_F(Embedded, a_create_in_one_commit_loses_its_name_to_one_that_comes_between
   CreateRequest request;
   request.name = "CL";
   request.nodes = {"N1"};
-  EXPECT_EQ(create_cluster(environment(), *make_embedded_link(environment()), request, {}).error(), Error::ClusterNameExists);
+  EXPECT_EQ(create_cluster(environment(), *make_embedded_link(), request, {}).error(), Error::ClusterNameExists);
   EXPECT_FALSE(everything().contains(model::keys::host("N1")));
 }
 
@@ -62,7 +62,7 @@ TEST_F(Embedded, a_thousand_slow_nodes_cost_the_time_of_one) {
   constexpr int kSteps = 8;
   config_.timeouts.create_ms = 60'000;
   config_.timeouts.grace_ms = 60'000;      // all are waited for
-  config_.scenario.nodes["*"] = {{0, kDelay, false, Error::None, false}};
+  config_.scenario.nodes["*"] = {{.delay_ms = kDelay}};
   const auto one = time_to_create("ONE", 1);
   const auto thousand = time_to_create("SLOW", 1'000);
   EXPECT_GE(one, milliseconds(5 * kDelay)) << "the delays are real";
@@ -73,7 +73,7 @@ TEST_F(Embedded, a_thousand_slow_nodes_cost_the_time_of_one) {
 
 TEST_F(Embedded, a_late_node_is_left_joining_for_as_long_as_it_still_needs) {
   config_.timeouts.grace_ms = 20;
-  config_.scenario.nodes["N3"] = {{102, 60'000, false, Error::None, false}};
+  config_.scenario.nodes["N3"] = {{.phase = 102, .delay_ms = 60'000}};
   ASSERT_EQ(status_of_create({"N1", "N2", "N3"}), Error::None);
   const auto id = model::find_cluster(context_, "CL");
   ASSERT_TRUE(id);
@@ -83,34 +83,34 @@ TEST_F(Embedded, a_late_node_is_left_joining_for_as_long_as_it_still_needs) {
 
 TEST_F(Embedded, a_late_node_that_will_fail_is_looked_at_again_after_the_rejoin_time) {
   config_.timeouts.grace_ms = 20;
-  config_.scenario.nodes["N3"] = {{102, 60'000, false, Error::None, false}, {105, 0, false, Error::AccessDenied, false}};
+  config_.scenario.nodes["N3"] = {{.phase = 102, .delay_ms = 60'000}, {.phase = 105, .status = Error::AccessDenied}};
   ASSERT_EQ(status_of_create({"N1", "N2", "N3"}), Error::None);
   EXPECT_EQ(model::read_view(context_, *model::find_cluster(context_, "CL"))->next_due_ms, clock_.now() + config_.timeouts.rejoin_ms);
 }
 
 TEST_F(Embedded, an_unreachable_node_is_tried_again_in_time) {
   config_.timeouts.retry_ms = 5;
-  config_.scenario.nodes["N3"] = {{0, 0, true, Error::None, false}};
+  config_.scenario.nodes["N3"] = {{.hangs = true}};
   ASSERT_EQ(status_of_create({"N1", "N2", "N3"}), Error::None);
   EXPECT_TRUE(reported("continue 100 N3 warning 5051"));
   EXPECT_TRUE(reported("end 100 N3 warning 5051"));
 }
 
 TEST_F(Embedded, a_refused_node_is_cleaned_although_its_fault_names_no_phase) {
-  config_.scenario.nodes["N3"] = {{0, 0, false, Error::AccessDenied, false}};
+  config_.scenario.nodes["N3"] = {{.status = Error::AccessDenied}};
   ASSERT_EQ(status_of_create({"N1", "N2", "N3"}), Error::AccessDenied);
   EXPECT_TRUE(reported("end 100 N3 fatal 5"));
   EXPECT_TRUE(reported("end 999 N3"));
 }
 
 TEST_F(Embedded, a_call_that_fails_leaves_no_node_taken) {
-  config_.scenario.nodes["*"] = {{105, 0, false, Error::GenFailure, false}};
+  config_.scenario.nodes["*"] = {{.phase = 105, .status = Error::GenFailure}};
   EXPECT_EQ(status_of_create({"N1", "N2"}), Error::GenFailure);
   EXPECT_TRUE(everything().empty());
 }
 
 TEST_F(Embedded, two_that_create_at_once_never_share_a_node) {
-  const auto other = make_embedded_link(environment());
+  const auto other = make_embedded_link();
   Error inner_status = Error::None;
   at_line_ = [&](const ProgressLine& line) {
     if (line.phase != Phase::ConfigureClusSvc || line.mark != Mark::Start || line.object != "N1") return;

@@ -63,8 +63,6 @@ class ScriptedLink final : public WaitingLink {
   Millis paused_ms = 0;
   void pause(Millis duration_ms) override { paused_ms += duration_ms; }
 
-  Millis left_behind(const std::string&, Phase) override { return 77; }
-
   membership::Event next() override {
     if (coming_.empty()) throw std::logic_error("the call waits for nothing");
     const auto first = std::min_element(coming_.begin(), coming_.end(), [](const auto& a, const auto& b) { return a.first < b.first; });

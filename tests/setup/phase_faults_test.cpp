@@ -394,7 +394,7 @@ TEST_F(FaultsOfPhases, a_slow_node_is_left_joining_for_the_time_that_its_faults_
   const Millis began_ms = clock_.now();
   ASSERT_EQ(play(kCreate), Error::None);
   EXPECT_EQ(nodes_of_cluster(), "ABc");
-  EXPECT_EQ(model::read_view(context_, id_)->next_due_ms, began_ms + 67'000 + link_.left_behind("C", Phase::NodeUp));
+  EXPECT_EQ(model::read_view(context_, id_)->next_due_ms, began_ms + 67'000);
 }
 
 TEST_F(FaultsOfPhases, an_evicted_node_stays_taken_while_its_clean_up_fails) {

@@ -14,7 +14,6 @@ class LinkWithHook final : public WaitingLink {
 
   void ask(const Question& question) override { inner_.ask(question); }
   void arm(const membership::Event& event, Millis delay_ms) override { inner_.arm(event, delay_ms); }
-  Millis left_behind(const std::string& node, Phase step) override { return inner_.left_behind(node, step); }
   bool answers_at_once(const std::vector<std::string>&) const override { return true; }
   membership::Event next() override {
     hook_();

@@ -1,20 +1,21 @@
 #include "setup/scenario.hpp"
 
-#include <gtest/gtest.h>
-
 #include <vector>
+
+#include "fixture.hpp"
+#include "setup/phase_faults.hpp"
 
 namespace clus::setup {
 namespace {
 
-using config::Fault;
+using faults::Fault;
 
 constexpr std::uint32_t kCleanup = 405;
 
-Fault always(std::uint32_t phase, Error status, Millis delay_ms = 0) { return {phase, delay_ms, false, status, false}; }
-Fault once(std::uint32_t phase, Error status) { return {phase, 0, false, status, true}; }
-Fault silent(std::uint32_t phase = 0) { return {phase, 0, true, Error::None, false}; }
-Fault slow(Millis delay_ms, std::uint32_t phase = 0) { return {phase, delay_ms, false, Error::None, false}; }
+Fault always(std::uint32_t phase, Error status, Millis delay_ms = 0) { return {.phase = phase, .delay_ms = delay_ms, .status = status}; }
+Fault once(std::uint32_t phase, Error status, Millis delay_ms = 0) { return {.phase = phase, .times = 1, .delay_ms = delay_ms, .status = status}; }
+Fault silent(std::uint32_t phase = 0) { return {.phase = phase, .hangs = true}; }
+Fault slow(Millis delay_ms, std::uint32_t phase = 0) { return {.phase = phase, .delay_ms = delay_ms}; }
 
 struct Row {
   const char* name;
@@ -59,22 +60,8 @@ const Row kRows[] = {
     {"clean_up_is_one_step_after_a_failure_too", {always(kCleanup, Error::GenFailure)}, {}, {Phase::FailureCleanup}, Error::GenFailure, 0},
     {"behind_a_status_without_phase_the_next_fault_is_looked_at", {always(0, Error::AccessDenied), always(kCleanup, Error::GenFailure)}, {},
      {Phase::CleanupNode}, Error::GenFailure, 0},
+    {"nothing_holds_in_the_eviction_itself", {slow(30), silent()}, {always(0, Error::AccessDenied)}, {Phase::EvictNode}, Error::None, 0},
 };
-
-class ScenarioStep : public testing::TestWithParam<Row> {};
-
-TEST_P(ScenarioStep, behaves) {
-  config::Scenario scenario;
-  if (!GetParam().own.empty()) scenario.nodes["N1"] = GetParam().own;
-  if (!GetParam().everybodys.empty()) scenario.nodes["*"] = GetParam().everybodys;
-  ScenarioRun run(scenario);
-  Behaviour last;
-  for (const Phase step : GetParam().steps) last = run.next("n1.example.org", step);
-  EXPECT_EQ(to_win32(last.status), to_win32(GetParam().status));
-  EXPECT_EQ(last.delay_ms, GetParam().delay_ms);
-}
-
-INSTANTIATE_TEST_SUITE_P(rows, ScenarioStep, testing::ValuesIn(kRows), [](const auto& row) { return row.param.name; });
 
 config::Scenario scenario_of(std::vector<Fault> own, std::vector<Fault> everybodys = {}) {
   config::Scenario scenario;
@@ -83,46 +70,92 @@ config::Scenario scenario_of(std::vector<Fault> own, std::vector<Fault> everybod
   return scenario;
 }
 
-TEST(Scenario, everybodys_fault_happens_once_to_each) {
-  const auto scenario = scenario_of({}, {once(100, Error::AccessDenied)});
-  ScenarioRun run(scenario);
+class Scenario : public test::SetupTest {
+ protected:
+  static constexpr Millis kRejoin_ms = 5'000;
+
+  PhaseFaults engine_for(std::vector<Fault> own, std::vector<Fault> everybodys = {}) {
+    config_.scenario = scenario_of(std::move(own), std::move(everybodys));
+    return {faults::kCreate, config_.scenario};
+  }
+
+  Error status_in(PhaseFaults& engine, Phase phase, const std::string& node = "N1") {
+    return engine.trigger(context_, phase, node).effect.status;
+  }
+
+  // Of N1, if a create leaves it behind in this phase, 10 ms after it began.
+  Millis time_to_join_from(Phase phase, std::vector<Fault> own) {
+    PhaseFaults engine = engine_for(std::move(own));
+    (void)status_in(engine, phase);
+    return engine.time_to_join("N1", phase, clock_.now() + 10, kRejoin_ms);
+  }
+};
+
+class ScenarioStep : public Scenario, public testing::WithParamInterface<Row> {};
+
+TEST_P(ScenarioStep, behaves) {
+  PhaseFaults engine = engine_for(GetParam().own, GetParam().everybodys);
+  Injection last;
+  for (const Phase step : GetParam().steps) last = engine.trigger(context_, step, "n1.example.org");
+  EXPECT_EQ(to_win32(last.effect.status), to_win32(GetParam().status));
+  EXPECT_EQ(last.effect.is_injected(), GetParam().status != Error::None);
+  EXPECT_EQ(last.delay_ms(), GetParam().delay_ms);
+}
+
+INSTANTIATE_TEST_SUITE_P(rows, ScenarioStep, testing::ValuesIn(kRows), [](const auto& row) { return row.param.name; });
+
+TEST_F(Scenario, everybodys_fault_happens_once_to_each) {
+  PhaseFaults engine = engine_for({}, {once(100, Error::AccessDenied)});
   for (const char* node : {"N1", "N2"}) {
-    EXPECT_EQ(run.next(node, Phase::ValidateNodeState).status, Error::AccessDenied) << node;
-    EXPECT_EQ(run.next(node, Phase::ValidateNodeState).status, Error::None) << node;
+    EXPECT_EQ(status_in(engine, Phase::ValidateNodeState, node), Error::AccessDenied) << node;
+    EXPECT_EQ(status_in(engine, Phase::ValidateNodeState, node), Error::None) << node;
   }
 }
 
-TEST(Scenario, each_run_begins_anew) {
-  const auto scenario = scenario_of({once(100, Error::AccessDenied)});
-  for (int i = 0; i < 2; ++i) EXPECT_EQ(ScenarioRun(scenario).next("N1", Phase::ValidateNodeState).status, Error::AccessDenied);
+TEST_F(Scenario, each_call_begins_anew) {
+  config_.scenario = scenario_of({once(100, Error::AccessDenied)});
+  for (int i = 0; i < 2; ++i) EXPECT_EQ(create("CL", {"N1"}).error(), Error::AccessDenied);
 }
 
-TEST(Scenario, fault_of_another_node_does_not_hold) {
-  const auto scenario = scenario_of({always(0, Error::AccessDenied)});
-  EXPECT_EQ(ScenarioRun(scenario).next("N11", Phase::ValidateNodeState).status, Error::None);
+TEST_F(Scenario, fault_of_another_node_does_not_hold) {
+  PhaseFaults engine = engine_for({always(0, Error::AccessDenied)});
+  EXPECT_EQ(status_in(engine, Phase::ValidateNodeState, "N11"), Error::None);
 }
 
-TEST(RestOfTheWay, is_the_sum_of_the_delays_from_the_step_on) {
-  const auto scenario = scenario_of({slow(1'000, 100), slow(20, 104), slow(3, 302)});
-  const ScenarioRun run(scenario);
-  EXPECT_EQ(run.rest_of_the_way("N1", Phase::ValidateNodeState).delay_ms, 1'023);
-  EXPECT_EQ(run.rest_of_the_way("N1", Phase::ConfigureClusSvc).delay_ms, 23);
-  EXPECT_EQ(run.rest_of_the_way("N1", Phase::NodeUp).delay_ms, 3);
+TEST_F(Scenario, everybodys_fault_does_not_hold_for_the_cluster) {
+  PhaseFaults engine = engine_for({}, {always(0, Error::AccessDenied)});
+  EXPECT_EQ(status_in(engine, Phase::FormingCluster, ""), Error::None);
 }
 
-TEST(RestOfTheWay, ends_where_a_fault_waits) {
-  const auto scenario = scenario_of({slow(20, 104), always(105, Error::AccessDenied, 5), slow(3, 302)});
-  const auto rest = ScenarioRun(scenario).rest_of_the_way("N1", Phase::ValidateNodeState);
-  EXPECT_EQ(rest.status, Error::AccessDenied);
-  EXPECT_EQ(rest.delay_ms, 25);
+TEST_F(Scenario, time_to_join_is_the_rest_of_the_running_delay_and_all_later_ones) {
+  const std::vector<Fault> entries{slow(1'000, 100), slow(20, 104), slow(30, 302)};
+  EXPECT_EQ(time_to_join_from(Phase::ValidateNodeState, entries), 1'040);
+  EXPECT_EQ(time_to_join_from(Phase::ConfigureClusSvc, entries), 40);
+  EXPECT_EQ(time_to_join_from(Phase::NodeUp, entries), 20);
 }
 
-TEST(RestOfTheWay, uses_nothing_up) {
-  const auto scenario = scenario_of({once(105, Error::AccessDenied)});
-  ScenarioRun run(scenario);
-  for (int i = 0; i < 2; ++i) EXPECT_EQ(run.rest_of_the_way("N1", Phase::ValidateNodeState).status, Error::AccessDenied);
-  EXPECT_EQ(run.next("N1", Phase::StartingClusSvc).status, Error::AccessDenied);
-  EXPECT_EQ(run.rest_of_the_way("N1", Phase::ValidateNodeState).status, Error::None) << "what the call has used up is over";
+TEST_F(Scenario, time_to_join_includes_a_delay_that_is_consumed) {
+  EXPECT_EQ(time_to_join_from(Phase::StartingClusSvc, {once(105, Error::None, 600'000)}), 599'990);
+  EXPECT_EQ(time_to_join_from(Phase::StartingClusSvc, {once(105, Error::None, 600'000), once(302, Error::GenFailure)}), 599'990);
+}
+
+TEST_F(Scenario, time_to_join_includes_the_delay_of_a_phase_that_is_repeated) {
+  EXPECT_EQ(time_to_join_from(Phase::StartingClusSvc, {once(105, Error::NodeUnreachable), slow(600'000, 105)}), 600'000);
+}
+
+TEST_F(Scenario, time_to_join_is_that_of_a_rejoin_where_a_lasting_error_waits) {
+  EXPECT_EQ(time_to_join_from(Phase::ConfigureClusSvc, {slow(20, 104), always(105, Error::AccessDenied, 5), slow(3, 302)}), kRejoin_ms);
+}
+
+TEST_F(Scenario, time_to_join_is_at_least_that_of_a_rejoin_where_a_single_error_waits) {
+  EXPECT_EQ(time_to_join_from(Phase::ConfigureClusSvc, {slow(20, 104), once(105, Error::AccessDenied)}), kRejoin_ms);
+}
+
+TEST_F(Scenario, time_to_join_is_extended_by_a_pause_and_consumes_nothing) {
+  PhaseFaults engine = engine_for({slow(100, 100), once(105, Error::None, 7)});
+  (void)status_in(engine, Phase::ValidateNodeState);
+  engine.postpone(1'000);
+  for (int i = 0; i < 2; ++i) EXPECT_EQ(engine.time_to_join("N1", Phase::ValidateNodeState, clock_.now() + 1'000, kRejoin_ms), 107);
 }
 
 struct RejoinRow {

@@ -58,8 +58,6 @@ class Caller::Link final : public setup::NodeLink {
 
   void arm(const membership::Event& event, Millis delay_ms) override { deliver(event, delay_ms); }
 
-  Millis left_behind(const std::string&, Phase) override { return caller_.world_.random.between(1, 800); }
-
  private:
   static constexpr Millis kLinkLimit = 120;
 

@@ -1,0 +1,38 @@
+#pragma once
+// Spreads scenario.pace_ms over the percentages of one setup call, which owns this. A pause postpones the timers of the
+// link and the delays of the faults, so it causes no timeout.
+#include <cstdint>
+
+#include "setup/node_link.hpp"
+#include "setup/phase_faults.hpp"
+
+namespace clus::setup {
+
+// The callback learns so often that a phase continues.
+inline constexpr Millis kProgressInterval_ms = 1'000;
+
+class Pacer {
+ public:
+  Pacer(Millis pace_ms, NodeLink& link, PhaseFaults& faults) : pace_ms_(pace_ms), link_(link), faults_(faults) {}
+
+  // Pauses for the time between the last percentage and this one. Calls `report_progress` after each interval.
+  template <class ReportProgress>
+  void advance_to(std::uint32_t percent, const ReportProgress& report_progress) {
+    Millis left_ms = pace_ms_ * percent / 100 - pace_ms_ * percent_ / 100;
+    percent_ = percent;
+    faults_.postpone(left_ms);
+    for (; left_ms > kProgressInterval_ms; left_ms -= kProgressInterval_ms) {
+      link_.pause(kProgressInterval_ms);
+      report_progress();
+    }
+    if (left_ms > 0) link_.pause(left_ms);
+  }
+
+ private:
+  const Millis pace_ms_;
+  NodeLink& link_;
+  PhaseFaults& faults_;
+  std::uint32_t percent_ = 0;
+};
+
+}  // namespace clus::setup
