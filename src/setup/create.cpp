@@ -4,16 +4,13 @@
 #include <utility>
 
 #include "base/cause.hpp"
-#include "base/error_names.hpp"
 #include "base/log.hpp"
-#include "base/text.hpp"
 #include "model/cluster/members.hpp"
-#include "model/cluster/real_machines.hpp"
 #include "model/keys.hpp"
 #include "model/state/computers/directory.hpp"
+#include "setup/core_resources.hpp"
 #include "setup/embedded_link.hpp"
-#include "setup/recover.hpp"
-#include "setup/scenario.hpp"
+#include "setup/prepare.hpp"
 #include "setup/scenario_names.hpp"
 #include "store/memory/memory_owners.hpp"
 
@@ -52,23 +49,6 @@ membership::FormRequest form_request(const model::Plan& plan, const config::Conf
   return request;
 }
 
-// A scenario may name the addresses of a create as a released version did.
-faults::Simulation with_present_names(faults::Simulation simulation, const model::Plan& plan) {
-  const std::vector<faults::Fault> scenario = simulation.scenario;
-  const auto is_named = [&](const std::string& name) {
-    return std::any_of(scenario.begin(), scenario.end(), [&](const auto& fault) { return same_folded(fault.name, name); });
-  };
-  for (std::size_t i = 0; i < plan.addresses.size() && !scenario.empty(); ++i) {
-    const std::string name = model::address_resource_name(plan, i);
-    const auto formers = model::former_address_resource_names(plan, i);
-    const auto former = std::find_if(formers.begin(), formers.end(), is_named);
-    if (is_named(name) || former == formers.end()) continue;
-    for (const faults::Fault& fault : scenario)
-      if (same_folded(fault.name, *former)) simulation.scenario.emplace_back(fault).name = name;
-  }
-  return simulation;
-}
-
 }  // namespace
 
 CreateCall::CreateCall(const Environment& environment, NodeLink& link, model::Plan plan, Progress progress, PhaseFaults injected,
@@ -85,6 +65,7 @@ const model::Defect* CreateCall::refusal_at(Phase phase, membership::NodeIndex o
   return found == refusals_.end() ? nullptr : &found->second;
 }
 
+// Condemn and Undo are the rollback, and Condemn is needed only after Complete. model/cluster/attempt.hpp says what each writes.
 Committed CreateCall::commit(const membership::Commit& commit) {
   const auto model = environment_.model();
   switch (commit.change) {
@@ -113,49 +94,9 @@ std::optional<Error> CreateCall::known_answer(const membership::AskNode& ask) co
   return Error::NodeAlreadyMember;
 }
 
-// The last commit starts the core resources, so the faults of their phases are met before it. The name stands for the group:
-// it comes online last.
-Result<std::vector<faults::Fault>> CreateCall::meet_faults_of_resources() {
-  std::vector<faults::Fault> of_starts;
-  if (plan_.is_real) return of_starts;   // no fault makes a runner fail: it only ends the phase
-  const bool has_name = plan_.name_resource != model::NameResource::None;
-  for (const auto& [phase, address, steps] : membership::closing_phases(static_cast<std::uint32_t>(plan_.addresses.size()), has_name)) {
-    const bool is_of_resource = membership::is_phase_of_resource(phase), is_of_address = address != membership::kNoNode;
-    if (!is_of_resource && faults_.predict(phase).has_outcome()) break;   // the call will not get further
-    if (!is_of_resource || (!is_of_address && !has_name)) continue;
-    const std::string& id = is_of_address ? plan_.address_ids[address] : plan_.name_resource_id;
-    const faults::Effect met = faults_.trigger_ahead(environment_.model(), phase).effect;
-    if (met.status == Error::None) continue;
-    if (!met.is_injected()) return met.status;
-    if (met.prevents_creation) omitted_[is_of_address ? address : plan_.addresses.size()] = met.status;
-    else of_starts.push_back({.number = met.fault, .id = id, .step = faults::Step::Start, .status = met.status});
-  }
-  return of_starts;
-}
-
-// A single name cannot exist without an address.
-void CreateCall::omit_resources() {
-  if (omitted_.empty()) return;
-  const std::size_t name = plan_.addresses.size();
-  for (std::size_t i = 0; i < name; ++i) plan_.addresses[i].is_omitted = omitted_.contains(i);
-  if (std::ranges::all_of(plan_.addresses, &model::Address::is_omitted)) omitted_.emplace(name, omitted_.begin()->second);
-  if (!omitted_.contains(name)) return;
-  plan_.name_resource = model::NameResource::None;
-  plan_.declines_name = true;
-}
-
 Committed CreateCall::complete(const membership::Commit& commit) {
-  const auto first_faults = meet_faults_of_resources();
-  if (!first_faults) return {commit.change, first_faults.error()};
-  omit_resources();
-  const faults::Simulation simulation = with_present_names(simulation_of(environment_.config), plan_);
-  model::Context context = environment_.model();
-  context.simulation = &simulation;
-  auto statuses = model::complete(context, plan_, planned(commit), *first_faults);
+  auto statuses = complete_with_core_resources(environment_, faults_, plan_, planned(commit));
   if (!statuses) return {commit.change, statuses.error()};
-  if (plan_.is_real) statuses->clear();   // the runners report them
-  for (const auto& [at, status] : omitted_)
-    statuses->insert(statuses->begin() + static_cast<std::ptrdiff_t>(std::min(at, statuses->size())), status);
   return {commit.change, Error::None, std::move(*statuses)};
 }
 
@@ -230,8 +171,8 @@ Status carry_out(CreateCall& call, WaitingLink& link, model::Attempt& attempt) {
 }
 
 // Returns whether the call neither reports, waits nor is known to fail, and fits into one commit.
-bool can_create_at_once(const Environment& environment, const WaitingLink& link, const model::Plan& plan, const Progress& progress,
-                        const Findings& findings) {
+bool can_create_at_once(const Environment& environment, const WaitingLink& link, const Prepared& prepared, const Progress& progress) {
+  const auto& [plan, findings] = prepared;
   const config::Scenario& scenario = environment.config.scenario;
   const bool waits = plan.is_real || scenario.pace_ms != 0 || scenario.has_setup_faults() || !link.answers_at_once(plan.nodes);
   const bool fails = !environment.is_administrator || !findings.refusals.empty();
@@ -259,57 +200,43 @@ std::optional<Status> create_at_once(const Environment& environment, const model
   return made;
 }
 
-// Returns whether the cluster is to be real. IncompatibleVersions: it would be, and the site is not ready for that.
-Result<bool> decide_real(const Environment& environment, const model::Plan& plan) {
-  if (!environment.of_machines || environment.config.clusnode.simulates_resources) return false;
-  const auto is_real = model::any_has_runner(environment.model(), plan.nodes);
-  if (!is_real || !*is_real) return is_real;
-  if (const Status ready = model::check_daemons(environment.model()); !ready) return ready.error();
-  return true;
+Status create_in_steps(Environment environment, WaitingLink& link, Prepared prepared, const Progress& progress, model::Attempt& attempt) {
+  environment.is_real = prepared.plan.is_real;
+  auto injected = PhaseFaults::read(environment.model(), faults::kCreate, prepared.plan.name, environment.config.scenario);
+  if (!injected) return injected.error();
+  CreateCall call(environment, link, std::move(prepared.plan), progress, std::move(*injected), prepared.findings);
+  return carry_out(call, link, attempt);
 }
 
-Status create_in_steps(Environment environment, WaitingLink& link, model::Plan plan, const Progress& progress,
-                       const Findings& findings, model::Attempt& attempt) {
-  environment.is_real = plan.is_real;
-  auto injected = PhaseFaults::read(environment.model(), faults::kCreate, plan.name, environment.config.scenario);
-  if (!injected) return injected.error();
-  CreateCall call(environment, link, std::move(plan), progress, std::move(*injected), findings);
-  return carry_out(call, link, attempt);
+// Returns the id of the cluster.
+Result<std::string> create_prepared(const Environment& environment, WaitingLink& link, Prepared prepared, const Progress& progress) {
+  model::Attempt attempt;
+  try {
+    std::optional<Status> made;
+    if (can_create_at_once(environment, link, prepared, progress)) made = create_at_once(environment, prepared.plan, attempt);
+    if (!made.has_value()) made = create_in_steps(environment, link, std::move(prepared), progress, attempt);
+    if (made->error() != Error::None) return made->error();
+  } catch (...) {   // memory was short, perhaps after the last commit: nobody will be told of this cluster
+    (void)model::undo_create(environment.model(), attempt.id, attempt.cluster_id);
+    throw;
+  }
+  return std::move(attempt.cluster_id);
 }
 
 }  // namespace
 
 Result<std::string> create_cluster(const Environment& environment, WaitingLink& link, const CreateRequest& request,
                                    const Progress& progress) {
-  const StrictMode strict = environment.config.strict_mode();
-  auto plan = validate(request, strict, environment.config.cloud);
-  if (!plan) return plan.error();
-  if (const auto violation = violation_of_access_point(request)) strict.warn(*violation);
-  const auto is_real = decide_real(environment, *plan);
-  if (!is_real) return is_real.error();
-  plan->is_real = *is_real;
-  if (const Status recovered = recover(environment); !recovered) return recovered.error();
-  if (const Status freed = free_if_cleaned(environment, plan->nodes); !freed) return freed.error();
-  const Result<Findings> findings =
-      environment.of_machines ? Findings() : plan_with_computers(environment.model(), environment.config, request, *plan);
-  if (!findings) return findings.error();
-  plan->is_refused = std::ranges::any_of(findings->refusals, [](const auto& each) { return each.first.first == Phase::CreateIPAddressResources; });
-  const std::string created = "cluster " + plan->name + " was created with " + std::to_string(plan->nodes.size()) + " nodes";
-  model::Attempt attempt;
-  try {
-    const auto at_once =
-        can_create_at_once(environment, link, *plan, progress, *findings) ? create_at_once(environment, *plan, attempt) : std::nullopt;
-    const Status made = at_once ? *at_once : create_in_steps(environment, link, std::move(*plan), progress, *findings, attempt);
-    if (!made) {
-      note_nodes_asked_for(environment.config.scenario, environment.store, request.nodes);
-      return made.error();
-    }
-  } catch (...) {   // memory was short, perhaps after the last commit: nobody will be told of this cluster
-    (void)model::undo_create(environment.model(), attempt.id, attempt.cluster_id);
-    throw;
-  }
-  log::info(created);
-  return std::move(attempt.cluster_id);
+  auto prepared = prepare(environment, request);
+  if (!prepared) return prepared.error();
+  // Made now, because nothing may throw once the cluster exists.
+  const std::string success = "cluster " + prepared->plan.name + " was created with " + std::to_string(request.nodes.size()) + " nodes";
+
+  auto cluster_id = create_prepared(environment, link, std::move(*prepared), progress);
+
+  if (cluster_id) log::info(success);
+  else note_nodes_asked_for(environment.config.scenario, environment.store, request.nodes);
+  return cluster_id;
 }
 
 Status take_back(const Environment& environment, const std::string& cluster_id) {

@@ -1,5 +1,6 @@
 #pragma once
-// CreateCluster: a plan, the form machine, and its commits.
+// CreateCluster. prepare.hpp checks the request and makes a plan. CreateCall then runs the state machine of
+// membership/form.hpp, which decides when there is quorum and when to roll back, and makes the commits that it asks for.
 #include "membership/form.hpp"
 #include "model/cluster/attempt.hpp"
 #include "setup/call.hpp"
@@ -10,7 +11,7 @@ namespace clus::setup {
 
 class CreateCall final : public Call {
  public:
-  // `plan` comes from validate(); its ids are chosen here.
+  // `plan` comes from prepare(); its ids are chosen here.
   CreateCall(const Environment& environment, NodeLink& link, model::Plan plan, Progress progress, PhaseFaults injected = {},
              const Findings& findings = {});
 
@@ -33,18 +34,15 @@ class CreateCall final : public Call {
   std::string why(Error status) const;     // the call fails; empty: a lower layer knows
   const model::Defect* refusal_at(Phase phase, membership::NodeIndex object) const;
   membership::Committed complete(const membership::Commit& commit);
-  Result<std::vector<faults::Fault>> meet_faults_of_resources();
-  void omit_resources();
   std::vector<model::PlannedMember> planned(const membership::Commit& commit) const;
 
   model::Plan plan_;
   Refusals refusals_;
   std::set<std::size_t> taken_;       // nodes that could not be reserved
-  std::map<std::size_t, Error> omitted_;   // resources that are not created: each address by its position, then the name
   membership::Form machine_;
 };
 
-// The whole call on the caller's thread; returns the id of the cluster. A small one that neither reports, waits nor has a stored
+// The whole call on the caller's thread; returns the id of the cluster. A small one that neither reports, waits nor has a
 // fault is one commit. That of a real cluster returns when its addresses and its name are online or have failed.
 Result<std::string> create_cluster(const Environment& environment, WaitingLink& link, const CreateRequest& request,
                                    const Progress& progress);

@@ -4,7 +4,6 @@
 
 #include "base/cause.hpp"
 #include "base/ip_address.hpp"
-#include "base/log.hpp"
 #include "base/text.hpp"
 #include "model/names.hpp"
 
@@ -57,10 +56,13 @@ Error check_management(const CreateRequest& request, const StrictMode& strict) {
   if (request.management_resource > kLastManagementResource)
     return refuse(Error::InvalidParameter, "managementPointResType",
                   std::to_string(request.management_resource) + " is not a CLUSTER_MGMT_POINT_RESTYPE; set it to 0 for the automatic choice");
-  const auto violation = violation_of_access_point(request);
-  if (!violation) return Error::None;
-  if (strict.selects(violation->leniency)) return refuse(violation->error, "managementPointType", violation->cause());
-  log::warning("CREATE_CLUSTER_CONFIG.managementPointType: NONE takes no addresses, so the cluster is created as with CNO");
+  if (request.management_point != kManagementPointNone || request.addresses.empty()) return Error::None;
+  const Violation violation{Leniency{"addresses-without-access-point"}, Error::InvalidParameter, "CreateCluster",
+                            "The management point NONE (0) takes no addresses, but cIpEntries is " + std::to_string(request.addresses.size()) + ".",
+                            "Set managementPointType to CLUSTER_MGMT_POINT_TYPE_CNO, or in a workgroup to CLUSTER_MGMT_POINT_TYPE_DNS_ONLY.",
+                            WarningKind::Advisory};
+  if (strict.selects(violation.leniency)) return refuse(violation.error, "managementPointType", violation.cause());
+  strict.warn(violation);
   return Error::None;
 }
 
@@ -84,14 +86,6 @@ Error refuse(Error error, const std::string& member, const std::string& reason) 
   return cause::tell(error, "CREATE_CLUSTER_CONFIG." + member + ": " + reason);
 }
 
-std::optional<Violation> violation_of_access_point(const CreateRequest& request) {
-  if (request.management_point != kManagementPointNone || request.addresses.empty()) return std::nullopt;
-  return Violation{Leniency{"addresses-without-access-point"}, Error::InvalidParameter, "CreateCluster",
-                   "The management point NONE (0) takes no addresses, but cIpEntries is " + std::to_string(request.addresses.size()) + ".",
-                   "Set managementPointType to CLUSTER_MGMT_POINT_TYPE_CNO, or in a workgroup to CLUSTER_MGMT_POINT_TYPE_DNS_ONLY.",
-                   WarningKind::Advisory};
-}
-
 std::optional<WrongNode> find_wrong_node(const std::vector<std::string>& nodes, const std::string& cluster) {
   std::set<std::string> seen;
   for (std::size_t i = 0; i < nodes.size(); ++i) {
@@ -104,8 +98,12 @@ std::optional<WrongNode> find_wrong_node(const std::vector<std::string>& nodes, 
 }
 
 Error check_node_count(std::size_t nodes, const StrictMode& strict) {
-  const std::size_t most = strict.selects(Leniency{"too-many-nodes"}) ? kMaxSupportedNodes : kMaxNodes;
-  return nodes <= most ? Error::None : refuse(Error::TooManyNodes, "cNodes", "more than " + std::to_string(most) + " nodes; name fewer");
+  if (nodes <= kMaxSupportedNodes) return Error::None;
+  const Violation violation{Leniency{"too-many-nodes"}, Error::TooManyNodes, "CreateCluster", "It names " + std::to_string(nodes) + " nodes.", "Use at most 64."};
+  const std::size_t most = strict.selects(violation.leniency) ? kMaxSupportedNodes : kMaxNodes;
+  if (nodes > most) return refuse(violation.error, "cNodes", "more than " + std::to_string(most) + " nodes; name fewer");
+  strict.warn(violation);
+  return Error::None;
 }
 
 Result<model::Address> parse_address(const IpEntry& entry, std::string& reason) {

@@ -1,5 +1,6 @@
 #pragma once
 // What a CreateCluster may ask for: the rules behind CREATE_CLUSTER_CONFIG, once its members have been read.
+// Where only strict mode refuses, the same rule also gives the warning.
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -42,7 +43,7 @@ inline constexpr std::size_t kMaxSupportedNodes = 64;   // of a real cluster; mo
 // What is wrong with a member of CREATE_CLUSTER_CONFIG goes to the log, and the error back to the caller.
 Error refuse(Error error, const std::string& member, const std::string& reason);
 
-// TooManyNodes. Asked before their names are read.
+// TooManyNodes, or a warning where only strict mode refuses so many. Asked before their names are read.
 Error check_node_count(std::size_t nodes, const StrictMode& strict);
 
 // Returns the first name that is invalid, repeated, or that of the cluster. Validation asks this, too.
@@ -51,9 +52,6 @@ struct WrongNode {
   std::string reason;
 };
 std::optional<WrongNode> find_wrong_node(const std::vector<std::string>& nodes, const std::string& cluster = {});
-
-// Judges addresses together with the management point NONE, which contradict each other.
-std::optional<Violation> violation_of_access_point(const CreateRequest& request);
 
 // The plan without ids, or InvalidParameter, InvalidName; the log says which member and why.
 Result<model::Plan> validate(const CreateRequest& request, const StrictMode& strict, config::Cloud cloud = config::Cloud::None);

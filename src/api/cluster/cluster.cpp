@@ -46,9 +46,6 @@ Result<void*> create(const CREATE_CLUSTER_CONFIG* config, Naming naming, const s
   if (!engine) return engine.error();
   auto request = read_config(config, (*engine)->config().strict_mode());
   if (!request) return request.error();
-  if (request->nodes.size() > setup::kMaxSupportedNodes)
-    (*engine)->config().strict_mode().warn(
-        {Leniency{"too-many-nodes"}, Error::TooManyNodes, "CreateCluster", "It names " + std::to_string(request->nodes.size()) + " nodes.", "Use at most 64."});
   advise_of_ignored_members((*engine)->config().strict_mode(), *config, naming == Naming::None);
   for (std::string& node : request->nodes) node = (*engine)->node_name(node);
   if (naming == Naming::None) request = without_name(std::move(*request));

@@ -312,7 +312,7 @@ TEST_F(CreateConfig, cleared_and_with_addresses_has_them_and_a_name) {
   const Cluster cluster = create(request);
   ASSERT_NE(cluster, nullptr) << GetLastError();
   EXPECT_EQ(listed(cluster, CLUSTER_ENUM_RESOURCE), (std::vector<std::string>{"Cluster IP Address", "Cluster Name"}));
-  EXPECT_NE(log_text().find("WARNING CREATE_CLUSTER_CONFIG.managementPointType: NONE takes no addresses"), std::string::npos) << log_text();
+  EXPECT_NE(log_text().find("The management point NONE (0) takes no addresses"), std::string::npos) << log_text();
 }
 
 TEST_F(CreateConfig, addresses_without_a_management_point_are_refused_in_strict_mode) {

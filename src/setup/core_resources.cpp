@@ -1,0 +1,90 @@
+#include "setup/core_resources.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "base/text.hpp"
+#include "membership/form.hpp"
+#include "setup/scenario.hpp"
+
+namespace clus::setup {
+namespace {
+
+struct CoreFaults {
+  std::vector<faults::Fault> of_starts;  // for the first start only
+  std::map<std::size_t, Error> omitted;  // resources that are not created: each address by its position, then the name
+};
+
+// A fault of ClusterGroupOnline fails the name, which comes online last.
+Result<CoreFaults> trigger_core_faults(model::Context context, PhaseFaults& injected, const model::Plan& plan) {
+  CoreFaults core;
+  const bool has_name = plan.name_resource != model::NameResource::None;
+  for (const auto& [phase, address, steps] :
+       membership::closing_phases(static_cast<std::uint32_t>(plan.addresses.size()), has_name)) {
+    const bool is_of_resource = membership::is_phase_of_resource(phase), is_of_address = address != membership::kNoNode;
+    if (!is_of_resource && injected.predict(phase).has_outcome()) break;  // the call will not get further
+    if (!is_of_resource || (!is_of_address && !has_name)) continue;
+    const std::string& id = is_of_address ? plan.address_ids[address] : plan.name_resource_id;
+    const faults::Effect effect = injected.trigger_ahead(context, phase).effect;
+    if (effect.status == Error::None) continue;
+    if (!effect.is_injected()) return effect.status;  // the store has failed
+    if (effect.prevents_creation)
+      core.omitted[is_of_address ? address : plan.addresses.size()] = effect.status;
+    else
+      core.of_starts.push_back(
+          {.number = effect.fault, .id = id, .step = faults::Step::Start, .status = effect.status});
+  }
+  return core;
+}
+
+// A single name cannot exist without an address, so it is omitted with the last one.
+void omit_resources(model::Plan& plan, std::map<std::size_t, Error>& omitted) {
+  if (omitted.empty()) return;
+  const std::size_t name = plan.addresses.size();
+  for (std::size_t i = 0; i < name; ++i) plan.addresses[i].is_omitted = omitted.contains(i);
+  if (std::ranges::all_of(plan.addresses, &model::Address::is_omitted)) omitted.emplace(name, omitted.begin()->second);
+  if (!omitted.contains(name)) return;
+  plan.name_resource = model::NameResource::None;
+  plan.declines_name = true;
+}
+
+// A scenario may name the addresses of a create as a released version did.
+faults::Simulation with_present_names(faults::Simulation simulation, const model::Plan& plan) {
+  const std::vector<faults::Fault> scenario = simulation.scenario;
+  const auto is_named = [&](const std::string& name) {
+    return std::any_of(scenario.begin(), scenario.end(),
+                       [&](const auto& fault) { return same_folded(fault.name, name); });
+  };
+  for (std::size_t i = 0; i < plan.addresses.size() && !scenario.empty(); ++i) {
+    const std::string name = model::address_resource_name(plan, i);
+    const auto formers = model::former_address_resource_names(plan, i);
+    const auto former = std::find_if(formers.begin(), formers.end(), is_named);
+    if (is_named(name) || former == formers.end()) continue;
+    for (const faults::Fault& fault : scenario)
+      if (same_folded(fault.name, *former)) simulation.scenario.emplace_back(fault).name = name;
+  }
+  return simulation;
+}
+
+}  // namespace
+
+Result<std::vector<Error>> complete_with_core_resources(const Environment& environment, PhaseFaults& injected,
+                                                        model::Plan& plan,
+                                                        const std::vector<model::PlannedMember>& members) {
+  model::Context context = environment.model();
+  // No fault makes a runner fail. In a real cluster, it only ends the phase.
+  Result<CoreFaults> core = plan.is_real ? CoreFaults() : trigger_core_faults(context, injected, plan);
+  if (!core) return core.error();
+  omit_resources(plan, core->omitted);
+
+  const faults::Simulation simulation = with_present_names(simulation_of(environment.config), plan);
+  context.simulation = &simulation;
+  auto statuses = model::complete(context, plan, members, core->of_starts);
+  if (!statuses) return statuses;
+  if (plan.is_real) statuses->clear();
+  for (const auto& [at, status] : core->omitted)
+    statuses->insert(statuses->begin() + static_cast<std::ptrdiff_t>(std::min(at, statuses->size())), status);
+  return statuses;
+}
+
+}  // namespace clus::setup

@@ -1,0 +1,53 @@
+#include "setup/prepare.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "model/cluster/real_machines.hpp"
+#include "setup/recover.hpp"
+
+namespace clus::setup {
+namespace {
+
+// Returns whether the cluster is to be real. IncompatibleVersions: it would be, and the site is not ready for that.
+Result<bool> decide_real(const Environment& environment, const model::Plan& plan) {
+  if (!environment.of_machines || environment.config.clusnode.simulates_resources) return false;
+  const auto is_real = model::any_has_runner(environment.model(), plan.nodes);
+  if (!is_real || !*is_real) return is_real;
+  if (const Status ready = model::check_daemons(environment.model()); !ready) return ready.error();
+  return true;
+}
+
+bool refuses_address(const Findings& findings) {
+  return std::ranges::any_of(findings.refusals,
+                             [](const auto& each) { return each.first.first == Phase::CreateIPAddressResources; });
+}
+
+}  // namespace
+
+Result<Prepared> prepare(const Environment& environment, const CreateRequest& request) {
+  // 1. The request by itself: the name, the management point, the nodes and the addresses. validate.cpp
+  auto plan = validate(request, environment.config.strict_mode(), environment.config.cloud);
+  if (!plan) return plan.error();
+
+  // 2. The site, if the cluster is to be real.
+  const auto is_real = decide_real(environment, *plan);
+  if (!is_real) return is_real.error();
+  plan->is_real = *is_real;
+
+  // 3. What earlier calls have left must not keep the name or a node taken. recover.cpp
+  if (const Status recovered = recover(environment); !recovered) return recovered.error();
+  if (const Status freed = free_if_cleaned(environment, plan->nodes); !freed) return freed.error();
+
+  // 4. The simulated computers, their networks and their domain. computer_plan.cpp
+  Result<Findings> findings = environment.of_machines
+                                  ? Findings()
+                                  : plan_with_computers(environment.model(), environment.config, request, *plan);
+  if (!findings) return findings.error();
+  plan->is_refused = refuses_address(*findings);
+
+  // The first commit of the call finds out whether another cluster has the name or a node.
+  return Prepared{std::move(*plan), std::move(*findings)};
+}
+
+}  // namespace clus::setup
