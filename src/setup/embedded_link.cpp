@@ -1,8 +1,11 @@
 #include "setup/embedded_link.hpp"
 
+#include <algorithm>
 #include <deque>
-#include <map>
+#include <list>
 #include <optional>
+#include <stdexcept>
+#include <thread>
 #include <utility>
 #include <vector>
 
@@ -16,24 +19,31 @@ using membership::Event;
 class EmbeddedLink final : public WaitingLink {
  public:
   void ask(const Question& question) override {
-    deliver(membership::NodeAnswered{question.index, question.ask, Error::None}, question.delay_ms);
+    arm(membership::NodeAnswered{question.index, question.ask, Error::None}, question.delay_ms);
   }
 
-  void arm(const Event& event, Millis delay_ms) override { deliver(event, delay_ms); }
+  void arm(const Event& event, Millis delay_ms) override {
+    if (delay_ms <= 0) return arrived_.push_back(event);
+    // Asio keeps no order among timers that expire together, so no two are armed at the same time.
+    last_armed_ = std::max(Clock::now(), last_armed_ + Clock::duration(1));
+    unstarted_.emplace_back(last_armed_ + std::chrono::milliseconds(delay_ms), event);
+  }
 
   void pause(Millis duration_ms) override {
     const auto began = Clock::now();
-    wait_until(began + std::chrono::milliseconds(duration_ms));
-    paused_ += Clock::now() - began;
+    std::this_thread::sleep_for(std::chrono::milliseconds(duration_ms));
+    const auto paused = Clock::now() - began;
+    last_armed_ += paused;
+    for (auto& [expiry, event] : unstarted_) expiry += paused;
+    // A new expiry cancels the wait. A timer without a wait has expired before the pause, and its event is on its way.
+    for (auto each = timers_.begin(); each != timers_.end(); ++each)
+      if (each->timer.expires_at(each->timer.expiry() + paused) != 0) await(each);
   }
 
   bool answers_at_once(const std::vector<std::string>&) const override { return true; }
 
   Event next() override {
-    if (arrived_.empty()) {
-      wait_until(later_.begin()->first + paused_);   // a call that is not over has a timer
-      return std::move(later_.extract(later_.begin()).mapped());
-    }
+    if (arrived_.empty()) wait_for_timer();
     Event event = std::move(arrived_.front());
     arrived_.pop_front();
     return event;
@@ -42,25 +52,34 @@ class EmbeddedLink final : public WaitingLink {
  private:
   using Clock = boost::asio::steady_timer::clock_type;
 
-  void deliver(const Event& event, Millis delay_ms) {
-    if (delay_ms <= 0) arrived_.push_back(event);
-    else later_.emplace(Clock::now() - paused_ + std::chrono::milliseconds(delay_ms), event);
-  }
+  struct Timer {
+    boost::asio::steady_timer timer;
+    Event event;
+  };
 
-  // Only now, when there is something to wait for: most calls end before, and then no timer has cost anything.
-  void wait_until(Clock::time_point due) {
-    if (due <= Clock::now()) return;
+  // Timers start only here. Most calls end before they wait, and on Windows the first timer creates a thread.
+  void wait_for_timer() {
     if (!io_) io_.emplace(1);
-    boost::asio::steady_timer timer(*io_, due);
-    timer.async_wait([](const boost::system::error_code&) {});
+    for (auto& [expiry, event] : std::exchange(unstarted_, {}))
+      await(timers_.insert(timers_.end(), Timer{boost::asio::steady_timer(*io_, expiry), std::move(event)}));
     io_->restart();
-    io_->run();
+    while (arrived_.empty())
+      if (io_->run_one() == 0) throw std::logic_error("a setup call waits without a timer");
   }
 
-  std::optional<boost::asio::io_context> io_;
-  Clock::duration paused_{};
-  std::multimap<Clock::time_point, Event> later_;   // by their due time, without the pauses
+  void await(std::list<Timer>::iterator each) {
+    each->timer.async_wait([this, each](const boost::system::error_code& cancelled) {
+      if (cancelled) return;
+      arrived_.push_back(std::move(each->event));
+      timers_.erase(each);
+    });
+  }
+
   std::deque<Event> arrived_;
+  std::vector<std::pair<Clock::time_point, Event>> unstarted_;
+  Clock::time_point last_armed_{};             // moves with the timers in a pause
+  std::optional<boost::asio::io_context> io_;   // outlives its timers
+  std::list<Timer> timers_;
 };
 
 }  // namespace

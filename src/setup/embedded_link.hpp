@@ -1,6 +1,6 @@
 #pragma once
-// Virtual nodes behind Boost.Asio timers: all of them answer at the same time, each after its own delay, and the caller's
-// thread is the only one.
+// The link to simulated nodes, which agree to every question. Each delayed answer, retry and timeout of the call is a
+// Boost.Asio timer, so all nodes join at the same time, on the caller's thread.
 #include <memory>
 
 #include "setup/node_link.hpp"

@@ -33,6 +33,28 @@ class Embedded : public SetupTest {
   }
 };
 
+TEST(EmbeddedLink, delivers_events_of_equal_delay_in_their_order_also_after_a_pause) {
+  constexpr std::uint32_t kEvents = 200;
+  const auto link = make_embedded_link();
+  for (std::uint32_t i = 0; i < kEvents; ++i) link->arm(membership::GracePassed{i}, 2);
+  for (std::uint32_t i = 0; i < kEvents; ++i) {
+    ASSERT_EQ(std::get<membership::GracePassed>(link->next()).round, i);
+    if (i % 50 == 0) link->pause(1);
+  }
+}
+
+TEST(EmbeddedLink, a_pause_postpones_a_timer_that_runs) {
+  const auto link = make_embedded_link();
+  const auto began = std::chrono::steady_clock::now();
+  link->arm(membership::ProgressDue{}, 1);
+  link->arm(membership::DeadlinePassed{}, 30);
+  ASSERT_TRUE(std::holds_alternative<membership::ProgressDue>(link->next()));
+  const auto before_pause = std::chrono::steady_clock::now() - began;
+  link->pause(40);
+  EXPECT_TRUE(std::holds_alternative<membership::DeadlinePassed>(link->next()));
+  EXPECT_GE(std::chrono::steady_clock::now() - began, milliseconds(before_pause < milliseconds(30) ? 70 : 40));
+}
+
 TEST_F(Embedded, a_create_that_nobody_watches_is_one_commit_with_the_same_rows) {
   time_to_create("CL", 2);
   EXPECT_EQ(store_.commits, 1u);
