@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/cause.hpp"
+#include "base/error_names.hpp"
 #include "base/log.hpp"
 #include "model/cluster/members.hpp"
 #include "model/keys.hpp"
@@ -20,13 +21,16 @@ namespace {
 using membership::Change;
 using membership::Committed;
 
+// Returns when the cluster counts as created, if the call completes now.
+Millis creation_time(const Environment& environment, const model::Plan& plan) { return environment.clock.now() - plan.age_ms; }
+
 model::Plan with_ids(model::Plan plan, const Environment& environment, const std::string& attempt_id) {
   if (!plan.is_of_described) {
     for (const config::Disk& disk : environment.config.disks) plan.disks.push_back({disk.signature, disk.guid});
     plan.release = environment.config.release;
   }
   model::complete_plan(plan, environment.clock, environment.random);
-  plan.created_ms = environment.clock.now() - plan.age_ms;
+  plan.created_ms = creation_time(environment, plan);
   plan.attempt_id = attempt_id;
   plan.of_machines = environment.of_machines;
   return plan;
@@ -95,6 +99,7 @@ std::optional<Error> CreateCall::known_answer(const membership::AskNode& ask) co
 }
 
 Committed CreateCall::complete(const membership::Commit& commit) {
+  plan_.created_ms = creation_time(environment_, plan_);
   auto statuses = complete_with_core_resources(environment_, faults_, plan_, planned(commit));
   if (!statuses) return {commit.change, statuses.error()};
   return {commit.change, Error::None, std::move(*statuses)};
@@ -200,12 +205,24 @@ std::optional<Status> create_at_once(const Environment& environment, const model
   return made;
 }
 
+// The wait before AddClusterNode counts from the end of the call. The last commit has stored its own time, but phases
+// and callbacks follow it. They cost another commit only if they were slow.
+void store_end_of_call(const Environment& environment, const model::Plan& plan) {
+  constexpr Millis kNegligible_ms = 100;
+  const Millis created_ms = creation_time(environment, plan);
+  if (created_ms - plan.created_ms < kNegligible_ms) return;
+  if (const Status stored = model::set_creation_time(environment.model(), plan.cluster_id, created_ms); !stored)
+    log::warning("the creation time of cluster " + plan.name + " could not be updated: " + error_in_words(stored.error()));
+}
+
 Status create_in_steps(Environment environment, WaitingLink& link, Prepared prepared, const Progress& progress, model::Attempt& attempt) {
   environment.is_real = prepared.plan.is_real;
   auto injected = PhaseFaults::read(environment.model(), faults::kCreate, prepared.plan.name, environment.config.scenario);
   if (!injected) return injected.error();
   CreateCall call(environment, link, std::move(prepared.plan), progress, std::move(*injected), prepared.findings);
-  return carry_out(call, link, attempt);
+  const Status made = carry_out(call, link, attempt);
+  if (made) store_end_of_call(environment, call.plan());
+  return made;
 }
 
 // Returns the id of the cluster.

@@ -202,6 +202,31 @@ TEST_F(Create, the_callback_may_read_and_write_what_is_committed_so_far) {
   EXPECT_TRUE(seen);
 }
 
+TEST_F(Create, counts_as_created_when_it_returns_whichever_callback_was_slow) {
+  config_.timeouts.create_ms = config_.timeouts.grace_ms = 600'000;
+  ASSERT_TRUE(create(CreateRequest{.name = "CL", .nodes = {"N1"}, .addresses = {{"10.0.0.9", 24}}}));
+  const std::size_t all = lines_.size();
+  for (std::size_t slow = 1; slow <= all; ++slow) {
+    ScriptedLink of_destroy(clock_);
+    ASSERT_TRUE(destroy_cluster(environment(), of_destroy, *model::find_cluster(context_, "CL"), {}));
+    lines_.clear();
+    at_line_ = [&](const ProgressLine&) {
+      if (lines_.size() == slow) clock_.advance_to(clock_.now() + 40'000);
+    };
+    ScriptedLink link(clock_);
+    const auto id = create_cluster(environment(), link, {.name = "CL", .nodes = {"N1"}, .addresses = {{"10.0.0.9", 24}}}, recorder());
+    ASSERT_TRUE(id) << slow;
+    EXPECT_EQ(model::read_view(context_, *id)->created_ms, clock_.now()) << lines_[slow - 1];
+  }
+}
+
+TEST_F(Create, a_slow_cluster_that_is_supplied_has_settled_all_the_same) {
+  at_line_ = [&](const ProgressLine&) { clock_.advance_to(clock_.now() + 200); };
+  const auto id = create(CreateRequest{.name = "CL", .nodes = {"N1"}, .addresses = {}, .is_supplied = true});
+  ASSERT_TRUE(id);
+  EXPECT_EQ(model::read_view(context_, *id)->created_ms, clock_.now() - kSettlingTime_ms);
+}
+
 TEST_F(Create, an_empty_cluster_asks_nobody) {
   CreateRequest request;
   request.name = "CL";

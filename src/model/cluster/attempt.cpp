@@ -31,6 +31,7 @@ void set_complete(Transaction& tx, const Plan& plan, const std::vector<Error>& s
   auto row = tx.read(keys::cluster(cluster_id));
   if (!row) return;
   row->set_number(value::kStage, static_cast<std::uint32_t>(Stage::Complete));
+  row->set_big(value::kCreated, static_cast<std::uint64_t>(plan.created_ms));
   if (plan.declines_name) row->set_number(kDeclinedName, 1);
   if (plan.is_refused) row->set_number(kRefusedCreation, 1);
   note_partial_success(plan, statuses, *row);
@@ -268,6 +269,17 @@ Result<std::vector<Error>> complete(Context context, const Plan& plan, const std
       {keys::run_nodes(plan.cluster_id)}});
   if (!completed) return completed.error();
   return statuses;
+}
+
+Status set_creation_time(Context context, const std::string& cluster_id, std::int64_t created_ms) {
+  return run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+    tx.leave_durability_to_later();      // after a power failure, the time of complete() will do
+    auto cluster = tx.read(keys::cluster(cluster_id));
+    if (!cluster) return {};
+    cluster->set_big(value::kCreated, static_cast<std::uint64_t>(created_ms));
+    tx.write(keys::cluster(cluster_id), *cluster);
+    return {};
+  });
 }
 
 void undo_create(Transaction& tx, const std::string& attempt_id, const std::string& cluster_id) {

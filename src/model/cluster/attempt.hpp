@@ -43,6 +43,9 @@ Status form(Context context, const Plan& plan, const std::vector<PlannedMember>&
 Result<std::vector<Error>> complete(Context context, const Plan& plan, const std::vector<PlannedMember>& members,
                                     const std::vector<faults::Fault>& first_faults = {});
 
+// Replaces the time that complete() has stored, for a call that went on after it. None also when the cluster is gone.
+Status set_creation_time(Context context, const std::string& cluster_id, std::int64_t created_ms);
+
 // Everything of the attempt is gone: nodes free, name free, no cluster. None also when there is no such attempt.
 Status undo_create(Context context, const std::string& attempt_id, const std::string& cluster_id);
 void undo_create(Transaction& tx, const std::string& attempt_id, const std::string& cluster_id);   // over its scope and the global one
