@@ -70,7 +70,8 @@ faults::Simulation with_present_names(faults::Simulation simulation, const model
 
 Result<std::vector<Error>> complete_with_core_resources(const Environment& environment, PhaseFaults& injected,
                                                         model::Plan& plan,
-                                                        const std::vector<model::PlannedMember>& members) {
+                                                        const std::vector<model::PlannedMember>& members,
+                                                        std::vector<faults::Fault>& consumed) {
   model::Context context = environment.model();
   // No fault makes a runner fail. In a real cluster, it only ends the phase.
   Result<CoreFaults> core = plan.is_real ? CoreFaults() : trigger_core_faults(context, injected, plan);
@@ -79,7 +80,7 @@ Result<std::vector<Error>> complete_with_core_resources(const Environment& envir
 
   const faults::Simulation simulation = with_present_names(simulation_of(environment.config), plan);
   context.simulation = &simulation;
-  auto statuses = model::complete(context, plan, members, core->of_starts);
+  auto statuses = model::complete(context, plan, members, core->of_starts, &consumed);
   if (!statuses) return statuses;
   if (plan.is_real) statuses->clear();
   for (const auto& [at, status] : core->omitted)

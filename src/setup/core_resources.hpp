@@ -10,9 +10,11 @@
 namespace clus::setup {
 
 // Returns the status of each address, and then that of the name. In a real cluster it returns none, because the runners
-// report them later. Marks the resources in `plan` that a fault keeps from being created.
+// report them later. Marks the resources in `plan` that a fault keeps from being created. `consumed` is as in
+// model::complete().
 Result<std::vector<Error>> complete_with_core_resources(const Environment& environment, PhaseFaults& injected,
                                                         model::Plan& plan,
-                                                        const std::vector<model::PlannedMember>& members);
+                                                        const std::vector<model::PlannedMember>& members,
+                                                        std::vector<faults::Fault>& consumed);
 
 }  // namespace clus::setup

@@ -84,7 +84,7 @@ Committed CreateCall::commit(const membership::Commit& commit) {
     case Change::Form: return {commit.change, model::form(model, plan_, planned(commit)).error()};
     case Change::Complete: return complete(commit);
     case Change::Condemn: return {commit.change, model::condemn(model, plan_.cluster_id, plan_.attempt_id).error()};
-    case Change::Undo: return {commit.change, model::undo_create(model, plan_.attempt_id, plan_.cluster_id).error()};
+    case Change::Undo: return {commit.change, model::undo_create(model, plan_.attempt_id, plan_.cluster_id, consumed_).error()};
     default: return {commit.change, Error::InternalError};
   }
 }
@@ -100,7 +100,7 @@ std::optional<Error> CreateCall::known_answer(const membership::AskNode& ask) co
 
 Committed CreateCall::complete(const membership::Commit& commit) {
   plan_.created_ms = creation_time(environment_, plan_);
-  auto statuses = complete_with_core_resources(environment_, faults_, plan_, planned(commit));
+  auto statuses = complete_with_core_resources(environment_, faults_, plan_, planned(commit), consumed_);
   if (!statuses) return {commit.change, statuses.error()};
   return {commit.change, Error::None, std::move(*statuses)};
 }

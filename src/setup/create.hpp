@@ -39,6 +39,7 @@ class CreateCall final : public Call {
   model::Plan plan_;
   Refusals refusals_;
   std::set<std::size_t> taken_;       // nodes that could not be reserved
+  std::vector<faults::Fault> consumed_;   // stored faults that the first starts have counted down; a rollback restores them
   membership::Form machine_;
 };
 

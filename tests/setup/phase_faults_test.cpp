@@ -335,6 +335,74 @@ TEST_F(FaultsOfPhases, a_create_that_is_undone_gives_no_use_back) {
   EXPECT_EQ(faults_left(), 0u);
 }
 
+// The faults of resources and functions that a user has added before the cluster exists.
+class EarlyFaults : public FaultsOfPhases {
+ protected:
+  EarlyFaults() {
+    for (const faults::Fault& fault : std::vector<faults::Fault>{
+             {.name = "Cluster Name", .step = faults::Step::Start, .times = 1, .status = kAskedStatus},
+             {.name = "App", .step = faults::Step::Start, .status = kAskedStatus},
+             {.kind = faults::Kind::Function, .name = "MoveClusterGroup", .times = 2, .status = kAskedStatus}})
+      EXPECT_TRUE(model::add_fault(context_, {"", "CL"}, fault));
+    added_ = early();
+  }
+  std::vector<faults::Fault> early() { return *model::list_faults(context_, {"", "CL"}); }
+  std::vector<faults::Fault> without_the_consumed_one() const { return {added_.begin() + 1, added_.end()}; }
+
+  std::vector<faults::Fault> added_;
+};
+
+TEST_F(EarlyFaults, outlast_a_create_that_fails_in_any_phase) {
+  for (const PhaseRow& row : kPhaseRows) {
+    if (row.call != kCreate || row.result != to_win32(kAskedStatus)) continue;
+    config_.scenario.phases = {fault_in(kCreate, row.phase)};
+    EXPECT_EQ(play(kCreate), kAskedStatus) << row.phase;
+    EXPECT_EQ(early(), added_) << row.phase;
+  }
+  config_.scenario.phases.clear();
+  EXPECT_EQ(play(kCreate), Error::None);
+  EXPECT_TRUE(reported("end 205 Cluster Name warning 31"));
+}
+
+TEST_F(EarlyFaults, outlast_a_callback_that_throws_in_its_last_report) {
+  at_line_ = [](const ProgressLine& line) {
+    if (line.phase == Phase::ClusterGroupOnline && line.mark == Mark::End) throw std::runtime_error("thrown");
+  };
+  EXPECT_EQ(play(kCreate), Error::InternalError);
+  EXPECT_EQ(early(), added_);
+}
+
+TEST_F(EarlyFaults, stay_cleared_when_the_create_fails_afterwards) {
+  config_.scenario.phases = {fault_in(kCreate, 203)};
+  at_line_ = [&](const ProgressLine& line) {
+    if (line.phase != Phase::CreateResourceTypes || line.mark != Mark::End) return;
+    EXPECT_TRUE(model::clear_faults(context_, {*model::find_cluster(context_, "CL"), "CL"}, {added_.back().number}));
+  };
+  EXPECT_EQ(play(kCreate), kAskedStatus);
+  added_.pop_back();
+  EXPECT_EQ(early(), added_);
+}
+
+TEST_F(EarlyFaults, outlast_a_create_that_is_taken_back) {
+  ASSERT_EQ(play(kCreate), Error::None);
+  ASSERT_TRUE(take_back(environment(), id_));
+  EXPECT_EQ(early(), without_the_consumed_one());
+}
+
+TEST_F(EarlyFaults, outlast_a_caller_that_dies_in_its_rollback) {
+  ASSERT_EQ(play(kCreate), Error::None);
+  ASSERT_TRUE(model::condemn(context_, id_, make_guid(clock_, random_)));
+  ASSERT_TRUE(recover(environment()));
+  EXPECT_TRUE(is_free("A"));
+  EXPECT_EQ(early(), without_the_consumed_one());
+}
+
+TEST_F(EarlyFaults, end_with_a_cluster_that_is_destroyed) {
+  ASSERT_EQ(play(kCreate), Error::None);
+  ASSERT_EQ(play(kDestroy), Error::None);
+  EXPECT_TRUE(early().empty());
+}
+
 TEST_F(FaultsOfPhases, a_fault_of_another_name_or_call_is_not_met) {
   ASSERT_TRUE(model::add_fault(context_, {"", "OTHER"}, fault_in(kCreate, 200)));
   ASSERT_EQ(play(kCreate), Error::None);

@@ -222,7 +222,7 @@ std::vector<Error> statuses_in(const failover::Group& core) {
 }  // namespace
 
 Result<std::vector<Error>> complete(Context context, const Plan& plan, const std::vector<PlannedMember>& members,
-                                    const std::vector<faults::Fault>& first_faults) {
+                                    const std::vector<faults::Fault>& first_faults, std::vector<faults::Fault>* consumed) {
   std::vector<Error> statuses;
   const Status completed = run(context, {keys::seq(plan.cluster_id)}, [&](Transaction& tx) -> Status {
     if (!tx.read(keys::attempt(plan.attempt_id))) return undone_by_another(plan);
@@ -259,9 +259,11 @@ Result<std::vector<Error>> complete(Context context, const Plan& plan, const std
     for (std::size_t i = 0; i < plan.addresses.size(); ++i)
       if (plan.addresses[i].is_omitted) set_addresses(tx, {plan.cluster_id, {}, plan.address_ids[i]}, {});
     if (plan.is_real) begin_with_site_votes(tx, context, plan);
-    if (!plan.is_real) adopt_early_faults(tx, plan.cluster_id, plan.name);   // any user of a site may have added them
+    std::vector<faults::Fault> adopted;
+    if (!plan.is_real) adopted = adopt_early_faults(tx, plan.cluster_id, plan.name);   // any user of a site may have added them
     if (!plan.disks.empty()) start_new_group(tx, context, plan.cluster_id, plan.storage_group_id, nodes);
     statuses = statuses_in(start_new_group(tx, context, plan.cluster_id, plan.core_group_id, std::move(nodes), first_faults));
+    if (consumed) *consumed = consumed_faults(tx, plan.cluster_id, std::move(adopted));
     set_complete(tx, plan, statuses);
     if (!plan.is_refused) tx.erase(keys::attempt(plan.attempt_id));
     return {};
@@ -282,7 +284,7 @@ Status set_creation_time(Context context, const std::string& cluster_id, std::in
   });
 }
 
-void undo_create(Transaction& tx, const std::string& attempt_id, const std::string& cluster_id) {
+void erase_cluster(Transaction& tx, const std::string& attempt_id, const std::string& cluster_id) {
   auto cluster = tx.read(keys::cluster(cluster_id));
   if (!cluster || cluster->text(value::kAttempt) != attempt_id) return;
   give_back_account(tx, *cluster);
@@ -290,9 +292,16 @@ void undo_create(Transaction& tx, const std::string& attempt_id, const std::stri
   tx.erase(keys::attempt(attempt_id));
 }
 
-Status undo_create(Context context, const std::string& attempt_id, const std::string& cluster_id) {
+void undo_create(Transaction& tx, const std::string& attempt_id, const std::string& cluster_id, const std::vector<faults::Fault>& consumed) {
+  const auto cluster = tx.read(keys::cluster(cluster_id));
+  if (!cluster || cluster->text(value::kAttempt) != attempt_id) return;
+  give_back_faults(tx, cluster_id, cluster->name, consumed);
+  erase_cluster(tx, attempt_id, cluster_id);
+}
+
+Status undo_create(Context context, const std::string& attempt_id, const std::string& cluster_id, const std::vector<faults::Fault>& consumed) {
   return run(context, {std::string(keys::kSeq), keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
-    undo_create(tx, attempt_id, cluster_id);
+    undo_create(tx, attempt_id, cluster_id, consumed);
     return {};
   });
 }

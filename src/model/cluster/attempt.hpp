@@ -40,15 +40,22 @@ Status form(Context context, const Plan& plan, const std::vector<PlannedMember>&
 // Brings the resources online, and returns what came of each address that is not omitted, then of the name. `members` as at
 // form(), in their present states. NodeUnreachable: they are machines, and no majority of them has an alive key. `first_faults`: of core
 // resources, by their ids, for their first start only. Real resources are only ordered to start: see look_at_starts().
+// The cluster takes the faults that were stored under its name. `consumed` receives those that the starts have counted down.
 Result<std::vector<Error>> complete(Context context, const Plan& plan, const std::vector<PlannedMember>& members,
-                                    const std::vector<faults::Fault>& first_faults = {});
+                                    const std::vector<faults::Fault>& first_faults = {}, std::vector<faults::Fault>* consumed = nullptr);
 
 // Replaces the time that complete() has stored, for a call that went on after it. None also when the cluster is gone.
 Status set_creation_time(Context context, const std::string& cluster_id, std::int64_t created_ms);
 
-// Everything of the attempt is gone: nodes free, name free, no cluster. None also when there is no such attempt.
-Status undo_create(Context context, const std::string& attempt_id, const std::string& cluster_id);
-void undo_create(Transaction& tx, const std::string& attempt_id, const std::string& cluster_id);   // over its scope and the global one
+// The rollback: the cluster is gone, its name and nodes are free, and its account and stored faults are as before the attempt.
+// `consumed` comes from complete(). None also when there is no such attempt.
+Status undo_create(Context context, const std::string& attempt_id, const std::string& cluster_id,
+                   const std::vector<faults::Fault>& consumed = {});
+void undo_create(Transaction& tx, const std::string& attempt_id, const std::string& cluster_id,   // over its scope and the global one
+                 const std::vector<faults::Fault>& consumed = {});
+
+// The same for a cluster that is destroyed, whose faults end with it.
+void erase_cluster(Transaction& tx, const std::string& attempt_id, const std::string& cluster_id);
 
 struct Attempt {
   std::string id, cluster_id;

@@ -153,7 +153,7 @@ void erase_if_forgotten(Transaction& tx, const std::string& cluster_id) {
     if (!facts_in(row, number_at(key)).is_cleared) return;
   const Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
   abandon_account(tx, cluster_id);
-  undo_create(tx, cluster.text(value::kAttempt), cluster_id);
+  erase_cluster(tx, cluster.text(value::kAttempt), cluster_id);
 }
 
 void set_free(Transaction& tx, const ComputerStatus& status, bool is_off) {

@@ -266,6 +266,8 @@ Status condemn(Context context, const std::string& cluster_id, const std::string
     cluster->set_text(value::kAttempt, attempt_id);
     if (account != AccountFate::Restored) retire_account(tx, cluster_id, *cluster, account == AccountFate::Deleted);
     tx.write(keys::cluster(cluster_id), *cluster);
+    // Now, because whoever ends this attempt after its owner's death cannot tell it from a destruction.
+    if (account == AccountFate::Restored) give_back_faults(tx, cluster_id, cluster->name);
     Record attempt{cluster->name, {}};
     attempt.set_number(value::kKind, static_cast<std::uint32_t>(AttemptKind::Destroy));
     attempt.set_text(value::kCluster, cluster_id);
@@ -291,7 +293,7 @@ Status forget_condemned(Context context, const std::string& cluster_id, const st
   if (const Status erased = erase_surplus_values(context, cluster_id); !erased) return erased;
   return run(context, both_scopes(cluster_id), [&](Transaction& tx) -> Status {
     tx.leave_durability_to_later();            // after a power failure, end_abandoned() does it again
-    undo_create(tx, attempt_id, cluster_id);   // what there is to forget is the same
+    erase_cluster(tx, attempt_id, cluster_id);
     return {};
   });
 }
@@ -303,7 +305,7 @@ Status discard_cluster(Context context, const std::string& cluster_id) {
     if (has_quorum(tx, cluster_id)) return Error::InvalidState;
     retire_account(tx, cluster_id, *cluster, true);
     tx.write(keys::cluster(cluster_id), *cluster);
-    undo_create(tx, cluster->text(value::kAttempt), cluster_id);
+    erase_cluster(tx, cluster->text(value::kAttempt), cluster_id);
     return {};
   });
 }
@@ -317,7 +319,8 @@ Result<bool> end_abandoned(Context context, const Attempt& attempt) {
     found = tx.read(keys::attempt(attempt.id)).has_value();
     if (!found) return {};
     if (attempt.kind == AttemptKind::Add) undo_add(tx, context, attempt.cluster_id, attempt.id);
-    else undo_create(tx, attempt.id, attempt.cluster_id);
+    else if (attempt.kind == AttemptKind::Create) undo_create(tx, attempt.id, attempt.cluster_id);
+    else erase_cluster(tx, attempt.id, attempt.cluster_id);
     return {};
   });
   if (!ended) return ended.error();

@@ -42,7 +42,7 @@ Status release_host(Context context, const std::string& node, const std::string&
 // The attempt is over, and the node stays taken.
 Status end_eviction(Context context, const std::string& attempt_id);
 
-// What becomes of the account of a cluster. A rollback restores what there was before the creation.
+// What becomes of the account of a cluster. A rollback restores what there was before the creation, also the stored faults.
 enum class AccountFate { Restored, Disabled, Deleted };
 
 // From here on nobody finds the cluster; forget_condemned() lets its nodes go and erases it.

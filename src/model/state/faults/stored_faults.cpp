@@ -1,6 +1,7 @@
 #include "model/state/faults/stored_faults.hpp"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "base/contains.hpp"
@@ -186,11 +187,37 @@ void StoredFaults::save() {
   tx_.write(keys::cluster(cluster_id_), *cluster);
 }
 
-void adopt_early_faults(Transaction& tx, const std::string& cluster_id, const std::string& cluster_name) {
+std::vector<faults::Fault> adopt_early_faults(Transaction& tx, const std::string& cluster_id,
+                                              const std::string& cluster_name) {
   auto early = StoredFaults::of_create(tx, cluster_name).remove(std::not_fn(faults::is_of_create));
-  if (early.empty()) return;
+  if (early.empty()) return early;
   tx.rely_on(keys::faults_of_create(cluster_name));
-  StoredFaults(tx, cluster_id).replace(std::move(early));
+  StoredFaults(tx, cluster_id).replace(early);
+  return early;
+}
+
+std::vector<faults::Fault> consumed_faults(Transaction& tx, const std::string& cluster_id,
+                                           std::vector<faults::Fault> before) {
+  StoredFaults stored(tx, cluster_id);
+  std::erase_if(before, [&](const faults::Fault& fault) { return contains(stored.all(), fault); });
+  return before;
+}
+
+// A fault that is a state of an object, such as a network that is down, cannot exist without its cluster.
+void give_back_faults(Transaction& tx, const std::string& cluster_id, const std::string& cluster_name,
+                      const std::vector<faults::Fault>& consumed) {
+  const std::vector<faults::Fault> of_cluster = StoredFaults(tx, cluster_id).remove(std::not_fn(faults::is_state));
+  if (of_cluster.empty() && consumed.empty()) return;
+  StoredFaults early = StoredFaults::of_create(tx, cluster_name);
+  std::map<std::uint32_t, faults::Fault> by_number;
+  for (const auto* list : {&early.all(), &of_cluster, &consumed})
+    for (const faults::Fault& fault : *list) by_number[fault.number] = fault;
+  std::vector<faults::Fault> all;
+  for (auto& [number, fault] : by_number) {
+    fault.id.clear();  // the next cluster has other ids, so the name decides
+    all.push_back(std::move(fault));
+  }
+  early.replace(std::move(all));
 }
 
 }  // namespace clus::model

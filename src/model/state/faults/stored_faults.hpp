@@ -58,8 +58,18 @@ class StoredFaults {
   std::optional<std::vector<faults::Fault>> all_;
 };
 
-// Gives a new cluster the faults that were added under its name.
-void adopt_early_faults(Transaction& tx, const std::string& cluster_id, const std::string& cluster_name);
+// Gives a new cluster the faults that were added under its name, and returns them.
+std::vector<faults::Fault> adopt_early_faults(Transaction& tx, const std::string& cluster_id,
+                                              const std::string& cluster_name);
+
+// Returns those of `before` that the cluster no longer has, or has with a lower count.
+std::vector<faults::Fault> consumed_faults(Transaction& tx, const std::string& cluster_id,
+                                           std::vector<faults::Fault> before);
+
+// Stores the faults of a cluster under its name again, for the next creation. `consumed` get their former counts back.
+// Needs the scope of the cluster and keys::kSeq.
+void give_back_faults(Transaction& tx, const std::string& cluster_id, const std::string& cluster_name,
+                      const std::vector<faults::Fault>& consumed = {});
 
 // Returns whether one of the faults locks the resource.
 bool is_locked_by(const std::vector<faults::Fault>& all, const std::string& resource_id, const std::string& type);
