@@ -122,6 +122,59 @@ TEST_F(FaultsOfPhases, of_a_scenario_are_named_when_they_time_out_or_never_trigg
   EXPECT_EQ(written.count("in phase 405 (CleanupNode) of C"), 1u);
 }
 
+TEST_F(FaultsOfPhases, each_entry_that_is_not_reached_gets_a_warning_under_either_key) {
+  const test::WrittenLog written;
+  config_.scenario.phases = {delay_in(kCreate, 301, 1, {"A"}), delay_in(kCreate, 301, 1, {"B"})};
+  config_.scenario.nodes["A"] = {{.phase = 302, .status = kAskedStatus}, {.phase = 105, .delay_ms = 1}};
+  config_.scenario.nodes["B"] = {{.phase = 405, .status = kAskedStatus}};
+  config_.scenario.nodes["D"] = {{.status = kAskedStatus}};
+  ASSERT_EQ(play(kCreate), Error::None);
+  EXPECT_EQ(written.count("scenario.phases: the entry for phase 301 (AddNodeToCluster) had no effect"), 1u);
+  EXPECT_EQ(written.count("scenario.nodes.A: the entry for phase 302 (NodeUp) had no effect"), 1u);
+  EXPECT_EQ(written.count("scenario.nodes.D: the entry for all phases had no effect"), 1u);
+  EXPECT_EQ(written.count("had no effect"), 3u) << "a create that succeeds has no cleanup";
+  ASSERT_EQ(play(kEvict), Error::None);
+  EXPECT_EQ(written.count("scenario.nodes.B: the entry for phase 405 (CleanupNode) had no effect"), 1u);
+  EXPECT_EQ(written.count("had no effect"), 4u);
+}
+
+TEST_F(FaultsOfPhases, the_cause_and_the_log_of_each_call_name_the_entry_of_a_node) {
+  config_.file = "staged.json";
+  for (const std::string_view call : {kCreate, kAdd, kEvict, kDestroy}) {
+    const test::WrittenLog written;
+    config_.scenario.nodes["*"] = {{.phase = 100, .status = Error::NodeAlreadyMember},
+                                   {.phase = 405, .status = kAskedStatus}};
+    const Error result = play(call);
+    EXPECT_TRUE(is_told(result, "injected this. See scenario.nodes.* in staged.json.")) << cause::kept_for(result);
+    EXPECT_FALSE(is_told(result, "Evict it"));
+    EXPECT_GT(written.count(", by the scenario (scenario.nodes.*)"), 0u) << call;
+    EXPECT_EQ(written.count("scenario.nodes.*"), written.count("\n")) << written.text();
+    config_.scenario.nodes.clear();
+    if (call == kCreate) {
+      ASSERT_EQ(play(kCreate), Error::None);
+    }
+  }
+}
+
+TEST_F(FaultsOfPhases, the_log_names_the_delay_that_leaves_a_node_behind) {
+  const test::WrittenLog written;
+  config_.scenario.nodes["C"] = {{.phase = 105, .times = 1, .delay_ms = 600'000}};
+  ASSERT_EQ(play(kCreate), Error::None);
+  EXPECT_EQ(written.count("of C: ERROR_TIMEOUT (1460), delayed by the scenario (scenario.nodes.C)"), 1u);
+  look_after(590'000);
+  EXPECT_EQ(nodes_of_cluster(), "ABc");
+  look_after(10'000);
+  EXPECT_EQ(nodes_of_cluster(), "ABC");
+}
+
+TEST_F(FaultsOfPhases, an_injected_refusal_of_an_eviction_keeps_its_code_in_strict_mode) {
+  ASSERT_EQ(play(kCreate), Error::None);
+  config_.strict = true;
+  ask_for(fault_in(kEvict, 404, {}, Error::CantEvictActiveNode));
+  EXPECT_EQ(play(kEvict), Error::CantEvictActiveNode);
+  EXPECT_TRUE(is_told(Error::CantEvictActiveNode, "Fault 1 injected this."));
+}
+
 using Pace = FaultsOfPhases;
 
 TEST_F(Pace, makes_the_time_follow_the_percentage) {
