@@ -1,5 +1,6 @@
 // AddClusterNode, EvictClusterNode, DestroyCluster, and what an abandoned call leaves to others.
 #include "fixture.hpp"
+#include "setup/create_call.hpp"
 #include "setup/recover.hpp"
 #include "setup/scenario.hpp"
 

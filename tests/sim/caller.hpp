@@ -9,7 +9,7 @@
 
 #include "model/state/computers/directory.hpp"
 #include "setup/add.hpp"
-#include "setup/create.hpp"
+#include "setup/create_call.hpp"
 #include "setup/destroy.hpp"
 #include "setup/evict.hpp"
 #include "sim/frames.hpp"
