@@ -7,7 +7,8 @@ shopt -s extglob
 find_readers() {
   case $1 in
     docs/operations/deploy.md | docs/operations/postgresql.md) readers='docs site-docs' ;;
-    README.md | docs/@(start|guides)/*) readers='docs package-docs wine' ;;
+    README.md) readers='docs package-docs wine install' ;;
+    docs/@(start|guides)/*) readers='docs package-docs wine' ;;
     docs/* | CONTRIBUTING.md | tests/*README.md) readers=docs ;;
     */CMakeLists.txt) readers=all ;;
     *) find_readers_of_code "$1" && readers+=' lint docs' || readers=all ;;  # the manual links to sources
@@ -49,7 +50,7 @@ declare -A stages_of_folder=(
 on_windows='@(src|tools|tests)/*@(windows|mingw)* scripts/@(wine|find-wine.sh)'
 declare -A subjects=(
   [simulators]='src/@(failover|faults|membership|model|setup)/* clusnode/runner/core/* tests/sim/*'
-  [consumers]='src/*CMakeLists.txt src/*.cmake scripts/sqlite-source tests/consumers/*'
+  [consumers]='src/*CMakeLists.txt src/*.cmake scripts/@(sqlite-source|plain-folder.sh) tests/consumers/*'
   [analyzer]='@(src|management|clusnode|tools|samples|include|fuzz)/*.[ch]?(pp)'
   [processes]='src/@(engine|host|model|notify|setup|store|supervisor|api/trace)/*
     tests/@(lifecycle|model/large|same|supervisor|tools/clusctl)/*'
@@ -73,8 +74,8 @@ declare -A subjects=(
   [wmi]='tests/wmi/* scripts/@(*wine|windows-*)'
   [x86]="$on_windows include/* *exports.def src/api/*.cmake tests/@(abi|preload|wmi)/*"
   [msvc-abi]='include/* *exports.def src/api/*.cmake src/base/callback* src/host/program/* samples/*.c tests/abi/*
-    scripts/windows-sdk .gitattributes'
-  [packages]='python/* examples/* src/@(baseline|version)/* scripts/@(package|windows-python|*-dependencies|private-apt.sh)'
+    scripts/windows-sdk .gitattributes tests/data/abi-tags.tsv'
+  [packages]='python/* examples/* src/@(baseline|version)/* scripts/@(package|windows-python|*-dependencies|private-apt.sh|plain-folder.sh)'
   [package-docs]='samples/* examples/* scripts/package tests/host/page_test.sh'
   [site-docs]='scripts/machines*'
   [long-site]='src/@(engine|failover|membership|model|net|setup|store|api/groups)/*

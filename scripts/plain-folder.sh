@@ -1,0 +1,21 @@
+# shellcheck shell=bash
+# The builds of SQLite and OpenSSL cannot take every path, such as one with a space. To be sourced.
+
+# make_plain_folder PREFERRED: creates a temporary folder whose path has only plain characters, and prints that path.
+# It is in PREFERRED if possible, or else in the system's folder for temporary files.
+make_plain_folder() {
+  local parent LC_ALL=C
+  for parent in "$1" "${TMPDIR:-/tmp}" /tmp; do
+    parent=$(realpath -- "$parent")
+    if [[ $parent != *[^A-Za-z0-9/._-]* ]] && mktemp -d "$parent/.clusapi-work.XXXXXX" 2>/dev/null; then return; fi
+  done
+  echo "Cannot build in $1, whose path has a space or another special character. Set TMPDIR to a folder without any." >&2
+  return 1
+}
+
+# move_whole FOLDER NEW_PATH: the folder appears there whole or not at all, also from another file system.
+move_whole() {
+  rm -rf "$2.part"
+  mv "$1" "$2.part"
+  mv "$2.part" "$2"
+}
