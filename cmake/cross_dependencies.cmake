@@ -1,6 +1,9 @@
-# deps::zlib, deps::openssl, deps::gtest, deps::gtest_main and deps::benchmark for Windows, from the cache that
-# scripts/cross-dependencies fills, or from the distribution; included by dependencies.cmake.
-set(triplet ${CMAKE_SYSTEM_PROCESSOR}-w64-mingw32)
+# deps::openssl, deps::gtest, deps::gtest_main and deps::benchmark for our toolchain files, from the cache that
+# scripts/cross-dependencies fills. A part of dependencies.cmake.
+set(triplet ${CLUSAPI_CROSS_TRIPLET})
+if(NOT (CLUSAPI_TESTS OR CLUSAPI_BENCH OR CLUSAPI_TLS))
+  return()
+endif()
 set(recipe ${CMAKE_CURRENT_LIST_DIR}/../scripts/cross-dependencies)
 execute_process(COMMAND ${recipe} where ${triplet}
   OUTPUT_VARIABLE cache OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
@@ -19,27 +22,28 @@ function(cross_library name)
   target_link_libraries(deps_${name} INTERFACE ${ARGN})
 endfunction()
 
-# The archive and not what find_package() prefers, the import library of a DLL that would have to come along.
-find_library(CLUSAPI_ZLIB libz.a REQUIRED)
-add_library(deps_zlib STATIC IMPORTED)
-set_target_properties(deps_zlib PROPERTIES IMPORTED_LOCATION ${CLUSAPI_ZLIB})
-add_library(deps::zlib ALIAS deps_zlib)
-
-if(CLUSAPI_TESTS)
+if(CLUSAPI_TESTS AND NOT TARGET GTest::gtest)
   cross_library(googletest gtest Threads::Threads)
+  add_library(deps_gtest ALIAS deps_googletest)
   add_library(deps::gtest ALIAS deps_googletest)
   add_library(deps_gtest_main INTERFACE)
   target_link_libraries(deps_gtest_main INTERFACE gtest_main deps_googletest)
   add_library(deps::gtest_main ALIAS deps_gtest_main)
 endif()
 
-if(CLUSAPI_BENCH)
+if(CLUSAPI_BENCH AND NOT TARGET benchmark::benchmark)
   cross_library(benchmark benchmark shlwapi Threads::Threads)
   target_compile_definitions(deps_benchmark INTERFACE BENCHMARK_STATIC_DEFINE)
   add_library(deps::benchmark ALIAS deps_benchmark)
 endif()
 
-if(CLUSAPI_TLS)
+if(CLUSAPI_TLS AND NOT TARGET OpenSSL::SSL)
   cross_library(openssl ssl crypto ws2_32 crypt32)
   add_library(deps::openssl ALIAS deps_openssl)
+  if(NOT CLUSAPI_LICENSE_OPENSSL)  # its source is not fetched yet, and has this same text
+    set(CLUSAPI_LICENSE_OPENSSL /usr/share/common-licenses/Apache-2.0)
+    if(NOT EXISTS ${CLUSAPI_LICENSE_OPENSSL})
+      unset(CLUSAPI_LICENSE_OPENSSL)
+    endif()
+  endif()
 endif()

@@ -1,140 +1,159 @@
-# What the project stands on, each as one target deps::<name>; versions are those of scripts/versions.
+# Finds the dependencies, each as one target deps::<name> that exists only if it was found, and decides which parts are
+# built. A target that a parent project has defined wins over a search. scripts/versions has the versions.
 find_package(Threads REQUIRED)
+include(${CMAKE_CURRENT_LIST_DIR}/header_libraries.cmake)
 
-# Windows permits symbolic links only to administrators and in Developer Mode.
-include(CMakeDependentOption)
-cmake_dependent_option(CLUSAPI_SYMBOLIC_LINKS "Use symbolic links in the build tree" ON "NOT CMAKE_HOST_WIN32" OFF)
-
-# Header-only libraries come through a folder of links: in a cross build the system's include folder itself would bring
-# the wrong C library headers, and the packages' own targets drag it in. On Windows there is no such folder, and the
-# packages say where they are.
-if(NOT MSVC AND NOT CMAKE_HOST_WIN32)
-  set(system_headers /usr/include)
-endif()
-set(CLUSAPI_HEADERS "${system_headers}" CACHE PATH "Where boost, nlohmann, spdlog, fmt and CLI are; empty: where find_package finds them")
-add_library(deps_headers INTERFACE)
-if(CLUSAPI_HEADERS)
-  set(links ${PROJECT_BINARY_DIR}/headers)
-  file(MAKE_DIRECTORY ${links})
-  set(libraries boost nlohmann spdlog fmt)
-  if(CLUSAPI_SAMPLES)
-    list(APPEND libraries CLI)
+if(MINGW)
+  include(CheckCXXSourceCompiles)
+  check_cxx_source_compiles("#include <mutex>\nint main() { std::mutex mutex; }" CLUS_HAS_MUTEX)
+  if(NOT CLUS_HAS_MUTEX)
+    unset(CLUS_HAS_MUTEX CACHE)
+    message(FATAL_ERROR "${CMAKE_CXX_COMPILER} has no std::mutex. Use MinGW's POSIX thread model, such as "
+      "x86_64-w64-mingw32-g++-posix.")
   endif()
-  foreach(library IN LISTS libraries)
-    if(NOT EXISTS ${CLUSAPI_HEADERS}/${library})
-      message(FATAL_ERROR "${CLUSAPI_HEADERS}/${library} is missing: run scripts/install-dependencies, or say in CLUSAPI_HEADERS "
-        "where it is (-DCLUSAPI_HEADERS= lets find_package look for it)")
-    endif()
-    if(CLUSAPI_SYMBOLIC_LINKS)
-      file(CREATE_LINK ${CLUSAPI_HEADERS}/${library} ${links}/${library} SYMBOLIC)
-    endif()
-  endforeach()
-  if(NOT CLUSAPI_SYMBOLIC_LINKS)
-    set(links ${CLUSAPI_HEADERS})
-  endif()
-  target_include_directories(deps_headers SYSTEM INTERFACE ${links})
-else()
-  find_package(Boost REQUIRED)
-  find_package(nlohmann_json CONFIG REQUIRED)
-  find_package(fmt CONFIG REQUIRED)
-  find_package(spdlog CONFIG REQUIRED)
-  set(targets Boost::headers nlohmann_json::nlohmann_json fmt::fmt spdlog::spdlog)
-  if(CLUSAPI_SAMPLES)
-    find_package(CLI11 CONFIG REQUIRED)
-  endif()
-  foreach(target IN LISTS targets)  # their headers alone
-    target_include_directories(deps_headers SYSTEM INTERFACE $<TARGET_PROPERTY:${target},INTERFACE_INCLUDE_DIRECTORIES>)
-  endforeach()
 endif()
-
-add_library(deps_json INTERFACE)
-target_link_libraries(deps_json INTERFACE deps_headers)
-add_library(deps::json ALIAS deps_json)
-
-if(CLUSAPI_SAMPLES)
-  add_library(deps_cli INTERFACE)
-  target_link_libraries(deps_cli INTERFACE deps_headers)
-  if(NOT CLUSAPI_HEADERS)  # the package of vcpkg is a compiled library
-    target_link_libraries(deps_cli INTERFACE CLI11::CLI11)
-  endif()
-  add_library(deps::cli ALIAS deps_cli)
+if(CMAKE_CROSSCOMPILING)  # before the host's folders, which a toolchain file need not exclude
+  list(APPEND CMAKE_INCLUDE_PATH ${CMAKE_C_IMPLICIT_INCLUDE_DIRECTORIES})
+  list(APPEND CMAKE_LIBRARY_PATH ${CMAKE_C_IMPLICIT_LINK_DIRECTORIES})
 endif()
-
-add_library(deps_spdlog INTERFACE)
-target_link_libraries(deps_spdlog INTERFACE deps_headers)
-target_compile_definitions(deps_spdlog INTERFACE FMT_HEADER_ONLY SPDLOG_HEADER_ONLY SPDLOG_FMT_EXTERNAL SPDLOG_NO_TLS)
-add_library(deps::spdlog ALIAS deps_spdlog)
-
-add_library(deps_asio INTERFACE)
-target_link_libraries(deps_asio INTERFACE deps_headers Threads::Threads)
-if(WIN32)
-  target_link_libraries(deps_asio INTERFACE ws2_32 mswsock)
-endif()
-add_library(deps::asio ALIAS deps_asio)
-
-# The embedded engine needs no OpenSSL, so it builds without. For Windows OpenSSL is built from source, which takes minutes: the
-# presets ask for that.
-set(with_tls OFF)
-if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_CROSSCOMPILING)
-  find_package(OpenSSL 3.0)
-  set(with_tls ${OPENSSL_FOUND})
-endif()
-option(CLUSAPI_TLS "Build clusnode and the network module, which the engine for several machines needs, with OpenSSL" ${with_tls})
-
-# For gRPC to etcd, which only the daemon and its tests speak. An archive of nghttp2 is preferred: then clusnode runs without it.
-if(CMAKE_SYSTEM_NAME STREQUAL Linux AND CLUSAPI_TLS AND (CLUSAPI_SAMPLES OR CLUSAPI_TESTS OR CLUSAPI_FUZZ))
-  find_library(CLUSAPI_NGHTTP2_LIBRARY NAMES libnghttp2.a nghttp2)
-  find_path(CLUSAPI_NGHTTP2_HEADERS nghttp2/nghttp2.h HINTS ${CLUSAPI_HEADERS})
-  find_path(CLUSAPI_PROTOZERO_HEADERS protozero/pbf_reader.hpp HINTS ${CLUSAPI_HEADERS})
-  mark_as_advanced(CLUSAPI_NGHTTP2_LIBRARY CLUSAPI_NGHTTP2_HEADERS CLUSAPI_PROTOZERO_HEADERS)
-  if(NOT CLUSAPI_NGHTTP2_LIBRARY OR NOT CLUSAPI_NGHTTP2_HEADERS OR NOT CLUSAPI_PROTOZERO_HEADERS)
-    message(FATAL_ERROR "clusnode needs nghttp2 and protozero, and one is missing: run scripts/install-dependencies, say in "
-      "CMAKE_PREFIX_PATH where they are, or build for one machine only: -DCLUSAPI_TLS=OFF")
-  endif()
-  add_library(deps_nghttp2 INTERFACE)
-  target_include_directories(deps_nghttp2 SYSTEM INTERFACE ${CLUSAPI_NGHTTP2_HEADERS})
-  target_link_libraries(deps_nghttp2 INTERFACE ${CLUSAPI_NGHTTP2_LIBRARY})
-  add_library(deps::nghttp2 ALIAS deps_nghttp2)
-  add_library(deps_protozero INTERFACE)
-  target_include_directories(deps_protozero SYSTEM INTERFACE ${CLUSAPI_PROTOZERO_HEADERS})
-  add_library(deps::protozero ALIAS deps_protozero)
-endif()
-
-# For netlink, by which clusnode reads interfaces and sets addresses. It is under the LGPL, so it stays a shared library.
-if(CMAKE_SYSTEM_NAME STREQUAL Linux AND CLUSAPI_TLS AND CLUSAPI_SAMPLES)
-  find_library(CLUSAPI_MNL_LIBRARY mnl)
-  find_path(CLUSAPI_MNL_HEADERS libmnl/libmnl.h HINTS ${CLUSAPI_HEADERS})
-  mark_as_advanced(CLUSAPI_MNL_LIBRARY CLUSAPI_MNL_HEADERS)
-  if(NOT CLUSAPI_MNL_LIBRARY OR NOT CLUSAPI_MNL_HEADERS)
-    message(FATAL_ERROR "clusnode needs libmnl, which is missing: run scripts/install-dependencies, say in "
-      "CMAKE_PREFIX_PATH where it is, or build for one machine only: -DCLUSAPI_TLS=OFF")
-  endif()
-  add_library(deps_mnl INTERFACE)
-  target_include_directories(deps_mnl SYSTEM INTERFACE ${CLUSAPI_MNL_HEADERS})
-  target_link_libraries(deps_mnl INTERFACE ${CLUSAPI_MNL_LIBRARY})
-  add_library(deps::mnl ALIAS deps_mnl)
-endif()
-
-include(${CMAKE_CURRENT_LIST_DIR}/sqlite.cmake)
-if(CMAKE_CROSSCOMPILING)
+if(CLUSAPI_CROSS_TRIPLET)  # set by our toolchain files
   include(${CMAKE_CURRENT_LIST_DIR}/cross_dependencies.cmake)
-else()
-  find_package(ZLIB REQUIRED)
-  add_library(deps::zlib ALIAS ZLIB::ZLIB)
-  if(CLUSAPI_TESTS)
-    find_package(GTest)
-    if(NOT GTest_FOUND)
-      message(FATAL_ERROR "GoogleTest is missing: run scripts/install-dependencies, or build without tests: -DCLUSAPI_TESTS=OFF")
+endif()
+
+# clus_compiled_library(<name> <target> <arguments of find_package>...) creates deps::<name>, if there is such a library.
+function(clus_compiled_library name target)
+  if(TARGET deps::${name})
+    return()
+  endif()
+  if(NOT TARGET ${target})
+    find_package(${ARGN} QUIET)
+    if(NOT ${ARGV2}_FOUND)  # OpenSSL's targets exist even if it is too old
+      return()
     endif()
-    add_library(deps::gtest_main ALIAS GTest::gtest_main)
-    add_library(deps::gtest ALIAS GTest::gtest)
   endif()
-  if(CLUSAPI_TLS)
-    find_package(OpenSSL 3.0 REQUIRED)
-    add_library(deps::openssl ALIAS OpenSSL::SSL)
+  add_library(deps_${name} INTERFACE)
+  target_link_libraries(deps_${name} INTERFACE ${target})
+  add_library(deps::${name} ALIAS deps_${name})
+endfunction()
+
+# clus_plain_library(<name> <header> [<library name>...]) creates deps_<name> for one without a CMake package.
+function(clus_plain_library name header)
+  string(TOUPPER CLUSAPI_${name} prefix)
+  find_path(${prefix}_HEADERS ${header} HINTS ${CLUSAPI_HEADERS})
+  if(ARGN)
+    find_library(${prefix}_LIBRARY NAMES ${ARGN} NAMES_PER_DIR)
   endif()
-  if(CLUSAPI_BENCH)
-    find_package(benchmark REQUIRED)
-    add_library(deps::benchmark ALIAS benchmark::benchmark)
+  mark_as_advanced(${prefix}_HEADERS ${prefix}_LIBRARY)
+  if(${prefix}_HEADERS AND (${prefix}_LIBRARY OR NOT ARGN))
+    add_library(deps_${name} INTERFACE)
+    target_include_directories(deps_${name} SYSTEM INTERFACE ${${prefix}_HEADERS})
+    target_link_libraries(deps_${name} INTERFACE ${${prefix}_LIBRARY})
+  endif()
+endfunction()
+
+# ---- the library ------------------------------------------------------------------------------------------------------
+clus_header_library(json nlohmann_json nlohmann/json.hpp nlohmann_json::nlohmann_json)
+
+clus_header_library(asio Boost boost/asio.hpp Boost::asio Boost::headers)
+if(TARGET deps::asio)
+  target_link_libraries(deps_asio INTERFACE Threads::Threads)
+  if(WIN32)
+    target_link_libraries(deps_asio INTERFACE ws2_32 mswsock)
   endif()
 endif()
+if(clus_asio_target STREQUAL "Boost::asio")  # Boost's own CMake build has an include folder for each library
+  foreach(target Boost::algorithm Boost::beast Boost::property_tree)
+    if(TARGET ${target})
+      target_include_directories(deps_headers SYSTEM INTERFACE $<TARGET_PROPERTY:${target},INTERFACE_INCLUDE_DIRECTORIES>)
+    endif()
+  endforeach()
+endif()
+
+clus_header_library(fmt fmt fmt/format.h fmt::fmt-header-only fmt::fmt)  # first, or spdlog's package would choose one
+clus_header_library(spdlog spdlog spdlog/spdlog.h spdlog::spdlog_header_only spdlog::spdlog)
+set(definitions "")
+if(clus_spdlog_target)
+  get_target_property(definitions ${clus_spdlog_target} INTERFACE_COMPILE_DEFINITIONS)
+endif()
+set(library_needs asio json spdlog zlib)
+if(TARGET deps::spdlog)
+  target_compile_definitions(deps_spdlog INTERFACE FMT_HEADER_ONLY SPDLOG_HEADER_ONLY SPDLOG_NO_TLS)
+endif()
+if(EXISTS "${clus_spdlog_headers}/spdlog/fmt/bundled/format.h" AND NOT definitions MATCHES "SPDLOG_FMT_EXTERNAL")
+  set(clus_fmt_is_bundled ON)
+else()
+  set(clus_fmt_is_bundled OFF)
+  list(APPEND library_needs fmt)
+  if(TARGET deps::spdlog)
+    target_compile_definitions(deps_spdlog INTERFACE SPDLOG_FMT_EXTERNAL)
+  endif()
+endif()
+
+block()
+  if(CLUSAPI_ZLIB)  # the archive
+    set(ZLIB_LIBRARY ${CLUSAPI_ZLIB})
+  endif()
+  foreach(target ZLIB::ZLIBSTATIC ZLIB::ZLIB zlibstatic)  # the last is that of zlib's own build before 1.3.2
+    if(TARGET ${target})
+      clus_compiled_library(zlib ${target})
+    endif()
+  endforeach()
+  if(MINGW AND NOT DEFINED ZLIB_USE_STATIC_LIBS)  # an import library would make users copy a second DLL
+    set(ZLIB_USE_STATIC_LIBS ON)
+    clus_compiled_library(zlib ZLIB::ZLIB ZLIB)
+    set(ZLIB_USE_STATIC_LIBS OFF)
+  endif()
+  clus_compiled_library(zlib ZLIB::ZLIB ZLIB)
+endblock()
+
+clus_part(clus_with_library "the library" NEEDS ${library_needs})
+include(${CMAKE_CURRENT_LIST_DIR}/sqlite.cmake)
+
+# ---- the optional parts -----------------------------------------------------------------------------------------------
+if(CLUSAPI_SAMPLES)
+  clus_header_library(cli CLI11 CLI/CLI.hpp CLI11::CLI11)
+  if(clus_cli_target)  # the package of vcpkg is a compiled library
+    target_link_libraries(deps_cli INTERFACE ${clus_cli_target})
+  endif()
+endif()
+if(CLUSAPI_TLS)
+  clus_compiled_library(openssl OpenSSL::SSL OpenSSL 3.0)
+endif()
+if(CLUSAPI_TESTS)
+  clus_compiled_library(gtest GTest::gtest GTest)
+  clus_compiled_library(gtest_main GTest::gtest_main GTest)
+endif()
+
+clus_part(clus_with_samples "the console caller and samples" OPTIONS CLUSAPI_SAMPLES)
+clus_part(clus_with_clusctl clusctl OPTIONS CLUSAPI_SAMPLES NEEDS cli)
+clus_part(clus_with_tls "the network module" OPTIONS CLUSAPI_TLS NEEDS openssl)
+
+set(clus_with_clusnode OFF)
+if(CMAKE_SYSTEM_NAME STREQUAL Linux)
+  if(CLUSAPI_TLS AND (CLUSAPI_SAMPLES OR CLUSAPI_TESTS OR CLUSAPI_FUZZ))
+    # For gRPC to etcd. An archive of nghttp2 is preferred: then clusnode runs without it.
+    clus_plain_library(nghttp2 nghttp2/nghttp2.h libnghttp2.a nghttp2)
+    clus_plain_library(protozero protozero/pbf_reader.hpp)
+    # For netlink. It is under the LGPL, so it stays a shared library.
+    clus_plain_library(mnl libmnl/libmnl.h mnl)
+  endif()
+  if(TARGET deps_openssl AND TARGET deps_nghttp2 AND TARGET deps_protozero)  # the etcd store needs all three
+    add_library(deps::nghttp2 ALIAS deps_nghttp2)
+    add_library(deps::protozero ALIAS deps_protozero)
+  endif()
+  if(TARGET deps_mnl)
+    add_library(deps::mnl ALIAS deps_mnl)
+  endif()
+  clus_part(clus_with_clusnode clusnode OPTIONS CLUSAPI_TLS CLUSAPI_SAMPLES NEEDS openssl cli nghttp2 protozero mnl)
+endif()
+
+clus_part(clus_with_tests "the tests" OPTIONS CLUSAPI_TESTS NEEDS gtest)
+if(CLUSAPI_BENCH)
+  clus_compiled_library(benchmark benchmark::benchmark benchmark)
+  clus_part(clus_with_bench "the benchmarks" OPTIONS CLUSAPI_BENCH NEEDS benchmark)
+endif()
+
+# From here on these options are ON or OFF. The cache keeps AUTO, so a package that is installed later is found.
+set(CLUSAPI_SAMPLES ${clus_with_samples})
+set(CLUSAPI_TLS ${clus_with_tls})
+set(CLUSAPI_TESTS ${clus_with_tests})

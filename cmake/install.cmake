@@ -36,16 +36,8 @@ install(FILES ${PROJECT_SOURCE_DIR}/exports.def DESTINATION ${common_folder} COM
 set(sample_configuration ${PROJECT_BINARY_DIR}/clusapi.sample.json)
 configure_file(${PROJECT_SOURCE_DIR}/samples/clusapi.sample.json ${sample_configuration} NEWLINE_STYLE ${newlines})
 install(FILES ${sample_configuration} DESTINATION ${common_folder} COMPONENT common)
-install(FILES ${PROJECT_SOURCE_DIR}/LICENSE DESTINATION ${documents_folder} COMPONENT common)
+install(FILES ${PROJECT_SOURCE_DIR}/LICENSE ${clus_notices} DESTINATION ${documents_folder} COMPONENT common)
 include(${CMAKE_CURRENT_LIST_DIR}/install_manual.cmake)
-
-set(package ${CMAKE_INSTALL_LIBDIR}/cmake/clusapi)
-install(EXPORT clusapi NAMESPACE clusapi:: FILE clusapiTargets.cmake DESTINATION ${package})
-configure_package_config_file(${CMAKE_CURRENT_LIST_DIR}/clusapiConfig.cmake.in
-  ${CMAKE_CURRENT_BINARY_DIR}/clusapiConfig.cmake INSTALL_DESTINATION ${package} NO_SET_AND_CHECK_MACRO)
-write_basic_package_version_file(${CMAKE_CURRENT_BINARY_DIR}/clusapiConfigVersion.cmake COMPATIBILITY SameMajorVersion)
-install(FILES ${CMAKE_CURRENT_BINARY_DIR}/clusapiConfig.cmake ${CMAKE_CURRENT_BINARY_DIR}/clusapiConfigVersion.cmake
-  DESTINATION ${package})
 
 # Relative to where the .pc file lies, so that a moved installation still works.
 set(pkgconfig ${CMAKE_INSTALL_LIBDIR}/pkgconfig)
@@ -54,7 +46,8 @@ string(REGEX REPLACE "/$" "" clusapi_prefix "${clusapi_prefix}")
 configure_file(${CMAKE_CURRENT_LIST_DIR}/clusapi.pc.in ${CMAKE_CURRENT_BINARY_DIR}/clusapi.pc @ONLY)
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/clusapi.pc DESTINATION ${pkgconfig})
 
-# ---- clusctl, the other programs and the samples ---------------------------------------------------------------------
+# ---- the programs and the samples -------------------------------------------------------------------------------------
+set(programs "")
 if(CLUSAPI_SAMPLES)
   get_property(targets DIRECTORY ${PROJECT_SOURCE_DIR}/tools/programs PROPERTY BUILDSYSTEM_TARGETS)
   set(programs console_caller)
@@ -64,6 +57,19 @@ if(CLUSAPI_SAMPLES)
       list(APPEND programs ${target})
     endif()
   endforeach()
+  install(TARGETS ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
+
+  # The samples come as source, with a project that builds them against the installed library.
+  configure_file(${CMAKE_CURRENT_LIST_DIR}/samples_project.cmake.in ${CMAKE_CURRENT_BINARY_DIR}/samples_project.cmake @ONLY)
+  install(FILES ${CMAKE_CURRENT_BINARY_DIR}/samples_project.cmake RENAME CMakeLists.txt DESTINATION ${common_folder}/samples
+    COMPONENT common)
+  install(DIRECTORY ${PROJECT_SOURCE_DIR}/samples/ DESTINATION ${common_folder}/samples COMPONENT common
+    FILES_MATCHING PATTERN "*.c" PATTERN clusters EXCLUDE)
+endif()
+
+# ---- clusctl ----------------------------------------------------------------------------------------------------------
+if(TARGET clusctl)
+  list(APPEND programs clusctl)
   install(TARGETS clusctl EXPORT clusapi RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})  # tests of others run clusapi::clusctl
   if(WIN32)  # for `clusctl run`
     install(TARGETS clusapi_preload cluspreload DESTINATION ${CMAKE_INSTALL_BINDIR})
@@ -73,13 +79,8 @@ if(CLUSAPI_SAMPLES)
   if(WIN32)  # WMI. On Linux only the PowerShell module uses it, and has its own copy
     install(TARGETS clusapi_cim clusapi_mi DESTINATION ${CMAKE_INSTALL_BINDIR})
   endif()
-  install(TARGETS ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
   install(DIRECTORY ${PROJECT_SOURCE_DIR}/examples DESTINATION ${common_folder} COMPONENT common
     PATTERN __pycache__ EXCLUDE PATTERN .pytest_cache EXCLUDE PATTERN bin EXCLUDE PATTERN obj EXCLUDE)
-  if(NOT WIN32)  # they find the library beside them, and where both are installed
-    file(RELATIVE_PATH library_folder /${CMAKE_INSTALL_BINDIR} /${CMAKE_INSTALL_LIBDIR})
-    set_target_properties(clusctl ${programs} PROPERTIES INSTALL_RPATH $ORIGIN:$ORIGIN/${library_folder})
-  endif()
 
   set(tools ${PROJECT_SOURCE_DIR}/tools/clusctl)
   if(NOT WIN32)
@@ -89,15 +90,13 @@ if(CLUSAPI_SAMPLES)
     install(FILES ${tools}/completion/_clusctl DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/site-functions COMPONENT common OPTIONAL)
   endif()
   install(FILES ${tools}/completion/clusctl.ps1 DESTINATION ${common_folder}/completion COMPONENT common OPTIONAL)
-
-  # The samples come as source, with a project that builds them against the installed library.
-  configure_file(${CMAKE_CURRENT_LIST_DIR}/samples_project.cmake.in ${CMAKE_CURRENT_BINARY_DIR}/samples_project.cmake @ONLY)
-  install(FILES ${CMAKE_CURRENT_BINARY_DIR}/samples_project.cmake RENAME CMakeLists.txt DESTINATION ${common_folder}/samples
-    COMPONENT common)
-  install(DIRECTORY ${PROJECT_SOURCE_DIR}/samples/ DESTINATION ${common_folder}/samples COMPONENT common
-    FILES_MATCHING PATTERN "*.c" PATTERN clusters EXCLUDE)
   install(FILES ${tools}/file/cluster.schema.json DESTINATION ${common_folder} COMPONENT common)
   install(DIRECTORY ${PROJECT_SOURCE_DIR}/samples/clusters DESTINATION ${common_folder} COMPONENT common)
+endif()
+
+if(programs AND NOT WIN32)  # they find the library beside them, and where both are installed
+  file(RELATIVE_PATH library_folder /${CMAKE_INSTALL_BINDIR} /${CMAKE_INSTALL_LIBDIR})
+  set_target_properties(${programs} PROPERTIES INSTALL_RPATH $ORIGIN:$ORIGIN/${library_folder})
 endif()
 
 # ---- several machines ----------------------------------------------------------------------------------------------------
@@ -129,15 +128,12 @@ if(NOT WIN32)  # lets PowerShell find the CIM and service cmdlets without an imp
     DESTINATION ${modules_folder} COMPONENT common OPTIONAL)
 endif()
 
-if(WIN32 AND CLUSAPI_SAMPLES)  # without the workflow's job, so that nothing in the package changes a Windows cluster
+if(WIN32 AND TARGET clusctl)  # without the workflow's job, so that nothing in the package changes a Windows cluster
   install(DIRECTORY ${PROJECT_SOURCE_DIR}/tools/compare DESTINATION ${common_folder} COMPONENT common PATTERN new-cluster EXCLUDE)
 endif()
 
 add_custom_target(installed DEPENDS clusapi)   # everything that an installation takes
-if(CLUSAPI_SAMPLES)
-  add_dependencies(installed clusctl ${programs})
-endif()
-foreach(target clusapi_net clusnode)
+foreach(target ${programs} clusapi_net clusnode)
   if(TARGET ${target})
     add_dependencies(installed ${target})
   endif()
@@ -148,9 +144,18 @@ include(${CMAKE_CURRENT_LIST_DIR}/install_resource_dlls.cmake)
 get_property(pdb_files GLOBAL PROPERTY CLUS_PDB_FILES)
 install(FILES ${pdb_files} DESTINATION ${CMAKE_INSTALL_BINDIR})
 
+# After the binaries: an installation that stops at one that was not built leaves no package for find_package().
+set(package ${CMAKE_INSTALL_LIBDIR}/cmake/clusapi)
+install(EXPORT clusapi NAMESPACE clusapi:: FILE clusapiTargets.cmake DESTINATION ${package})
+configure_package_config_file(${CMAKE_CURRENT_LIST_DIR}/clusapiConfig.cmake.in
+  ${CMAKE_CURRENT_BINARY_DIR}/clusapiConfig.cmake INSTALL_DESTINATION ${package} NO_SET_AND_CHECK_MACRO)
+write_basic_package_version_file(${CMAKE_CURRENT_BINARY_DIR}/clusapiConfigVersion.cmake COMPATIBILITY SameMajorVersion)
+install(FILES ${CMAKE_CURRENT_BINARY_DIR}/clusapiConfig.cmake ${CMAKE_CURRENT_BINARY_DIR}/clusapiConfigVersion.cmake
+  DESTINATION ${package})
+
 if(PROJECT_IS_TOP_LEVEL)
   include(${CMAKE_CURRENT_LIST_DIR}/readme.cmake)
-  if(CLUSAPI_SAMPLES)
+  if(TARGET clusctl)
     include(${CMAKE_CURRENT_LIST_DIR}/install_demo.cmake)
   endif()
   include(${CMAKE_CURRENT_LIST_DIR}/install_wheel.cmake)

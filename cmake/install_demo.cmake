@@ -21,7 +21,7 @@ install(FILES $<TARGET_PROPERTY:clusapi,CLUS_MSVC_IMPORT_LIBRARY> $<TARGET_PROPE
   DESTINATION ${below}lib COMPONENT demo EXCLUDE_FROM_ALL)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/include/ DESTINATION ${below}include COMPONENT demo EXCLUDE_FROM_ALL)
 clus_readme(demo_readme.txt.in ${PROJECT_BINARY_DIR}/demo_readme/README.txt)
-install(FILES ${PROJECT_SOURCE_DIR}/LICENSE ${PROJECT_BINARY_DIR}/demo_readme/README.txt ${sample_configuration}
+install(FILES ${PROJECT_SOURCE_DIR}/LICENSE ${clus_notices} ${PROJECT_BINARY_DIR}/demo_readme/README.txt ${sample_configuration}
   DESTINATION . COMPONENT demo EXCLUDE_FROM_ALL)
 
 set(demo_tools clusctl cluster_info clushost clusapi_preload)

@@ -24,5 +24,3 @@ set_target_properties(clusapi_net_wheel PROPERTIES OUTPUT_NAME clusapi-net LINKE
   LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/wheel)
 add_dependencies(wheel_binaries clusapi_net_wheel)
 install(TARGETS clusapi_net_wheel LIBRARY DESTINATION wheel COMPONENT wheel EXCLUDE_FROM_ALL)
-install(FILES /usr/share/common-licenses/Apache-2.0 RENAME LICENSE-OpenSSL.txt DESTINATION wheel
-  COMPONENT wheel EXCLUDE_FROM_ALL OPTIONAL)

@@ -53,6 +53,17 @@ if(MSVC)  # /bigobj: a unity batch has more sections than the default object for
     $<$<COMPILE_LANG_AND_ID:CXX,MSVC>:/Zc:preprocessor>)
   target_compile_definitions(clus_options INTERFACE _CRT_SECURE_NO_WARNINGS)
 endif()
+if(MINGW)
+  # Of an inline function that several objects have, the linker takes any copy. g++ relies on the registers that its own
+  # copy leaves alone, which one that was compiled otherwise may not do: a program crashes. On Linux it knows better.
+  # An unoptimized batch has more sections than the default object format holds.
+  target_compile_options(clus_options INTERFACE "$<$<COMPILE_LANG_AND_ID:CXX,GNU>:-fno-ipa-ra;-Wa,-mbig-obj>")
+endif()
+if(NOT PROJECT_IS_TOP_LEVEL AND NOT MSVC)  # a parent may have turned them off
+  target_compile_options(clus_options INTERFACE "$<$<COMPILE_LANGUAGE:CXX>:-fexceptions;-frtti>")
+elseif(NOT PROJECT_IS_TOP_LEVEL)
+  target_compile_options(clus_options INTERFACE "$<$<COMPILE_LANGUAGE:CXX>:/EHsc;/GR>")
+endif()
 if(WIN32)
   target_compile_definitions(clus_options INTERFACE _WIN32_WINNT=0x0A00 WIN32_LEAN_AND_MEAN NOMINMAX UNICODE _UNICODE)
 endif()

@@ -19,7 +19,6 @@ if(WIN32)
   set(CPACK_PACKAGE_FILE_NAME ${PROJECT_NAME}-${PROJECT_VERSION}-windows)
   clus_readme(windows_readme.txt.in ${PROJECT_BINARY_DIR}/README.txt)
   install(FILES ${PROJECT_BINARY_DIR}/README.txt DESTINATION . COMPONENT common)
-  install(FILES /usr/share/common-licenses/Apache-2.0 RENAME LICENSE-OpenSSL.txt DESTINATION . COMPONENT common OPTIONAL)
 else()
   set(CPACK_GENERATOR TGZ)
   if(EXISTS /etc/debian_version)  # also on its derivatives
@@ -38,10 +37,6 @@ else()
       list(APPEND CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA ${CMAKE_CURRENT_LIST_DIR}/debian/${script})
     endforeach()
     set(CPACK_DEBIAN_PACKAGE_DEPENDS "passwd, init-system-helpers")  # useradd, deb-systemd-invoke
-    foreach(library nghttp2 protozero)  # they are part of it
-      install(FILES /usr/share/doc/lib${library}-dev/copyright RENAME LICENSE-${library}.txt DESTINATION ${documents_folder}
-        COMPONENT common OPTIONAL)
-    endforeach()
   endif()
   set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
   set(CPACK_PRE_BUILD_SCRIPTS ${CMAKE_CURRENT_LIST_DIR}/package_debian.cmake)

@@ -24,9 +24,12 @@ if(sqlite_source)
   add_subdirectory(${CMAKE_CURRENT_LIST_DIR}/sqlite ${PROJECT_BINARY_DIR}/sqlite)
 else()
   set(remedy "For a hidden copy run scripts/install-dependencies, or name a folder with sqlite3.c in CLUSAPI_SQLITE_SOURCE.")
-  find_package(SQLite3 ${sqlite_least} QUIET)
-  if(NOT SQLite3_FOUND)
-    message(FATAL_ERROR "There is no source of SQLite, and the system has no library of ${sqlite_least} or newer. ${remedy}")
+  if(NOT TARGET SQLite::SQLite3)  # a parent's
+    find_package(SQLite3 ${sqlite_least} QUIET)
+  endif()
+  if(NOT TARGET SQLite::SQLite3)
+    message(FATAL_ERROR "There is no source of SQLite, and the system has no library of ${sqlite_least} or newer (libsqlite3-dev). "
+      "${remedy}")
   endif()
   string(CONCAT cost "SQLite ${SQLite3_VERSION}: the system's library, which clusapi then shares with its programs. A program "
     "with an SQLite of its own may get the calls of clusapi. A child may hang if it is forked while another thread uses SQLite.")

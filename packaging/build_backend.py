@@ -28,7 +28,7 @@ def _run(program: str, *arguments: Union[str, Path]) -> None:
 
 
 def _cmake_arguments() -> list[str]:
-    arguments = ["-DCLUSAPI_TESTS=OFF", "-DCLUSAPI_TLS=OFF"]
+    arguments = ["-DCLUSAPI_TESTS=OFF", "-DCLUSAPI_SAMPLES=ON", "-DCLUSAPI_TLS=OFF"]
     if os.name != "nt":  # the flags of the preset `linux`, which compile in a third of the time
         os.environ.setdefault("CMAKE_BUILD_TYPE", "Debug")
         arguments += [f"-DCMAKE_{language}_FLAGS_DEBUG=-Og -DNDEBUG" for language in ("C", "CXX")]

@@ -48,7 +48,7 @@ class Installation:
     def manual(self, prefix: str) -> Files:
         """Returns the manual and the licenses."""
         folder = self.prefix if self.is_windows else self.prefix / "share/doc/clusapi"
-        pages = sorted([*folder.glob("*.md"), *folder.glob("LICENSE*")])
+        pages = sorted([*folder.glob("*.md"), *folder.glob("LICENSE"), *folder.glob("THIRD-PARTY-NOTICES.txt")])
         return {**{prefix + page.name: page for page in pages}, **tree(folder / "docs", prefix + "docs/")}
 
     def samples(self, prefix: str) -> Files:

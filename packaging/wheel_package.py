@@ -72,7 +72,6 @@ def write_wheel(output: Path, installation: Installation, others: Sequence[Insta
     files = {**tree(ROOT / "python/clusapi", "clusapi/"), **installation.manual("clusapi/manual/"),
              **installation.samples("clusapi/"),
              **tree(ROOT / "include", "clusapi/include/")}  # the manual refers to their comments
-    files.update({"clusapi/manual/" + file.name: file for file in installation.prefix.glob("wheel/LICENSE*")})
     for each in [installation, *(other for other in others if other.is_windows and installation.is_windows)]:
         files.update(_binaries(each))
     tag = "py3-none-" + _platform(installation)  # ctypes needs no ABI of Python

@@ -1,4 +1,6 @@
 # The programs that are installed with the library.
 add_subdirectory(common)
 add_subdirectory(programs)
-add_subdirectory(clusctl)
+if(clus_with_clusctl)
+  add_subdirectory(clusctl)
+endif()

@@ -10,11 +10,13 @@ set(CMAKE_AR ${triplet}-gcc-ar-posix CACHE FILEPATH "")
 set(CMAKE_RANLIB ${triplet}-gcc-ranlib-posix CACHE FILEPATH "")
 set(CMAKE_RC_COMPILER ${triplet}-windres)
 
-# Of an inline function that several objects have, the linker takes any copy. g++ reckons with the registers that its own copy
-# leaves alone, which another one, compiled otherwise, may not do: a program crashes. On Linux it knows better.
+# scripts/cross-dependencies builds the optional libraries that Debian lacks for this platform.
+set(CLUSAPI_CROSS_TRIPLET ${triplet})
+
+# For other projects that are built with this file, such as GoogleTest. cmake/layer.cmake has the reason.
 set(CMAKE_CXX_FLAGS_INIT "-fno-ipa-ra")
 
-# Self-contained programs and DLLs: a user copies one file.
+# Test programs are self-contained, too, as clus_windows_binary() makes those that are shipped.
 foreach(kind EXE SHARED MODULE)
   set(CMAKE_${kind}_LINKER_FLAGS_INIT "-static")
 endforeach()

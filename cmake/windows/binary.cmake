@@ -1,10 +1,13 @@
 # clus_windows_binary(<target> <description>)
-# Gives a shipped DLL or program a version resource and a PDB file, and a program a manifest. It does nothing on other
-# systems. Call it after setting OUTPUT_NAME. The global property CLUS_PDB_FILES lists the PDB files to install.
+# Gives a shipped DLL or program a version resource and a PDB file, and a program a manifest. With MinGW it links
+# the runtime statically, so that users copy one file. It does nothing on other systems.
+# Call it after setting OUTPUT_NAME. The global property CLUS_PDB_FILES lists the PDB files to install.
 if(WIN32)
   enable_language(RC)
 endif()
 if(MINGW)
+  # windres gives include folders to a shell without quoting an apostrophe. Our resources need only system headers.
+  string(REPLACE "<INCLUDES>" "" CMAKE_RC_COMPILE_OBJECT "${CMAKE_RC_COMPILE_OBJECT}")
   include(CheckLinkerFlag)
   check_linker_flag(C LINKER:--pdb= CLUS_LINKER_WRITES_PDB)  # since binutils 2.40
 endif()
@@ -39,6 +42,9 @@ function(clus_windows_binary target description)
     set_source_files_properties(${resources} PROPERTIES OBJECT_DEPENDS ${manifest})
   endif()
 
+  if(MINGW)
+    target_link_options(${target} PRIVATE -static)
+  endif()
   if(MSVC)  # /DEBUG alone would turn off the two optimizations
     target_link_options(${target} PRIVATE /DEBUG "$<$<CONFIG:Release,MinSizeRel>:/OPT:REF;/OPT:ICF>")
     set_property(GLOBAL APPEND PROPERTY CLUS_PDB_FILES $<TARGET_PDB_FILE:${target}>)

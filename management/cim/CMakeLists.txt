@@ -11,7 +11,7 @@ clus_layer(cim
           wql/condition.cpp wql/like_pattern.cpp wql/path.cpp wql/query.cpp wql/scanner.cpp
   USES clus_base)
 target_include_directories(clus_cim PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
-if(NOT CLUSAPI_SAMPLES)
+if(NOT clus_with_clusctl)
   return()
 endif()
 

@@ -28,7 +28,3 @@ clus_windows_binary(clusapi_preload "Preloads the cluster libraries into child p
 add_executable(cluspreload helper.cpp)
 target_link_libraries(cluspreload PRIVATE clus_preload)
 clus_windows_binary(cluspreload "Preloads the cluster libraries for another architecture")
-if(MINGW)
-  target_link_options(clusapi_preload PRIVATE -static)
-  target_link_options(cluspreload PRIVATE -static)
-endif()

@@ -27,6 +27,5 @@ if(MINGW)
   # Without it, std::recursive_mutex never frees what its first lock allocates.
   target_compile_definitions(clus_wmi_com PRIVATE _GTHREAD_USE_RECURSIVE_MUTEX_INIT_FUNC)
   set_target_properties(clus_wmi_com PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # they are compiled without that macro
-  target_link_options(clusapi_cim PRIVATE -static -Wl,--enable-stdcall-fixup)
-  target_link_options(clusapi_mi PRIVATE -static)
+  target_link_options(clusapi_cim PRIVATE -Wl,--enable-stdcall-fixup)
 endif()

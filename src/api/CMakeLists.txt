@@ -115,6 +115,9 @@ add_library(clus_api OBJECT
 clus_add_entries(clus_api registry/key_force_sync.cpp)
 # Within one batch clang inlines SetLastError, and the copies of the library in a program would each have their own last error.
 set_source_files_properties(edge/last_error.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+if(NOT MSVC)  # link-time optimization could inline it, too
+  set_source_files_properties(edge/last_error.cpp PROPERTIES COMPILE_OPTIONS -fno-lto)
+endif()
 target_include_directories(clus_api PUBLIC ${shown})
 target_link_libraries(clus_api PUBLIC clus_options clus_public clus_base clus_engine clus_setup clus_model
   clus_notify PRIVATE clus_launch clus_supervisor deps::json)
@@ -132,7 +135,6 @@ if(WIN32)
   if(MINGW)
     target_sources(clusapi PRIVATE edge/runtime_windows.cpp)
     target_sources(clus_api PRIVATE edge/call_mingw.cpp)
-    target_link_options(clusapi PRIVATE -static)  # the C++ runtime comes along: only system DLLs are imported
     clus_add_msvc_import_library(clusapi ${CMAKE_CURRENT_BINARY_DIR}/imports.def)
   endif()
   if(CMAKE_SIZEOF_VOID_P EQUAL 4)

@@ -33,7 +33,6 @@ if(WIN32)
   set_target_properties(resutils PROPERTIES PREFIX "")
   if(MINGW)
     target_sources(resutils PRIVATE os/runtime_mingw.cpp)
-    target_link_options(resutils PRIVATE -static)  # the C++ runtime comes along
     clus_add_msvc_import_library(resutils ${CMAKE_CURRENT_BINARY_DIR}/imports.def)
   endif()
   if(CMAKE_SIZEOF_VOID_P EQUAL 4)

@@ -24,7 +24,7 @@ if(Python3_Interpreter_FOUND AND CMAKE_SIZEOF_VOID_P EQUAL 8 AND (CMAKE_CROSSCOM
   add_test(NAME docs.c_programs COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/c_programs_test.py
     $<TARGET_FILE:clusapi> $<TARGET_LINKER_FILE:clusapi> ${CMAKE_CROSSCOMPILING_EMULATOR})
   set_tests_properties(docs.c_programs PROPERTIES LABELS no-sanitizer)
-  if(CLUSAPI_SAMPLES AND CLUSAPI_INSTALL AND PROJECT_IS_TOP_LEVEL)
+  if(clus_with_clusctl AND CLUSAPI_INSTALL AND PROJECT_IS_TOP_LEVEL)
     add_test(NAME docs.first_steps COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/first_steps_test.py
       $<IF:$<BOOL:${WIN32}>,wine,linux> ${CMAKE_COMMAND} ${PROJECT_BINARY_DIR})
     add_test(NAME docs.demo_folder COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/demo_folder_test.py
@@ -34,7 +34,7 @@ if(Python3_Interpreter_FOUND AND CMAKE_SIZEOF_VOID_P EQUAL 8 AND (CMAKE_CROSSCOM
 endif()
 
 # The commands of the manual, with the built programs and with the packages.
-if(Python3_Interpreter_FOUND AND CLUSAPI_SAMPLES AND NOT WIN32)
+if(Python3_Interpreter_FOUND AND clus_with_clusctl AND NOT WIN32)
   add_test(NAME docs.commands
     COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/commands_test.py $<TARGET_FILE_DIR:clusctl>)
   set_tests_properties(docs.commands PROPERTIES LABELS "native-only;no-sanitizer")

@@ -15,6 +15,10 @@ target_compile_definitions(host_tests PRIVATE
   UNRULY_RESOURCE="$<TARGET_FILE:unruly_resource>" OTHER_LIBRARY="$<TARGET_FILE:clusapi>")
 add_dependencies(host_tests clushost unruly_resource)
 
+if(NOT TARGET clusctl)
+  return()
+endif()
+
 foreach(case
     crash_is_named_and_the_resource_restarts
     start_without_a_report_times_out_and_is_repeated

@@ -20,7 +20,7 @@ class Contents(Consumer):
         self.version = package("*.zip").name.split("-")[1]
 
     def test_every_package_has_the_version_the_manual_and_the_cluster_files(self):
-        pages = ["README.md", "include/clusapi/cluster.h",
+        pages = ["README.md", "THIRD-PARTY-NOTICES.txt", "include/clusapi/cluster.h",
                  *(str(page.relative_to(ROOT)) for page in ROOT.glob("docs/*/*")),
                  *("clusters/" + file.name for file in ROOT.glob("samples/clusters/*")), "cluster.schema.json"]
         for pattern in ("*.deb", "*.tar.gz", "*.zip", "*linux*.whl", "*win_amd64.whl", "*win32.whl", *NUGET):

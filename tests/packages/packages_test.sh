@@ -96,7 +96,7 @@ main_job() {
     [[ -s $prefix/share/clusapi/prometheus/alerts.yml ]] || fail "the alert rules are missing"
     [[ $(ldd "$programs/clusnode") != *nghttp2* ]] || fail "clusnode needs the nghttp2 of the system"
     for name in nghttp2 protozero; do
-      [[ -s $prefix/share/doc/clusapi/LICENSE-$name.txt ]] || fail "the license of $name is missing"
+      grep -qx "$name" "$prefix/share/doc/clusapi/THIRD-PARTY-NOTICES.txt" || fail "the license of $name is missing"
     done
   fi
   if ((runs)); then   # only the network module reads certificates

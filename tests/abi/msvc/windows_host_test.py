@@ -33,7 +33,8 @@ class WindowsHost(unittest.TestCase):
             *options, "-DCMAKE_SYSTEM_NAME=Windows", f"-DCMAKE_SYSTEM_PROCESSOR={PROCESSOR}", "-DCLUSAPI_TESTS=ON",
             "-DCMAKE_TRY_COMPILE_TARGET_TYPE=STATIC_LIBRARY", f"-DCMAKE_AR={shutil.which('llvm-lib')}",
             f"-DCMAKE_RC_COMPILER={shutil.which('llvm-rc')}", "-DCMAKE_LINKER=link.exe", "-DCLUSAPI_TLS=ON",
-            f"-DCLUSAPI_ZLIB={self.folder}/zlib.lib")
+            f"-DCLUSAPI_ZLIB={self.folder}/zlib.lib", f"-DZLIB_INCLUDE_DIR=/usr/{PROCESSOR}-w64-mingw32/include",
+            f"-DCLUSAPI_CROSS_TRIPLET={PROCESSOR}-w64-mingw32")  # whose GoogleTest and OpenSSL are never built
         for part in ("trace/entries.cpp", "api_tests.dir", "resutils_tests.dir"):
             self.assertTrue(any(part in each["command"] for each in commands), part)
         for each in commands:

@@ -1,0 +1,124 @@
+# Writes the license notices of everything that is compiled into the binaries to the file ${clus_notices}. The texts
+# are those of the dependencies that this build has found.
+set(clus_notices ${PROJECT_BINARY_DIR}/THIRD-PARTY-NOTICES.txt)
+
+# Sets the variable to the license file that belongs to an include folder, or to nothing. It knows source trees, and the
+# layouts of vcpkg, Conan and the Linux distributions. The other arguments are patterns of the package's name.
+function(clus_find_license result headers)
+  cmake_path(GET headers PARENT_PATH prefix)
+  set(folders "")
+  foreach(tree IN ITEMS "${headers}" "${prefix}")
+    if(EXISTS "${tree}/CMakeLists.txt" OR EXISTS "${tree}/Jamroot" OR EXISTS "${tree}/Configure")
+      list(APPEND folders "${tree}")
+    endif()
+  endforeach()
+  foreach(package IN LISTS ARGN)
+    list(APPEND folders "${prefix}/share/${package}" "${prefix}/share/licenses/${package}" "${prefix}/share/doc/${package}")
+  endforeach()
+  set(${result} "" PARENT_SCOPE)
+  foreach(folder IN LISTS folders ITEMS "${prefix}/licenses")
+    file(GLOB files LIST_DIRECTORIES false "${folder}/LICENSE*" "${folder}/COPYING" "${folder}/copyright")
+    if(files)
+      list(GET files 0 file)
+      set(${result} "${file}" PARENT_SCOPE)
+      return()
+    endif()
+  endforeach()
+endfunction()
+
+# Sets the variable to the comments with which a header begins.
+function(clus_leading_comments result header)
+  file(READ "${header}" text LIMIT 8000)
+  string(FIND "${text}" "\n#" end)
+  string(SUBSTRING "${text}" 0 ${end} text)
+  set(${result} "${text}" PARENT_SCOPE)
+endfunction()
+
+# clus_notice(<name> <title> <include folder> <header> [PACKAGES <pattern>...] [HEADER_SUFFICES | MIT] [EXCERPT <start>])
+# Takes the file that CLUSAPI_LICENSE_<name> names, or that of the package, or else the header's comments.
+#   HEADER_SUFFICES  those comments are a complete notice
+#   MIT              they are complete with the terms of the MIT license
+#   EXCERPT          of a file that has this text, only the paragraph that starts with it is the license
+function(clus_notice name title headers header)
+  cmake_parse_arguments(NOTICE "HEADER_SUFFICES;MIT" EXCERPT PACKAGES ${ARGN})
+  set(file "${CLUSAPI_LICENSE_${name}}")
+  if(file)
+    cmake_path(ABSOLUTE_PATH file BASE_DIRECTORY ${CMAKE_SOURCE_DIR})
+    if(NOT EXISTS "${file}" OR IS_DIRECTORY "${file}")
+      message(FATAL_ERROR "CLUSAPI_LICENSE_${name} names ${file}, which is not a file.")
+    endif()
+  elseif(headers AND NOTICE_PACKAGES)
+    clus_find_license(file "${headers}" ${NOTICE_PACKAGES})
+  endif()
+
+  set(text "")
+  if(file)
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${file}")
+    file(READ "${file}" text)
+    string(FIND "${text}" "${NOTICE_EXCERPT}" start)
+    if(NOTICE_EXCERPT AND start GREATER 0)
+      string(SUBSTRING "${text}" ${start} 4000 text)
+      string(FIND "${text}" "\n\n" end)
+      string(SUBSTRING "${text}" 0 ${end} text)
+    endif()
+    if(text MATCHES "/usr/share/common-licenses/Apache-2\\.0" AND EXISTS ${CMAKE_MATCH_0})  # Debian only refers to it
+      file(READ ${CMAKE_MATCH_0} terms)
+      string(APPEND text "\n${terms}")
+    endif()
+  elseif(EXISTS "${headers}/${header}")
+    clus_leading_comments(text "${headers}/${header}")
+    if(NOTICE_MIT)
+      file(READ ${PROJECT_SOURCE_DIR}/LICENSE terms)
+      string(REGEX MATCH "Permission is hereby granted.*" terms "${terms}")
+      string(APPEND text "\n${terms}")
+    endif()
+  endif()
+  if(NOT file AND (text STREQUAL "" OR NOT (NOTICE_HEADER_SUFFICES OR NOTICE_MIT)))
+    message(WARNING "${clus_notices} lacks the license of ${title}, which was not found. Before you distribute the "
+      "binaries, name its file in CLUSAPI_LICENSE_${name}.")
+  endif()
+  string(REPEAT = 79 rule)
+  file(APPEND ${clus_notices} "\n${rule}\n${title}\n${rule}\n\n${text}\n")
+endfunction()
+
+file(WRITE ${clus_notices} "The binaries of clusapi ${PROJECT_VERSION} contain code of the following projects.\n")
+
+block()
+  clus_notice(BOOST Boost "${clus_asio_headers}" boost/asio.hpp PACKAGES boost boost-asio boost-devel libboost[0-9]*-dev
+    HEADER_SUFFICES EXCERPT " Boost Software License - Version 1.0")  # Debian's file has two megabytes
+  clus_notice(SPDLOG spdlog "${clus_spdlog_headers}" spdlog/spdlog.h PACKAGES spdlog libspdlog-dev MIT)
+  if(clus_fmt_is_bundled)
+    clus_notice(FMT fmt "${clus_spdlog_headers}" spdlog/fmt/bundled/format.h HEADER_SUFFICES)
+  else()
+    clus_notice(FMT fmt "${clus_fmt_headers}" fmt/format.h HEADER_SUFFICES)
+  endif()
+  clus_notice(JSON nlohmann/json "${clus_json_headers}" nlohmann/json.hpp PACKAGES nlohmann-json* json-devel MIT)
+
+  clus_folder_of_header(headers deps_zlib zlib.h)
+  clus_notice(ZLIB zlib "${headers}" zlib.h HEADER_SUFFICES)
+  clus_folder_of_header(headers deps_sqlite sqlite3.h)
+  clus_notice(SQLITE SQLite "${headers}" sqlite3.h HEADER_SUFFICES)
+
+  if(clus_with_clusctl)
+    clus_notice(CLI11 CLI11 "${clus_cli_headers}" CLI/CLI.hpp PACKAGES cli11* CLI11 libcli11-dev)
+  endif()
+  if(CLUSAPI_TLS)
+    clus_folder_of_header(headers deps_openssl openssl/ssl.h)
+    clus_notice(OPENSSL OpenSSL "${headers}" openssl/ssl.h PACKAGES openssl openssl-libs libssl-dev)
+  endif()
+  if(clus_with_clusnode)
+    clus_notice(NGHTTP2 nghttp2 "${CLUSAPI_NGHTTP2_HEADERS}" nghttp2/nghttp2.h HEADER_SUFFICES)
+    clus_notice(PROTOZERO protozero "${CLUSAPI_PROTOZERO_HEADERS}" protozero/version.hpp
+      PACKAGES protozero* libprotozero-dev)
+  endif()
+
+  if(MINGW)  # its runtime is linked statically
+    clus_folder_with_file(headers _mingw.h ${CMAKE_C_IMPLICIT_INCLUDE_DIRECTORIES})
+    clus_notice(WINPTHREADS "winpthreads of MinGW-w64" "${headers}" pthread.h HEADER_SUFFICES)
+    file(REAL_PATH "${headers}/_mingw.h" header)  # Debian links to headers that are common to all processors
+    string(REGEX REPLACE "/(share/mingw-w64|[^/]*-w64-mingw32)?/?include/_mingw.h$" "/include" headers "${header}")
+    clus_notice(MINGW "The runtime of MinGW-w64" "${headers}" _mingw.h PACKAGES crt mingw*-crt mingw-w64-common)
+    clus_folder_with_file(headers version ${CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES})
+    clus_notice(CXX_RUNTIME "The C++ runtime" "${headers}" version HEADER_SUFFICES)
+  endif()
+endblock()
