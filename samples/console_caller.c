@@ -6,6 +6,7 @@
 //   x86_64-w64-mingw32-gcc console_caller.c -I"$CLUSAPI/include" -lole32 -o console_caller.exe
 // Run it without arguments, or see kUsage.
 #ifdef _WIN32
+#include <objbase.h>
 #include <windows.h>
 #elif !defined(_GNU_SOURCE)
 #define _GNU_SOURCE  // for dlinfo

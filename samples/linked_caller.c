@@ -8,6 +8,7 @@
 //   linked_caller                  forms DEMO of NODE1, NODE2 and NODE3, with the address 10.0.0.10/24
 //   linked_caller CLUSTER NODE...  forms a cluster of these nodes, which has no address and so no resources
 #ifdef _WIN32
+#include <objbase.h>
 #include <windows.h>
 #endif
 
