@@ -1,5 +1,6 @@
 # Builds with Visual C++, and tests on Windows itself: the API, and the packages of both compilers.
 # It also compares clusapi with a Windows cluster: see docs/guides/compare.md.
+# On Linux it runs the README's test command.
 # A tag vVERSION also attaches all packages to the release of that name, if the tests have passed.
 name: windows
 on:
@@ -306,13 +307,14 @@ jobs:
         run: pip install pytest && pip install --no-index --find-links dist clusapi && pytest examples/pytest
 
   linux:
-    if: github.ref_type == 'tag'
     runs-on: ubuntu-latest
     container: debian:12
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
-      - run: scripts/test quick docs front-ends sim install
+      - run: scripts/test
+      - if: github.ref_type == 'tag'
+        run: scripts/test docs front-ends sim install
 
   release-packages:
     if: github.ref_type == 'tag'
