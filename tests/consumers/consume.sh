@@ -9,7 +9,7 @@ way=$1 source=$2 build=$3 launcher=${4-}
 
 temp=$(mktemp -d "${TMPDIR:-/tmp}/clusapi-consumer.XXXXXX")
 trap 'rm -rf "$temp"' EXIT
-prefix=$temp/installed
+prefix="$temp/Jörg's prefix"
 for variable in ${!GIT_*}; do unset "$variable"; done   # of a hook that runs the tests
 
 install_library() {  # without the daemon, which need not be built
@@ -25,6 +25,7 @@ expect_nodes() {
 
 pkg_config() {
   command -v pkg-config >/dev/null || { echo "skipped: there is no pkg-config"; exit 77; }
+  prefix=$temp/installed  # a shell would split what pkg-config prints of a path with a space
   install_library
   PKG_CONFIG_PATH=$(dirname "$(find "$prefix" -name clusapi.pc)")
   export PKG_CONFIG_PATH

@@ -29,7 +29,8 @@ class Programs(unittest.TestCase):
             environment = {key: value for key, value in os.environ.items() if key != "CLUSAPI_CONFIG"}
             environment.update(CLUSAPI=name, CLUSAPI_STRICT="1", CLUSAPI_STATE_DIR=f"{'Z:' * len(wine)}{name}/state")
             script = commands + (f'"{wine[0]}" ./installer.exe' if wine else "./installer")
-            done = subprocess.run(["sh", "-ec", script.replace("installer.c", "-Wall -Werror installer.c")], cwd=folder,
+            script = script.replace("installer.c", "-Wall -Werror -DWIN32_LEAN_AND_MEAN installer.c")
+            done = subprocess.run(["sh", "-ec", script], cwd=folder,
                                   env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True)
             log = folder / "state/cluster.log"
             return done, log.read_text() if log.exists() else ""

@@ -18,12 +18,11 @@ RUN_ELSEWHERE = {
 }
 EXEMPT = {
     find("README", "scripts/test"): "installs system packages, and runs these tests",
-    find("README", "--target clusapi"): "builds the library again; consumers.plain_cmake builds without the scripts",
+    find("README", "cmake --install"): "builds the library again; consumers.configure runs it with a mock compiler",
     find("install", "scripts/package linux"): "the stage packages runs it",
     find("building", "ctest --test-dir"): "runs these tests; scripts.plain_ctest checks which",
     find("install", "apt install"): "changes the system; packages.deb checks and extracts the file",
     find("building", "scripts/build linux"): "builds the project and runs its tests, as each stage does",
-    find("building", "ldconfig"): "changes the system; consumers.plain_cmake builds without the scripts",
     find("building", "scripts/build mingw64"): "changes the system; scripts/package runs the same builds",
     find("install", "cl tool.c"): "needs Visual C++; the stage msvc-abi uses clang-cl",
     find("building", "--preset msvc-x64"): "needs Visual C++",
