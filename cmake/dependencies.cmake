@@ -148,6 +148,13 @@ if(CMAKE_SYSTEM_NAME STREQUAL Linux)
 endif()
 
 clus_part(clus_with_tests "the tests" OPTIONS CLUSAPI_TESTS NEEDS gtest)
+if(clus_with_tests AND NOT MSVC)
+  set(Python3_FIND_QUIETLY ON)  # also for the folders of the tests, which ask again
+  find_package(Python3 3.9 COMPONENTS Interpreter)
+  if(NOT Python3_FOUND)
+    clus_leave_out("the tests in Python" "needs Python 3.9 (python3)")
+  endif()
+endif()
 if(CLUSAPI_BENCH)
   clus_compiled_library(benchmark benchmark::benchmark benchmark)
   clus_part(clus_with_bench "the benchmarks" OPTIONS CLUSAPI_BENCH NEEDS benchmark)

@@ -37,6 +37,10 @@ if(WIN32)  # Debian's packages of compiled libraries are for Linux
   set(clus_package_zlib "zlib for Windows (libz-mingw-w64-dev)")
 endif()
 
+function(clus_leave_out title reason)
+  set_property(GLOBAL APPEND PROPERTY CLUS_PARTS_LEFT_OUT "${title}: ${reason}")
+endfunction()
+
 # clus_part(<variable> <title> [OPTIONS <option>...] [NEEDS <dependency>...])
 # Sets the variable to whether the part is built, and records that for the summary. One of its options turns it off
 # with OFF. It is required if the first one is ON, or if it has none.
@@ -45,7 +49,7 @@ function(clus_part result title)
   set(${result} OFF PARENT_SCOPE)
   foreach(option IN LISTS PART_OPTIONS)
     if(NOT ${option})
-      set_property(GLOBAL APPEND PROPERTY CLUS_PARTS_LEFT_OUT "${title}: ${option} is OFF")
+      clus_leave_out("${title}" "${option} is OFF")
       return()
     endif()
   endforeach()
@@ -76,7 +80,7 @@ function(clus_part result title)
     message(FATAL_ERROR "${option} asks for ${title}, which cannot be built without ${missing}. ${remedy} "
       "To build without it, pass -D${options}=OFF.")
   endif()
-  set_property(GLOBAL APPEND PROPERTY CLUS_PARTS_LEFT_OUT "${title}: needs ${missing}")
+  clus_leave_out("${title}" "needs ${missing}")
 endfunction()
 
 function(clus_print_summary)
