@@ -31,7 +31,8 @@ class LibraryPath(unittest.TestCase):
 
     def test_other_files_beside_them_are_not_exposed(self):
         names = run("sh", "-c", 'ls "$LD_LIBRARY_PATH"', LD_LIBRARY_PATH="").stdout.lower().split()
-        self.assertEqual({name.split(".")[0] for name in names} - {"libclusapi-net"}, {"libclusapi", "libresutils"})
+        optional = {"libclusapi-net", "libclusapi-preload"}  # the second if LD_PRELOAD cannot take its path
+        self.assertEqual({name.split(".")[0] for name in names} - optional, {"libclusapi", "libresutils"})
 
     def test_path_of_the_user_is_kept(self):
         self.assertRegex(run("printenv", "LD_LIBRARY_PATH", LD_LIBRARY_PATH="/mine").stdout, "^/[^:]+:/mine\n")

@@ -245,7 +245,7 @@ class Unhosted(Folder):
     def test_a_type_is_forgotten_only_while_nobody_hosts_it(self):
         supervisor = self.host()
         self.add("R")
-        self.assertIn("Another clusctl", self.ctl(f"dll host '{MAPPING}'", status=1))
+        self.assertIn("Another clusctl", self.ctl(shlex.join(["dll", "host", MAPPING]), status=1))
         self.assertIn("being hosted", self.ctl("dll forget Diary", status=1))
         supervisor.kill()
         supervisor.wait()

@@ -429,11 +429,11 @@ output_that_cannot_be_written_is_an_error() {
   [[ -w /dev/full ]] || exit "$skipped"
   out=/dev/null # that what is shown of a failure ends
   last="output to a full device"
-  for call in "$create_cluster --name C1 --node N1" "$create_cluster --json --name C2 --node N2" "$create_cluster --help" \
-    "$cluster_info C1" "$cluster_info --help" "$watch_cluster --help"; do
-    code=0
+  for call in "create_cluster --name C1 --node N1" "create_cluster --json --name C2 --node N2" "create_cluster --help" \
+    "cluster_info C1" "cluster_info --help" "watch_cluster --help"; do
+    code=0 program=${call%% *}
     # shellcheck disable=SC2086  # several words
-    $call >/dev/full 2>"$err" || code=$?
+    "${!program}" ${call#* } >/dev/full 2>"$err" || code=$?
     expect_code 1
     expect_err 'the output could not be written'
   done
