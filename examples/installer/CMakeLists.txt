@@ -8,6 +8,6 @@ target_compile_features(installer_test PRIVATE cxx_std_17)
 target_compile_definitions(installer_test PRIVATE CLUSAPI_CLUSCTL="$<TARGET_FILE:clusapi::clusctl>")
 target_link_libraries(installer_test PRIVATE clusapi::clusapi GTest::gtest_main nlohmann_json::nlohmann_json)
 add_custom_command(TARGET installer_test POST_BUILD
-  COMMAND ${CMAKE_COMMAND} -E copy $<TARGET_FILE:clusapi::clusapi> $<TARGET_FILE_DIR:installer_test>)
+  COMMAND ${CMAKE_COMMAND} -E copy $<TARGET_FILE:clusapi::clusapi> $<TARGET_FILE_DIR:installer_test> VERBATIM)
 enable_testing()
 add_test(NAME installer COMMAND installer_test)

@@ -8,6 +8,6 @@ target_compile_features(web_test PRIVATE cxx_std_17)
 target_compile_definitions(web_test PRIVATE CLUSAPI_CLUSCTL="$<TARGET_FILE:clusapi::clusctl>")
 target_link_libraries(web_test PRIVATE clusapi::clusapi GTest::gtest_main nlohmann_json::nlohmann_json)
 add_custom_command(TARGET web_test POST_BUILD
-  COMMAND ${CMAKE_COMMAND} -E copy $<TARGET_FILE:clusapi::clusapi> $<TARGET_FILE_DIR:web_test>)
+  COMMAND ${CMAKE_COMMAND} -E copy $<TARGET_FILE:clusapi::clusapi> $<TARGET_FILE_DIR:web_test> VERBATIM)
 enable_testing()
 add_test(NAME web COMMAND web_test WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
