@@ -1,6 +1,7 @@
 """Runs the shell commands of the README and the guides as written. Usage: commands_test.py BIN_FOLDER [TEST...]"""
 import os
 import re
+import shlex
 import subprocess
 import sys
 import tempfile
@@ -12,7 +13,7 @@ from manual import ROOT, pages
 from transcripts import assert_shown, split
 
 WEB = find("cluster-files", '"Web App"').text
-CREATE_APP = f"clusctl apply '{ROOT}/examples/suite/web.json'"
+CREATE_APP = shlex.join(["clusctl", "apply", f"{ROOT}/examples/suite/web.json"])
 # The programs of the transcripts. Two ignore an error, and the third leaks a handle.
 PATCH = """#include <clusapi.h>
 #include <stdio.h>
@@ -83,7 +84,8 @@ class Commands(unittest.TestCase):
 
     def compile(self, name, source):
         (self.folder / f"{name}.c").write_text(source)
-        self.sh(f"cc -g -o {name} {name}.c '-I{ROOT}/include' '-L{self.bin}' '-Wl,-rpath,{self.bin}' -lclusapi")
+        self.sh(shlex.join(["cc", "-g", "-o", name, f"{name}.c", f"-I{ROOT}/include", f"-L{self.bin}",
+                            f"-Wl,-rpath,{self.bin}", "-lclusapi"]))
 
     def replay(self, transcript, status=0, program=""):
         """The commands that start with `program` exit with `status`."""
