@@ -1,2 +1,3 @@
-clus_test(runner_core_tests SOURCES closer_test.cpp fences_test.cpp foreman_test.cpp locks_test.cpp tenure_test.cpp
+clus_test(runner_core_tests
+  SOURCES agent_rules_test.cpp closer_test.cpp fences_test.cpp foreman_test.cpp locks_test.cpp tenure_test.cpp
   USES clus_model_cluster clus_runner_core)

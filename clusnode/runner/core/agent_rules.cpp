@@ -1,0 +1,114 @@
+#include "runner/core/agent_rules.hpp"
+
+#include <utility>
+
+namespace clus::runner {
+namespace {
+
+using Finding = Agent::Finding;
+using Limit = Agent::Limit;
+
+bool fails(const Outcome& outcome) { return outcome.status != Error::None; }
+
+}  // namespace
+
+// A start that succeeds settles an owed stop: all parts run again, so the next stop is the first of this run.
+Outcome AgentRules::start() {
+  const bool may_have_run = was_found_ || agent_.owes_stop();
+  needs_stop_ = may_have_run;
+  if (Outcome ended = agent_.end_processes(Limit::OfCall); fails(ended)) return ended;
+  const auto [finding, failure] = agent_.monitor(Limit::OfCall);
+  if (finding == Finding::Unfit || finding == Finding::NoAnswer) return failure;
+  needs_stop_ = true;
+  if (finding != Finding::NotRunning)
+    if (Outcome stopped = stop_before_start(); fails(stopped)) return stopped;
+  const auto [outcome, has_exited] = agent_.start();
+  has_started_ = true;
+  is_start_cut_ = !has_exited;
+  has_never_run_ = fails(outcome) && has_exited && finding == Finding::NotRunning && !may_have_run;
+  return fails(outcome) ? outcome : agent_.set_owes_stop(false);
+}
+
+// The lock stays on this machine, so this stop has nothing to prove. It settles no earlier one.
+Outcome AgentRules::stop_before_start() {
+  const bool was_owed = agent_.owes_stop();
+  const Outcome stopped = run_stop();
+  return fails(stopped) ? stopped : agent_.set_owes_stop(was_owed);
+}
+
+Outcome AgentRules::stop() {
+  if (needs_stop_) {
+    if (Outcome stopped = agent_.owes_stop() ? stop_again() : stop_first(); fails(stopped)) return stopped;
+    if (Outcome noted = agent_.set_owes_stop(false); fails(noted)) return noted;
+    needs_stop_ = false;
+  }
+  return agent_.end_processes(Limit::OfCall);
+}
+
+// A "mount" that was killed can be blocked in the kernel, and still take effect after a stop that has found nothing.
+Outcome AgentRules::stop_first() {
+  Outcome settled;
+  if (!has_started_)
+    settled = agent_.end_processes(Limit::OfCall);
+  else if (is_start_cut_)
+    settled = agent_.await_killed_action();
+  return fails(settled) ? settled : run_stop();
+}
+
+// Exception 1: a repeated stop counts if the agent reports "running" directly before it.
+//
+// Many agents begin "stop" by asking their own "monitor", and exit with 0 unless it reports "running". So that answer
+// is needed, and an earlier one does not do, because a server can end between two stops. All processes of the resource
+// have exited before the question, so neither they nor an earlier stop can change the answer. This stop therefore begins
+// as a first one does. Only something that ends by itself outside these processes can mislead it, as it would a first one.
+//
+// A stop that cannot count is run all the same: it may unmount a disk before the machine loses power.
+Outcome AgentRules::stop_again() {
+  if (Outcome ended = agent_.end_processes(Limit::OfCall); fails(ended)) return ended;
+  const Finding finding = agent_.monitor(Limit::OfCall).finding;
+  if (Outcome stopped = run_stop(); fails(stopped) || finding == Finding::Running) return stopped;
+  return {failure_.status, failure_.why + " A later stop has exited with 0. That proves nothing, because the agent " +
+                               "had not reported the resource as running, and may have skipped a part."};
+}
+
+Outcome AgentRules::run_stop() {
+  if (lingers_)
+    if (Outcome noted = agent_.set_owes_stop(true); fails(noted)) return noted;
+  Outcome stopped = agent_.stop(Limit::OfCall);
+  if (fails(stopped)) failure_ = stopped;
+  return stopped;
+}
+
+// Exception 2: the failed stop of a resource that this runner could not start is forgiven, if it is "not running".
+//
+// An agent whose parameters are wrong fails to stop what it has never started, and a typo must not cost a machine.
+// Nothing ran here before that start, so only a start that failed halfway can have left something. The manual states
+// that limit.
+Outcome AgentRules::terminate() {
+  if (!lingers_) {
+    if (std::exchange(needs_stop_, false)) agent_.stop(Limit::Brief);
+    return agent_.end_processes(Limit::OfCall);
+  }
+  const bool has_never_run = std::exchange(has_never_run_, false);
+  if (accepts_confirmation()) return {.why = kConfirmedByRoot};
+  const bool is_first = !agent_.owes_stop();
+  Outcome outcome = stop();
+  if (fails(outcome) && is_first && agent_.owes_stop()) outcome = stop();  // the processes may have been in its way
+  if (!fails(outcome)) return outcome;
+  if (accepts_confirmation()) return {.why = kConfirmedByRoot};
+  if (!has_never_run || !accepts_absence(false)) return outcome;
+  return {.why = "Its start had failed, and its agent reports \"not running\". " + failure_.why};
+}
+
+bool AgentRules::accepts_confirmation() { return is_confirmed_.exchange(false) && accepts_absence(true); }
+
+// The processes go first: a blocked umount has left the mount table, and may still write.
+bool AgentRules::accepts_absence(bool is_confirmed) {
+  if (fails(agent_.end_processes(Limit::Brief))) return false;
+  const Finding finding = agent_.monitor(Limit::Brief).finding;
+  const bool is_absent = is_confirmed ? finding != Finding::Running : finding == Finding::NotRunning;
+  if (is_absent && !fails(agent_.set_owes_stop(false))) needs_stop_ = false;
+  return !fails(agent_.end_processes(Limit::Brief)) && !needs_stop_;
+}
+
+}  // namespace clus::runner
