@@ -44,12 +44,14 @@ struct ServiceGrant {
   std::string unit{};  // with its suffix
   std::string parameters{};
   std::optional<bool> ends_with_processes{};  // nothing: the unit's file tells, see Processes::lingers()
+  bool outlasts_runner = false;               // it lingers, and the next runner must stop its dependents first
 };
 
 struct ScriptGrant {
   std::string path{};  // absolute
   std::map<std::string, std::string> parameters{};
   bool was_found = false;  // a probe has seen it running on this machine, or its stop here has failed
+  bool owes_stop = false;  // a stop may have begun on this machine, and not succeeded; see core/agent_rules.hpp
 };
 
 struct DllGrant {

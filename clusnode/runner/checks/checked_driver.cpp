@@ -35,6 +35,8 @@ class CheckedDriver final : public Driver {
   Outcome check(Check check, std::stop_token token) override { return examine(check, token).outcome; }
   Outcome stop(std::stop_token token) override { return driver_->stop(token); }
   Outcome terminate(std::stop_token token) override { return driver_->terminate(token); }
+  bool is_blocked() override { return driver_->is_blocked(); }
+  void confirm_stopped() override { driver_->confirm_stopped(); }
 
  private:
   struct Verdict {

@@ -53,7 +53,7 @@ std::string drop_in_text(const std::string& guard, const std::filesystem::path& 
   if (parameters.find('\0') != std::string::npos || valid_utf8(parameters) != parameters.size())
     throw Failure(Error::InvalidParameter, "StartupParameters has a null character, or is not UTF-8. Set it again.");
   std::string text = "# The cluster runs this unit. Its runner deletes this file afterwards.\n[Unit]\n";
-  text += "BindsTo=" + guard + ".scope\n";
+  if (!options.outlasts_runner) text += "BindsTo=" + guard + ".scope\n";
   text += "After=" + guard + ".scope\n";
   text += "Before=" + guard + ".service " + kRunnerUnit + '\n';
   if (options.only_stops) text += "ConditionPathExists=\nAssertPathExists=\n";  // these reset all kinds
@@ -69,7 +69,7 @@ std::string drop_in_text(const std::string& guard, const std::filesystem::path& 
 }
 
 std::string scope_in_drop_in(const std::string& unit) {
-  constexpr std::string_view kKey = "BindsTo=";
+  constexpr std::string_view kKey = "After=";
   std::ifstream file(drop_in_of(unit));
   for (std::string line; std::getline(file, line);)
     if (line.starts_with(kKey)) return line.substr(kKey.size());

@@ -13,8 +13,9 @@ std::filesystem::path drop_in_of(const std::string& unit);
 // How the cluster runs a unit.
 struct UnitOptions {
   std::string parameters{};
-  bool lingers = false;     // the lock outlasts the runner, so systemd may stop the unit in its own way and time
-  bool only_stops = false;  // the unit's start does nothing, and only lets systemd run the stop commands again
+  bool lingers = false;          // the lock outlasts the runner, so systemd may stop the unit in its own way and time
+  bool only_stops = false;       // the unit's start does nothing, and only lets systemd run the stop commands again
+  bool outlasts_runner = false;  // systemd does not stop the unit when the runner ends
 };
 
 // `guard` is the name of the guard's units without their suffixes. The unit can start while `permit` exists.
@@ -28,7 +29,7 @@ std::string standby_drop_in_text();
 // The same for a mount that listed units pull in. It starts only while the cluster runs one of them here.
 std::string standby_drop_in_text(const std::set<std::string>& users);
 
-// Returns the scope of the guard that the runner's drop-in binds a unit to; nothing without that drop-in.
+// Returns the scope of the guard that the runner's drop-in names; nothing without that drop-in.
 std::string scope_in_drop_in(const std::string& unit);
 
 void remove_drop_in(const std::string& unit);

@@ -1,5 +1,6 @@
 #include "runner/processes/service.hpp"
 
+#include <atomic>
 #include <utility>
 
 #include "runner/processes/alarm.hpp"
@@ -37,8 +38,10 @@ class ServiceDriver final : public Driver {
       may_run_ = true;
       const bool was_starting = unit.get("ActiveState") == "activating" || guard_.is_start_open(unit);
       unit.stop();
-      const bool owes_stop = lingers_ && (was_starting || unit.has_failed_after_start());
-      guard_.take(unit, {grant_.parameters, lingers_}, token);
+      if (lingers_) guard_.note_ending(unit);
+      const bool owes_stop =
+          lingers_ && (was_starting || unit.has_failed_after_start() || guard_.has_failed_stop(unit));
+      guard_.take(unit, {grant_.parameters, lingers_, false, grant_.outlasts_runner}, token);
       if (!lingers_ && !grant_.ends_with_processes && needs_stop_command(unit))
         throw Failure(Error::BadConfiguration, "The file of " + unit.name() + " has just changed. Start it again.");
       if (lingers_) guard_.open_start(unit);
@@ -46,6 +49,7 @@ class ServiceDriver final : public Driver {
       const std::string result = run_start_job(unit, owes_stop);
       run_ = unit.run();
       if (result != "done" || run_.empty()) throw failed_start(unit, result);
+      guard_.forget_failed_stop(unit);  // the next stop is the first of this run
       follow(unit);
       alarm_.arm();
     });
@@ -72,18 +76,28 @@ class ServiceDriver final : public Driver {
     return end(token, [&](const Unit& unit) {
       const bool had_ended = unit.is_at_rest();
       unit.stop();
-      if (lingers_ && (had_ended || guard_.is_start_open(unit))) confirm_stop(unit, token);
+      const bool needs_commands = lingers_ && (had_ended || guard_.is_start_open(unit));
+      if (lingers_) guard_.note_ending(unit);
+      if (needs_commands) confirm_stop(unit, token);
       if (const auto failure = had_ended ? std::nullopt : unit.failure_of_stop(lingers_)) throw Failure(*failure);
     });
   }
 
   Outcome terminate(std::stop_token token) override {
+    const bool is_confirmed = is_confirmed_.exchange(false);
     return end(token, [&](const Unit& unit) {
       if (!lingers_) return unit.kill();
+      const bool accepts_confirmation = is_confirmed && unit.is_at_rest();
       unit.stop();
-      confirm_stop(unit, token);
+      guard_.note_ending(unit);
+      if (accepts_confirmation)
+        forgiven_ = kConfirmedByRoot;
+      else
+        confirm_stop(unit, token);
     });
   }
+
+  void confirm_stopped() override { is_confirmed_ = true; }
 
  private:
   // A start stays open unless systemd has completed it or given it up. After a run that did not stop cleanly, a start
@@ -116,30 +130,37 @@ class ServiceDriver final : public Driver {
     return outcome_of([this] { alarm_.arm(); });
   }
 
-  // Only a unit that has started and is inactive has run its stop commands to their end. systemd runs them again after
-  // another start. It owes none to a start that has failed, so then their failure keeps no lock.
+  // Only a unit that has started and is inactive has run its stop commands to their end. Root's "systemctl reset-failed"
+  // makes it inactive, too. Commands that have failed are not repeated: a unit has no probe that could show whether they
+  // would skip a part.
   void confirm_stop(const Unit& unit, const std::stop_token& token) {
-    const bool had_stop_failed = std::exchange(has_stop_failed_, false);
     if (!unit.has_failed() && !guard_.is_start_open(unit)) {
-      if (had_stop_failed) forgiven_ = kConfirmedByRoot;
+      if (guard_.has_failed_stop(unit)) forgiven_ = kConfirmedByRoot;
       return;
     }
+    if (!guard_.has_failed_stop(unit)) run_stop_commands(unit, token);
+    if (!guard_.has_failed_stop(unit) && !unit.has_failed()) return;
+    const auto failure = unit.failure_of_stop(true);
+    if (!failure) throw Failure(kProcessAborted, "An earlier stop of " + unit.name() + " has failed. Its lock stays.");
+    if (has_start_failed_) {  // exception 2 of core/agent_rules.cpp, with the same argument
+      forgiven_ = std::string("Its start had failed. ") + failure->what();
+      return;
+    }
+    guard_.close_start(unit);
+    throw Failure(failure->status, failure->what() +
+                                       std::string(" Its lock stays. If you have stopped the service yourself, ") +
+                                       "confirm that by: systemctl reset-failed " + unit.name());
+  }
+
+  // systemd runs them only after a start.
+  void run_stop_commands(const Unit& unit, const std::stop_token& token) {
     guard_.take(unit, {.parameters = grant_.parameters, .lingers = true, .only_stops = true}, token);
     const Outcome started = outcome_of([&] { unit.start_alone(); });
     guard_.forbid_start(unit);
     if (started.status != Error::None) throw Failure(started.status, started.why);
     guard_.close_start(unit);
     unit.stop();
-    const auto failure = unit.failure_of_stop(true);
-    if (!failure) return;
-    if (has_start_failed_) {
-      forgiven_ = std::string("Its start had failed. ") + failure->what();
-      return;
-    }
-    has_stop_failed_ = true;
-    throw Failure(failure->status,
-                  failure->what() + std::string(" Its lock stays until a stop succeeds. If you have ") +
-                      "stopped the service yourself, confirm that by: systemctl reset-failed " + unit.name());
+    guard_.note_ending(unit);
   }
 
   Outcome end(const std::stop_token& token, const std::function<void(const Unit&)>& means) {
@@ -163,7 +184,8 @@ class ServiceDriver final : public Driver {
   UnitWatch& watch_;
   UnitGuard& guard_;
   bool may_run_ = true;  // without a start, an earlier runner may have left it
-  bool has_start_failed_ = false, has_stop_failed_ = false;
+  bool has_start_failed_ = false;
+  std::atomic<bool> is_confirmed_{false};
   std::string forgiven_;  // why a failed stop keeps no lock
   std::string run_;
 };

@@ -32,6 +32,9 @@ class Unit {
   bool has_failed() const { return get("ActiveState") == "failed"; }
   bool has_failed_after_start() const;  // its last start had succeeded
 
+  // For such a unit. Returns false only if its stop commands have succeeded, or systemd has skipped them.
+  bool may_have_failed_stop() const;
+
   // Both return the result of the job. The second starts no other unit, and waits for none.
   std::string start() const;
   std::string start_alone() const;
@@ -55,6 +58,7 @@ class Unit {
  private:
   const char* prepare_stop() const;
   bool has_processes() const;
+  bool has_main_failed() const;
 
   Bus& bus_;
   const std::string name_, path_;

@@ -81,7 +81,7 @@ void UnitGuard::take(const Unit& unit, const UnitOptions& options, const std::st
   const auto turn = await_turn(token);
   unit.reload_if_changed();
   const auto is_taken = [&] {
-    const Bus::Values bonds = unit.list("BindsTo");
+    const Bus::Values bonds = unit.list(options.outlasts_runner ? "After" : "BindsTo");
     return std::count(bonds.begin(), bonds.end(), scope) > 0 && unit.get_of_service("Restart") == "no";
   };
   if (options.only_stops || !is_taken()) bus_.call(token, "Reload", "");
@@ -93,6 +93,11 @@ void UnitGuard::take(const Unit& unit, const UnitOptions& options, const std::st
 }
 
 void UnitGuard::forbid_start(const Unit& unit) { std::filesystem::remove(permit_of(unit)); }
+
+void UnitGuard::note_ending(const Unit& unit) {
+  if (unit.has_failed_after_start() && !is_start_open(unit))
+    put_file(unit.may_have_failed_stop() ? stop_note_of(unit) : start_note_of(unit), "");
+}
 
 std::string UnitGuard::guard_of(const std::string& unit) const {
   std::string guard;
@@ -108,6 +113,7 @@ void UnitGuard::release(const Unit& unit, const std::stop_token& token) {
   if (!std::filesystem::exists(folder_ / unit.name())) return;
   remove_drop_in(unit.name());
   close_start(unit);
+  forget_failed_stop(unit);
   unit.forget_failures();
   const auto turn = await_turn(token);
   unit.reload_if_changed();
@@ -123,6 +129,7 @@ void UnitGuard::release_leftovers(const std::stop_token& token) {
     outcome_of([&] {
       const Unit unit(bus_, name, token);
       forbid_start(unit);
+      if (guard_of(name) == kNoGuard) note_ending(unit);
       if (guard_of(name) == kNoGuard && (!unit.is_at_rest() || unit.has_failed() || is_start_open(unit))) return;
       unit.kill();
       remove_drop_in(name);  // all before the one reload

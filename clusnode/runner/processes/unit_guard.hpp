@@ -5,7 +5,7 @@
 //                       first GUARD.service, whose ExecStop kills the units that are listed in a folder, then the units
 //
 // So the units keep their own way to stop, and a runner that ends during such a stop still takes them along. A unit
-// whose lock lingers is only stopped, and not killed.
+// whose lock lingers is only stopped, and not killed. If a dependent lingers too, it is left to the next runner.
 #include <filesystem>
 #include <memory>
 #include <mutex>
@@ -33,6 +33,12 @@ class UnitGuard {
   void close_start(const Unit& unit) { std::filesystem::remove(start_note_of(unit)); }
   bool is_start_open(const Unit& unit) const { return std::filesystem::exists(start_note_of(unit)); }
 
+  // Notes how a unit that has failed has ended, because a reload makes systemd forget that: its stop has failed, or its
+  // stop commands are yet to run, as after an open start.
+  void note_ending(const Unit& unit);
+  bool has_failed_stop(const Unit& unit) const { return std::filesystem::exists(stop_note_of(unit)); }
+  void forget_failed_stop(const Unit& unit) { std::filesystem::remove(stop_note_of(unit)); }
+
   // Notes the control group of a unit that has started, by which it is killed sooner.
   void locate(const Unit& unit);
 
@@ -47,6 +53,7 @@ class UnitGuard {
   std::unique_lock<std::timed_mutex> await_turn(const std::stop_token& token);
   std::filesystem::path permit_of(const Unit& unit) const { return folder_ / (unit.name() + ".permit"); }
   std::filesystem::path start_note_of(const Unit& unit) const { return folder_ / (unit.name() + ".open"); }
+  std::filesystem::path stop_note_of(const Unit& unit) const { return folder_ / (unit.name() + ".owed"); }
   std::string guard_of(const std::string& unit) const;
   void post(const std::stop_token& token);
 

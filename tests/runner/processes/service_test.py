@@ -167,7 +167,7 @@ class GenericService(machines.SystemdTest):
         for suffix in suffixes:
             self.file("n1", f"/tmp/{self.name}.{suffix}").touch()
 
-    def test_oneshot_is_not_terminated_until_its_stop_command_succeeds(self):
+    def test_oneshot_whose_stop_has_failed_is_not_stopped_again_even_by_the_next_runner(self):
         calls = self.install_oneshot()
         self.touch("go")
         self.ask("start")
@@ -176,9 +176,44 @@ class GenericService(machines.SystemdTest):
         self.on("n1", "systemctl start " + self.name)
         self.assertEqual(self.show("ActiveState"), "failed")
         self.touch("mended")
-        self.ask("terminate")
-        self.assertEqual(calls.read_text().split(), ["start", "stop", "stop", "stop"])
+        self.ask("terminate", 1067, "Its lock stays")
+        self.ask("die")
+        self.on("n1", "systemctl daemon-reload")
+        self.start_runner()
+        self.ask("terminate", 1067, "Its lock stays")
+        self.ask("confirm", 0, "Root confirmed")
+        self.assertEqual(calls.read_text().split(), ["start", "stop"])
         self.assertEqual((self.show("ActiveState"), self.show("DropInPaths")), ("inactive", ""))
+
+    def install_client(self, stop):
+        """Its main process fails when its stop command ends it, as that of "docker run" does."""
+        self.install("RemainAfterExit=yes", "ExecStart=/bin/sleep 600", "ExecStop=/bin/sh -c 'echo stop >>/tmp/%n; "
+                     f"[ -z $MAINPID ] && exit; kill -9 $MAINPID; while kill -0 $MAINPID; do sleep 0.1; done; {stop}'")
+        return self.file("n1", "/tmp/" + self.name)
+
+    def test_failure_of_the_main_process_is_no_failed_stop(self):
+        self.install_client("true")
+        self.ask("start")
+        self.ask("stop", 1067)
+        self.on("n1", "systemctl daemon-reload")
+        self.assertEqual(self.ask("terminate"), "")
+
+    def test_failure_of_the_main_process_hides_no_failed_stop(self):
+        calls = self.install_client("false")
+        self.ask("start")
+        self.ask("terminate", 1067, "Its lock stays")
+        self.assertEqual(calls.read_text().split(), ["stop"])
+        self.ask("confirm")
+
+    def test_crash_gets_the_stop_command_that_systemd_skips(self):
+        calls = self.install_client("false")
+        self.ask("start")
+        self.on("n1", "systemctl kill --signal KILL " + self.name)
+        self.ask("failure", 1067)
+        soon(lambda: self.show("ActiveState") == "failed")
+        self.on("n1", "systemctl daemon-reload")
+        self.assertEqual(self.ask("terminate"), "")
+        self.assertEqual(calls.read_text().split(), ["stop"])
 
     def test_oneshot_counts_as_stopped_when_root_says_so(self):
         self.install_oneshot()
@@ -210,7 +245,9 @@ class GenericService(machines.SystemdTest):
         self.ask("start", 1067)
         self.ask("terminate", 1067, "Its lock stays")
         self.touch("mended")
-        self.assertEqual(self.ask("terminate"), "")
+        self.ask("terminate", 1067, "Its lock stays")
+        self.on("n1", "systemctl reset-failed " + self.name)
+        self.ask("terminate", 0, "Root confirmed")
 
     def test_oneshot_that_ran_before_its_failed_start_needs_its_stop_command(self):
         self.expect_lock_stays_after("start")
@@ -243,8 +280,9 @@ class GenericService(machines.SystemdTest):
     def expect_stop_that_has_to_succeed(self, calls, verb):
         self.ask(verb, 1067, "Its lock stays")
         self.touch("mended")
-        self.ask("terminate")
-        self.assertEqual(calls.read_text().split(), ["start", "stop", "stop"])
+        self.ask("terminate", 1067, "Its lock stays")
+        self.ask("confirm", 0, "Root confirmed")
+        self.assertEqual(calls.read_text().split(), ["start", "stop"])
         self.assertEqual((self.show("ActiveState"), self.show("DropInPaths")), ("inactive", ""))
 
     def test_cancelled_start_that_ends_cleanly_needs_its_stop_command(self):

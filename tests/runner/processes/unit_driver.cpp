@@ -1,6 +1,7 @@
 // Plays a runner for service_test.py. It answers each line "VERB UNIT [PARAMETERS IN HEX]" with "STATUS WHY".
 //   start, check, stop, terminate   call the driver
 //   start-later, stop-later         begin such a call, and do not wait for it
+//   confirm                         confirms the stop as root, and terminates
 //   cancel                          cancels start-later, and answers with its outcome
 //   failure                         waits for the voice
 //   die                             stops this process, and has a timer kill it. It answers when, in monotonic ms
@@ -69,7 +70,8 @@ int main() {
       std::thread([&run] { run.late_start.set_value(run.driver->start(run.cancel.get_token())); }).detach();
     if (verb == "cancel" && run.cancel.request_stop()) outcome = run.late_start.get_future().get();
     if (verb == "stop-later") std::thread([&run] { run.driver->stop({}); }).detach();
-    if (verb == "terminate") outcome = run.driver->terminate({});
+    if (verb == "confirm") run.driver->confirm_stopped();
+    if (verb == "terminate" || verb == "confirm") outcome = run.driver->terminate({});
     if (verb == "failure") outcome = run.failure.get_future().get();
     std::cout << clus::to_win32(outcome.status) << ' ' << outcome.why << std::endl;
   }
