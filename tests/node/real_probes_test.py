@@ -94,6 +94,10 @@ class Probes(RealCluster):
         soon(lambda: len(agent.calls("n2", "stop")) > stops + 1)
         self.assertEqual(agent.started_on(), [])
         agent.flag("n2", "stop-fails").unlink()
+        stops = len(agent.calls("n2", "stop"))
+        soon(lambda: len(agent.calls("n2", "stop")) > stops + 1)
+        self.assertEqual(agent.started_on(), [])
+        self.on("n2", "clusnode confirm-stopped Vague")
         self.await_state("Vague", "Online n1")
 
     def test_an_agent_may_fail_on_a_standby_that_lacks_its_disk(self):

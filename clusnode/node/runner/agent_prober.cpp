@@ -216,8 +216,9 @@ void AgentProber::collect(Job& job, model::AgentProbe& probe) {
   if (!job.stuck_ms) job.stuck_ms = boot_ms();
 }
 
-// An error is usual for an agent whose files are on the role's disk. The agent of that disk answers for both. That
-// answer may come after the stop has begun, but a later error excuses no stop.
+// An error is usual for an agent whose files are on the role's disk. The agent of that disk answers for both, because
+// nothing runs from a disk that is absent. So this excuses a failed stop, too, if that error has led to it: the answer
+// may come after the stop has begun. A later error excuses no stop.
 bool AgentProber::is_excused(const Job& job, const model::AgentProbe& probe) const {
   return std::ranges::any_of(probe.owes_stop ? job.excusers_of_stop : job.excusers, [&](const std::string& id) {
     const auto needed = jobs_.find(id);
@@ -251,7 +252,10 @@ void AgentProber::tend(const model::Assignment& assignment, const std::vector<ru
   if (!needs_stop || stays || !(awaited->has_started || job.stop_hangs)) job.stuck_ms.reset();
   if (job.monitor.is_in_time() || job.stop.is_in_time()) return;
   if (!needs_stop || job.stop.result.valid() || boot_ms() < job.stop.due_ms) return probe_if_due(job, probe, locks);
-  if (!std::exchange(probe.owes_stop, true)) job.excusers_of_stop = job.excusers;
+  if (!std::exchange(probe.owes_stop, true)) {
+    job.excusers_of_stop = job.excusers;
+    job.awaits_first_stop = true;
+  }
   if (published_.machine.empty() || !published_.by_resource[assignment.resource_id].owes_stop)
     return;  // for the next runner
   job.stop.due_ms = boot_ms() + kBetweenUnsettledProbes_ms;
@@ -305,14 +309,15 @@ void AgentProber::launch_monitor(Job& job, const runner::Grant& grant) {
   ++running_;
 }
 
-void AgentProber::launch_stop(Job& job, const runner::Grant& grant) {
+void AgentProber::launch_stop(Job& job, runner::Grant grant) {
   log::warning("Stopping resource \"" + job.assignment.name +
                "\", because its probe fails and another node waits to start it.");
-  const runner::Timing timing{.pending_ms = job.assignment.deadlock_ms};
+  const Millis timeout_ms = job.assignment.deadlock_ms;
+  std::get<runner::ScriptGrant>(grant.what).owes_stop = !std::exchange(job.awaits_first_stop, false);
   job.lock = grant.lock;
-  job.stop = {.answers = job.asked, .overdue_ms = boot_ms() + timing.pending_ms};
-  const auto stop = [this, grant, timing](const std::stop_token& token) {
-    return processes_.drive(grant, {}, timing)->stop(token);
+  job.stop = {.answers = job.asked, .overdue_ms = boot_ms() + timeout_ms};
+  const auto stop = [this, grant, timeout_ms](const std::stop_token& token) {
+    return processes_.stop_stray(grant, timeout_ms, token);
   };
   job.stop.result = std::async(std::launch::async, stop, job.stop.cancel.get_token());
 }

@@ -8,7 +8,8 @@
 //   - After a probe that fails, the state is unknown. While a start elsewhere waits for that, the agent's "stop" settles
 //     it. A stop that fails makes the resource stuck, like one that the cluster has started, if the start is on
 //     another machine than the last. Before a first start it does so only if it hangs.
-//   - Once a stop has failed, "not running" no longer settles the state.
+//   - Once a stop has failed, "not running" no longer settles the state. A repeated stop does so only as
+//     runner/core/agent_rules.hpp permits.
 //   - No probe overlaps a start on this machine, so it never takes the cluster's own resource for a stray one.
 //
 // The shift owns it. It has a thread of its own, and one for each call. The public methods are for any other.
@@ -82,6 +83,7 @@ class AgentProber {
     std::optional<store::Revision> stopped_for{};  // the question that a stop has answered, whatever later probes fail
     std::optional<Millis> stuck_ms{}, confirmed_ms{};
     bool stop_hangs = false;
+    bool awaits_first_stop = false;  // owes_stop is set before a stop begins, and none has begun since
     std::future<Status> timeouts{};
 
     bool has_calls() const { return is_running(monitor.result) || is_running(stop.result); }
@@ -100,7 +102,7 @@ class AgentProber {
   void probe_if_due(Job& job, model::AgentProbe& probe, const std::vector<runner::Lock>& locks);
   std::optional<runner::Grant> grant_for(Job& job, model::AgentProbe& probe);
   void launch_monitor(Job& job, const runner::Grant& grant);
-  void launch_stop(Job& job, const runner::Grant& grant);
+  void launch_stop(Job& job, runner::Grant grant);
   void publish();
 
   const Files files_;

@@ -9,7 +9,8 @@ namespace clus::runner {
 namespace {
 
 constexpr char kLockMachine[] = "Machine", kLockShift[] = "Shift", kLockBoot[] = "Boot", kLockCluster[] = "Cluster",
-               kLockResource[] = "Resource", kLockLingers[] = "Lingers", kLockWatchdog[] = "Watchdog";
+               kLockResource[] = "Resource", kLockLingers[] = "Lingers", kLockWatchdog[] = "Watchdog",
+               kLockNotesStops[] = "NotesStops";
 
 std::string lock_key(const std::string& name) { return std::string(model::keys::kLocks) + name; }
 
@@ -22,6 +23,7 @@ std::string encode_lock(const Lock& lock) {
   record.set_text(kLockResource, lock.resource_id);
   record.set_number(kLockLingers, lock.lingers ? 1 : 0);
   record.set_big(kLockWatchdog, static_cast<std::uint64_t>(lock.watchdog_ms));
+  record.set_number(kLockNotesStops, 1);
   return model::encode(record);
 }
 
@@ -34,7 +36,8 @@ Lock lock_in(const model::Record& record, store::Revision revision) {
           record.text(kLockResource),
           record.number(kLockLingers) != 0,
           static_cast<Millis>(record.big(kLockWatchdog)),
-          revision};
+          revision,
+          record.number(kLockNotesStops) != 0};
 }
 
 Result<std::vector<Lock>> locks_in(store::Store& store, const store::Range& range) {

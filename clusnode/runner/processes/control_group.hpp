@@ -21,6 +21,7 @@ class ControlGroup {
   ControlGroup& operator=(const ControlGroup&) = delete;
 
   int entrance() const { return *entrance_; }  // a process enters by writing "0"
+  const std::filesystem::path& folder() const { return folder_; }
   std::filesystem::path kill_file() const { return folder_ / "cgroup.kill"; }
 
   void kill() const;

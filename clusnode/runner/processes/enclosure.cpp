@@ -8,12 +8,11 @@
 
 #include <cerrno>
 #include <filesystem>
-#include <fstream>
-#include <sstream>
 
 #include "base/text.hpp"
 #include "runner/processes/namespaces.hpp"
 #include "runner/processes/priority.hpp"
+#include "runner/processes/process_table.hpp"
 
 namespace clus::runner::processes {
 
@@ -53,6 +52,21 @@ Command guarding_process(const ControlGroup* group) {
 
 void require(bool has_worked) {
   if (!has_worked) throw std::system_error(errno, std::generic_category());
+}
+
+Failure blocked_process() {
+  return {Error::Timeout,
+          "A process of the resource was killed, but has not exited yet. It may be waiting for a disk or a file "
+          "server: ps shows it in state D."};
+}
+
+void await_exit(const std::function<bool()>& has_exited, const std::stop_token& token) {
+  while (!has_exited())
+    if (!rest(20, token)) throw blocked_process();
+}
+
+std::string trace_of_process(const std::string& id) {
+  return id + ' ' + status_of_process(id).value_or(ProcessStatus{}).began;
 }
 
 }  // namespace
@@ -129,17 +143,11 @@ void Enclosure::kill_group(const Child& child) {
 }
 
 bool Enclosure::is_group_blocked(const Child& child) {
-  if (::kill(-child.id, 0) != 0) return false;
-  std::error_code error;
-  for (std::filesystem::directory_iterator each("/proc", error), end; each != end; each.increment(error)) {
-    std::string stat;
-    std::getline(std::ifstream(each->path() / "stat"), stat, '\0');
-    char state = 0;
-    pid_t parent = 0, group = 0;
-    std::istringstream(stat.substr(stat.rfind(')') + 1)) >> state >> parent >> group;
-    if (state == 'D' && group == child.id) return true;
-  }
-  return false;
+  return states_in_process_group(child.id).find('D') != std::string::npos;
+}
+
+void Enclosure::await_group(const Child& child, const std::stop_token& token) {
+  await_exit([&] { return states_in_process_group(child.id).empty(); }, token);
 }
 
 void Enclosure::kill() {
@@ -157,10 +165,23 @@ void Enclosure::kill_all() {
 void Enclosure::kill_and_await(const std::stop_token& token) {
   kill();
   std::unique_lock lock(mutex_);
-  if (!changed_.wait(lock, token, [this] { return !is_served_; }))
-    throw Failure(Error::Timeout,
-                  "A process of the resource was killed, but has not exited yet. It may be waiting for a disk or a "
-                  "file server: ps shows it in state D.");
+  if (!changed_.wait(lock, token, [this] { return !is_served_; })) throw blocked_process();
+}
+
+std::string Enclosure::trace() const {
+  const std::lock_guard lock(mutex_);
+  return group_ ? group_->folder().string() : trace_of_process(std::to_string(first_->id));
+}
+
+// Process 1 of a namespace was killed with its runner, and exits only after all others.
+void Enclosure::kill_and_await_traced(const std::string& trace, const std::stop_token& token) {
+  if (trace.starts_with('/')) {
+    const ControlGroup group(trace);
+    group.kill();
+    return await_exit([&] { return !group.has_processes(); }, token);
+  }
+  const std::string id = trace.substr(0, trace.find(' '));
+  await_exit([&] { return !status_of_process(id) || trace_of_process(id) != trace; }, token);
 }
 
 void Enclosure::serve() {

@@ -50,9 +50,14 @@ class Enclosure {
   void ask_to_end(const Child& child);
   void kill_group(const Child& child);
   static bool is_group_blocked(const Child& child);  // one of its processes is in uninterruptible sleep
+  static void await_group(const Child& child, const std::stop_token& token);
 
   void kill();
   void kill_and_await(const std::stop_token& token);
+
+  // Returns a line by which another runner of this boot finds the processes of an open enclosure.
+  std::string trace() const;
+  static void kill_and_await_traced(const std::string& trace, const std::stop_token& token);
 
  private:
   void await_program(const Child& child, const std::stop_token& token);

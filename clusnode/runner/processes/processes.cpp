@@ -1,5 +1,6 @@
 #include "runner/processes/processes.hpp"
 
+#include "runner/processes/agent_notes.hpp"
 #include "runner/processes/application.hpp"
 #include "runner/processes/precedence.hpp"
 #include "runner/processes/script.hpp"
@@ -15,8 +16,8 @@ constexpr Millis kQuestionPatience_ms = 250;  // and so long nothing is asked af
 class MachineProcesses final : public Processes {
  public:
   MachineProcesses(const ProcessFolders& folders, Millis agent_grace_ms)
-      : agent_grace_ms_(agent_grace_ms),
-        logs_(std::filesystem::absolute(folders.logs)),
+      : logs_(std::filesystem::absolute(folders.logs)),
+        scripts_{logs_, std::filesystem::absolute(folders.run) / "agents", agent_grace_ms},
         guard_(watch_.bus(), std::filesystem::absolute(folders.run) / "units") {
     guard_.release_leftovers(processes::Patience(kLeftoverPatience_ms, {}).token());
     processes::ControlGroup::remove_leftovers();
@@ -27,11 +28,23 @@ class MachineProcesses final : public Processes {
       return processes::drive_application(grant, std::move(voice), logs_);
     if (std::holds_alternative<ServiceGrant>(grant.what))
       return processes::drive_service(grant, std::move(voice), watch_, guard_);
-    return processes::drive_script(grant, timing, logs_, agent_grace_ms_);
+    return processes::drive_script(grant, timing, scripts_);
   }
 
   AgentState probe(const Grant& grant, Millis timeout_ms, const std::stop_token& token) override {
-    return processes::probe_script(grant, logs_, timeout_ms, token);
+    return processes::probe_script(grant, timeout_ms, scripts_, token);
+  }
+
+  Outcome stop_stray(const Grant& grant, Millis timeout_ms, const std::stop_token& token) override {
+    return processes::stop_stray_script(grant, timeout_ms, scripts_, token);
+  }
+
+  Outcome write_off(const std::string& lock) override {
+    return processes::outcome_of([&] {
+      const processes::AgentNotes notes(scripts_.notes, lock);
+      notes.end_processes(processes::Patience(0, {}).token());
+      notes.set_owes_stop(false);
+    });
   }
 
   std::optional<bool> lingers(const Grant& grant) override {
@@ -51,8 +64,8 @@ class MachineProcesses final : public Processes {
   }
 
  private:
-  const Millis agent_grace_ms_;
   processes::Logs logs_;
+  const processes::ScriptGround scripts_;
   processes::UnitWatch watch_;
   processes::UnitGuard guard_;
   std::chrono::steady_clock::time_point may_ask_at_;

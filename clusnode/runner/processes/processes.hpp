@@ -30,6 +30,13 @@ class Processes {
   // which on a hung disk may be long after the timeout.
   virtual AgentState probe(const Grant& grant, Millis timeout_ms, const std::stop_token& token) = 0;
 
+  // Stops the resource of a ScriptGrant on a standby. The caller remembers a failure, as ScriptGrant::owes_stop.
+  virtual Outcome stop_stray(const Grant& grant, Millis timeout_ms, const std::stop_token& token) = 0;
+
+  // For a lock without a grant, whose stop root has confirmed. Forgets a stop that its agent owes. It fails, without
+  // waiting, if a process of that agent has not exited.
+  virtual Outcome write_off(const std::string& lock) = 0;
+
   // Returns what Grant::lingers has to be, which for a unit depends on its file. Nothing: systemd is busy, so ask again.
   // It returns soon, and is for one thread.
   virtual std::optional<bool> lingers(const Grant& grant) = 0;
@@ -39,7 +46,7 @@ struct ProcessFolders {
   std::filesystem::path run, logs;  // both exist, and are root's
 };
 
-// How long Terminate waits for the `stop` of an agent before it kills the agent's processes.
+// How long Terminate waits for the `stop` of an agent that ends with its processes, before it kills them.
 constexpr Millis kAgentGrace_ms = 20'000;
 
 // Ends the units that a killed runner has left, so no other runner may use the folders. From now on the process must

@@ -1,10 +1,11 @@
 #include "runner/processes/script.hpp"
 
 #include <algorithm>
-#include <atomic>
 #include <utility>
 
 #include "base/text.hpp"
+#include "runner/core/agent_rules.hpp"
+#include "runner/processes/agent_notes.hpp"
 #include "runner/processes/enclosure.hpp"
 #include "runner/processes/ocf.hpp"
 
@@ -27,35 +28,29 @@ class TimeLeft {
   Steady::time_point end_;
 };
 
-class ScriptDriver final : public Driver {
+// A probe keeps no notes. A standby keeps none of its stops, because its row of probes has them.
+enum class Role { Owner, Standby, Probe };
+
+class ScriptDriver final : public Driver, private Agent {
  public:
-  ScriptDriver(const Grant& grant, const Timing& timing, Logs& logs, Millis grace_ms)
+  ScriptDriver(const Grant& grant, const Timing& timing, const ScriptGround& ground, Role role)
       : grant_(std::get<ScriptGrant>(grant.what)),
         lock_(grant.lock),
         lingers_(grant.lingers),
+        notes_stops_(lingers_ && role == Role::Owner),
         timing_(timing),
-        grace_ms_(grace_ms),
-        output_(logs, lock_) {}
-
-  Outcome start(std::stop_token token) override {
-    needs_stop_ = grant_.was_found;
-    return outcome_of([&] {
-      const TimeLeft left(timing_.pending_ms);
-      enclose(token);
-      const ocf::Action probe{"monitor", left.ms()};
-      const Ending found = run(probe, token);
-      if (!found.by_signal && ocf::meaning_of(found.number).is_unfit) throw failure(probe, found);
-      needs_stop_ = true;
-      const bool was_absent = !found.by_signal && found.number == ocf::kNotRunning;
-      if (!was_absent) perform({"stop", left.ms()}, token);
-      const ocf::Action start{"start", left.ms()};
-      output_.note(start.name);
-      const Ending ending = run(start, token);
-      if (!ending.by_signal && ending.number == ocf::kSuccess) return;
-      has_never_run_ = was_absent && !grant_.was_found && !ending.by_signal;
-      throw failure(start, ending);
-    });
+        grace_ms_(ground.grace_ms),
+        owes_stop_(lingers_ && grant_.owes_stop),
+        output_(ground.logs, lock_) {
+    if (lingers_ && role != Role::Probe) notes_.emplace(ground.notes, lock_);
+    if (!notes_stops_) return;
+    if (owes_stop_) notes_->set_owes_stop(true);
+    owes_stop_ = notes_->owes_stop();
   }
+
+  Outcome start(std::stop_token token) override { return rules_for(timing_.pending_ms, token).start(); }
+  Outcome stop(std::stop_token token) override { return rules_for(timing_.pending_ms, token).stop(); }
+  Outcome terminate(std::stop_token token) override { return rules_for(timing_.deadlock_ms, token).terminate(); }
 
   Outcome check(Check check, std::stop_token token) override {
     return outcome_of([&] {
@@ -68,83 +63,93 @@ class ScriptDriver final : public Driver {
     });
   }
 
-  Outcome stop(std::stop_token token) override {
-    return outcome_of([&] {
-      enclose(token);
-      perform({"stop", timing_.pending_ms}, token);
-      needs_stop_ = false;
-      clear(token);
-    });
-  }
-
-  // An agent whose parameters are wrong often fails to stop what it has never started. In any other case "not
-  // running" proves nothing after a failed stop: agents also say that when only a part has stopped.
-  Outcome terminate(std::stop_token token) override {
-    const bool has_never_run = std::exchange(has_never_run_, false);
-    if (accepts_confirmation()) return {.why = kConfirmedByRoot};
-    Outcome outcome = outcome_of([&] { stop_by_force(token); });
-    if (outcome.status == Error::None || !lingers_) return outcome;
-    if (accepts_confirmation()) return {.why = kConfirmedByRoot};
-    if (!has_never_run || !has_ended(false)) return outcome;
-    return {.why = "Its start had failed, and its agent reports \"not running\". " + outcome.why};
-  }
-
-  void confirm_stopped() override { is_confirmed_ = true; }
+  void confirm_stopped() override { rules_.confirm_stopped(); }
   bool is_blocked() override { return timed_out_ && Enclosure::is_group_blocked(*timed_out_); }
 
   AgentState find_state(Millis timeout_ms, const std::stop_token& token) {
-    AgentState state;
-    bool is_unfit = false;
-    const Outcome outcome = outcome_of([&] {
-      const Patience patience(timeout_ms, token);
-      enclose(patience.token());
-      const ocf::Action probe{"monitor", timeout_ms};
-      const Ending found = run(probe, patience.token());
-      is_unfit = !found.by_signal && ocf::meaning_of(found.number).is_unfit;
-      if (found.by_signal || (found.number != ocf::kNotRunning && !ocf::is_active(found.number)))
-        throw failure(probe, found);
-      state.runs = lingers_ && ocf::is_active(found.number);
-    });
-    const bool cannot_be_called = outcome.status == Error::FileNotFound || outcome.status == Error::InvalidParameter;
-    state.trouble = outcome.why;
-    state.is_unknown = lingers_ && !state.runs && !is_unfit && !cannot_be_called;
-    state.has_timed_out = outcome.status == Error::Timeout;
+    const Monitored found = probe(timeout_ms, Patience(timeout_ms, token).token());
+    const Error status = found.failure.status;
+    AgentState state{.trouble = found.failure.why, .has_timed_out = status == Error::Timeout};
+    if (status == Error::None) state.runs = lingers_ && found.finding == Finding::Running;
+    const bool cannot_be_called = status == Error::FileNotFound || status == Error::InvalidParameter;
+    state.is_unknown = lingers_ && !state.runs && found.finding != Finding::Unfit && !cannot_be_called;
     return state;
   }
 
  private:
-  void stop_by_force(const std::stop_token& token) {
-    const TimeLeft left(timing_.deadlock_ms);
-    const bool has_processes = enclosure_ && enclosure_->is_open();
-    if (has_processes || !lingers_)
-      try_stop({"stop", std::min(grace_ms_, left.ms())}, Patience(grace_ms_, token).token());
-    clear(token);
-    if (!lingers_) return;
-
-    // The processes may have been in its way. Now it keeps none alive, and so it may take its time.
-    const Outcome outcome = try_stop({"stop", left.ms()}, token);
-    clear(token);
-    if (outcome.status != Error::None) throw Failure(outcome.status, outcome.why);
+  AgentRules& rules_for(Millis timeout_ms, const std::stop_token& token) {
+    left_ = TimeLeft(timeout_ms);
+    token_ = token;
+    return rules_;
   }
 
-  bool accepts_confirmation() { return is_confirmed_.exchange(false) && has_ended(true); }
-
-  // The processes go first: a blocked umount has left the mount table, and may still write.
-  bool has_ended(bool is_confirmed) {
-    const auto has_no_processes = [this] {
-      return outcome_of([this] { clear(Patience(kToExit_ms, {}).token()); }).status == Error::None;
-    };
-    if (!has_no_processes()) return false;
-    if (!find_state(kLastProbe_ms, {}).runs.value_or(!is_confirmed)) needs_stop_ = false;
-    return has_no_processes() && !needs_stop_;
+  Monitored monitor(Limit limit) override {
+    if (limit == Limit::OfCall) return probe(left_.ms(), token_);
+    return probe(kLastProbe_ms, Patience(kLastProbe_ms, {}).token());
   }
 
-  Outcome try_stop(const ocf::Action& action, const std::stop_token& token) {
-    if (!needs_stop_) return {};
+  Started start() override {
+    Started started;
+    started.outcome = outcome_of([&] {
+      const ocf::Action action{"start", left_.ms()};
+      output_.note(action.name);
+      const Ending ending = run(action, token_);
+      started.has_exited = !ending.by_signal;
+      if (ending.by_signal || ending.number != ocf::kSuccess) throw failure(action, ending);
+    });
+    return started;
+  }
+
+  Outcome stop(Limit limit) override {
+    if (limit == Limit::OfCall) return run_stop(left_.ms(), token_);
+    return run_stop(std::min(grace_ms_, left_.ms()), Patience(grace_ms_, token_).token());
+  }
+
+  Outcome end_processes(Limit limit) override {
+    return outcome_of([&] { limit == Limit::OfCall ? clear(token_) : clear(Patience(kToExit_ms, {}).token()); });
+  }
+
+  Outcome await_killed_action() override {
+    return outcome_of([&] {
+      if (timed_out_) Enclosure::await_group(*timed_out_, token_);
+    });
+  }
+
+  bool owes_stop() const override { return owes_stop_; }
+
+  Outcome set_owes_stop(bool owes) override {
+    return outcome_of([&] {
+      if (notes_stops_) notes_->set_owes_stop(owes);
+      owes_stop_ = owes;
+    });
+  }
+
+  Monitored probe(Millis timeout_ms, const std::stop_token& token) {
+    Monitored found;
+    found.failure = outcome_of([&] {
+      enclose(token);
+      const ocf::Action action{"monitor", timeout_ms};
+      const Ending ending = run(action, token);
+      found.finding = finding_in(ending);
+      if (found.finding == Finding::Error || found.finding == Finding::Unfit) throw failure(action, ending);
+    });
+    return found;
+  }
+
+  static Finding finding_in(const Ending& ending) {
+    if (ending.by_signal) return Finding::Error;
+    if (ending.number == ocf::kNotRunning) return Finding::NotRunning;
+    if (ocf::is_active(ending.number)) return Finding::Running;
+    return ocf::meaning_of(ending.number).is_unfit ? Finding::Unfit : Finding::Error;
+  }
+
+  Outcome run_stop(Millis timeout_ms, const std::stop_token& token) {
     return outcome_of([&] {
       enclose(token);
-      perform(action, token);
-      needs_stop_ = false;
+      const ocf::Action action{"stop", timeout_ms};
+      output_.note(action.name);
+      const Ending ending = run(action, token);
+      if (ending.by_signal || ending.number != ocf::kSuccess) throw failure(action, ending);
     });
   }
 
@@ -153,10 +158,19 @@ class ScriptDriver final : public Driver {
     if (enclosure_ && enclosure_->is_open()) return;
     clear(token);
     enclosure_.emplace(output_, lingers_ ? ControlGroup::make() : nullptr).open(token);
+    try {
+      if (notes_) notes_->note_processes(enclosure_->trace());
+    } catch (const Failure&) {
+      enclosure_->kill();  // so that no action runs without the note
+      throw;
+    }
   }
 
   void clear(const std::stop_token& token) {
-    if (enclosure_) enclosure_->kill_and_await(token);
+    if (enclosure_)
+      enclosure_->kill_and_await(token);
+    else if (notes_)
+      notes_->end_processes(token);
   }
 
   Ending run(const ocf::Action& action, const std::stop_token& token) {
@@ -169,12 +183,6 @@ class ScriptDriver final : public Driver {
     const std::string event = title(action) + " timed out";
     output_.note(event);
     throw Failure(Error::Timeout, event + ". " + output_.whereabouts());
-  }
-
-  void perform(const ocf::Action& action, const std::stop_token& token) {
-    output_.note(action.name);
-    const Ending ending = run(action, token);
-    if (ending.by_signal || ending.number != ocf::kSuccess) throw failure(action, ending);
   }
 
   std::string title(const ocf::Action& action) const { return '"' + printable(grant_.path) + ' ' + action.name + '"'; }
@@ -192,12 +200,14 @@ class ScriptDriver final : public Driver {
 
   const ScriptGrant grant_;
   const std::string lock_;
-  const bool lingers_;
+  const bool lingers_, notes_stops_;
   const Timing& timing_;
   const Millis grace_ms_;
-  bool needs_stop_ = true;      // without a start, an earlier runner may have left something
-  bool has_never_run_ = false;  // nothing ran before the start, which has just exited with an error
-  std::atomic<bool> is_confirmed_{false};
+  bool owes_stop_;
+  std::optional<AgentNotes> notes_;
+  AgentRules rules_{*this, lingers_, grant_.was_found};
+  TimeLeft left_{0};  // of the current call, like the token
+  std::stop_token token_;
   Output output_;
   std::optional<Enclosure> enclosure_;
   std::shared_ptr<Enclosure::Child> timed_out_;  // the last action that was killed
@@ -205,12 +215,19 @@ class ScriptDriver final : public Driver {
 
 }  // namespace
 
-std::unique_ptr<Driver> drive_script(const Grant& grant, const Timing& timing, Logs& logs, Millis grace_ms) {
-  return std::make_unique<ScriptDriver>(grant, timing, logs, grace_ms);
+std::unique_ptr<Driver> drive_script(const Grant& grant, const Timing& timing, const ScriptGround& ground) {
+  return std::make_unique<ScriptDriver>(grant, timing, ground, Role::Owner);
 }
 
-AgentState probe_script(const Grant& grant, Logs& logs, Millis timeout_ms, const std::stop_token& token) {
-  return ScriptDriver(grant, kDefaultTiming, logs, 0).find_state(timeout_ms, token);
+Outcome stop_stray_script(const Grant& grant, Millis timeout_ms, const ScriptGround& ground,
+                          const std::stop_token& token) {
+  const Timing timing{.pending_ms = timeout_ms};
+  return ScriptDriver(grant, timing, ground, Role::Standby).stop(token);
+}
+
+AgentState probe_script(const Grant& grant, Millis timeout_ms, const ScriptGround& ground,
+                        const std::stop_token& token) {
+  return ScriptDriver(grant, kDefaultTiming, ground, Role::Probe).find_state(timeout_ms, token);
 }
 
 }  // namespace clus::runner::processes

@@ -1,5 +1,7 @@
 #pragma once
 // Generic Script: an OCF agent, whose actions share their processes from a start to the next stop.
+// The driver runs the actions, and core/agent_rules.hpp chooses them.
+#include <filesystem>
 #include <memory>
 
 #include "base/clock.hpp"
@@ -11,8 +13,18 @@
 
 namespace clus::runner::processes {
 
-std::unique_ptr<Driver> drive_script(const Grant& grant, const Timing& timing, Logs& logs, Millis grace_ms);
+struct ScriptGround {
+  Logs& logs;
+  std::filesystem::path notes;  // the folder of AgentNotes
+  Millis grace_ms = 0;
+};
 
-AgentState probe_script(const Grant& grant, Logs& logs, Millis timeout_ms, const std::stop_token& token);
+std::unique_ptr<Driver> drive_script(const Grant& grant, const Timing& timing, const ScriptGround& ground);
+
+Outcome stop_stray_script(const Grant& grant, Millis timeout_ms, const ScriptGround& ground,
+                          const std::stop_token& token);
+
+AgentState probe_script(const Grant& grant, Millis timeout_ms, const ScriptGround& ground,
+                        const std::stop_token& token);
 
 }  // namespace clus::runner::processes

@@ -18,7 +18,7 @@ struct StopRow {
   bool was_found;              // by an earlier probe
   const char* monitor_before;  // like the next, what the action runs; null: this runner starts nothing
   const char* start_action;
-  std::array<const char*, 4> after_failed_stop;  // by kMonitors. A stop that succeeds always frees the lock
+  std::array<const char*, 4> after_failed_stop;  // by kMonitors. A first stop that succeeds always frees the lock
 };
 
 constexpr std::array kMonitors{"exit 7", "exit 0", "exit 1", "exit 5"};  // not running, running, error, not installed
@@ -114,7 +114,8 @@ TEST_P(LockAndFence, Follow) {
 
   folder_.write("stop", "exit 0");
   carry_out(*driver, {});
-  EXPECT_EQ(result(), kFreed);
+  const bool reports_running = std::string_view(kMonitors.at(monitor)) == "exit 0";
+  EXPECT_EQ(result(), reports_running ? kFreed : row.after_failed_stop.at(monitor));
 }
 
 std::string name_of_combination(const testing::TestParamInfo<LockAndFence::ParamType>& info) {

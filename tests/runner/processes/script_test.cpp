@@ -4,7 +4,8 @@
 
 #include "ground.hpp"
 #include "runner/processes/agent_metadata.hpp"
-#include "runner/processes/control_group.hpp"
+#include "runner/processes/agent_notes.hpp"
+#include "runner/processes/enclosure.hpp"
 
 namespace clus::runner {
 namespace {
@@ -85,7 +86,8 @@ TEST_F(Script, IsToldTheTimeoutsAndIntervalsThatItHasNow) {
   EXPECT_EQ(text_of(path("told-monitor")), "40000 8000\n");
   timing_.pending_ms = 1'200'000;
   EXPECT_EQ(driver->stop({}), Outcome{});
-  EXPECT_EQ(text_of(path("told-stop")), "1200000 0\n");
+  EXPECT_GT(std::stoi(text_of(path("told-stop"))), 900'000);
+  EXPECT_LT(std::stoi(text_of(path("told-stop"))), 1'200'001);
 }
 
 TEST_F(Script, GetsItsCheckLevelOnlyInTheThoroughCheck) {
@@ -208,16 +210,70 @@ TEST_F(Script, ThatEndsWithItsProcessesIsTerminatedThoughItsStopHangs) {
   EXPECT_FALSE(has_stubborn_child());
 }
 
-TEST_F(Script, ThatLingersLosesItsProcessesWhileItsStopHangs) {
-  grace_ms_ = 50;
-  const auto driver = agent(stubborn_start() + "stop) sleep 600;;");
+TEST_F(Script, ThatLingersLosesItsProcessesWhenItsStopHasTimedOut) {
+  const auto driver = agent(stubborn_start() + "stop) : >stopping; sleep 600;;");
   ASSERT_EQ(driver->start({}), Outcome{});
-  folder_.write("on", "");
   std::stop_source source;
   auto terminate = std::async(std::launch::async, [&] { return driver->terminate(source.get_token()); });
-  EXPECT_TRUE(soon([&] { return !has_stubborn_child(); }));
+  EXPECT_TRUE(appears("stopping"));
+  EXPECT_TRUE(has_stubborn_child());
   source.request_stop();
   EXPECT_EQ(terminate.get().status, Error::Timeout);
+  EXPECT_TRUE(soon([&] { return !has_stubborn_child(); }));
+}
+
+// Its stop ends what its monitor sees, and then fails. The next one finds nothing.
+constexpr char kStopsHalfway[] = "stop) [ -e on ] || exit 0; rm on; exit 1;;";
+
+TEST_F(Script, IsNotStoppedByAStopThatFindsNothingAfterOneHasFailed) {
+  const auto driver = agent(kStopsHalfway);
+  ASSERT_EQ(driver->start({}), Outcome{});
+  EXPECT_TRUE(fails_with(driver->stop({}), 31, "stop\""));
+  EXPECT_TRUE(fails_with(driver->stop({}), 31, "proves nothing"));
+  EXPECT_TRUE(fails_with(driver->terminate({}), 31, "proves nothing"));
+}
+
+TEST_F(Script, OwesItsFailedStopToTheNextRunnerUntilRootConfirmsIt) {
+  std::unique_ptr<Driver> driver;
+  in_killed_runner([&] {
+    driver = agent("start) : >on; " + stubborn_child() + ";;" + kStopsHalfway);
+    return driver->start({}) == Outcome{} && driver->stop({}) != Outcome{};
+  });
+  driver = agent(kStopsHalfway);
+  EXPECT_TRUE(fails_with(driver->terminate({}), 31, "proves nothing"));
+  driver->confirm_stopped();
+  EXPECT_TRUE(fails_with(driver->terminate({}), 0, "Root confirmed"));
+  EXPECT_EQ(agent(kStopsHalfway)->terminate({}), Outcome{});
+}
+
+TEST_F(Script, OnAStandbyIsStoppedByARepeatedStopOnlyIfItReportsRunning) {
+  agent("");
+  const Grant repeated{"agent/a", true, ScriptGrant{.path = path("agent"), .owes_stop = true}};
+  EXPECT_TRUE(fails_with(processes_->stop_stray(repeated, 600'000, {}), 31, "proves nothing"));
+  folder_.write("on", "");
+  EXPECT_EQ(processes_->stop_stray(repeated, 600'000, {}), Outcome{});
+}
+
+TEST_F(Script, EndsTheProcessesOfAnEarlierDriverBeforeItsStop) {
+  if (!processes::ControlGroup::make()) GTEST_SKIP() << "it takes cgroups of version 2";
+  const auto earlier = agent(stubborn_start());
+  ASSERT_EQ(earlier->start({}), Outcome{});
+  EXPECT_EQ(agent("")->terminate({}), Outcome{});
+  EXPECT_FALSE(has_stubborn_child());
+}
+
+TEST_F(Script, WaitsForTheNamespaceOfAnEarlierRunner) {
+  processes::Logs logs(folder_.path());
+  processes::Output output(logs, "earlier");
+  processes::Enclosure earlier(output, "");
+  earlier.open({});
+  processes::AgentNotes(folder_.path() / "agents", "agent/a:1").note_processes(earlier.trace());
+  const auto driver = agent("");
+  EXPECT_TRUE(fails_with(driver->terminate(processes::Patience(100, {}).token()), 1460, "has not exited"));
+  EXPECT_TRUE(fails_with(processes_->write_off("agent/a:1"), 1460, "has not exited"));
+  EXPECT_EQ(actions(), "");
+  earlier.kill();
+  EXPECT_EQ(driver->terminate({}), Outcome{});
 }
 
 TEST_F(Script, MountsForTheMachineAndANewRunnerUnmountsForAll) {

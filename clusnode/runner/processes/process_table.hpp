@@ -1,0 +1,22 @@
+#pragma once
+// Reads the state of the machine's processes from /proc. It keeps nothing, and may be used from any thread.
+#include <sys/types.h>
+
+#include <optional>
+#include <string>
+
+namespace clus::runner::processes {
+
+struct ProcessStatus {
+  char state = 0;  // as ps shows it
+  pid_t group = 0;
+  std::string began{};  // tells it from a later process with the same id
+};
+
+// Returns nothing for a process that has exited, also if it is not reaped yet.
+std::optional<ProcessStatus> status_of_process(const std::string& id);
+
+// Returns the state of each process of a process group that has not exited.
+std::string states_in_process_group(pid_t group);
+
+}  // namespace clus::runner::processes
