@@ -238,18 +238,20 @@ class Units(RealCluster, SystemdTest):
     def payloads(self, name):
         return [machine for machine in self.NODES if name in self.on(machine, "ls /run").split()]
 
-    def test_a_stop_command_that_fails_holds_the_group_until_it_succeeds(self):
+    def test_a_stop_command_that_fails_holds_the_group_until_root_confirms_the_stop(self):
         self.add_stack("busy")
         self.on("n2", "touch /run/busy.busy")
         self.ctl("group move Own n3 --wait", 1)
         self.assertEqual(self.payloads("busy"), ["n2"])
         self.on("n2", "rm /run/busy.busy")
-        self.ctl("group offline Own --wait")
-        self.assertEqual(self.payloads("busy"), [])
+        self.ctl("group offline Own --wait", 1)
+        self.on("n2", "rm /run/busy")
+        self.on("n2", "clusnode confirm-stopped busy")
+        soon(lambda: "rror" not in self.ctl("group offline Own --wait", None))
         self.ctl("group online Own n3 --wait")
         self.assertEqual(self.payloads("busy"), ["n3"])
 
-    def test_the_lock_of_a_oneshot_lingers_until_its_machine_has_run_the_stop_command(self):
+    def test_the_lock_of_a_oneshot_outlasts_its_failed_stop_and_its_lease(self):
         self.add_stack("slow")
         self.on("n2", "touch /run/slow.busy")
         self.harm("n2", "cut")
@@ -258,8 +260,19 @@ class Units(RealCluster, SystemdTest):
         self.assertEqual(self.payloads("slow"), ["n2"])
         self.on("n2", "rm /run/slow.busy")
         self.mend()
+        self.await_finding("clusnode confirm-stopped unit/slow")
+        self.assertEqual(self.payloads("slow"), ["n2"])
+        self.on("n2", "sh -c 'rm /run/slow; systemctl reset-failed slow'")
         self.await_state("slow", "Online n[13]")
-        self.assertNotIn("n2", self.payloads("slow"))
+
+    def test_a_oneshot_outlasts_its_lease_until_its_dependent_has_stopped(self):
+        self.add_service("volume", *ONESHOT, "ExecStart=touch /run/%N", "ExecStop=rm /run/%N")
+        self.add_service("user", *ONESHOT, "ExecStart=touch /run/%N",
+                         "ExecStop=sh -c 'sleep 3; [ -e /run/volume ] && rm /run/%N'", needs="volume")
+        self.start()
+        self.signal("n2", self.daemons("n2", "shift"), "KILL")
+        self.await_state("user", "Online n[13]")
+        self.assertNotIn("n2", self.payloads("user") + self.payloads("volume"))
 
     def test_root_may_say_that_a_oneshot_ends_with_its_processes(self):
         self.add_stack("light", "--ends-with-processes")

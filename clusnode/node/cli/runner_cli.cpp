@@ -38,7 +38,7 @@ void clear_failures(const Files& files, const std::string& resource) {
   say("The failed starts and fences of resource \"" + printable(assignment.name) + "\" are cleared.");
 }
 
-void declare_resource_command(CommandLine& line, const char* name, const char* help,
+void declare_resource_command(CommandLine& line, const char* name, const char* help, const char* argument_help,
                               void (*command)(const Files&, const std::string&)) {
   const auto resource = std::make_shared<std::string>();
   const auto run = [resource, command](const Files& files) {
@@ -46,7 +46,7 @@ void declare_resource_command(CommandLine& line, const char* name, const char* h
     command(files, *resource);
     return 0;
   };
-  line.add(name, help, run).add_option("resource", *resource, "Name of the resource")->required();
+  line.add(name, help, run).add_option("resource", *resource, argument_help)->required();
 }
 
 void declare_fence_test(CommandLine& line) {
@@ -90,10 +90,10 @@ void declare_runner(CommandLine& line) {
       .add_option("machine", *machine, "Name of the lost machine")
       ->required();
   declare_resource_command(line, "confirm-stopped",
-                           "Confirm that a resource that cannot be probed is not running on this machine",
-                           confirm_stopped);
+                           "Confirm that a resource whose stop or probe has failed is not running on this machine",
+                           "Name of the resource, or of its lock", confirm_stopped);
   declare_resource_command(line, "clear-failures", "Forget the failed starts and fences of a resource after a repair",
-                           clear_failures);
+                           "Name of the resource", clear_failures);
   declare_fence_test(line);
 }
 

@@ -32,6 +32,11 @@ Inspector::Inspector(const Files& files, SiteLine& site, const Renewer& renewer,
       fencer_(fencer),
       permissions_(runner::open_permissions(files.permissions(), site.self().name)) {}
 
+void Inspector::set_kept_locks(std::vector<model::Readiness::Warning> warnings) {
+  const std::lock_guard lock(mutex_);
+  kept_locks_ = std::move(warnings);
+}
+
 // Others tell when the site does not answer.
 void Inspector::round() try {
   for (const auto& [address, lapse_ms] : network_.take_lapses()) {
@@ -128,6 +133,10 @@ void Inspector::publish() {
   for (const auto& [address, rivalry] : rivalries_)
     if (!rivalry.mac.empty()) now.warnings.push_back(warning_of_rival(now.machine, address, rivalry.mac));
   fencer_.describe(now);
+  {
+    const std::lock_guard lock(mutex_);
+    now.warnings.insert(now.warnings.end(), kept_locks_.begin(), kept_locks_.end());
+  }
   std::string row = model::encode_readiness(now);
   if (row == published_ || now.machine.empty()) return;
   const std::set<std::string> known = std::exchange(logged_, {});

@@ -1,9 +1,10 @@
 #pragma once
 // Keeps the machine's model::Readiness true, in a thread of its own. It starts nothing and takes no lock.
 // Readiness is what would keep each resource from starting here, with warnings and counters.
-// The shift owns it, and what it is given outlives it. note_change() is for any thread.
+// The shift owns it, and what it is given outlives it. The public methods are for any thread.
 #include <atomic>
 #include <map>
+#include <mutex>
 #include <set>
 
 #include "model/state/nodes/readiness.hpp"
@@ -20,6 +21,7 @@ class Inspector {
   Inspector(const Files& files, SiteLine& site, const Renewer& renewer, runner::Network& network, Fencer& fencer);
 
   void note_change() { has_site_changed_ = true; }
+  void set_kept_locks(std::vector<model::Readiness::Warning> warnings);
 
  private:
   struct Rivalry {
@@ -51,6 +53,8 @@ class Inspector {
   std::set<std::string> logged_;
   Millis due_ms_ = 0, rests_until_ms_ = 0;
   std::atomic<bool> has_site_changed_{false};
+  std::mutex mutex_;  // of kept_locks_
+  std::vector<model::Readiness::Warning> kept_locks_;
   Rounds rounds_{std::chrono::milliseconds(250), [this] { round(); }};
 };
 

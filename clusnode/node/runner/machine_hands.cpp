@@ -15,8 +15,7 @@ namespace {
 
 using Kind = runner::Hands::Claim::Kind;
 
-constexpr Millis kTakenFor_ms = 600'000;       // so long an address that has answered a probe is not leased
-constexpr Millis kLeftoverLimit_ms = 300'000;  // the default of DeadlockTimeout
+constexpr Millis kTakenFor_ms = 600'000;  // so long an address that has answered a probe is not leased
 
 }  // namespace
 
@@ -50,11 +49,23 @@ Result<runner::Hands::Claim> MachineHands::claim(const model::Assignment& assign
     if (!lingers) return Error::Aborted;
     grant->lingers = *lingers;
     if (std::holds_alternative<runner::ScriptGrant>(grant->what)) return claim_agent(assignment, *grant);
+    if (auto* const service = std::get_if<runner::ServiceGrant>(&grant->what); service != nullptr && *lingers) {
+      const auto is_needed = has_lingering_dependent(site_.context(), shift_.machine, assignment,
+                                                     [this](const auto& each) { return this->lingers(each); });
+      if (!is_needed) return is_needed.error();
+      service->outlasts_runner = *is_needed;
+    }
     return claim_lock(assignment, *grant);
   }
   const auto& refusal = std::get<runner::Outcome>(verdict);
   log::warning("Resource \"" + assignment.name + "\" is refused. " + refusal.why);
   return Claim{Kind::Refused, refusal};
+}
+
+bool MachineHands::lingers(const model::Assignment& assignment) {
+  const runner::Verdict verdict = permissions_->judge(assignment, {}, [](const runner::Grant&) { return false; });
+  const auto* const grant = std::get_if<runner::Grant>(&verdict);
+  return grant != nullptr && tools_.processes.lingers(*grant).value_or(true);
 }
 
 // The lock is taken twice: to ask the other nodes, and directly before the start, as for any resource.
@@ -75,8 +86,9 @@ Result<runner::Hands::Claim> MachineHands::claim_agent(const model::Assignment& 
   auto own = model::read_agent_probes(site_.store(), shift_.machine);  // the start takes the finding over
   if (!own) return own.error();
   const model::AgentProbe& found = own->by_resource[assignment.resource_id];
-  std::get<runner::ScriptGrant>(grant.what).was_found =
-      own->boot == boot_of("/proc") && (found.runs || found.owes_stop);
+  auto& script = std::get<runner::ScriptGrant>(grant.what);
+  script.was_found = own->boot == boot_of("/proc") && (found.runs || found.owes_stop);
+  script.owes_stop = script.was_found && found.owes_stop;
   return claim_lock(assignment, grant);
 }
 
@@ -182,9 +194,9 @@ Status MachineHands::note_wait(const model::Assignment& assignment, const std::s
 
 void MachineHands::begin(const model::Assignment& assignment, runner::Call call) {
   const runner::Grant& grant = holdings_.at(assignment.resource_id).grant;
+  calls_.begin(assignment, grant, call);  // first, so that the driver has noted a stop that the prober forgets
   if (call == runner::Call::Start && std::holds_alternative<runner::ScriptGrant>(grant.what))
     tools_.prober.note_start(grant.lock);
-  calls_.begin(assignment, grant, call);
 }
 
 bool MachineHands::has_alternative(const model::Assignment& assignment, const runner::Outcome& failure) {
@@ -212,36 +224,63 @@ void MachineHands::follow_dlls(const model::Assignments& assignments, bool reads
 }
 
 void MachineHands::sweep(runner::Foreman& foreman) {
-  const auto left = locks_.sweep([&](const runner::Lock& lock) {
+  auto left = locks_.sweep([&](const runner::Lock& lock) {
     const auto holding = holdings_.find(lock.resource_id);
     return holding != holdings_.end() && holding->second.grant.lock == lock.name;
   });
   if (!left) return;
-  has_swept_ = true;
   is_watched_for_leftovers_ = std::ranges::any_of(*left, [](const auto& lock) { return lock.watchdog_ms != 0; });
   if (!is_watched_for_leftovers_) disarm_left_watchdog();
-  for (const runner::Lock& lock : *left) {
-    if (holdings_.contains(lock.name)) continue;
-    auto grant = permissions_->find(lock.name);
-    if (!grant) {
-      tell_once("A resource may have left something on this machine, but it is no longer in the allowlist. The " +
-                ("lock " + lock.name) + " stays until it is listed again, or the machine reboots.");
-      continue;
-    }
-    if (std::holds_alternative<runner::ServiceGrant>(grant->what)) grant->lingers = true;  // or the lock were free
-    holdings_.emplace(lock.name, Holding{*std::move(grant), {}, lock});
-    foreman.adopt(assignment_to_clean_up(lock));
-  }
+  std::erase_if(*left, [this](const runner::Lock& lock) { return holdings_.contains(lock.name); });
+  const auto leftovers = read_leftovers(site_.context(), shift_.machine, *left);
+  if (!leftovers) return;
+  has_swept_ = true;
+  unlisted_.clear();
+  for (const Leftover& each : *leftovers) adopt(each, foreman);
 }
 
 // It goes by the name of its lock, because its resource may have an assignment of its own, or be gone.
-model::Assignment MachineHands::assignment_to_clean_up(const runner::Lock& left) {
-  model::Assignment assignment{.cluster_id = left.cluster_id, .name = left.name, .deadlock_ms = kLeftoverLimit_ms};
-  if (const auto all = model::read_possible_assignments(site_.context(), shift_.machine))
-    for (const model::Assignment& each : *all)
-      if (each.resource_id == left.resource_id) assignment = each;
-  assignment.resource_id = left.name;
-  return assignment;
+void MachineHands::adopt(const Leftover& leftover, runner::Foreman& foreman) {
+  const runner::Lock& lock = leftover.lock;
+  auto grant = permissions_->find(lock.name);
+  if (!grant) {
+    if (!frees_if_confirmed(leftover)) unlisted_.push_back(lock.name);
+    return;
+  }
+  if (std::holds_alternative<runner::ServiceGrant>(grant->what)) grant->lingers = true;  // or the lock were free
+  if (auto* const script = std::get_if<runner::ScriptGrant>(&grant->what)) script->owes_stop = !lock.notes_stops;
+  holdings_.emplace(lock.name, Holding{*std::move(grant), {}, lock});
+  model::Assignment assignment = leftover.assignment;
+  assignment.resource_id = lock.name;
+  foreman.adopt(assignment);
+}
+
+// Nothing may be run for it, so root's word is all there is.
+bool MachineHands::frees_if_confirmed(const Leftover& unlisted) {
+  const auto& [lock, assignment] = unlisted;
+  if (!take_stop_confirmation(files_, lock.resource_id) ||
+      tools_.processes.write_off(lock.name).status != Error::None || !runner::free_lock(site_.origin(), lock))
+    return false;
+  log::warning("Resource \"" + assignment.name + "\" counts as stopped. " + runner::kConfirmedByRoot);
+  calls_.forgiven_stops().push_back({assignment, runner::kConfirmedByRoot});
+  tools_.prober.set_confirmed(lock.resource_id, true);
+  return true;
+}
+
+std::vector<model::Readiness::Warning> MachineHands::describe_kept_locks(const runner::Foreman& foreman) const {
+  std::vector<model::Readiness::Warning> warnings;
+  const auto warn = [&](const std::string& lock, const std::string& reason) {
+    warnings.push_back({"lock", lock,
+                        shift_.machine + " keeps the lock " + lock + ", because " + reason +
+                            " Once you have stopped all of it, confirm that there as root: clusnode confirm-stopped " +
+                            lock});
+  };
+  for (const model::Assignment& stuck : foreman.stuck_since(boot_ms()))
+    if (const runner::Grant& grant = holdings_.at(stuck.resource_id).grant; grant.lingers)
+      warn(grant.lock, "the stop of resource \"" + stuck.name + "\" has failed.");
+  for (const std::string& lock : unlisted_)
+    warn(lock, "its resource may have left something, and is no longer in the allowlist.");
+  return warnings;
 }
 
 // Only a process that has the device open can disarm it.

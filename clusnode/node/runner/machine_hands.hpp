@@ -4,10 +4,12 @@
 #include <memory>
 #include <set>
 
+#include "model/state/nodes/readiness.hpp"
 #include "node/runner/calls.hpp"
 #include "node/runner/fencer.hpp"
 #include "node/runner/site_line.hpp"
 #include "node/runner/start_inquiry.hpp"
+#include "node/runner/stop_order.hpp"
 #include "node/runner/watchdog.hpp"
 #include "runner/core/locks.hpp"
 
@@ -48,6 +50,9 @@ class MachineHands final : public runner::Hands {
   // passes on root's confirmations, and disarms a watchdog that is idle.
   void tidy(runner::Foreman& foreman);
 
+  // Returns a warning for each lock that may never be freed without a fence, a reboot or root.
+  std::vector<model::Readiness::Warning> describe_kept_locks(const runner::Foreman& foreman) const;
+
   // Lets the groups go on whose stuck resources the foreman has terminated since, by its own retries.
   void report_recovered(const model::Assignments& assignments, const runner::Foreman& foreman);
 
@@ -68,7 +73,9 @@ class MachineHands final : public runner::Hands {
   Result<Claim> face(const runner::Locks::Obstacle& obstacle, const model::Assignment& assignment,
                      const runner::Grant& grant);
   Status free_holding(const std::string& resource_id);
-  model::Assignment assignment_to_clean_up(const runner::Lock& left);
+  bool lingers(const model::Assignment& assignment);
+  void adopt(const Leftover& leftover, runner::Foreman& foreman);
+  bool frees_if_confirmed(const Leftover& unlisted);
   std::string resource_of(const model::Assignment& assignment) const;
   void follow_confirmations(runner::Foreman& foreman);
   void record_forgiven_stops();
@@ -86,7 +93,8 @@ class MachineHands final : public runner::Hands {
   std::map<std::string, Holding> holdings_;    // by resource, from before its lock is taken until that is freed
   std::map<std::string, Millis> answered_ms_;  // when a probe has met another machine, by the lock of the address
   std::map<std::string, std::string>
-      confirmed_;  // resources that root says it has stopped, by the ids of their assignments
+      confirmed_;                      // resources that root says it has stopped, by the ids of their assignments
+  std::vector<std::string> unlisted_;  // locks of earlier shifts, whose resources the allowlist lacks
   std::set<std::string> told_;
   bool has_swept_ = false;
   bool is_watched_for_leftovers_ = false;  // others count on the watchdog of an earlier shift

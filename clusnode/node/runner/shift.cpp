@@ -79,6 +79,7 @@ class Shift {
     if (!winds_up_) look_around();
     const Millis next_ms = foreman_.work(boot_ms());
     hands_.tidy(foreman_);
+    inspector_.set_kept_locks(hands_.describe_kept_locks(foreman_));
     if (foreman_.has_wound_up()) return;
     const Millis read_ms = is_stale_ && !winds_up_ ? may_read_ms_ : next_ms;
     inbox_.run(std::min(std::min(next_ms, read_ms) - boot_ms(), kLongestWait_ms), foreman_);

@@ -1,12 +1,16 @@
 #include "node/runner/stop_confirmation.hpp"
 
+#include <algorithm>
+
 #include "base/text.hpp"
 #include "model/hosting/group_history.hpp"
+#include "model/keys.hpp"
 #include "model/state/nodes/agent_probes.hpp"
 #include "node/commands/steps.hpp"
 #include "node/host/process.hpp"
 #include "runner/core/fences.hpp"
 #include "runner/permissions/entry.hpp"
+#include "runner/permissions/permissions.hpp"
 
 namespace clus::node {
 namespace {
@@ -33,35 +37,97 @@ void await_end_of_fence(SiteLine& site) {
     throw Refusal("This machine may lose power nevertheless. " + describe_fence(fence));
 }
 
+std::vector<runner::Lock> read_own_locks(SiteLine& site) {
+  std::vector<runner::Lock> locks = must(runner::read_locks(site.origin()));
+  std::erase_if(locks, [&](const runner::Lock& each) { return !same_folded(each.machine, site.self().name); });
+  return locks;
+}
+
+model::Shift read_own_shift(SiteLine& site) {
+  const auto rows = must(site.origin().range({.key = model::keys::shift(site.self().name)})).kvs;
+  return rows.empty() ? model::Shift{} : model::decode_shift(rows.front().value).value_or(model::Shift{});
+}
+
+// What a confirmation is to settle on this machine.
+struct Confirmation {
+  std::string subject{};
+  std::string found_id{};  // of the resource, if a probe has found that it may run
+  std::vector<runner::Lock> locks{};
+};
+
+// The lock that a resource wants may still be that of a deleted one with the same properties.
+Confirmation confirmation_of_resource(const Files& files, SiteLine& site, const model::Assignment& resource) {
+  const std::string& machine = site.self().name;
+  Confirmation confirmation{"Resource \"" + printable(resource.name) + '"'};
+  const model::AgentProbe probe = read_own_probe(site, resource.resource_id);
+  if (probe.may_run() && probe.trouble.empty())
+    throw Refusal(confirmation.subject + " is running on " + machine + ", says its agent. Stop it first.");
+  if (probe.may_run()) confirmation.found_id = resource.resource_id;
+  const runner::Verdict verdict =
+      runner::open_permissions(files.permissions(), machine)->judge(resource, {}, [](const runner::Grant&) {
+        return false;
+      });
+  const auto* const wanted = std::get_if<runner::Grant>(&verdict);
+  const model::Shift shift = read_own_shift(site);
+  for (const runner::Lock& lock : read_own_locks(site)) {
+    const bool is_its = lock.resource_id == resource.resource_id;
+    const bool awaits_start = is_its && probe.may_run() && lock.is_of(shift);  // a start ends the finding
+    if (!awaits_start && (is_its || (wanted != nullptr && lock.name == wanted->lock)))
+      confirmation.locks.push_back(lock);
+  }
+  if (!probe.may_run() && confirmation.locks.empty())
+    throw Refusal(confirmation.subject + " has no lock on " + machine + ", and no probe has found it there.");
+  return confirmation;
+}
+
+Confirmation find_confirmation(const Files& files, SiteLine& site, const std::string& name) {
+  std::string lingering;
+  for (const runner::Lock& lock : read_own_locks(site)) {
+    if (lock.name == name) return {.subject = "The resource of the lock " + name, .locks = {lock}};
+    if (lock.lingers) lingering += ' ' + lock.name;
+  }
+  try {
+    return confirmation_of_resource(files, site, site.find_resource(name));
+  } catch (const Refusal& refusal) {
+    throw Refusal(refusal.what() + std::string(" Nothing was confirmed.") +
+                  (lingering.empty() ? "" : " You can also name a lock of this machine:" + lingering));
+  }
+}
+
+// Returns whether the runner has accepted it.
+bool submit(const Files& files, SiteLine& site, const std::string& resource_id,
+            const std::function<bool()>& is_accepted) {
+  if (is_accepted()) return true;
+  write_file(stop_confirmation_of(files, resource_id), "", 0600);
+  const bool has_accepted = soon(std::chrono::seconds(14), is_accepted);
+  take_stop_confirmation(files, resource_id);
+  if (!has_accepted && !read_own_shift(site).is_open)
+    throw Refusal("The runner of " + site.self().name + " has no lease, so nothing was confirmed. See \"clusnode " +
+                  "status\". Without a runner, \"clusnode confirm-off\" releases all locks of a machine.");
+  return has_accepted;
+}
+
 }  // namespace
 
-void confirm_stopped(const Files& files, const std::string& resource) {
+void confirm_stopped(const Files& files, const std::string& name) {
   SiteLine site(files);
-  const model::Assignment assignment = site.find_resource(resource);
-  const std::string subject = "Resource \"" + printable(resource) + '"', machine = site.self().name;
-  const auto own_lock = [&]() -> store::Revision {
-    for (const runner::Lock& lock : must(runner::read_locks(site.origin())))
-      if (same_folded(lock.machine, machine) && lock.resource_id == assignment.resource_id) return lock.revision;
-    return 0;
-  };
-  const model::AgentProbe probe = read_own_probe(site, assignment.resource_id);
-  if (probe.may_run() && probe.trouble.empty())
-    throw Refusal(subject + " is running on " + machine + ", says its agent. Stop it first.");
-  const store::Revision lock = probe.may_run() ? 0 : own_lock();
-  if (lock != 0 && must(model::is_online(site.context(), assignment.cluster_id, assignment.resource_id)))
+  const std::string machine = site.self().name;
+  const Confirmation confirmation = find_confirmation(files, site, name);
+  const std::string &subject = confirmation.subject, &found_id = confirmation.found_id;
+  if (std::ranges::any_of(confirmation.locks, [&](const runner::Lock& lock) {
+        return must(model::is_online(site.context(), lock.cluster_id, lock.resource_id));
+      }))
     throw Refusal(subject + " is online on " + machine + ". Take it offline instead.");
-  if (lock != 0 || probe.may_run()) {
-    write_file(stop_confirmation_of(files, assignment.resource_id), "", 0600);
-    const bool is_accepted = soon(std::chrono::seconds(14), [&] {
-      return lock != 0 ? own_lock() != lock : !read_own_probe(site, assignment.resource_id).may_run();
+  if (!found_id.empty() && !submit(files, site, found_id, [&] { return !read_own_probe(site, found_id).may_run(); }))
+    throw Refusal("The runner of " + machine + " does not answer. See \"clusnode status\".");
+  const auto is_freed = [&](const runner::Lock& lock) {
+    return submit(files, site, lock.resource_id, [&] {
+      return must(runner::read_lock(site.origin(), lock.name)).value_or(runner::Lock{}).revision != lock.revision;
     });
-    take_stop_confirmation(files, assignment.resource_id);
-    if (!is_accepted && lock == 0)
-      throw Refusal("The runner of " + machine + " does not answer. See \"clusnode status\".");
-    if (!is_accepted)
-      throw Refusal(subject + " is still running or stopping on " + machine +
-                    ", so no fence is called off. See \"clusctl resource show\".");
-  }
+  };
+  if (!std::ranges::all_of(confirmation.locks, is_freed))
+    throw Refusal(subject + " is still running or stopping on " + machine +
+                  ", so no fence is called off. See \"clusctl resource show\".");
   await_end_of_fence(site);
   say(subject + " counts as stopped on " + machine + ".");
 }

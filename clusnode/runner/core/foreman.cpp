@@ -50,7 +50,10 @@ void Foreman::assign(const std::vector<model::Assignment>& assignments) {
 }
 
 void Foreman::adopt(const model::Assignment& assignment) {
-  runs_.try_emplace(assignment.resource_id, Run{.assignment = assignment, .is_asked = false, .state = State::Broken});
+  Run run{.assignment = assignment, .is_asked = false, .is_adopted = true, .state = State::Broken};
+  run.began_at = ++count_;
+  run.came_at = ++count_;
+  runs_.try_emplace(assignment.resource_id, std::move(run));
 }
 
 void Foreman::wind_up() {
@@ -256,12 +259,13 @@ bool Foreman::awaits_dependents(const Run& run) {
   });
 }
 
-// What needs a resource was started in its group after it had come online.
+// What needs a resource was started in its group after it had come online. As in a move, a leftover that is stuck keeps
+// its providers, but it does not keep the runner from ending.
 bool Foreman::is_needed(const Run& run) const {
   return std::ranges::any_of(runs_, [&](const auto& each) {
     const Run& other = each.second;
-    const bool is_ending = other.call || other.state == State::Running ||
-                           (other.state == State::Broken && other.rests_until_ms <= now_ms_);
+    const bool holds_up = other.rests_until_ms <= now_ms_ || (other.is_adopted && !winds_up_);
+    const bool is_ending = other.call || other.state == State::Running || (other.state == State::Broken && holds_up);
     return !other.is_asked && is_ending && other.began_at > run.came_at &&
            other.assignment.group_id == run.assignment.group_id;
   });

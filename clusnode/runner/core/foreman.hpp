@@ -63,7 +63,9 @@ class Foreman {
   explicit Foreman(Hands& hands) : hands_(hands) {}
 
   void assign(const std::vector<model::Assignment>& assignments);  // all that there are now
-  void adopt(const model::Assignment& assignment);                 // what an earlier shift has left, to be terminated
+
+  // Terminates what an earlier shift has left. That of one group goes in turn, and what was adopted last goes first.
+  void adopt(const model::Assignment& assignment);
 
   void end_call(const std::string& resource_id, const Outcome& outcome, Millis now_ms);
   void fail(const std::string& resource_id, const Outcome& outcome);  // as Voice::fails
@@ -91,6 +93,7 @@ class Foreman {
   struct Run {
     model::Assignment assignment;
     bool is_asked = true;
+    bool is_adopted = false;
     State state = State::Absent;
     Outcome failure{};
     std::optional<Millis> stuck_ms{};   // when the first termination that has failed began

@@ -192,6 +192,26 @@ TEST_F(ForemanTest, winding_up_stops_a_service_before_its_address) {
   EXPECT_TRUE(foreman_.has_wound_up() && foreman_.is_machine_clear());
 }
 
+TEST_F(ForemanTest, TerminatesLeftoversInTheReverseOrderAndKeepsTheProviderOfAStuckOne) {
+  for (const char* id : {"disk", "server"}) foreman_.adopt(assignment(Task::None, 0, id));
+  model::Assignment unrelated = assignment(Task::None, 0, "unrelated");
+  unrelated.group_id = "another";
+  foreman_.adopt(unrelated);
+  EXPECT_EQ(after(0), "terminate server, terminate unrelated");
+  EXPECT_EQ(ended(kBroken, "server"), "");
+  EXPECT_EQ(after(10'000), "terminate server");
+  EXPECT_EQ(ended({}, "server"), "terminate disk, release server");
+}
+
+TEST_F(ForemanTest, AStuckLeftoverDoesNotKeepTheRunnerFromEnding) {
+  for (const char* id : {"disk", "server"}) foreman_.adopt(assignment(Task::None, 0, id));
+  foreman_.wind_up();
+  EXPECT_EQ(after(0), "terminate server");
+  EXPECT_EQ(ended(kBroken, "server"), "terminate disk");
+  EXPECT_EQ(ended({}, "disk"), "release disk");
+  EXPECT_TRUE(foreman_.has_wound_up());
+}
+
 TEST_F(ForemanTest, CountsAResourceAsStuckFromItsFirstFailedTerminationUntilOneSucceeds) {
   bring_online();
   ASSERT_EQ(given({assignment(Task::Terminate, 2)}), "terminate r");

@@ -1,0 +1,54 @@
+#include "node/runner/stop_order.hpp"
+
+#include <algorithm>
+
+#include "base/contains.hpp"
+#include "model/hosting/probe_verdict.hpp"
+
+namespace clus::node {
+namespace {
+
+constexpr Millis kLeftoverLimit_ms = 300'000;  // the default of DeadlockTimeout
+
+}  // namespace
+
+// A dependent has more providers than each of its own. A deleted resource has none, but took its lock directly before
+// its start, and so after its providers.
+Result<std::vector<Leftover>> read_leftovers(model::Context context, const std::string& machine,
+                                             const std::vector<runner::Lock>& locks) {
+  std::vector<Leftover> leftovers;
+  if (locks.empty()) return leftovers;
+  const auto all = model::read_possible_assignments(context, machine);
+  if (!all) return all.error();
+  for (const runner::Lock& lock : locks) {
+    model::Assignment assignment{.cluster_id = lock.cluster_id, .name = lock.name, .deadlock_ms = kLeftoverLimit_ms};
+    if (const auto own = std::ranges::find(*all, lock.resource_id, &model::Assignment::resource_id);
+        own != all->end()) {
+      assignment = *own;
+      const auto providers = model::read_needed_resources(context, assignment);
+      if (!providers) return providers.error();
+      assignment.providers = *providers;
+    }
+    leftovers.push_back({lock, assignment});
+  }
+  std::ranges::sort(leftovers, {}, [](const Leftover& each) {
+    return std::pair(each.assignment.providers.size(), each.lock.revision);
+  });
+  return leftovers;
+}
+
+Result<bool> has_lingering_dependent(model::Context context, const std::string& machine,
+                                     const model::Assignment& provider,
+                                     const std::function<bool(const model::Assignment&)>& lingers) {
+  const auto all = model::read_possible_assignments(context, machine);
+  if (!all) return all.error();
+  for (const model::Assignment& each : *all) {
+    if (each.group_id != provider.group_id) continue;
+    const auto providers = model::read_needed_resources(context, each);
+    if (!providers) return providers.error();
+    if (contains(*providers, provider.resource_id) && lingers(each)) return true;
+  }
+  return false;
+}
+
+}  // namespace clus::node
