@@ -61,6 +61,7 @@ struct DllGrant {
 };
 
 inline constexpr char kAgentLocks[] = "agent/";  // how the locks of ScriptGrants begin
+inline constexpr char kUnitLocks[] = "unit/";    // and those of ServiceGrants
 
 struct Grant {
   // The same on all machines for the same thing: a kind, a slash, and letters, digits and ".:@_-". It may stand in a path.

@@ -235,6 +235,8 @@ class Fencing(RealCluster):
         self.await_finding('n2, where the last start of resource "Typo" failed', "It may still run")
         self.on("n1", "clusnode clear-failures typo")
         soon(lambda: '"Typo"' not in self.ctl("health", None))
+        self.ctl("role offline Own")
+        self.on("n2", "clusnode confirm-stopped Own")
 
     def test_a_failed_stop_is_fenced_although_the_agent_reports_not_running(self):
         agent = Agent(self, "Half", "n2")
@@ -275,6 +277,22 @@ class Fencing(RealCluster):
         self.on("n3", "clusnode confirm-stopped Stays")
         soon(lambda: "stopped on n3, although its stop failed. Root" in self.ctl("role history Stays"))
         self.await_state("Stays", "Online n1")
+
+    def test_a_standby_keeps_its_power_after_a_typo_is_corrected(self):
+        agent = Agent(self, "Fixed", "n1")
+        self.ctl("role online Fixed --wait")
+        self.ctl("role offline Fixed --wait")
+        self.break_agent(agent, "n3")
+        self.ctl("role online Fixed")
+        soon(lambda: agent.calls("n3", "stop"))
+        self.ctl("role offline Fixed --wait")
+        self.ctl(self.setting("Fixed", name="Corrected"))
+        self.allow("Fixed")
+        soon(agent.flag("n3", "calls").with_stem("Corrected").exists)
+        self.ctl("role online Fixed n2")
+        self.expect_power_stays_on()
+        self.on("n3", "clusnode confirm-stopped Fixed")
+        self.await_state("Fixed", "Online n2")
 
     def test_a_failed_volume_is_stopped_after_its_server(self):
         volume = Agent(self, "Volume", "n2")

@@ -53,6 +53,24 @@ class Stops(RealCluster):
         failure.unlink()
         self.await_state("Server", "Online n[13]")
 
+    def test_the_failed_stop_of_a_standby_outlasts_its_role(self):
+        agent = Agent(self, "Reborn", "n1")
+        for action in ("monitor", "stop"):
+            agent.flag("n2", action + "-fails").touch()
+        self.ctl("group online Reborn")
+        self.await_stops(agent, 1)
+        self.remove_group(self.groups.pop())
+        for action in ("monitor", "stop"):
+            agent.flag("n2", action + "-fails").unlink()
+        Agent(self, "Reborn", "n1")
+        self.ctl("group online Reborn")
+        self.await_finding("its stop has not succeeded")
+        self.await_stops(agent, 2)
+        self.assertEqual(agent.started_on(), [])
+        self.on("n2", "clusnode confirm-stopped Reborn")
+        self.await_state("Reborn", "Online n1")
+        self.assertNotIn(".owed", self.on("n2", "ls /run/clusapi-runner/agents"))
+
     def test_root_releases_the_lock_of_a_deleted_role_by_the_name_of_its_successor(self):
         agent = self.start_agent("Again")
         agent.flag("n2", "stop-fails").touch()
@@ -80,8 +98,8 @@ class Stops(RealCluster):
     def test_root_releases_the_lock_of_a_destroyed_cluster(self):
         agent = self.start_agent("Orphan")
         agent.flag("n2", "stop-fails").touch()
-        self.file("n1", "/etc/impatient.json").write_text('{"timeouts": {"create_ms": 5000}}')
-        self.on("n1", "env CLUSAPI_CONFIG=/etc/impatient.json clusctl cluster destroy C1 --force", None)
+        self.file("n1", "/etc/impatient.json").write_text('{"engine": "clusnode", "timeouts": {"create_ms": 5000}}')
+        self.on("n1", "env CLUSAPI_CONFIG=/etc/impatient.json clusctl cluster destroy C1 --force", 1)
         self.groups.remove("Orphan")
         self.stop_by_hand(agent)
         lock = re.search(r"a lock of this machine: (\S+)", self.on("n2", "clusnode confirm-stopped Orphan", 1))[1]

@@ -10,6 +10,7 @@
 #include "node/refusal.hpp"
 #include "node/runner/stop_confirmation.hpp"
 #include "runner/processes/agent_metadata.hpp"
+#include "runner/processes/failures.hpp"
 
 namespace clus::node {
 namespace {
@@ -188,6 +189,7 @@ void AgentProber::note_stopped(Job& job, model::AgentProbe& probe, store::Revisi
 void AgentProber::collect(Job& job, model::AgentProbe& probe) {
   if (has_result(job.monitor.result)) {
     auto [state, excusers] = job.monitor.result.get();
+    if (state.owes_stop && !job.monitor.cancel.stop_requested()) probe.owes_stop = true;
     if (probe.owes_stop && job.lingers) distrust_absence(state);
     if (!job.monitor.cancel.stop_requested()) {
       job.excusers = excusers;
@@ -240,6 +242,7 @@ void AgentProber::tend(const model::Assignment& assignment, const std::vector<ru
     stays = stays || (is_its && awaited != nullptr && same_folded(lock.machine, awaited->last_machine));
   }
   collect(job, probe);
+  const bool has_owed = probe.owes_stop;
   if (is_excused(job, probe)) probe.is_unknown = probe.owes_stop = false;
   if (probe.may_run() && take_stop_confirmation(files_, assignment.resource_id) && !probe.trouble.empty()) {
     job.confirmed_ms = boot_ms();
@@ -247,9 +250,12 @@ void AgentProber::tend(const model::Assignment& assignment, const std::vector<ru
     if (probe.owes_stop) forgiven_.push_back(assignment);
   }
   if (job.confirmed_ms && boot_ms() - *job.confirmed_ms < kConfirmationLasts_ms) note_stopped(job, probe, job.asked);
+  if (has_owed && !probe.owes_stop && !is_held_here) processes_.forget_stop(job.lock);
   const bool needs_stop = awaited != nullptr && is_held_elsewhere && !is_held_here && probe.is_unknown && !probe.runs &&
                           !probe.is_refused && probe.answers == job.asked;
-  if (!needs_stop || stays || !(awaited->has_started || job.stop_hangs)) job.stuck_ms.reset();
+  // A stop that has failed with other properties holds up the start, but a corrected typo must not cost a machine.
+  const bool is_corrected = !job.first_stopped_lock.empty() && job.first_stopped_lock != job.lock;
+  if (!needs_stop || stays || !((awaited->has_started && !is_corrected) || job.stop_hangs)) job.stuck_ms.reset();
   if (job.monitor.is_in_time() || job.stop.is_in_time()) return;
   if (!needs_stop || job.stop.result.valid() || boot_ms() < job.stop.due_ms) return probe_if_due(job, probe, locks);
   if (!std::exchange(probe.owes_stop, true)) {
@@ -312,12 +318,16 @@ void AgentProber::launch_monitor(Job& job, const runner::Grant& grant) {
 void AgentProber::launch_stop(Job& job, runner::Grant grant) {
   log::warning("Stopping resource \"" + job.assignment.name +
                "\", because its probe fails and another node waits to start it.");
-  const Millis timeout_ms = job.assignment.deadlock_ms;
+  const runner::Timing timing{.pending_ms = job.assignment.deadlock_ms};
+  if (job.awaits_first_stop) job.first_stopped_lock = grant.lock;
   std::get<runner::ScriptGrant>(grant.what).owes_stop = !std::exchange(job.awaits_first_stop, false);
   job.lock = grant.lock;
-  job.stop = {.answers = job.asked, .overdue_ms = boot_ms() + timeout_ms};
-  const auto stop = [this, grant, timeout_ms](const std::stop_token& token) {
-    return processes_.stop_stray(grant, timeout_ms, token);
+  job.stop = {.answers = job.asked, .overdue_ms = boot_ms() + timing.pending_ms};
+  const auto stop = [this, grant, timing](const std::stop_token& token) {
+    runner::Outcome outcome;
+    const runner::Outcome driven =
+        runner::processes::outcome_of([&] { outcome = processes_.drive(grant, {}, timing)->stop(token); });
+    return driven.status == Error::None ? outcome : driven;
   };
   job.stop.result = std::async(std::launch::async, stop, job.stop.cancel.get_token());
 }

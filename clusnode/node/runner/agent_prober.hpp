@@ -9,7 +9,7 @@
 //     it. A stop that fails makes the resource stuck, like one that the cluster has started, if the start is on
 //     another machine than the last. Before a first start it does so only if it hangs.
 //   - Once a stop has failed, "not running" no longer settles the state. A repeated stop does so only as
-//     runner/core/agent_rules.hpp permits.
+//     runner/core/agent_rules.hpp permits. That also holds for a new resource with the same lock.
 //   - No probe overlaps a start on this machine, so it never takes the cluster's own resource for a stray one.
 //
 // The shift owns it. It has a thread of its own, and one for each call. The public methods are for any other.
@@ -83,7 +83,8 @@ class AgentProber {
     std::optional<store::Revision> stopped_for{};  // the question that a stop has answered, whatever later probes fail
     std::optional<Millis> stuck_ms{}, confirmed_ms{};
     bool stop_hangs = false;
-    bool awaits_first_stop = false;  // owes_stop is set before a stop begins, and none has begun since
+    std::string first_stopped_lock{};  // by the first of the stops that it owes; empty: unknown
+    bool awaits_first_stop = false;    // owes_stop is set before a stop begins, and none has begun since
     std::future<Status> timeouts{};
 
     bool has_calls() const { return is_running(monitor.result) || is_running(stop.result); }

@@ -97,7 +97,8 @@ Result<runner::Hands::Claim> MachineHands::claim_lock(const model::Assignment& a
   runner::Lock wanted{.name = grant.lock,
                       .cluster_id = assignment.cluster_id,
                       .resource_id = assignment.resource_id,
-                      .lingers = grant.lingers};
+                      .lingers = grant.lingers,
+                      .group_id = assignment.group_id};
   if (const auto watchdog = grant.lingers ? permissions_->watchdog() : std::nullopt) {
     if (is_watched_for_leftovers_)
       return Claim{Kind::Waits, {.why = shift_.machine + " first cleans up what its previous runner left running."}};
@@ -236,17 +237,21 @@ void MachineHands::sweep(runner::Foreman& foreman) {
   if (!leftovers) return;
   has_swept_ = true;
   unlisted_.clear();
-  for (const Leftover& each : *leftovers) adopt(each, foreman);
+  std::set<std::string> needed;  // by what nobody may stop
+  for (const Leftover& each : *leftovers) {
+    if (permissions_->find(each.lock.name) || frees_if_confirmed(each)) continue;
+    unlisted_.push_back(each.lock.name);
+    needed.insert(each.assignment.providers.begin(), each.assignment.providers.end());
+  }
+  for (const Leftover& each : *leftovers)
+    if (!needed.contains(each.lock.resource_id)) adopt(each, foreman);
 }
 
 // It goes by the name of its lock, because its resource may have an assignment of its own, or be gone.
 void MachineHands::adopt(const Leftover& leftover, runner::Foreman& foreman) {
   const runner::Lock& lock = leftover.lock;
   auto grant = permissions_->find(lock.name);
-  if (!grant) {
-    if (!frees_if_confirmed(leftover)) unlisted_.push_back(lock.name);
-    return;
-  }
+  if (!grant) return;
   if (std::holds_alternative<runner::ServiceGrant>(grant->what)) grant->lingers = true;  // or the lock were free
   if (auto* const script = std::get_if<runner::ScriptGrant>(&grant->what)) script->owes_stop = !lock.notes_stops;
   holdings_.emplace(lock.name, Holding{*std::move(grant), {}, lock});

@@ -8,6 +8,7 @@
 
 #include "base/log.hpp"
 #include "model/keys.hpp"
+#include "node/daemon/alive_key.hpp"
 #include "node/refusal.hpp"
 #include "node/runner/inspector.hpp"
 #include "node/runner/machine_hands.hpp"
@@ -175,7 +176,7 @@ class Shift {
 }  // namespace
 
 void work_shift(const Files& files, const ArmedDevice& armed) {
-  const auto processes = runner::open_processes({files.runner_run(), files.runner_logs()});
+  const auto processes = runner::open_processes({files.runner_run(), files.runner_logs(), boot_of("/proc")});
   SiteLine site(files);
   const auto last = await_turn(files, site);
   if (!last) ::_exit(0);

@@ -120,14 +120,17 @@ void confirm_stopped(const Files& files, const std::string& name) {
     throw Refusal(subject + " is online on " + machine + ". Take it offline instead.");
   if (!found_id.empty() && !submit(files, site, found_id, [&] { return !read_own_probe(site, found_id).may_run(); }))
     throw Refusal("The runner of " + machine + " does not answer. See \"clusnode status\".");
+  // A start that has waited takes its lock anew. The runner takes a confirmation only for what is stuck.
   const auto is_freed = [&](const runner::Lock& lock) {
     return submit(files, site, lock.resource_id, [&] {
-      return must(runner::read_lock(site.origin(), lock.name)).value_or(runner::Lock{}).revision != lock.revision;
+      const auto now = must(runner::read_lock(site.origin(), lock.name));
+      if (!now || now->machine != lock.machine) return true;
+      return now->revision != lock.revision && !exists(stop_confirmation_of(files, lock.resource_id));
     });
   };
   if (!std::ranges::all_of(confirmation.locks, is_freed))
-    throw Refusal(subject + " is still running or stopping on " + machine +
-                  ", so no fence is called off. See \"clusctl resource show\".");
+    throw Refusal(subject + " is still running, stopping or waiting on " + machine +
+                  ", so no fence is called off. See \"clusctl health\".");
   await_end_of_fence(site);
   say(subject + " counts as stopped on " + machine + ".");
 }

@@ -21,7 +21,8 @@ Result<std::vector<Leftover>> read_leftovers(model::Context context, const std::
   const auto all = model::read_possible_assignments(context, machine);
   if (!all) return all.error();
   for (const runner::Lock& lock : locks) {
-    model::Assignment assignment{.cluster_id = lock.cluster_id, .name = lock.name, .deadlock_ms = kLeftoverLimit_ms};
+    model::Assignment assignment{
+        .cluster_id = lock.cluster_id, .group_id = lock.group_id, .name = lock.name, .deadlock_ms = kLeftoverLimit_ms};
     if (const auto own = std::ranges::find(*all, lock.resource_id, &model::Assignment::resource_id);
         own != all->end()) {
       assignment = *own;

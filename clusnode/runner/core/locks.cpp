@@ -10,7 +10,7 @@ namespace {
 
 constexpr char kLockMachine[] = "Machine", kLockShift[] = "Shift", kLockBoot[] = "Boot", kLockCluster[] = "Cluster",
                kLockResource[] = "Resource", kLockLingers[] = "Lingers", kLockWatchdog[] = "Watchdog",
-               kLockNotesStops[] = "NotesStops";
+               kLockGroup[] = "Group", kLockNotesStops[] = "NotesStops";
 
 std::string lock_key(const std::string& name) { return std::string(model::keys::kLocks) + name; }
 
@@ -23,6 +23,7 @@ std::string encode_lock(const Lock& lock) {
   record.set_text(kLockResource, lock.resource_id);
   record.set_number(kLockLingers, lock.lingers ? 1 : 0);
   record.set_big(kLockWatchdog, static_cast<std::uint64_t>(lock.watchdog_ms));
+  record.set_text(kLockGroup, lock.group_id);
   record.set_number(kLockNotesStops, 1);
   return model::encode(record);
 }
@@ -37,6 +38,7 @@ Lock lock_in(const model::Record& record, store::Revision revision) {
           record.number(kLockLingers) != 0,
           static_cast<Millis>(record.big(kLockWatchdog)),
           revision,
+          record.text(kLockGroup),
           record.number(kLockNotesStops) != 0};
 }
 

@@ -22,6 +22,7 @@ struct Lock {
   bool lingers = false;
   Millis watchdog_ms = 0;        // so long after its shift the machine has been reset; 0: it has no watchdog
   store::Revision revision = 0;  // of the row
+  std::string group_id{};        // empty: a runner of 0.6.0 has taken it
   bool notes_stops = false;      // its runner tells the next one of an agent's failed stop, unlike one of 0.6.0
 
   bool is_of(const model::Shift& shift) const { return shift_id == shift.id; }

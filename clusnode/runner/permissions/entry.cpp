@@ -107,7 +107,7 @@ std::string lock_for(const ApplicationEntry& entry) {
   return hashed_lock("application/", parts.front(), parts);
 }
 
-std::string lock_for(const UnitEntry& entry) { return "unit/" + fit_for_lock(entry.unit); }
+std::string lock_for(const UnitEntry& entry) { return kUnitLocks + fit_for_lock(entry.unit); }
 
 std::string lock_for(const AgentEntry& entry) {
   std::vector<std::string> parts{fs::path(entry.path).lexically_normal()};

@@ -65,6 +65,14 @@ std::string drop_in_text(const std::string& guard, const std::filesystem::path& 
     text +=
         "Type=oneshot\nRemainAfterExit=yes\nExecCondition=\nExecStartPre=\nExecStartPost=\n"
         "ExecStart=\nExecStart=-/bin/true\n";
+  if (options.lingers) {
+    const auto mark = [&](const char* suffix) {
+      return " \"" + as_setting(permit.parent_path()) + "/%n" + suffix + '"';
+    };
+    text += "ExecStartPre=+rm -f" + mark(kStoppedSuffix) + mark(kCleanedUpSuffix) + '\n';
+    text += "ExecStop=-+touch" + mark(kStoppedSuffix) + '\n';
+    text += "ExecStopPost=-+touch" + mark(kCleanedUpSuffix) + '\n';
+  }
   return text + "Environment=\"StartupParameters=" + as_setting(parameters) + "\"\n";
 }
 

@@ -18,6 +18,10 @@ struct UnitOptions {
   bool outlasts_runner = false;  // systemd does not stop the unit when the runner ends
 };
 
+// A unit that lingers makes these files beside its permit once all its ExecStop, or ExecStopPost, commands have succeeded.
+// Its Result cannot tell, because that names only the first failure, which may be that of the main process.
+inline constexpr char kStoppedSuffix[] = ".stopped", kCleanedUpSuffix[] = ".cleaned-up";
+
 // `guard` is the name of the guard's units without their suffixes. The unit can start while `permit` exists.
 // Throws a Failure.
 std::string drop_in_text(const std::string& guard, const std::filesystem::path& permit, const UnitOptions& options);

@@ -1,6 +1,5 @@
 #include "runner/processes/processes.hpp"
 
-#include "runner/processes/agent_notes.hpp"
 #include "runner/processes/application.hpp"
 #include "runner/processes/precedence.hpp"
 #include "runner/processes/script.hpp"
@@ -17,7 +16,7 @@ class MachineProcesses final : public Processes {
  public:
   MachineProcesses(const ProcessFolders& folders, Millis agent_grace_ms)
       : logs_(std::filesystem::absolute(folders.logs)),
-        scripts_{logs_, std::filesystem::absolute(folders.run) / "agents", agent_grace_ms},
+        scripts_{logs_, std::filesystem::absolute(folders.run) / "agents", folders.boot, agent_grace_ms},
         guard_(watch_.bus(), std::filesystem::absolute(folders.run) / "units") {
     guard_.release_leftovers(processes::Patience(kLeftoverPatience_ms, {}).token());
     processes::ControlGroup::remove_leftovers();
@@ -35,15 +34,22 @@ class MachineProcesses final : public Processes {
     return processes::probe_script(grant, timeout_ms, scripts_, token);
   }
 
-  Outcome stop_stray(const Grant& grant, Millis timeout_ms, const std::stop_token& token) override {
-    return processes::stop_stray_script(grant, timeout_ms, scripts_, token);
+  void forget_stop(const std::string& lock) override {
+    processes::outcome_of([&] { scripts_.notes_of(lock).set_owes_stop(false); });
   }
 
   Outcome write_off(const std::string& lock) override {
     return processes::outcome_of([&] {
-      const processes::AgentNotes notes(scripts_.notes, lock);
-      notes.end_processes(processes::Patience(0, {}).token());
-      notes.set_owes_stop(false);
+      const processes::Patience patience(kQuestionPatience_ms, {});
+      scripts_.notes_of(lock).end_processes(patience.token());
+      forget_stop(lock);
+      const std::string name = lock.substr(lock.find('/') + 1);
+      if (!lock.starts_with(kUnitLocks) || !processes::has_systemd() || !processes::is_service_name(name)) return;
+      const processes::Unit unit(watch_.bus(), name, patience.token());
+      if (!unit.is_at_rest()) throw processes::Failure(Error::InvalidState, "The unit " + name + " is still active.");
+      guard_.forget_failed_stop(unit);
+      guard_.close_start(unit);
+      unit.forget_failures();
     });
   }
 

@@ -16,6 +16,7 @@ struct AgentState {
   std::string trouble{};       // why not, in whole sentences
   bool is_unknown = false;     // it has failed, and not just because it cannot work on this machine
   bool has_timed_out = false;
+  bool owes_stop = false;  // under its lock, if perhaps for a resource that was deleted since
 };
 
 class Processes {
@@ -30,11 +31,11 @@ class Processes {
   // which on a hung disk may be long after the timeout.
   virtual AgentState probe(const Grant& grant, Millis timeout_ms, const std::stop_token& token) = 0;
 
-  // Stops the resource of a ScriptGrant on a standby. The caller remembers a failure, as ScriptGrant::owes_stop.
-  virtual Outcome stop_stray(const Grant& grant, Millis timeout_ms, const std::stop_token& token) = 0;
+  // Forgets the stop that an agent owes. No driver may have its lock.
+  virtual void forget_stop(const std::string& lock) = 0;
 
-  // For a lock without a grant, whose stop root has confirmed. Forgets a stop that its agent owes. It fails, without
-  // waiting, if a process of that agent has not exited.
+  // Does so for the lock of an agent or a unit that has no grant any more, when root has confirmed its stop. It returns
+  // soon, and fails if a process of the agent has not exited, or the unit is active.
   virtual Outcome write_off(const std::string& lock) = 0;
 
   // Returns what Grant::lingers has to be, which for a unit depends on its file. Nothing: systemd is busy, so ask again.
@@ -44,6 +45,7 @@ class Processes {
 
 struct ProcessFolders {
   std::filesystem::path run, logs;  // both exist, and are root's
+  std::string boot{};
 };
 
 // How long Terminate waits for the `stop` of an agent that ends with its processes, before it kills them.

@@ -5,7 +5,6 @@
 
 #include "base/text.hpp"
 #include "runner/core/agent_rules.hpp"
-#include "runner/processes/agent_notes.hpp"
 #include "runner/processes/enclosure.hpp"
 #include "runner/processes/ocf.hpp"
 
@@ -28,23 +27,18 @@ class TimeLeft {
   Steady::time_point end_;
 };
 
-// A probe keeps no notes. A standby keeps none of its stops, because its row of probes has them.
-enum class Role { Owner, Standby, Probe };
-
 class ScriptDriver final : public Driver, private Agent {
  public:
-  ScriptDriver(const Grant& grant, const Timing& timing, const ScriptGround& ground, Role role)
+  ScriptDriver(const Grant& grant, const Timing& timing, const ScriptGround& ground, bool keeps_notes)
       : grant_(std::get<ScriptGrant>(grant.what)),
         lock_(grant.lock),
         lingers_(grant.lingers),
-        notes_stops_(lingers_ && role == Role::Owner),
         timing_(timing),
         grace_ms_(ground.grace_ms),
-        owes_stop_(lingers_ && grant_.owes_stop),
         output_(ground.logs, lock_) {
-    if (lingers_ && role != Role::Probe) notes_.emplace(ground.notes, lock_);
-    if (!notes_stops_) return;
-    if (owes_stop_) notes_->set_owes_stop(true);
+    if (!keeps_notes) return;
+    notes_ = ground.notes_of(lock_);
+    if (grant_.owes_stop) notes_->set_owes_stop(true);
     owes_stop_ = notes_->owes_stop();
   }
 
@@ -119,7 +113,7 @@ class ScriptDriver final : public Driver, private Agent {
 
   Outcome set_owes_stop(bool owes) override {
     return outcome_of([&] {
-      if (notes_stops_) notes_->set_owes_stop(owes);
+      if (notes_) notes_->set_owes_stop(owes);
       owes_stop_ = owes;
     });
   }
@@ -200,10 +194,10 @@ class ScriptDriver final : public Driver, private Agent {
 
   const ScriptGrant grant_;
   const std::string lock_;
-  const bool lingers_, notes_stops_;
+  const bool lingers_;
   const Timing& timing_;
   const Millis grace_ms_;
-  bool owes_stop_;
+  bool owes_stop_ = false;
   std::optional<AgentNotes> notes_;
   AgentRules rules_{*this, lingers_, grant_.was_found};
   TimeLeft left_{0};  // of the current call, like the token
@@ -216,18 +210,14 @@ class ScriptDriver final : public Driver, private Agent {
 }  // namespace
 
 std::unique_ptr<Driver> drive_script(const Grant& grant, const Timing& timing, const ScriptGround& ground) {
-  return std::make_unique<ScriptDriver>(grant, timing, ground, Role::Owner);
-}
-
-Outcome stop_stray_script(const Grant& grant, Millis timeout_ms, const ScriptGround& ground,
-                          const std::stop_token& token) {
-  const Timing timing{.pending_ms = timeout_ms};
-  return ScriptDriver(grant, timing, ground, Role::Standby).stop(token);
+  return std::make_unique<ScriptDriver>(grant, timing, ground, grant.lingers);
 }
 
 AgentState probe_script(const Grant& grant, Millis timeout_ms, const ScriptGround& ground,
                         const std::stop_token& token) {
-  return ScriptDriver(grant, kDefaultTiming, ground, Role::Probe).find_state(timeout_ms, token);
+  AgentState state = ScriptDriver(grant, kDefaultTiming, ground, false).find_state(timeout_ms, token);
+  outcome_of([&] { state.owes_stop = grant.lingers && ground.notes_of(grant.lock).owes_stop(); });
+  return state;
 }
 
 }  // namespace clus::runner::processes

@@ -7,6 +7,7 @@
 #include "base/clock.hpp"
 #include "runner/driver.hpp"
 #include "runner/grant.hpp"
+#include "runner/processes/agent_notes.hpp"
 #include "runner/processes/output.hpp"
 #include "runner/processes/processes.hpp"
 #include "runner/processes/timing.hpp"
@@ -15,14 +16,14 @@ namespace clus::runner::processes {
 
 struct ScriptGround {
   Logs& logs;
-  std::filesystem::path notes;  // the folder of AgentNotes
+  std::filesystem::path notes;  // a folder
+  std::string boot;
   Millis grace_ms = 0;
+
+  AgentNotes notes_of(const std::string& lock) const { return {notes, boot, lock}; }
 };
 
 std::unique_ptr<Driver> drive_script(const Grant& grant, const Timing& timing, const ScriptGround& ground);
-
-Outcome stop_stray_script(const Grant& grant, Millis timeout_ms, const ScriptGround& ground,
-                          const std::stop_token& token);
 
 AgentState probe_script(const Grant& grant, Millis timeout_ms, const ScriptGround& ground,
                         const std::stop_token& token);

@@ -38,7 +38,7 @@ class ServiceDriver final : public Driver {
       may_run_ = true;
       const bool was_starting = unit.get("ActiveState") == "activating" || guard_.is_start_open(unit);
       unit.stop();
-      if (lingers_) guard_.note_ending(unit);
+      if (lingers_) guard_.note_failed_stop(unit);
       const bool owes_stop =
           lingers_ && (was_starting || unit.has_failed_after_start() || guard_.has_failed_stop(unit));
       guard_.take(unit, {grant_.parameters, lingers_, false, grant_.outlasts_runner}, token);
@@ -76,9 +76,7 @@ class ServiceDriver final : public Driver {
     return end(token, [&](const Unit& unit) {
       const bool had_ended = unit.is_at_rest();
       unit.stop();
-      const bool needs_commands = lingers_ && (had_ended || guard_.is_start_open(unit));
-      if (lingers_) guard_.note_ending(unit);
-      if (needs_commands) confirm_stop(unit, token);
+      if (lingers_ && (had_ended || guard_.is_start_open(unit))) confirm_stop(unit, token);
       if (const auto failure = had_ended ? std::nullopt : unit.failure_of_stop(lingers_)) throw Failure(*failure);
     });
   }
@@ -89,7 +87,6 @@ class ServiceDriver final : public Driver {
       if (!lingers_) return unit.kill();
       const bool accepts_confirmation = is_confirmed && unit.is_at_rest();
       unit.stop();
-      guard_.note_ending(unit);
       if (accepts_confirmation)
         forgiven_ = kConfirmedByRoot;
       else
@@ -134,6 +131,7 @@ class ServiceDriver final : public Driver {
   // makes it inactive, too. Commands that have failed are not repeated: a unit has no probe that could show whether they
   // would skip a part.
   void confirm_stop(const Unit& unit, const std::stop_token& token) {
+    guard_.note_failed_stop(unit);
     if (!unit.has_failed() && !guard_.is_start_open(unit)) {
       if (guard_.has_failed_stop(unit)) forgiven_ = kConfirmedByRoot;
       return;
@@ -160,7 +158,7 @@ class ServiceDriver final : public Driver {
     if (started.status != Error::None) throw Failure(started.status, started.why);
     guard_.close_start(unit);
     unit.stop();
-    guard_.note_ending(unit);
+    guard_.note_failed_stop(unit);
   }
 
   Outcome end(const std::stop_token& token, const std::function<void(const Unit&)>& means) {

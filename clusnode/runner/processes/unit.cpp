@@ -25,28 +25,6 @@ Bus::Values unless_refused(const Call& call) {
   }
 }
 
-enum class Commands { Succeeded, Unrecorded, Failed };  // the worst counts
-
-// Each command has its path and arguments, and then eight numbers: whether it may fail, four times, its process, and the
-// code and status of its exit.
-Commands ending_of_commands(const Bus::Values& values) {
-  constexpr std::size_t kNumbers = 8;
-  const auto is_number = [&](std::size_t at) {
-    return at < values.size() && std::ranges::all_of(values[at], is_ascii_digit);
-  };
-  Commands worst = Commands::Succeeded;
-  for (std::size_t at = 0, numbers = 0; at < values.size(); ++at) {
-    numbers = is_number(at) ? numbers + 1 : 0;
-    if (numbers < kNumbers || is_number(at + 1)) continue;
-    const std::string &code = values[at - 1], &status = values[at];
-    if (code == "0")
-      worst = std::max(worst, Commands::Unrecorded);
-    else if (values[at + 1 - kNumbers] == "0" && (code != std::to_string(CLD_EXITED) || status != "0"))
-      worst = Commands::Failed;
-  }
-  return worst;
-}
-
 }  // namespace
 
 bool is_service_name(const std::string& name) {
@@ -110,15 +88,11 @@ bool Unit::has_failed_after_start() const {
   return has_failed() && active_since != 0 && active_since >= std::stoull(get("InactiveExitTimestampMonotonic"));
 }
 
-// systemd skips ExecStop if an active unit fails. Otherwise a command without a record may have failed before a reload.
-bool Unit::may_have_failed_stop() const {
-  const Commands commands =
-      std::max(ending_of_commands(list_of_service("ExecStop")), ending_of_commands(list_of_service("ExecStopPost")));
-  if (commands != Commands::Unrecorded) return commands == Commands::Failed;
+bool Unit::has_failed_while_active() const {
   const auto main_ended_at = std::stoull(get_of_service("ExecMainExitTimestampMonotonic"));
   const bool has_ended_while_active = main_ended_at > std::stoull(get("ActiveEnterTimestampMonotonic")) &&
                                       main_ended_at <= std::stoull(get("ActiveExitTimestampMonotonic"));
-  return !(has_ended_while_active && has_main_failed()) && get_of_service("Result") != "watchdog";
+  return (has_ended_while_active && has_main_failed()) || get_of_service("Result") == "watchdog";
 }
 
 bool Unit::has_main_failed() const {

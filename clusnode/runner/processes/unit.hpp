@@ -30,10 +30,8 @@ class Unit {
 
   bool is_at_rest() const;
   bool has_failed() const { return get("ActiveState") == "failed"; }
-  bool has_failed_after_start() const;  // its last start had succeeded
-
-  // For such a unit. Returns false only if its stop commands have succeeded, or systemd has skipped them.
-  bool may_have_failed_stop() const;
+  bool has_failed_after_start() const;   // its last start had succeeded
+  bool has_failed_while_active() const;  // for such a unit: systemd has then skipped ExecStop
 
   // Both return the result of the job. The second starts no other unit, and waits for none.
   std::string start() const;

@@ -94,9 +94,11 @@ void UnitGuard::take(const Unit& unit, const UnitOptions& options, const std::st
 
 void UnitGuard::forbid_start(const Unit& unit) { std::filesystem::remove(permit_of(unit)); }
 
-void UnitGuard::note_ending(const Unit& unit) {
-  if (unit.has_failed_after_start() && !is_start_open(unit))
-    put_file(unit.may_have_failed_stop() ? stop_note_of(unit) : start_note_of(unit), "");
+void UnitGuard::note_failed_stop(const Unit& unit) {
+  if (!unit.has_failed_after_start()) return;
+  const auto has_mark = [&](const char* suffix) { return std::filesystem::exists(folder_ / (unit.name() + suffix)); };
+  if (!has_mark(kCleanedUpSuffix) || !(has_mark(kStoppedSuffix) || unit.has_failed_while_active()))
+    put_file(stop_note_of(unit), "");
 }
 
 std::string UnitGuard::guard_of(const std::string& unit) const {
@@ -114,6 +116,8 @@ void UnitGuard::release(const Unit& unit, const std::stop_token& token) {
   remove_drop_in(unit.name());
   close_start(unit);
   forget_failed_stop(unit);
+  for (const char* suffix : {kStoppedSuffix, kCleanedUpSuffix})
+    std::filesystem::remove(folder_ / (unit.name() + suffix));
   unit.forget_failures();
   const auto turn = await_turn(token);
   unit.reload_if_changed();
@@ -129,7 +133,6 @@ void UnitGuard::release_leftovers(const std::stop_token& token) {
     outcome_of([&] {
       const Unit unit(bus_, name, token);
       forbid_start(unit);
-      if (guard_of(name) == kNoGuard) note_ending(unit);
       if (guard_of(name) == kNoGuard && (!unit.is_at_rest() || unit.has_failed() || is_start_open(unit))) return;
       unit.kill();
       remove_drop_in(name);  // all before the one reload

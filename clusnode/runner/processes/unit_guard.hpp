@@ -33,9 +33,8 @@ class UnitGuard {
   void close_start(const Unit& unit) { std::filesystem::remove(start_note_of(unit)); }
   bool is_start_open(const Unit& unit) const { return std::filesystem::exists(start_note_of(unit)); }
 
-  // Notes how a unit that has failed has ended, because a reload makes systemd forget that: its stop has failed, or its
-  // stop commands are yet to run, as after an open start.
-  void note_ending(const Unit& unit);
+  // For a unit that lingers and is at rest. Notes a stop command that has failed, which outlasts a start that fails.
+  void note_failed_stop(const Unit& unit);
   bool has_failed_stop(const Unit& unit) const { return std::filesystem::exists(stop_note_of(unit)); }
   void forget_failed_stop(const Unit& unit) { std::filesystem::remove(stop_note_of(unit)); }
 

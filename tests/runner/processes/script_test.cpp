@@ -246,12 +246,15 @@ TEST_F(Script, OwesItsFailedStopToTheNextRunnerUntilRootConfirmsIt) {
   EXPECT_EQ(agent(kStopsHalfway)->terminate({}), Outcome{});
 }
 
-TEST_F(Script, OnAStandbyIsStoppedByARepeatedStopOnlyIfItReportsRunning) {
+TEST_F(Script, ThatIsKnownToOweAStopIsStoppedOnlyIfItReportsRunning) {
   agent("");
-  const Grant repeated{"agent/a", true, ScriptGrant{.path = path("agent"), .owes_stop = true}};
-  EXPECT_TRUE(fails_with(processes_->stop_stray(repeated, 600'000, {}), 31, "proves nothing"));
+  const Grant owing{"agent/a", true, ScriptGrant{.path = path("agent"), .owes_stop = true}};
+  EXPECT_TRUE(fails_with(drive(owing)->stop({}), 31, "proves nothing"));
+  EXPECT_TRUE(processes_->probe(owing, 600'000, {}).owes_stop);
+  EXPECT_FALSE(processes::AgentNotes(folder_.path() / "agents", "next boot", owing.lock).owes_stop());
   folder_.write("on", "");
-  EXPECT_EQ(processes_->stop_stray(repeated, 600'000, {}), Outcome{});
+  EXPECT_EQ(drive(owing)->stop({}), Outcome{});
+  EXPECT_FALSE(processes_->probe(owing, 600'000, {}).owes_stop);
 }
 
 TEST_F(Script, EndsTheProcessesOfAnEarlierDriverBeforeItsStop) {
@@ -267,7 +270,7 @@ TEST_F(Script, WaitsForTheNamespaceOfAnEarlierRunner) {
   processes::Output output(logs, "earlier");
   processes::Enclosure earlier(output, "");
   earlier.open({});
-  processes::AgentNotes(folder_.path() / "agents", "agent/a:1").note_processes(earlier.trace());
+  processes::AgentNotes(folder_.path() / "agents", "", "agent/a:1").note_processes(earlier.trace());
   const auto driver = agent("");
   EXPECT_TRUE(fails_with(driver->terminate(processes::Patience(100, {}).token()), 1460, "has not exited"));
   EXPECT_TRUE(fails_with(processes_->write_off("agent/a:1"), 1460, "has not exited"));

@@ -205,6 +205,13 @@ class GenericService(machines.SystemdTest):
         self.assertEqual(calls.read_text().split(), ["stop"])
         self.ask("confirm")
 
+    def test_stop_command_that_may_fail_must_not_time_out(self):
+        self.install("Type=oneshot", "RemainAfterExit=yes", "ExecStart=/bin/true", "TimeoutStopSec=1",
+                     "ExecStop=-/bin/sh -c 'mkdir /tmp/%n && sleep 600'")
+        self.ask("start")
+        self.ask("terminate", 1053, "Its lock stays")
+        self.ask("confirm")
+
     def test_crash_gets_the_stop_command_that_systemd_skips(self):
         calls = self.install_client("false")
         self.ask("start")
