@@ -94,11 +94,12 @@ void UnitGuard::take(const Unit& unit, const UnitOptions& options, const std::st
 
 void UnitGuard::forbid_start(const Unit& unit) { std::filesystem::remove(permit_of(unit)); }
 
+// systemd goes on after a command that may fail, even if it has timed out.
 void UnitGuard::note_failed_stop(const Unit& unit) {
   if (!unit.has_failed_after_start()) return;
   const auto has_mark = [&](const char* suffix) { return std::filesystem::exists(folder_ / (unit.name() + suffix)); };
-  if (!has_mark(kCleanedUpSuffix) || !(has_mark(kStoppedSuffix) || unit.has_failed_while_active()))
-    put_file(stop_note_of(unit), "");
+  const bool have_ended = has_mark(kCleanedUpSuffix) && (has_mark(kStoppedSuffix) || unit.has_failed_while_active());
+  if (!have_ended || unit.get_of_service("Result") == "timeout") put_file(stop_note_of(unit), "");
 }
 
 std::string UnitGuard::guard_of(const std::string& unit) const {

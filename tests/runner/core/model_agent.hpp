@@ -75,10 +75,10 @@ class ModelAgent final : public Agent {
   }
 
   Started start() override {
+    stops_ = 0;
     Outcome outcome = step("mount", [this] { is_mounted_ = true; });
     if (outcome.status == Error::None) outcome = step("start of the server", [this] { serves_ = true; });
     has_start_failed_ = outcome == failure();
-    stops_ = 0;
     return {outcome, outcome != timeout()};
   }
 
