@@ -77,7 +77,7 @@ std::string AddCall::why(Error status) const {
   }
   if (status != Error::Timeout || failures_.is_injected(status)) return failures_.cause_of(status);
   return "Node " + node_ + " did not join in time. timeouts.create_ms allows " +
-         std::to_string(environment_.config.timeouts.create_ms) + " ms." + faults_.hint_at_delays();
+         std::to_string(environment_.config.timeouts.create_ms) + " ms." + faults_.hint_at_timeout();
 }
 
 void AddCall::explain() const {

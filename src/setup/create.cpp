@@ -39,7 +39,7 @@ bool can_create_at_once(const Environment& environment, const WaitingLink& link,
 }
 
 // Makes the commits of a call as one. Nobody sees its attempt then, so that needs no owner. Returns nothing when nothing was
-// tried, because the index of addresses has to be made first, or because there are faults: their uses outlast a
+// tried, because the index of addresses has to be made first, or because phases have faults: their uses outlast a
 // create that fails.
 std::optional<Status> create_at_once(const Environment& environment, const model::Plan& plan, model::Attempt& attempt) {
   const auto unseen = store::make_memory_owners();

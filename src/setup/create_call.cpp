@@ -167,7 +167,7 @@ std::string CreateCall::why(Error status) const {
   if (status == Error::Timeout && !is_injected)
     return "No majority of the " + std::to_string(plan_.nodes.size()) +
            " nodes joined in time. timeouts.create_ms allows " +
-           std::to_string(environment_.config.timeouts.create_ms) + " ms." + faults_.hint_at_delays();
+           std::to_string(environment_.config.timeouts.create_ms) + " ms." + faults_.hint_at_timeout();
   const std::string node = failures_.cause_of(status);
   return !node.empty() && plan_.nodes.size() > 1 && !machine_.was_refused()
              ? node + " The other nodes are not a majority."

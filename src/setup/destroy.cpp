@@ -60,7 +60,7 @@ void DestroyCall::explain() const {
   else if (const Failure* const node = destroyed() ? failures_.last_with(status()) : nullptr)
     (void)cause::tell(status(), "Cluster " + name_ + " is destroyed, but node " + node->node + " did not confirm its cleanup. " +
                                     (out_of_reach_.contains(model::name_key(node->node)) ? "When it is back, it needs Clear-ClusterNode, or \"clusctl computer clear\"." : "It can still join another cluster.") +
-                                    (status() == Error::Timeout ? hint_at_limit() + faults_.hint_at_delays() + hint_at_running(environment_, node->node) : ""));
+                                    (status() == Error::Timeout ? hint_at_limit() + faults_.hint_at_timeout() + hint_at_running(environment_, node->node) : ""));
 }
 
 Status destroy_cluster(const Environment& environment, WaitingLink& link, const std::string& cluster_id,

@@ -54,9 +54,9 @@ void EvictCall::explain() const {
   const Error why = failed.status;
   const std::string result = "Node " + node_ + (is_out ? " is evicted, but not cleaned up." : " is not evicted.");
   if (failed.is_injected())
-    (void)cause::keep(status(), result + " " + describe(environment_, failed));
-  else if (why == Error::Timeout && !faults_.hint_at_delays().empty())
-    (void)cause::keep(status(), result + faults_.hint_at_delays());
+    (void)cause::keep(status(), result + " " + describe(environment_, failed) + (is_out ? " The eviction need not be repeated." : ""));
+  else if (why == Error::Timeout && !faults_.hint_at_timeout().empty())
+    (void)cause::keep(status(), result + faults_.hint_at_timeout());
   else if (is_out && eviction_.cleanup == model::Cleanup::Impossible)
     (void)cause::keep(status(), result + " Its computer cannot be reached. When it is back, run Clear-ClusterNode, or "
                                          "\"clusctl computer clear " + node_ + "\".");

@@ -82,8 +82,10 @@ std::string describe(const Environment& environment, const Failure& failure) {
 std::string origin_in_log(const Failure& failure) {
   const auto& [effect, key] = failure.injection;
   const std::string scenario = "the scenario (" + key + ")";
-  if (failure.is_injected()) return ", by " + (key.empty() ? "fault " + std::to_string(effect.fault) : scenario);
-  if (failure.status != Error::Timeout || failure.injection.delay_ms() == 0) return {};
+  const std::string source = key.empty() ? "fault " + std::to_string(effect.fault) : scenario;
+  if (failure.is_injected()) return ", by " + source;
+  if (failure.status != Error::Timeout) return {};
+  if (failure.injection.delay_ms() == 0) return effect.is_injected() ? ", after an error from " + source : "";
   return ", delayed by " + (key.empty() ? "a fault" : scenario);
 }
 

@@ -228,11 +228,19 @@ Injection PhaseFaults::last_injection(Phase phase, const std::string& node) cons
   return found == last_.end() ? Injection() : found->second.injection;
 }
 
-std::string PhaseFaults::hint_at_delays() const {
+std::string PhaseFaults::hint_at_timeout() const {
   std::string hint;
   if (has_stored_delay_) hint += " A fault delayed a phase. \"clusctl fault list\" shows the remaining faults.";
   if (has_scenario_delay_)
     hint += " The scenario has a delay_ms. To slow a call down without a timeout, use scenario.pace_ms.";
+  std::set<std::string> keys;
+  bool has_failed_node = false;
+  for (const auto& [place, last] : last_) {
+    has_failed_node = has_failed_node || (!place.second.empty() && last.injection.effect.is_injected());
+    if (!last.injection.key.empty()) keys.insert(last.injection.key);
+  }
+  if (has_failed_node) hint += " A node has failed with an injected error.";
+  for (const std::string& key : keys) hint += " See " + key + ".";
   return hint;
 }
 

@@ -1,6 +1,6 @@
 #pragma once
-// The fault engine of setup: every injected error or delay of a phase enters a call through trigger(). Each call owns one
-// engine, which remembers what it has injected. docs/guides/fault-injection.md
+// The fault engine of setup: every injected error or delay of a phase enters a call through trigger() or
+// trigger_ahead(). Each call owns one engine, which remembers what it has injected. docs/guides/fault-injection.md
 //
 // A phase triggers three lists in this order. Their delays add up, and the first error ends the search.
 //
@@ -73,8 +73,8 @@ class PhaseFaults {
   // Returns what the last trigger() of the phase has injected.
   Injection last_injection(Phase phase, const std::string& node) const;
 
-  // Returns what to add to the cause of a timeout, after a space; empty: no phase was delayed.
-  std::string hint_at_delays() const;
+  // Returns what to add to the cause of a timeout, after a space; empty: nothing was injected.
+  std::string hint_at_timeout() const;
 
   // Logs a warning for each entry of the scenario that could apply to this kind of call, and was not triggered.
   void warn_of_unreached() const;

@@ -27,6 +27,7 @@ bool refuses_address(const Findings& findings) {
 
 Result<Prepared> prepare(const Environment& environment, const CreateRequest& request) {
   // 1. The request by itself: the name, the management point, the nodes and the addresses. validate.cpp
+  //    The API has already checked what it needs to read a request: the structure, the number of nodes, and COM.
   auto plan = validate(request, environment.config.strict_mode(), environment.config.cloud);
   if (!plan) return plan.error();
 
@@ -40,6 +41,7 @@ Result<Prepared> prepare(const Environment& environment, const CreateRequest& re
   if (const Status freed = free_if_cleaned(environment, plan->nodes); !freed) return freed.error();
 
   // 4. The simulated computers, their networks and their domain. computer_plan.cpp
+  //    These refusals, and a missing administrator, end their phases later, in CreateCall::known_answer().
   Result<Findings> findings = environment.of_machines
                                   ? Findings()
                                   : plan_with_computers(environment.model(), environment.config, request, *plan);

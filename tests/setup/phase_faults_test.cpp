@@ -167,6 +167,15 @@ TEST_F(FaultsOfPhases, the_log_names_the_delay_that_leaves_a_node_behind) {
   EXPECT_EQ(nodes_of_cluster(), "ABC");
 }
 
+TEST_F(FaultsOfPhases, a_timeout_during_the_retries_of_an_unreachable_node_names_the_scenario) {
+  const test::WrittenLog written;
+  config_.timeouts.create_ms = 150;
+  config_.scenario.nodes["*"] = {{.hangs = true}};
+  ASSERT_EQ(play(kCreate), Error::Timeout);
+  EXPECT_TRUE(is_told(Error::Timeout, "A node has failed with an injected error. See scenario.nodes.*."));
+  EXPECT_GT(written.count("ERROR_TIMEOUT (1460), after an error from the scenario (scenario.nodes.*)"), 0u);
+}
+
 TEST_F(FaultsOfPhases, an_injected_refusal_of_an_eviction_keeps_its_code_in_strict_mode) {
   ASSERT_EQ(play(kCreate), Error::None);
   config_.strict = true;
