@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The builds of SQLite and OpenSSL cannot take every path, such as one with a space. To be sourced.
+# MSBuild and the builds of SQLite and OpenSSL cannot take every path, such as one with a space. To be sourced.
 
 # make_plain_folder PREFERRED: creates a temporary folder whose path has only plain characters, and prints that path.
 # It is in PREFERRED if possible, or else in the system's folder for temporary files.
