@@ -14,7 +14,7 @@ class Tags(WineTest):
         rows = csv.DictReader((ROOT / "tests/data/abi-tags.tsv").read_text().splitlines(), delimiter="\t")
         types = [row["type"] for row in rows] + FUNCTIONS
         self.assertGreater(len(types), 200)
-        start = "#define CLUSAPI_VERSION CLUSAPI_VERSION_DT\n#include <windows.h>\n#include <resapi.h>\n"
+        start = "#define CLUSAPI_VERSION 0xC07\n#include <windows.h>\n#include <resapi.h>\n"
         library, user = self.folder / "library.cpp", self.folder / "user.cpp"
         library.write_text(start + "".join(f"int take_{name}({name}*) {{ return 1; }}\n" for name in types))
         user.write_text(start + "".join(f"int take_{name}({name}*);\n" for name in types) +
