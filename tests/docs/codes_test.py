@@ -117,7 +117,8 @@ class Codes(unittest.TestCase):
 
     def test_the_phases_of_a_scenario_are_those_that_the_configuration_takes(self):
         sentence = Page.read(ROOT / "docs/reference/configuration.md").text.split("phases) is one of")[1].split(".")[0]
-        listed = (ROOT / "src/config/scenario_reader.cpp").read_text(encoding="utf-8").split("kNodePhases{")[1].split("}")[0]
+        reader = (ROOT / "src/config/scenario_reader.cpp").read_text(encoding="utf-8")
+        listed = reader.split("kNodePhases{")[1].split("}")[0]
         taken = re.findall(r"Phase::(\w+)", listed)
         self.assertEqual([int(number) for number in re.findall(r"\d+", sentence)], [PHASES[name] for name in taken])
 
