@@ -170,6 +170,7 @@ TEST_F(FaultsOfPhases, the_log_names_the_delay_that_leaves_a_node_behind) {
 TEST_F(FaultsOfPhases, a_timeout_during_the_retries_of_an_unreachable_node_names_the_scenario) {
   const test::WrittenLog written;
   config_.timeouts.create_ms = 150;
+  config_.timeouts.retry_ms = 1'000;
   config_.scenario.nodes["*"] = {{.hangs = true}};
   ASSERT_EQ(play(kCreate), Error::Timeout);
   EXPECT_TRUE(is_told(Error::Timeout, "A node has failed with an injected error. See scenario.nodes.*."));

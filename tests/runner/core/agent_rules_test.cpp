@@ -4,6 +4,9 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <array>
+#include <memory>
 #include <optional>
 #include <set>
 
@@ -99,7 +102,7 @@ std::optional<Outcome> play_standby(ModelAgent& agent) {
   agent.start_by_hand();
   for (int round = 0; round < kRounds; ++round) {
     try {
-      if (const Outcome outcome = Rules(agent, true, false).stop(); outcome.status == Error::None) return outcome;
+      if (Outcome outcome = Rules(agent, true, false).stop(); outcome.status == Error::None) return outcome;
     } catch (const RunnerEnds&) {
       continue;
     }

@@ -2,6 +2,7 @@
 // An agent with two parts, a mount and a server. Its "monitor" sees only the server, and its "stop" exits with 0 at once
 // if that is not running. Choices decides at each step whether something goes wrong.
 #include <cstddef>
+#include <functional>
 #include <string>
 #include <utility>
 #include <vector>
