@@ -5,15 +5,6 @@ set(CLUSAPI_SQLITE_URL "" CACHE STRING "Where to download an archive with sqlite
 set(CLUSAPI_SQLITE_SHA256 "" CACHE STRING "The checksum of that archive; empty: that of the archive at sqlite.org")
 mark_as_advanced(CLUSAPI_SQLITE_URL CLUSAPI_SQLITE_SHA256)
 
-set(clus_versions ${CMAKE_CURRENT_LIST_DIR}/../scripts/versions)
-
-# Sets the variable <name> to the value that it has in scripts/versions.
-function(clus_pinned name)
-  file(STRINGS ${clus_versions} line REGEX "^${name}=")
-  string(REGEX REPLACE "^${name}=" "" value "${line}")
-  set(${name} ${value} PARENT_SCOPE)
-endfunction()
-
 function(clus_cached_sqlite result)
   set(cache "$ENV{HOME}/.cache/clusapi")  # as clusapi_cache in scripts/versions
   if(NOT "$ENV{CLUSAPI_CACHE}" STREQUAL "")
