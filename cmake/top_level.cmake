@@ -25,8 +25,8 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 set(CMAKE_LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 set(CMAKE_ARCHIVE_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/lib)
 
-# Independence of the place: paths in programs, logs and debug information start at the source folder, so two checkouts
-# build the same bytes, and ccache (used when it is there) finds what another checkout has compiled.
+# Paths in programs, logs and debug information start at the source folder, so two checkouts build the same bytes.
+# ccache then finds what another checkout has compiled, except sources that use a precompiled header.
 if(NOT MSVC)
   add_compile_options($<$<COMPILE_LANGUAGE:C,CXX>:-ffile-prefix-map=${PROJECT_SOURCE_DIR}=.>)
 endif()

@@ -6,7 +6,7 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Disks that all nodes see and that are no resource of the cluster.</summary>
+/// <summary>Disks that nodes share and that are no resource of the cluster.</summary>
 [Cmdlet(VerbsCommon.Get, "ClusterAvailableDisk")]
 [OutputType(typeof(ClusterDiskInfo))]
 public sealed class GetClusterAvailableDiskCommand : ClusterObjectCommand

@@ -5,7 +5,7 @@ using System.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>A disk that all nodes see and no resource is.</summary>
+/// <summary>A disk that nodes share and that is no resource.</summary>
 public sealed class ClusterDiskInfo
 {
     private const uint Signature = 0x00050002;

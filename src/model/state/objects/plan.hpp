@@ -22,7 +22,7 @@ struct Address {
 
 // CLUSTER_MGMT_POINT_TYPE and CLUSTER_MGMT_POINT_RESTYPE
 enum class ManagementPoint : std::uint32_t { None = 0, Cno = 1, DnsOnly = 2, CnoOnly = 3 };
-// A virtual disk that every node sees. DiskIdType of its resource says which of the two there is.
+// A virtual disk that nodes share. DiskIdType of its resource says which of the two there is.
 struct PlannedDisk {
   std::uint32_t signature = 0;  // MBR
   std::string guid;             // GPT
