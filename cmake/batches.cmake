@@ -13,3 +13,9 @@ if(CMAKE_BUILD_TYPE MATCHES "^(Debug)?$" AND NOT several_configurations AND CMAK
   set(clus_quick_build ON)
   set(CMAKE_UNITY_BUILD_BATCH_SIZE 66)
 endif()
+
+# Without optimization, a batch has a section for each of some 40,000 inline functions. MinGW's archiver and linker
+# (binutils 2.40) take a time that is quadratic in that number: several minutes for one archive.
+if(MINGW AND CMAKE_CXX_COMPILER_ID STREQUAL GNU AND NOT " ${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_DEBUG}" MATCHES " -O")
+  add_compile_options("$<$<AND:$<COMPILE_LANGUAGE:CXX>,$<OR:$<CONFIG:>,$<CONFIG:Debug>>>:-Og>")
+endif()

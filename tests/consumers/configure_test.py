@@ -183,6 +183,7 @@ class OwnToolchain(Case):
         for command in self.commands(r"\.(cpp|cxx)$"):
             self.assertNotIn("/usr/include ", command)
             self.assertIn("-fno-ipa-ra -Wa,-mbig-obj", command)
+            self.assertIn(" -Og ", command)
         rules = (self.build / "build.ninja").read_text()
         self.assertNotRegex(rules, "cross-dependencies|libz.dll.a")
         links = re.findall(r"(?m)^build \S+\.(?:dll|exe)\b.*: CXX_\w+_LINKER.*\n((?:  .*\n)+)", rules)
