@@ -203,7 +203,7 @@ class OurToolchain(Case):
     def test_tests_are_left_out_without_the_source_of_googletest(self):
         source = shutil.copytree(ROOT, self.folder / "source", ignore=shutil.ignore_patterns("build", ".git"))
         versions = source / "scripts/versions"
-        versions.write_text(re.sub(r"(?m)^googletest_folder=.*", "googletest_folder=/nonexistent", versions.read_text()))
+        versions.write_text(re.sub(r"(?m)^googletest_folder=.*", "googletest_folder=/absent", versions.read_text()))
         output = self.configure(f"--toolchain={source}/cmake/toolchains/{MINGW}.cmake", source=source)
         self.assertIn("Left out the tests: needs the source of GoogleTest (googletest)", output)
 
