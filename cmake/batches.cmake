@@ -16,6 +16,8 @@ endif()
 
 # Without optimization, a batch has a section for each of some 40,000 inline functions. MinGW's archiver and linker
 # (binutils 2.40) take a time that is quadratic in that number: several minutes for one archive.
-if(MINGW AND CMAKE_CXX_COMPILER_ID STREQUAL GNU AND NOT " ${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_DEBUG}" MATCHES " -O")
+get_directory_property(clus_parent_options COMPILE_OPTIONS)
+if(MINGW AND CMAKE_CXX_COMPILER_ID STREQUAL GNU
+   AND NOT " ${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_DEBUG} ${clus_parent_options}" MATCHES "[ ;:]-O")
   add_compile_options("$<$<AND:$<COMPILE_LANGUAGE:CXX>,$<OR:$<CONFIG:>,$<CONFIG:Debug>>>:-Og>")
 endif()

@@ -145,7 +145,11 @@ if(CMAKE_SYSTEM_NAME STREQUAL Linux)
     clus_plain_library(mnl libmnl/libmnl.h mnl)
   endif()
   if(CLUSAPI_TLS AND NOT CLUSAPI_SAMPLES AND (CLUSAPI_TESTS OR CLUSAPI_FUZZ))  # otherwise it goes with clusnode
-    clus_part(clus_with_etcd "the etcd store" OPTIONS CLUSAPI_TLS NEEDS openssl nghttp2 protozero)
+    set(clus_etcd_options CLUSAPI_TLS)
+    if(CLUSAPI_TESTS STREQUAL "AUTO" AND NOT CLUSAPI_FUZZ)  # only the tests would use it, and nobody asked for them
+      list(PREPEND clus_etcd_options CLUSAPI_TESTS)
+    endif()
+    clus_part(clus_with_etcd "the etcd store" OPTIONS ${clus_etcd_options} NEEDS openssl nghttp2 protozero)
   endif()
   if(TARGET deps_openssl AND TARGET deps_nghttp2 AND TARGET deps_protozero)  # the etcd store needs all three
     add_library(deps::nghttp2 ALIAS deps_nghttp2)

@@ -105,6 +105,13 @@ class Parts(Case):
         said = self.configure("-DCLUSAPI_TLS=AUTO", "-UCMAKE_DISABLE_FIND_PACKAGE_GTest")
         self.assertIn("builds: the library, the console caller and samples, the tests", said)
 
+    def test_network_module_needs_the_etcd_store_only_if_the_tests_are_asked_for(self):
+        options = "-DCLUSAPI_TLS=ON", "-DCLUSAPI_SAMPLES=OFF", "-DCLUSAPI_PROTOZERO_HEADERS=OFF"
+        said = self.configure(*options)
+        self.assertIn("builds: the library, the network module, the tests", said)
+        self.assertIn("Left out the etcd store: needs protozero", said)
+        self.assertIn("cannot be built without protozero", self.configure("-DCLUSAPI_TESTS=ON", status=1))
+
     def test_error_names_all_that_the_library_lacks(self):
         self.assertIn("Cannot build the library without Boost (libboost-dev), zlib (zlib1g-dev).",
                       self.configure(*without("Boost", "ZLIB"), status=1))
@@ -172,13 +179,19 @@ class Parent(Case):
 
 @unittest.skipUnless(shutil.which(f"{MINGW}-g++-posix"), "there is no MinGW")
 class OwnToolchain(Case):
-    def test_dlls_get_their_names_and_options_and_no_header_of_the_host(self):
+    def configure_debug(self, before):
         toolchain = self.write("own.cmake", f"""set(CMAKE_SYSTEM_NAME Windows)
             set(CMAKE_C_COMPILER {MINGW}-gcc-posix)
             set(CMAKE_CXX_COMPILER {MINGW}-g++-posix)
             set(CMAKE_RC_COMPILER {MINGW}-windres)""")
-        names = self.configure_parent("set(CMAKE_DEBUG_POSTFIX d)\nset(CLUSAPI_SAMPLES ON)", "-GNinja",
-                                      "-DCMAKE_BUILD_TYPE=Debug", f"--toolchain={toolchain}")
+        return self.configure_parent(before, "-GNinja", "-DCMAKE_BUILD_TYPE=Debug", f"--toolchain={toolchain}")
+
+    def test_parent_chooses_the_level_of_optimization(self):
+        self.configure_debug("add_compile_options(-Wall $<$<CONFIG:Debug>:-O1>)")
+        self.assertEqual(re.findall(r" -O\w", self.commands(r"clus_base\.dir")[0]), [" -O1"])
+
+    def test_dlls_get_their_names_and_options_and_no_header_of_the_host(self):
+        names = self.configure_debug("set(CMAKE_DEBUG_POSTFIX d)\nset(CLUSAPI_SAMPLES ON)")
         self.assertEqual(names, "clusapi.dll resutils.dll")
         for command in self.commands(r"\.(cpp|cxx)$"):
             self.assertNotIn("/usr/include ", command)
