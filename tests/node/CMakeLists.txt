@@ -92,6 +92,7 @@ set_tests_properties(site.faults site.lost_machines site.real_smoke
 set_tests_properties(site.enrolment site.member_trouble site.recovery site.status
   PROPERTIES LABELS long)  # under sanitizers, too
 set_tests_properties(site.recovery site.real_failover site.real_steady site.real_resources site.real_random_losses
-  site.real_partial_faults site.real_fencing site.postgresql
+  site.real_partial_faults site.postgresql
   PROPERTIES COST 250 TIMEOUT 1500)
+set_tests_properties(site.real_fencing PROPERTIES COST 250 TIMEOUT 2000)  # it waits for some 20 minutes
 set_tests_properties(site.history site.failovers PROPERTIES LABELS no-sanitizer COST 0)

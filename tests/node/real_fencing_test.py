@@ -8,6 +8,7 @@ from power_switches import FENCING, PASSWORD, PowerSwitches
 from real_cluster import CORE, DAEMONS, SCRIPT, RealCluster
 
 LONGER_THAN_THE_GRACE_S = 25
+DOUBT_S = 60  # kFenceDoubt_ms
 MOUNT = """#!/bin/sh
 case $1 in
   start) mount --mkdir -t tmpfs shared /var/shared ;;
@@ -157,6 +158,7 @@ class Fencing(RealCluster):
         self.ctl("resource owners Waiter --set n2,n3")
         self.ctl("role online Waiter --wait")
         self.configure({"n2": {"agent": "true", "options": {}}})  # it answers, and switches nothing off
+        self.addCleanup(time.sleep, DOUBT_S)  # or the next test begins with a machine that may still lose power
         self.block_stop()
         self.await_finding("could not be stopped there", "keeps trying")
         self.assertIn("n2 is about to be fenced", self.ctl("role move Waiter n2", 1))
@@ -168,6 +170,12 @@ class Fencing(RealCluster):
         self.await_state("Waiter", "Online n2")
         self.await_state("Disk Service", "Online n.")
         soon(lambda: self.fence_state("n2") == "Withdrawn" and "withdrawn" in self.ctl("role history Disk"))
+
+        self.break_agent(Agent(self, "Doubt", "n2"), "n2")
+        self.ctl("role online Doubt", None)
+        self.await_finding('"Doubt" could not be terminated')
+        self.ctl("role offline Doubt")
+        self.assertIn("may still obey", self.on("n2", "clusnode confirm-stopped Doubt", 1))
 
     def test_a_standby_whose_probe_and_stop_hang_is_fenced_so_that_the_role_starts(self):
         agent = Agent(self, "Hung", "n1")

@@ -33,8 +33,9 @@ void await_end_of_fence(SiteLine& site) {
     if (row != nullptr) fence = row->fence;
     return row == nullptr || !(fence.is_open() || fence.is_in_doubt);
   };
-  if (!soon(std::chrono::seconds(5), is_called_off))
-    throw Refusal("This machine may lose power nevertheless. " + describe_fence(fence));
+  if (soon(std::chrono::seconds(5), is_called_off)) return;
+  const char* const doubt = fence.is_open() ? "" : " For a minute, a device may still obey the last attempt.";
+  throw Refusal("This machine may lose power nevertheless. " + describe_fence(fence) + doubt);
 }
 
 std::vector<runner::Lock> read_own_locks(SiteLine& site) {
