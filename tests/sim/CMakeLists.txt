@@ -40,6 +40,10 @@ if(TARGET clus_runner_core)
     PROPERTIES LABELS "long;no-sanitizer;native-only" TIMEOUT ${long_timeout} PROCESSORS 2)
 endif()
 
+if(NOT WIN32)
+  add_test(NAME sim.every_named_fault_has_its_place
+    COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/faults.sh ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/places places)
+endif()
 if(NOT CMAKE_CROSSCOMPILING)
   add_test(NAME sim.every_named_fault_is_caught
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/faults.sh ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/faults)

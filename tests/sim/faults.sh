@@ -3,6 +3,7 @@
 # `setup` are in src/membership and src/setup, those of `reports` in src/failover, and those of `shifts` in clusnode/runner/core.
 # Those of `members` are in the derivation of src/membership.
 #   faults.sh SOURCE_DIR WORK_DIR [WORLD [SEEDS]]
+# With `places` as the world, it only checks that every fault can be planted.
 set -euo pipefail
 source=$(cd "$1" && pwd)
 work=$2
@@ -65,7 +66,7 @@ faults_of_members=(
   'tie goes by the name of the split|src/membership/derive.cpp|-std::int64_t{each.first->number}|0'
   'size beats votes|src/membership/derive.cpp|each.is_forced, is_able,|each.is_forced,'
   'only members form again|src/membership/derive.cpp|(among == Among::Members && !node.is_member)|((among == Among::Members \|\| node.is_split_off) && !node.is_member)'
-  'losses judged by the new votes|src/membership/derive.cpp|? &recount : &count|? &recount : &recount'
+  'losses judged by the new votes|src/membership/derive.cpp|Decision ? &recount : &count|Decision ? &recount : &recount'
   'quarantine not enforced|src/membership/derive.cpp| && !is_quarantined(node))|)'
   'quarantine without a deadline|src/membership/derive.cpp|is_in_chosen(node) ? node.quarantined_until_ms : 0|0'
   'quarantine without a limit|src/membership/derive.cpp|      --room;|'
@@ -78,7 +79,8 @@ case $world in
   setup) faults=("${faults_of_setup[@]}") ;;
   reports) faults=("${faults_of_reports[@]}") ;;
   shifts) faults=("${faults_of_shifts[@]}") ;;
-  *) echo "The world is setup, members, reports or shifts, not $world." >&2; exit 2 ;;
+  places) faults=("${faults_of_members[@]}" "${faults_of_setup[@]}" "${faults_of_reports[@]}" "${faults_of_shifts[@]}") ;;
+  *) echo "The world is setup, members, reports, shifts or places, not $world." >&2; exit 2 ;;
 esac
 
 # Replaces the only place where TEXT stands in FILE.
@@ -90,15 +92,27 @@ replace() {
     s/\Q$text\E/$with/' "$1"
 }
 
+# Sets name, file, text and with.
+read_fault() {
+  IFS='|' read -r -d '' name file text with < <(printf '%s\0' "${1//\\|/$'\x01'}") || true
+  text=${text//$'\x01'/|} with=${with//$'\x01'/|}
+}
+
 mkdir -p "$tree"
+for fault in "${faults[@]}"; do
+  read_fault "$fault"
+  cp "$source/$file" "$work/trial"
+  replace "$work/trial" "$text" "$with"
+done
+[[ $world != places ]] || exit 0
+
 for part in CMakeLists.txt CMakePresets.json LICENSE vcpkg.json cmake clusnode fuzz src include samples tests scripts exports.def; do
   mkdir -p "$tree"
   rm -rf "${tree:?}/$part"
   cp -a "$source/$part" "$tree/$part"
 done
 for fault in "${faults[@]}"; do
-  IFS='|' read -r _ file _ <<<"$fault"
-  [[ -f $tree/$file ]] || { echo "There is no $file to plant a fault in." >&2; exit 1; }
+  read_fault "$fault"
   touch "$tree/$file"                # which an earlier run has left built with the fault
   # A fault then costs the compilation of one file, and not of its whole batch.
   echo "set_source_files_properties(${file##*/} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)" >>"$tree/${file%/*}/CMakeLists.txt"
@@ -113,8 +127,7 @@ simulate() {
 failed=0
 simulate || { echo "fails without a fault: $(tail -n 1 "$work/run")"; exit 1; }
 for fault in "${faults[@]}"; do
-  IFS='|' read -r -d '' name file text with < <(printf '%s\0' "${fault//\\|/$'\x01'}") || true
-  text=${text//$'\x01'/|} with=${with//$'\x01'/|}
+  read_fault "$fault"
   cp -a "$tree/$file" "$work/whole"
   replace "$tree/$file" "$text" "$with"
   if simulate; then
