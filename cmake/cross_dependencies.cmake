@@ -22,6 +22,7 @@ function(cross_library name)
   target_link_libraries(deps_${name} INTERFACE ${ARGN})
 endfunction()
 
+include(${CMAKE_CURRENT_LIST_DIR}/pinned.cmake)
 clus_pinned(googletest_folder)
 set(clus_package_gtest "the source of GoogleTest (googletest)")
 if(CLUSAPI_TESTS AND NOT TARGET GTest::gtest AND EXISTS ${googletest_folder}/CMakeLists.txt)

@@ -3,13 +3,6 @@
 find_package(Threads REQUIRED)
 include(${CMAKE_CURRENT_LIST_DIR}/header_libraries.cmake)
 
-# Sets the variable <name> to the value that it has in scripts/versions.
-function(clus_pinned name)
-  file(STRINGS ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/../scripts/versions line REGEX "^${name}=")
-  string(REGEX REPLACE "^${name}=" "" value "${line}")
-  set(${name} ${value} PARENT_SCOPE)
-endfunction()
-
 if(MINGW)
   include(CheckCXXSourceCompiles)
   check_cxx_source_compiles("#include <mutex>\nint main() { std::mutex mutex; }" CLUS_HAS_MUTEX)

@@ -5,6 +5,8 @@ set(CLUSAPI_SQLITE_URL "" CACHE STRING "Where to download an archive with sqlite
 set(CLUSAPI_SQLITE_SHA256 "" CACHE STRING "The checksum of that archive; empty: that of the archive at sqlite.org")
 mark_as_advanced(CLUSAPI_SQLITE_URL CLUSAPI_SQLITE_SHA256)
 
+include(${CMAKE_CURRENT_LIST_DIR}/pinned.cmake)
+
 function(clus_cached_sqlite result)
   set(cache "$ENV{HOME}/.cache/clusapi")  # as clusapi_cache in scripts/versions
   if(NOT "$ENV{CLUSAPI_CACHE}" STREQUAL "")
