@@ -1,6 +1,7 @@
 """A real cluster whose machines can fail in part: each has two networks, a disk that can stall, and a clock that can
 be slewed. The client is on eth0, as are the host names."""
 import pathlib
+import re
 import shutil
 import time
 
@@ -17,13 +18,24 @@ class PartialFaults(RealCluster):
 
     @classmethod
     def prepare(cls):
+        leases = {}
         for machine in cls.NODES:
             cls.machines("kill", machine)
+            leases[machine] = cls.count_leases(machine)
             cls.machines("disk", machine)
             cls.machines("start", machine)
             cls.await_health(machine)
+        # The lease from before the kill counts as open until it expires, and CreateCluster would warn of that gap.
+        soon(lambda: all(cls.count_leases(machine) > before for machine, before in leases.items()))
+        for machine in cls.NODES:
+            cls.on(machine, "clusnode start")  # returns when the runner can join a cluster
         super().prepare()
         cls.await_fallbacks()
+
+    @classmethod
+    def count_leases(cls, machine):
+        log = cls.file(machine, "/var/log/clusapi-runner/runner.log").read_text(errors="replace")
+        return len(re.findall(r"The lease \S+ begins", log))
 
     @classmethod
     def await_fallbacks(cls):
