@@ -35,6 +35,7 @@ Json shown_membership(model::Transaction& tx, const std::string& id) {
                      {"vote", node.vote}});
   return Json::object({{"nodes", std::move(nodes)},
                        {"split", rows.is_split()},
+                       {"forced", facts.is_forced},
                        {"witnessVotes", facts.witness_votes},
                        {"witnessFailed", facts.witness.configured && !facts.witness.up},
                        {"votesDependOnHistory", membership::votes_depend_on_history(facts)},
@@ -101,8 +102,9 @@ Result<Json> set_membership(const TestRequest& request) {
     if (!number) return number.error();
     votes.nodes.insert(*number);
   }
+  const auto is_forced = request.arguments.contains("forced") ? std::optional(request.flag("forced")) : std::nullopt;
   return empty_reply(model::declare_membership(request.engine().model(), *id, nodes,
-                                               votes.nodes.empty() ? std::nullopt : std::optional(votes)));
+                                               votes.nodes.empty() ? std::nullopt : std::optional(votes), is_forced));
 }
 
 }  // namespace
@@ -110,17 +112,18 @@ Result<Json> set_membership(const TestRequest& request) {
 /// ## Membership
 ///
 /// - membership show: `nodes` with `name`, `vote` and their [conditions](file-keys.md#nodesname)
-///   (`service` can also be `Starting`); `split`, `witnessVotes`, `witnessFailed`, `votesDependOnHistory`,
+///   (`service` can also be `Starting`); `split`, `forced`, `witnessVotes`, `witnessFailed`, `votesDependOnHistory`,
 ///   `createdWithRelease`
 /// - membership set: sets `service`, `splitOff`, `quarantined`, `cleared` and `failures` of nodes by `name`, in a
 ///   simulated cluster
 Operations membership_operations() {
   using Type = Parameter::Type;
-  return {{"membership show", {}, show_membership},
-          {"membership set",
-           {{"nodes", Type::Objects, true}, {"voters", Type::Texts}, {"witnessVotes", Type::Flag}},
-           set_membership,
-           kCutsPower}};
+  return {
+      {"membership show", {}, show_membership},
+      {"membership set",
+       {{"nodes", Type::Objects, true}, {"voters", Type::Texts}, {"witnessVotes", Type::Flag}, {"forced", Type::Flag}},
+       set_membership,
+       kCutsPower}};
 }
 
 }  // namespace clus::api::testing

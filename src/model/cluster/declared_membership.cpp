@@ -33,7 +33,7 @@ Status declare_node(MembershipRows& rows, const std::string& cluster_id, const D
 }  // namespace
 
 Status declare_membership(Context context, const std::string& cluster_id, const std::vector<DeclaredNode>& nodes,
-                          const std::optional<DeclaredVotes>& votes) {
+                          const std::optional<DeclaredVotes>& votes, std::optional<bool> is_forced) {
   return change_conditions(context, cluster_id, [&](Transaction& tx, Hosting& hosting) -> Status {
     if (is_real(tx, cluster_id))
       return cause::keep(Error::NotSupported, "The machines of a real cluster decide the states of its nodes.");
@@ -42,6 +42,7 @@ Status declare_membership(Context context, const std::string& cluster_id, const 
       if (const Status done = declare_node(rows, cluster_id, declared); !done) return done;
     membership::ClusterFacts& facts = rows.facts();
     facts.quarantine.threshold = 0;
+    facts.is_forced = is_forced.value_or(facts.is_forced);
     if (votes) {
       for (membership::NodeFacts& node : facts.nodes) node.vote = votes->nodes.contains(node.number) ? 1 : 0;
       facts.witness_votes = votes->witness && facts.witness.configured;

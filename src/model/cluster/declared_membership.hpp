@@ -26,8 +26,9 @@ struct DeclaredVotes {
 };
 
 // A new quarantine or loss begins now. A node that goes down by this is not counted as lost. Without `votes` the members
-// elect. NodeNotFound. NotSupported: the cluster is real. InvalidState: the cluster would lose its quorum.
+// elect. A forced quorum ends at once if they are a majority. NodeNotFound. NotSupported: the cluster is real.
+// InvalidState: the cluster would lose its quorum.
 Status declare_membership(Context context, const std::string& cluster_id, const std::vector<DeclaredNode>& nodes,
-                          const std::optional<DeclaredVotes>& votes);
+                          const std::optional<DeclaredVotes>& votes, std::optional<bool> is_forced);
 
 }  // namespace clus::model

@@ -112,6 +112,7 @@ void Applier::all_steps() {
   set_faults();
   at(wanted_, "nodes");
   set_membership(wanted_, MembershipStep::AfterFaults);
+  if (!options_.is_preflight) advise_of_needless_force(wanted_);
 }
 
 // A fault that is to stay is left alone, unless it is in the way of the steps.

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -100,6 +101,7 @@ struct Object {
   Names owners{}, on_nodes{}, members{}, needed_groups{}, needed_sets{};
   std::string service{};
   bool paused = false, split_off = false, quarantined = false, isolated = false, cleared = false, witness_votes = false;
+  std::optional<bool> forced{};
   std::uint32_t failures = 0;
   Names voters{};
   Needs needs{};

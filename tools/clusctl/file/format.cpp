@@ -213,6 +213,7 @@ constexpr Field kQuorumFields[] = {
     {"lowerPriorityNode", &Object::lower_priority_node, "The node that gives up its vote in a tie.", Sort::Node},
     {"voters", &Object::voters, "The nodes that have a vote now. Default: the cluster decides.", Sort::Node},
     {"witnessVotes", &Object::witness_votes, "With voters: the witness has a vote now."},
+    {"forced", &Object::forced, "Whether quorum is forced, as FixQuorum shows. Default: the cluster decides."},
 };
 
 constexpr Field kNetworkFields[] = {

@@ -11,18 +11,18 @@ namespace clusctl::file {
 
 // What a text has to look like.
 struct Syntax {
-  const char* expected;
-  const char* pattern;                                          // for the schema; null: it is one of the choices
-  std::optional<std::string> (*canonical)(const std::string&);  // nothing: it is no such text
+  const char* expected = nullptr;
+  const char* pattern = nullptr;  // for the schema; null: it is one of the choices
+  std::optional<std::string> (*canonical)(const std::string&) = nullptr;  // nothing: it is no such text
   Names (*choices)() = nullptr;
 };
 
 // Members that the file has in an object of their own.
 struct Section {};
 
-using Slot =
-    std::variant<std::string Object::*, bool Object::*, std::uint32_t Object::*, Names Object::*, Needs Object::*,
-                 Settings Object::*, Keys Object::*, FaultEntries Object::*, Objects Object::*, Section>;
+using Slot = std::variant<std::string Object::*, bool Object::*, std::optional<bool> Object::*, std::uint32_t Object::*,
+                          Names Object::*, Needs Object::*, Settings Object::*, Keys Object::*, FaultEntries Object::*,
+                          Objects Object::*, Section>;
 
 struct Field {
   const char* key;

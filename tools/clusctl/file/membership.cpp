@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "../messages.hpp"
 #include "../session.hpp"
 #include "base/text.hpp"
 #include "difference.hpp"
@@ -63,6 +64,10 @@ void survey_membership(Object& cluster) {
   }
   std::ranges::sort(cluster.voters);
   cluster.witness_votes = !cluster.voters.empty() && shown.at("witnessVotes") == true;
+  // Without dynamic quorum, a copy is forced while its nodes are stopped, unless its file says otherwise.
+  const bool has_fixed_votes = cluster.common.contains(clus::fold_case("DynamicQuorumEnabled"));
+  if (shown.contains("forced") && (shown.at("forced") == true || (has_fixed_votes && !cluster.voters.empty())))
+    cluster.forced = shown.at("forced") == true;
   cluster.has_release = shown.at("createdWithRelease") == true && !cluster.is_real;
   if (cluster.has_release) enable_quarantine(cluster);
 }
@@ -83,6 +88,9 @@ void merge_membership(Object& wanted, const Object& present) {
     wanted.witness_votes = present.witness_votes;
     wanted.places.erase("voters");
   }
+  if (present.is_real) wanted.places.erase("forced");
+  if (!wanted.places.contains("forced") || wanted.forced == present.forced.value_or(false))
+    wanted.forced = present.forced;
   for (Object& node : wanted.nodes) {
     const Object* const old = node.present;
     if (old == nullptr) continue;
@@ -98,8 +106,11 @@ void merge_membership(Object& wanted, const Object& present) {
 
 void set_membership(const Object& wanted, MembershipStep step) {
   const bool has_voters = wanted.places.contains("voters");
+  // Quorum may stay forced only because a fault keeps the witness down.
+  const bool sets_forced = wanted.places.contains("forced") && step == MembershipStep::AfterFaults;
   const auto is_described = [](const Object& node) { return sets_service(node) || node.places.contains("failures"); };
-  if (wanted.present->is_real || (!has_voters && std::ranges::none_of(wanted.nodes, is_described))) return;
+  if (wanted.present->is_real) return;
+  if (!has_voters && !sets_forced && std::ranges::none_of(wanted.nodes, is_described)) return;
   Json arguments = Json::object({{"nodes", Json::array()}});
   for (const Object& node : wanted.nodes)
     if (is_described(node))
@@ -113,7 +124,14 @@ void set_membership(const Object& wanted, MembershipStep step) {
     arguments["voters"] = wanted.voters;
     arguments["witnessVotes"] = wanted.witness_votes;
   }
+  if (sets_forced) arguments["forced"] = wanted.forced.value_or(false);
   Session().request("membership set", wanted.name, arguments);
+}
+
+void advise_of_needless_force(const Object& wanted) {
+  if (wanted.forced != true || !wanted.places.contains("forced")) return;
+  if (Session().request("membership show", wanted.name).at("forced") == false)
+    advise(R"("forced" has no effect, because the nodes that are up have a majority.)");
 }
 
 }  // namespace clusctl::file

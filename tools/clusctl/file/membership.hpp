@@ -17,4 +17,7 @@ void merge_membership(Object& wanted, const Object& present);
 enum class MembershipStep { BeforeFaults, AfterFaults };
 void set_membership(const Object& wanted, MembershipStep step);
 
+// Warns if the file forces a quorum that has ended at once.
+void advise_of_needless_force(const Object& wanted);
+
 }  // namespace clusctl::file

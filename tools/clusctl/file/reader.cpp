@@ -78,6 +78,7 @@ void read_field(const Field& field, const JsonValue& value, const Place& place, 
                    object.*slot = field.syntax ? canonical_text(*field.syntax, text, place) : text;
                  },
                  [&](bool Object::*slot) { object.*slot = as_flag(value, place); },
+                 [&](std::optional<bool> Object::*slot) { object.*slot = as_flag(value, place); },
                  [&](std::uint32_t Object::*slot) { object.*slot = read_count(value, place); },
                  [&](Names Object::*slot) { object.*slot = read_names(value, place, takes_numbers(field)); },
                  [&](Needs Object::*slot) { object.*slot = read_needs(value, place); },

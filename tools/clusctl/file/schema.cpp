@@ -50,6 +50,7 @@ JsonObject schema_of(const Field& field) {
             return takes_numbers(field) ? schema_with_releases(field.syntax) : schema_of_text(field.syntax);
           },
           [](bool Object::*) { return members_of(R"({"type": "boolean"})"); },
+          [](std::optional<bool> Object::*) { return members_of(R"({"type": "boolean"})"); },
           [](std::uint32_t Object::*) { return members_of(R"({"type": "integer", "minimum": 0})"); },
           [&](Names Object::*) {
             return members_of(takes_numbers(field) ? R"({"type": "array", "items": {"type": ["string", "integer"]}})"

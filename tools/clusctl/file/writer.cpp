@@ -36,6 +36,7 @@ Written json_of(const Field& field, const Object& object) {
       clus::overloaded{
           [&](std::string Object::*slot) { return unless_empty(object.*slot); },
           [&](bool Object::*slot) { return object.*slot ? JsonValue{true} : Written(); },
+          [&](std::optional<bool> Object::*slot) { return object.*slot ? JsonValue{*(object.*slot)} : Written(); },
           [&](std::uint32_t Object::*slot) { return object.*slot != 0 ? json_number(object.*slot) : Written(); },
           [&](Names Object::*slot) {
             const bool is_explicit =

@@ -9,7 +9,7 @@ $Collections = [ordered] @{
 # Keys whose values clusctl chooses: numbers, flags and words of the file format.
 $PlainKeys = New-Set @(
     'version', 'state', 'service', 'splitOff', 'quarantined', 'isolated', 'cleared', 'paused', 'failures', 'offline', 'core'
-    'drive', 'witnessOnly', 'witnessVotes', 'type'
+    'drive', 'witnessOnly', 'witnessVotes', 'forced', 'type'
 )
 $ReferringKeys = @{
     node = 'node'; nodes = 'node'; preferredOwners = 'node'; possibleOwners = 'node'; voters = 'node'; lowerPriorityNode = 'node'

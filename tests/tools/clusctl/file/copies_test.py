@@ -36,6 +36,7 @@ def random_event(rng, nodes):
 def picture(state):
     shown = json.loads(state.run("show", "--json").stdout)
     return {"quorum": shown["quorum"], "nodes": shown["nodes"],
+            "forced": state.run("cluster", "get", "FixQuorum").stdout,
             "groups": {each["name"]: (each["state"], each["owner"]) for each in shown["groups"]}}
 
 

@@ -60,6 +60,36 @@ class Nodes(Case):
         self.ctl("quorum", "restore")
         self.assertEqual(self.states(), ["Up", "Up", "Up", "Down", "Down", "Quarantined", "Up", "Down"])
 
+    def test_a_copy_of_a_forced_cluster_is_forced_until_a_majority_is_up(self):
+        self.ctl.apply(PLAIN)
+        self.ctl("quorum", "cut")
+        self.ctl("node", "up", "N1", "--force")
+        exported, copy = self.ctl.exported(), self.new_state()
+        self.assertIs(exported["quorum"]["forced"], True)
+        copy.apply(exported)
+        self.assertEqual((copy("cluster", "get", "FixQuorum"), copy.apply(exported)), ("1\n", UNCHANGED))
+        self.assertEqual(copy.apply({**exported, "quorum": {}}), UNCHANGED)
+        copy("node", "up", "N2")
+        self.assertEqual(copy("cluster", "get", "FixQuorum"), "0\n")
+
+    def test_a_copy_of_a_minority_that_is_no_longer_forced_is_not_forced(self):
+        self.ctl.apply({**PLAIN, "properties": {"DynamicQuorumEnabled": 0}})
+        self.ctl("quorum", "cut")
+        self.ctl("node", "up", "N1", "--force")
+        self.ctl("node", "down", "N1")
+        self.ctl("node", "up", "N1")
+        copy = self.new_state()
+        copy.apply(self.ctl.exported())
+        self.assertEqual([each("cluster", "get", "FixQuorum") for each in (self.ctl, copy)], ["0\n", "0\n"])
+
+    def test_a_file_ends_a_forced_quorum_and_warns_of_one_that_cannot_last(self):
+        done = self.ctl.run("apply", self.ctl.save({**PLAIN, "quorum": {"forced": True}}))
+        self.assertEqual((done.returncode, done.stderr.count('"forced" has no effect')), (0, 1), done.stderr)
+        alone = {**PLAIN, "nodes": {"N1": {}, "N2": {"state": "Down"}, "N3": {"state": "Down"}}}
+        for forced in True, False:
+            self.ctl.apply({**alone, "quorum": {"forced": forced}})
+            self.assertEqual(self.ctl("cluster", "get", "FixQuorum"), f"{forced:d}\n")
+
     def test_a_file_that_contradicts_itself_is_refused(self):
         for more, message in (({"nodes": {"N1": {"splitOff": True}}}, '"state": "Down"'),
                               ({"nodes": {"N1": {"failures": -1}}}, "a count"),
