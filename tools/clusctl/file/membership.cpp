@@ -105,12 +105,10 @@ void merge_membership(Object& wanted, const Object& present) {
 }
 
 void set_membership(const Object& wanted, MembershipStep step) {
-  const bool has_voters = wanted.places.contains("voters");
-  // Quorum may stay forced only because a fault keeps the witness down.
-  const bool sets_forced = wanted.places.contains("forced") && step == MembershipStep::AfterFaults;
+  const bool has_voters = wanted.places.contains("voters"), has_forced = wanted.places.contains("forced");
   const auto is_described = [](const Object& node) { return sets_service(node) || node.places.contains("failures"); };
   if (wanted.present->is_real) return;
-  if (!has_voters && !sets_forced && std::ranges::none_of(wanted.nodes, is_described)) return;
+  if (!has_voters && !has_forced && std::ranges::none_of(wanted.nodes, is_described)) return;
   Json arguments = Json::object({{"nodes", Json::array()}});
   for (const Object& node : wanted.nodes)
     if (is_described(node))
@@ -124,14 +122,14 @@ void set_membership(const Object& wanted, MembershipStep step) {
     arguments["voters"] = wanted.voters;
     arguments["witnessVotes"] = wanted.witness_votes;
   }
-  if (sets_forced) arguments["forced"] = wanted.forced.value_or(false);
+  if (has_forced) arguments["forced"] = wanted.forced.value_or(false);
   Session().request("membership set", wanted.name, arguments);
 }
 
 void advise_of_needless_force(const Object& wanted) {
   if (wanted.forced != true || !wanted.places.contains("forced")) return;
   if (Session().request("membership show", wanted.name).at("forced") == false)
-    advise(R"("forced" has no effect, because the nodes that are up have a majority.)");
+    advise(R"("forced" has no effect, because the cluster has quorum without it.)");
 }
 
 }  // namespace clusctl::file
