@@ -59,7 +59,7 @@ class Native(unittest.TestCase):
         self.assertEqual(said.replace("\0", "").split(), "state 2 on N3 set Tier node state 1".split())
 
     def test_mi_forwards_to_a_system_that_has_it(self):
-        with tempfile.TemporaryDirectory() as folder:
+        with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder:  # Wine's server still writes there
             own = {"CLUSAPI_WINEPREFIX": folder + "/wine", "CLUSAPI_WINE_SHARE": "", "GTEST_BRIEF": "0"}
             self.clusctl("run --keep never", "Mi.*", **own)
             system, = pathlib.Path(folder).glob("*/drive_c/windows/system32")
