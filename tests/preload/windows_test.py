@@ -71,14 +71,17 @@ class Preload(Case):
 
     @unittest.skipIf(ON_WINDOWS, "not applicable: only Wine has shares without a network")
     def test_package_on_a_share(self):
+        # The share is in one Wine folder, which scripts/wine chooses by the processor and by the program's file.
+        self.addCleanup(os.sched_setaffinity, 0, processors := os.sched_getaffinity(0))
+        os.sched_setaffinity(0, {min(processors)})
         unix_name = self.run_command("winepath", "--unix", "C:\\")[0]
         server = pathlib.Path(unix_name).parent / "unc" / self.root.name
         server.parent.mkdir(exist_ok=True)
         server.symlink_to(self.root)
         self.addCleanup(server.unlink)
         clusctl = rf"\\{server.name}\x64\bin\clusctl.exe"
-        inner = [clusctl, "exec", "--as=N1", "probe_imports"]
-        done = subprocess.run([WINE, clusctl, "run", "--keep=never", "--node=N1", *inner], cwd=self.work,
+        line = f"{clusctl} run --keep=never --node=N1 {clusctl} exec --as=N1 probe_imports"
+        done = subprocess.run([WINE, self.work / "probe.exe", "start", line], cwd=self.work,
                               env=self.environment, stdin=subprocess.DEVNULL, capture_output=True, text=True)
         self.assertEqual(done.stdout.split(), BOTH_OURS, done.stderr)
 
