@@ -80,7 +80,7 @@ class NuGet(Consumer):
     def test_xunit_example_passes_under_wine(self):
         self.dotnet("build", self.xunit_project(), "-p:RuntimeIdentifier=win-x64", "-p:SelfContained=true")
         shown = self.call(WINE, "out/Failover.exe", "-noColor", DOTNET_EnableWriteXorExecute="0")  # for Wine 8
-        self.assertIn("Total: 42, Errors: 0, Failed: 0, Skipped: 0", shown)
+        self.assertIn("Total: 43, Errors: 0, Failed: 0, Skipped: 1", shown)  # one case is for Linux alone
 
     def test_dotnet_test_runs_behind_clusctl_run(self):
         project = self.folder / "plain/plain.csproj"
