@@ -47,7 +47,7 @@ etcd_update='^site\.etcd_update$'  # takes two versions of etcd
 # Adds the PowerShell module to the linux build, once in a run.
 build_module() { ((${has_module-0})) || { prepare powershell/test --build && has_module=1; }; }
 
-last_release=bd1b24e8
+last_release=322e2fc1
 
 # test_release COMMIT [--api]
 test_release() {
@@ -97,7 +97,6 @@ stage_processes() { build linux && run_tests long -E "$simulators|$long_site|$ol
 stage_simulators() { build release cluster_sim && run_tests release -L long -R "$simulators"; }
 stage_site-docs() { build linux && run_tests long -R "$site_docs"; }
 stage_released-api() { test_release $last_release --api; }
-stage_earlier-release() { test_release 3dfd5bd && test_release 8d835bab && test_release adbdb89c; }
 stage_old-library() { build linux && run_tests long -R "$old_library"; }
 stage_consumers() { build linux quick_tests && run_tests long -R "$consumers"; }
 stage_more-browser() { build linux clusctl && run_tests long -R '^browser\.'; }
@@ -108,6 +107,10 @@ stage_more-wine() { build mingw64 && run_tests mingw64 -E '^(wmi|docs)\.'; }
 stage_mixed() { build linux && build mingw64 && run_tests mixed; }
 stage_packages() { prepare scripts/package && run_tests packages -E "$package_docs"; }
 stage_package-docs() { prepare scripts/package && run_tests packages -R "$package_docs"; }
+
+stage_earlier-release() {
+  test_release 3dfd5bd && test_release 8d835bab && test_release adbdb89c && test_release bd1b24e8
+}
 
 stage_long-site() {
   build linux && run_tests site -E "$site_first" && run_tests long -R "$long_site" -E "$etcd_update|$site_docs"
