@@ -4,6 +4,7 @@
 #include <openssl/pem.h>
 #include <openssl/x509.h>
 
+#include <algorithm>
 #include <memory>
 #include <new>
 
@@ -11,9 +12,12 @@ namespace clus::net {
 namespace {
 
 std::string common_name_in(const X509_name_st* names) {
-  char name[256] = {};
-  const int size = X509_NAME_get_text_by_NID(names, NID_commonName, name, sizeof name);
-  return size > 0 ? std::string(name, static_cast<std::size_t>(size)) : std::string();
+  const int index = X509_NAME_get_index_by_NID(names, NID_commonName, -1);
+  if (index < 0) return {};
+  const ASN1_STRING* const name = X509_NAME_ENTRY_get_data(X509_NAME_get_entry(names, index));
+  constexpr int kMaxBytes = 255;
+  return {reinterpret_cast<const char*>(ASN1_STRING_get0_data(name)),
+          static_cast<std::size_t>(std::min(ASN1_STRING_length(name), kMaxBytes))};
 }
 
 std::string digits_of(const ASN1_INTEGER* number) {

@@ -84,7 +84,7 @@ class TlsTransport final : public Transport {
     if (parse_ip(host)) {
       X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(handle), host.c_str());
     } else {
-      SSL_set1_host(handle, host.c_str());
+      X509_VERIFY_PARAM_set1_host(SSL_get0_param(handle), host.c_str(), 0);
       SSL_set_tlsext_host_name(handle, host.c_str());
     }
   }

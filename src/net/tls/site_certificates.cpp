@@ -88,10 +88,12 @@ std::string pem(X509* certificate) {
 
 // ---- certificates --------------------------------------------------------------------------------------------------
 
-void set_name(X509_NAME* where, const std::string& name) {
-  require(X509_NAME_add_entry_by_NID(where, NID_commonName, MBSTRING_UTF8,
+void set_subject(X509* certificate, const std::string& name) {
+  const Owned<X509_NAME, X509_NAME_free> subject(require(X509_NAME_new()));
+  require(X509_NAME_add_entry_by_NID(subject.get(), NID_commonName, MBSTRING_UTF8,
                                      reinterpret_cast<const unsigned char*>(name.data()), static_cast<int>(name.size()),
                                      -1, 0));
+  require(X509_set_subject_name(certificate, subject.get()));
 }
 
 void extend(X509* certificate, X509* issuer, int kind, const char* value) {
@@ -109,7 +111,7 @@ Certificate blank(EVP_PKEY* holder, const std::string& name) {
   require(X509_set_pubkey(certificate.get(), holder));
   require(ASN1_TIME_set_string_X509(X509_getm_notBefore(certificate.get()), kBegin));
   require(ASN1_TIME_set_string_X509(X509_getm_notAfter(certificate.get()), kNever));
-  set_name(X509_get_subject_name(certificate.get()), name);
+  set_subject(certificate.get(), name);
   return certificate;
 }
 
