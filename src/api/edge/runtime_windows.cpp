@@ -15,9 +15,11 @@
 #include "api/trace/watch.hpp"
 #include "base/cause_storage.hpp"
 
+#if defined(__GLIBCXX__)
 namespace __gnu_cxx {
 void __freeres();  // of libstdc++, declared nowhere: frees what it holds ready for throwing when memory is short
 }
+#endif
 
 namespace clus::api {
 namespace {
@@ -175,7 +177,9 @@ struct LastOfAll {
   LastOfAll() = default;
   ~LastOfAll() {
     if (!unloading) return;
+#if defined(__GLIBCXX__)
     __gnu_cxx::__freeres();
+#endif
     give_back_all();
   }
 };
