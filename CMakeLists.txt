@@ -26,6 +26,7 @@ option(CLUSAPI_ALL_TESTS "Also build and run the long tests, and those that need
 option(CLUSAPI_BENCH "Build the benchmarks" OFF)
 option(CLUSAPI_COVERAGE "Count the executed lines of the library, for gcov" OFF)
 option(CLUSAPI_FUZZ "Build the fuzz targets with libFuzzer, which takes clang; without it they are tests" OFF)
+option(CLUSAPI_NO_UNDEFINED "Link the libraries with --no-undefined, which clang's sanitizers do not permit" OFF)
 option(CLUSAPI_INSTALL "Install the library, and what else is built, with the project" ${PROJECT_IS_TOP_LEVEL})
 
 set(CMAKE_CXX_STANDARD 20)

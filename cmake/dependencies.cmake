@@ -59,6 +59,7 @@ if(TARGET deps::asio)
   target_link_libraries(deps_asio INTERFACE Threads::Threads)
   if(WIN32)
     target_link_libraries(deps_asio INTERFACE ws2_32 mswsock)
+    target_compile_definitions(deps_asio INTERFACE BOOST_ALL_NO_LIB)  # or Visual C++ links libboost_date_time
   endif()
 endif()
 if(clus_asio_target STREQUAL "Boost::asio")  # Boost's own CMake build has an include folder for each library

@@ -7,6 +7,10 @@ cmake_dependent_option(CLUSAPI_SYMBOLIC_LINKS "Use symbolic links in the build t
 
 add_library(deps_headers INTERFACE)  # the include folders of all of them
 
+# A link of an earlier configuration would hide a library that is now found elsewhere. Only CMake writes to CMakeFiles.
+set(clus_header_links ${PROJECT_BINARY_DIR}/CMakeFiles/header-links)
+file(REMOVE_RECURSE ${clus_header_links})
+
 # clus_folder_with_file(<variable> <file> <folder>...) sets it to the first folder that has the file, or to nothing.
 function(clus_folder_with_file result file)
   set(${result} "" PARENT_SCOPE)
@@ -103,9 +107,9 @@ function(clus_header_library name package header)
   # The host's include folder would give a cross build the wrong C library, so the compiler gets links into it.
   if(CLUSAPI_SYMBOLIC_LINKS AND (CLUSAPI_HEADERS OR (CMAKE_CROSSCOMPILING AND EXISTS "${folder}/stdio.h")))
     cmake_path(GET header PARENT_PATH library)
-    file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/headers)
-    file(CREATE_LINK ${folder}/${library} ${PROJECT_BINARY_DIR}/headers/${library} SYMBOLIC)
-    target_include_directories(deps_headers SYSTEM INTERFACE ${PROJECT_BINARY_DIR}/headers)
+    file(MAKE_DIRECTORY ${clus_header_links})
+    file(CREATE_LINK ${folder}/${library} ${clus_header_links}/${library} SYMBOLIC)
+    target_include_directories(deps_headers SYSTEM INTERFACE ${clus_header_links})
     set(target "")
   elseif(target)
     target_include_directories(deps_headers SYSTEM INTERFACE $<TARGET_PROPERTY:${target},INTERFACE_INCLUDE_DIRECTORIES>)
@@ -115,6 +119,3 @@ function(clus_header_library name package header)
   set(clus_${name}_headers "${folder}" PARENT_SCOPE)
   set(clus_${name}_target "${target}" PARENT_SCOPE)
 endfunction()
-
-# A link of an earlier configuration would hide a library that is now found elsewhere.
-file(REMOVE_RECURSE ${PROJECT_BINARY_DIR}/headers)

@@ -38,14 +38,44 @@ function(clus_leading_comments result header)
   set(${result} "${text}" PARENT_SCOPE)
 endfunction()
 
+# Debian's copyright files cover a whole source package, with a paragraph for each set of files:
+# https://www.debian.org/doc/packaging-manuals/copyright-format/1.0/. This keeps, in the variable, the paragraphs for
+# `*` and for the paths that begin with the regex `compiled`, and the license texts to which those paragraphs refer.
+function(clus_keep_compiled_files variable compiled)
+  set(kept "")
+  set(licenses "")
+  foreach(field Files License)
+    set(rest "${${variable}}\n\n")
+    while(rest MATCHES "\n[ \t]*\n(${field}:[^\n]*(\n[^\n]+)*)(.*)")
+      set(paragraph "${CMAKE_MATCH_1}")
+      set(rest "${CMAKE_MATCH_3}")
+      string(REGEX MATCH "^Files:[^\n]*(\n[ \t][^\n]*)*\n" files "${paragraph}")
+      string(REPLACE "${files}" "" paragraph "${paragraph}")
+      string(REGEX MATCH "License:([^\n]*)" license "${paragraph}")
+      string(TOLOWER "${CMAKE_MATCH_1} " license)
+      string(REPLACE "," " " license "${license}")
+      string(FIND "${licenses}" "${license}" reference)
+      if(files MATCHES "[ \t](\\*[ \n]|${compiled})" OR (NOT files AND reference GREATER -1))
+        string(APPEND kept "${paragraph}\n\n")
+        string(APPEND licenses "${license}")
+      endif()
+    endwhile()
+  endforeach()
+  set(${variable} "${kept}" PARENT_SCOPE)
+endfunction()
+
 # clus_notice(<name> <title> <include folder> <header> [MARK <regex> PACKAGES <pattern>...] [HEADER_SUFFICES | MIT]
-#             [EXCERPT <start>])
+#             [EXCERPT <start> | COMPILED <regex>])
 # Takes the file that CLUSAPI_LICENSE_<name> names, or that of the package, or else the header's comments.
 #   HEADER_SUFFICES  those comments are a complete notice
 #   MIT              they are complete with the terms of the MIT license
 #   EXCERPT          of a file that has this text, only the paragraph that starts with it is the license
+#   COMPILED         the paths in the source package whose code is in the binaries; by default, the usual folders
 function(clus_notice name title headers header)
-  cmake_parse_arguments(NOTICE "HEADER_SUFFICES;MIT" "EXCERPT;MARK" PACKAGES ${ARGN})
+  cmake_parse_arguments(NOTICE "HEADER_SUFFICES;MIT" "COMPILED;EXCERPT;MARK" PACKAGES ${ARGN})
+  if(NOT NOTICE_COMPILED)
+    set(NOTICE_COMPILED "include/|src/")
+  endif()
   set(file "${CLUSAPI_LICENSE_${name}}")
   if(file)
     cmake_path(ABSOLUTE_PATH file BASE_DIRECTORY ${CMAKE_SOURCE_DIR})
@@ -65,9 +95,12 @@ function(clus_notice name title headers header)
       string(SUBSTRING "${text}" ${start} 4000 text)
       string(FIND "${text}" "\n\n" end)
       string(SUBSTRING "${text}" 0 ${end} text)
+    elseif(text MATCHES "^Format:[^\n]*copyright-format")
+      clus_keep_compiled_files(text "${NOTICE_COMPILED}")
     endif()
-    if(text MATCHES "/usr/share/common-licenses/Apache-2\\.0" AND EXISTS ${CMAKE_MATCH_0})  # Debian only refers to it
-      file(READ ${CMAKE_MATCH_0} terms)
+    set(apache /usr/share/common-licenses/Apache-2.0)
+    if(text MATCHES "${apache}" AND EXISTS ${apache})  # Debian only refers to it
+      file(READ ${apache} terms)
       string(APPEND text "\n${terms}")
     endif()
   elseif(EXISTS "${headers}/${header}")
@@ -111,7 +144,8 @@ block()
   endif()
   if(CLUSAPI_TLS)
     clus_folder_of_header(headers deps_openssl openssl/ssl.h)
-    clus_notice(OPENSSL OpenSSL "${headers}" openssl/ssl.h MARK Apache PACKAGES openssl openssl-libs libssl-dev)
+    clus_notice(OPENSSL OpenSSL "${headers}" openssl/ssl.h MARK Apache PACKAGES openssl openssl-libs libssl-dev
+      COMPILED "crypto/|include/|providers/|ssl/")
   endif()
   if(clus_with_clusnode)
     clus_notice(NGHTTP2 nghttp2 "${CLUSAPI_NGHTTP2_HEADERS}" nghttp2/nghttp2.h HEADER_SUFFICES)
@@ -125,7 +159,8 @@ block()
     file(REAL_PATH "${headers}/_mingw.h" header)  # Debian links to headers that are common to all processors
     string(REGEX REPLACE "/(share/mingw-w64|[^/]*-w64-mingw32)?/?include/_mingw.h$" "/include" headers "${header}")
     clus_notice(MINGW "The runtime of MinGW-w64" "${headers}" _mingw.h MARK Zope
-      PACKAGES crt mingw*-crt mingw-w64-common)
+      PACKAGES crt mingw*-crt mingw-w64-common
+      COMPILED "mingw-w64-crt/(crt/|gdtoa/|stdio/mingw_)")  # start-up, conversion of numbers, printf
     clus_folder_with_file(headers version ${CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES})
     clus_notice(CXX_RUNTIME "The C++ runtime" "${headers}" version HEADER_SUFFICES)
   endif()

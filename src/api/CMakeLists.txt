@@ -147,7 +147,7 @@ else()
   file(CONFIGURE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/shared.list CONTENT "{ GetLastError; SetLastError; };\n")
   target_link_options(clusapi PRIVATE -Wl,--version-script=${exports} -Wl,-Bsymbolic-functions
     -Wl,--dynamic-list=${CMAKE_CURRENT_BINARY_DIR}/shared.list)
-  if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")  # whose runtime clang leaves to the program
+  if(CLUSAPI_NO_UNDEFINED)
     target_link_options(clusapi PRIVATE -Wl,--no-undefined)
   endif()
 endif()

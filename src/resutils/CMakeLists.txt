@@ -44,7 +44,7 @@ else()
   # It is never unloaded, because the thread of a worker leaves its code a moment after the worker has ended.
   target_link_options(resutils PRIVATE -Wl,--version-script=${exports} -Wl,-Bsymbolic-functions -Wl,-z,nodelete
     -Wl,--as-needed)
-  if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")  # whose runtime clang leaves to the program
+  if(CLUSAPI_NO_UNDEFINED)
     target_link_options(resutils PRIVATE -Wl,--no-undefined)
   endif()
 endif()

@@ -144,6 +144,33 @@ class Search(Case):
         self.assertIn("Copyright of the copy", self.notices())
         self.assertNotIn("Proprietary", self.notices())
 
+    def test_notices_have_only_the_paragraphs_of_compiled_files_from_a_copyright_file_of_debian(self):
+        self.write("prefix/include/nlohmann/json.hpp", "#pragma once\n")
+        self.write("prefix/share/doc/nlohmann-json3-dev/copyright", "\n\n".join([
+            "Format: https://www.debian.org/doc/packaging-manuals/copyright-format/1.0/",
+            "License: Zlib\n Terms; of [zlib",
+            "Files: *\nCopyright: Main author\nLicense: Expat",
+            "Files: tests/a.cpp\n include/b.hpp\nCopyright: Header's author\nLicense: Expat and zlib",
+            "Files: debian/* tools/include/*\nCopyright: Packager\nLicense: GPL-2+",
+            "License: GPL-2+\n Terms of the GPL", "License: Expat\n Terms of Expat\n"]))
+        self.configure(*LIBRARY_ONLY, f"-DCMAKE_PREFIX_PATH={self.folder}/prefix")
+        for text in "Main author", "Header's author", "Terms of Expat", "Terms; of [zlib":
+            self.assertIn(text, self.notices())
+        self.assertNotRegex(self.notices(), "Packager|GPL")
+
+    @unittest.skipUnless(Path("/usr/share/common-licenses/Apache-2.0").exists(), "not applicable: this is not Debian")
+    def test_notices_have_the_license_to_which_debian_only_refers(self):
+        terms = self.write("terms", "See /usr/share/common-licenses/Apache-2.0.")
+        self.configure(*LIBRARY_ONLY, f"-DCLUSAPI_LICENSE_JSON={terms}")
+        self.assertIn("END OF TERMS AND CONDITIONS", self.notices())
+
+    def test_folder_of_headers_in_the_build_folder_keeps_its_files(self):
+        headers = [self.write(f"build/headers/{header}", "// A notice\n#pragma once\n")
+                   for header in ("boost/asio.hpp", "fmt/format.h", "nlohmann/json.hpp", "spdlog/spdlog.h")]
+        for _ in range(2):
+            self.configure(*LIBRARY_ONLY, f"-DCLUSAPI_HEADERS={self.build}/headers")
+        self.assertEqual([header for header in headers if not header.is_file()], [])
+
     def test_missing_license_is_a_warning_with_a_remedy(self):
         self.write("prefix/include/CLI/CLI.hpp", "#pragma once\n")
         options = "-DCLUSAPI_TESTS=OFF", "-DCLUSAPI_TLS=OFF", f"-DCMAKE_PREFIX_PATH={self.folder}/prefix"
@@ -176,6 +203,14 @@ class Parent(Case):
         for text in "Terms of the parent's spdlog", "The bundled fmt", "The parent's zlib":
             self.assertIn(text, self.notices())
 
+    @unittest.skipUnless(shutil.which("clang++"), "there is no clang")
+    def test_libraries_link_with_its_sanitizer_whose_runtime_clang_leaves_to_the_program(self):
+        launcher = str(HERE / "mock_compiler")
+        self.environment.update(CC="clang", CXX="clang++", CMAKE_C_COMPILER_LAUNCHER=launcher,
+                                CMAKE_CXX_COMPILER_LAUNCHER=launcher)
+        self.configure_parent("add_compile_options(-fsanitize=thread)\nadd_link_options(-fsanitize=thread)", "-GNinja")
+        self.call("cmake", "--build", self.build, "--parallel", "2", "--target", "clusapi", "resutils")
+
 
 @unittest.skipUnless(shutil.which(f"{MINGW}-g++-posix"), "there is no MinGW")
 class OwnToolchain(Case):
@@ -203,8 +238,9 @@ class OwnToolchain(Case):
         self.assertGreater(len(links), 5)
         for flags in links:
             self.assertRegex(flags, r"LINK_FLAGS = .*-static")
-        for author in "mingw-w64 project", "Runtime Library Exception":
+        for author in "mingw-w64 project", "Lucent", "Runtime Library Exception":
             self.assertIn(author, self.notices())
+        self.assertNotRegex(self.notices(), "License: .*(GPL|Cygwin)")
         resources = re.findall(r"(?m)^build (\S+/console_caller\.rc\.\w+):", rules)
         self.assertEqual(len(resources), 1)
         self.call("sh", "-c", subprocess.check_output(["ninja", "-t", "commands", "-s", *resources], cwd=self.build),

@@ -21,7 +21,7 @@ class WindowsHost(unittest.TestCase):
         (self.folder / "host.cmake").write_text("set(CMAKE_HOST_WIN32 ON)\n")
         tree = self.folder / "build"
         tool("cmake", "-G", "Ninja", "-S", ROOT, "-B", tree, f"-DCMAKE_PROJECT_INCLUDE={self.folder}/host.cmake",
-             f"-DCLUSAPI_HEADERS={BUILD}/headers", "-DCMAKE_EXPORT_COMPILE_COMMANDS=ON", *options)
+             f"-DCLUSAPI_HEADERS={BUILD}/CMakeFiles/header-links", "-DCMAKE_EXPORT_COMPILE_COMMANDS=ON", *options)
         self.assertEqual([path for path in tree.rglob("*") if path.is_symlink()], [])
         return json.loads((tree / "compile_commands.json").read_text())
 
