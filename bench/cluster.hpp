@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "clusapi.h"
+#include "clusapi/remove_tree.hpp"
 
 namespace clus::bench {
 
@@ -24,10 +25,7 @@ class Folder {
  public:
   Folder()
       : path_(std::filesystem::current_path() / (std::string("bench-").append(std::to_string(std::random_device()())))) {}
-  ~Folder() {
-    std::error_code ignored;
-    std::filesystem::remove_all(path_, ignored);
-  }
+  ~Folder() { clusapi::detail::RemoveTree(path_); }
   Folder(const Folder&) = delete;
   Folder& operator=(const Folder&) = delete;
 

@@ -6,6 +6,8 @@
 #include <string>
 #include <string_view>
 
+#include "../include/clusapi/remove_tree.hpp"
+
 namespace clus::test {
 
 inline std::string utf8(const std::filesystem::path& path) {
@@ -21,10 +23,7 @@ class Folder {
     path_ = std::filesystem::temp_directory_path() / ("clus-test-" + std::to_string(random()));
     std::filesystem::create_directories(path_);
   }
-  ~Folder() {
-    std::error_code ignored;
-    std::filesystem::remove_all(path_, ignored);
-  }
+  ~Folder() { clusapi::detail::RemoveTree(path_); }
   Folder(const Folder&) = delete;
   Folder& operator=(const Folder&) = delete;
 

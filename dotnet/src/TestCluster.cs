@@ -198,7 +198,7 @@ public partial class TestCluster : IDisposable
     {
         try
         {
-            Directory.Delete(Folder, recursive: true);
+            FolderTree.Delete(Folder);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

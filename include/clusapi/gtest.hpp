@@ -15,6 +15,7 @@
 #include <atomic>
 #include <cctype>
 #include <chrono>
+#include <clusapi/remove_tree.hpp>
 #include <cstdio>
 #include <cstdlib>
 #include <deque>
@@ -307,11 +308,10 @@ class TestState {
       ::testing::Test::RecordProperty("warning" + std::to_string(i + 1), warnings_[i]);
     }
     const bool has_failed = ::testing::Test::HasFailure() || (options_.fail_on_warnings && !warnings_.empty());
-    std::error_code ignored;
     if (has_failed && !IsExplored())
       ReportFailure();
     else
-      std::filesystem::remove_all(folder_, ignored);
+      RemoveTree(folder_);
   }
 
  private:

@@ -190,7 +190,7 @@ Describe 'The fixture' {
         $cluster = New-VirtualClusterFixture -FailOnWarnings
         $null = Add-VirtualClusterFault -Function MoveClusterGroup
         { Remove-VirtualClusterFixture -ErrorAction Continue 6>$null } | Should -Throw '*never triggered*'
-        Remove-Item -Recurse -Force $cluster.Folder
+        [IO.Directory]::Delete($cluster.Folder, $true)
         $null = New-VirtualClusterFixture -FailOnWarnings
     }
 
@@ -206,7 +206,7 @@ Describe 'The fixture' {
         }
         $folder, $said = $failed.StandardOutput
         "$said" | Should -BeLike "*C1 was created*$folder"
-        Remove-Item -Recurse -Force $folder -ErrorAction Stop
+        [IO.Directory]::Delete($folder, $true)
         $passed.StandardOutput, $skipped.StandardOutput | Should -Not -Exist
     }
 

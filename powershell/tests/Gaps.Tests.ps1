@@ -7,7 +7,7 @@ Describe 'the last warning' -Skip:$IsWindows -Tag 'most of these gaps exist only
 
         # The text is a script of its own, because some rules read the whole script.
         function Get-Gap([string] $Script) {
-            Remove-Item "$($lab.Folder)/gaps" -Recurse -ErrorAction Ignore
+            if (Test-Path "$($lab.Folder)/gaps") { [IO.Directory]::Delete("$($lab.Folder)/gaps", $true) }
             Set-Content $TestDrive/script.ps1 $Script
             try { & $TestDrive/script.ps1 *>&1 | Out-Null } catch { }
             @(($lab.Request('warning list') | ConvertFrom-Json).advisories.text) -like 'The script*' -replace '^.*?(simulated|clusapi): (.*)\. (See|To) .*', '$2'

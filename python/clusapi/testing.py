@@ -28,6 +28,7 @@ from typing import Any, Dict, List, Mapping, Optional, Sequence, Union
 
 from . import HANDLE, HCLUSTER, ClusterError, Library, _installation, errors, load
 from ._messages import error_of, warnings_in
+from ._trees import remove_tree
 from ._turn import Turn
 
 Path = Union[str, "os.PathLike[str]"]
@@ -348,7 +349,7 @@ class Cluster:
 
     def _delete_folder(self) -> None:
         if self._is_temporary:
-            shutil.rmtree(self.folder, ignore_errors=True)
+            remove_tree(str(self.folder))
 
     def __enter__(self) -> Cluster:
         return self

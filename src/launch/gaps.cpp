@@ -4,6 +4,7 @@
 #include <fstream>
 
 #include "base/text.hpp"
+#include "clusapi/remove_tree.hpp"
 #include "config/caller.hpp"
 #include "launch/paths.hpp"
 
@@ -68,8 +69,7 @@ std::set<std::string> read_gaps(const std::string& state_dir, Gap kind) {
 }
 
 void clear_gaps(const std::string& state_dir) {
-  std::error_code ignored;
-  if (!state_dir.empty()) remove_all(path_from(state_dir) / "gaps", ignored);
+  if (!state_dir.empty()) clusapi::detail::RemoveTree(path_from(state_dir) / "gaps");
 }
 
 std::string describe_gaps(Gap kind, const std::set<std::string>& names) {

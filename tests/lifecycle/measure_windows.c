@@ -151,8 +151,9 @@ void remove_folder(const char *path) {
     do {
       if (strcmp(entry.cFileName, ".") == 0 || strcmp(entry.cFileName, "..") == 0) continue;
       snprintf(inside, sizeof inside, "%s\\%s", path, entry.cFileName);
-      if (entry.dwFileAttributes & FILE_ATTRIBUTE_DIRECTORY) remove_folder(inside);
-      else DeleteFileA(inside);
+      if (!(entry.dwFileAttributes & FILE_ATTRIBUTE_DIRECTORY)) DeleteFileA(inside);
+      else if (entry.dwFileAttributes & FILE_ATTRIBUTE_REPARSE_POINT) RemoveDirectoryA(inside);
+      else remove_folder(inside);
     } while (FindNextFileA(listing, &entry));
     FindClose(listing);
   }

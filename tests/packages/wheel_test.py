@@ -49,6 +49,18 @@ class Wheel(Pip):
         self.assertRegex(self.call(WINE, clusctl, "run", "--node", "A,B", "--", clusctl, "node", "list"), r"B +2 +Up")
         self.call(WINE, clusctl, "nonsense", status=64)
 
+    def test_cleanup_under_wine_spares_the_targets_of_links(self):
+        for name in "project", "with_folder", "with_file", "plain/sub":
+            (self.folder / name).mkdir(parents=True)
+        (self.folder / "project/main.c").touch()
+        (self.folder / "with_folder/link").symlink_to(self.folder / "project")
+        (self.folder / "with_file/link").symlink_to(self.folder / "project/main.c")
+        script = "import runpy, sys; list(map(runpy.run_path(sys.argv[1])['remove_tree'], sys.argv[2:]))"
+        self.call(WINE, windows_python(), "-c", script, windows_path(ROOT / "python/clusapi/_trees.py"),
+                  "with_folder", "with_file", "plain")
+        self.assertTrue((self.folder / "project/main.c").exists())
+        self.assertFalse((self.folder / "plain").exists())
+
     def test_is_refused_on_another_platform(self):
         said = self.call(*self.linux_environment(), *INSTALL, package("*win_amd64.whl"), status=1)
         self.assertIn("not a supported wheel", said)

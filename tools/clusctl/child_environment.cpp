@@ -1,5 +1,6 @@
 #include "child_environment.hpp"
 
+#include "clusapi/remove_tree.hpp"
 #include "config/caller.hpp"
 #include "environment.hpp"
 #include "messages.hpp"
@@ -45,8 +46,7 @@ ChildEnvironment::~ChildEnvironment() {
 }
 
 void ChildEnvironment::delete_links() const {
-  std::error_code ignored;
-  if (!link_folder_.empty()) std::filesystem::remove_all(system_path(link_folder_), ignored);
+  if (!link_folder_.empty()) clusapi::detail::RemoveTree(system_path(link_folder_));
 }
 
 }  // namespace clusctl

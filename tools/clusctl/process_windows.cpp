@@ -8,6 +8,7 @@
 #include <mutex>
 #include <thread>
 
+#include "clusapi/remove_tree.hpp"
 #include "failure.hpp"
 #include "launch_windows.hpp"
 #include "messages.hpp"
@@ -35,12 +36,8 @@ std::atomic<bool> is_interrupted{false};
 
 // What holds a file open may need a moment to end.
 void delete_folder(const std::filesystem::path& folder) {
-  std::error_code error;
-  for (int tries = 0; tries < 100; ++tries) {
-    std::filesystem::remove_all(folder, error);
-    if (!std::filesystem::exists(folder, error)) return;
+  for (int tries = 0; tries < 100 && !clusapi::detail::RemoveTree(folder); ++tries)
     std::this_thread::sleep_for(std::chrono::milliseconds(20));
-  }
 }
 
 // Explains why CreateProcessW failed, and returns the exit status for that.
@@ -62,14 +59,14 @@ void delete_left_over(const std::filesystem::path& temporary) {
   std::error_code error;
   for (const auto& entry : std::filesystem::directory_iterator(temporary, error)) {
     const std::wstring name = entry.path().filename().wstring();
-    const auto process =
-        name.starts_with(begin) ? static_cast<DWORD>(wcstoul(name.c_str() + begin.size(), nullptr, 10)) : 0;
+    const bool is_of_run = name.starts_with(begin) && name.find(L'-', begin.size()) != std::wstring::npos &&
+                           name.find_first_not_of(L"0123456789-", begin.size()) == std::wstring::npos;
+    const auto process = is_of_run ? static_cast<DWORD>(wcstoul(name.c_str() + begin.size(), nullptr, 10)) : 0;
     if (process == 0) continue;
     const HANDLE open = OpenProcess(SYNCHRONIZE, FALSE, process);
     const bool gone = open ? WaitForSingleObject(open, 0) == WAIT_OBJECT_0 : GetLastError() == ERROR_INVALID_PARAMETER;
     if (open) CloseHandle(open);
-    if (gone && !std::filesystem::exists(entry.path() / kKeptMark, error))
-      std::filesystem::remove_all(entry.path(), error);
+    if (gone && !std::filesystem::exists(entry.path() / kKeptMark, error)) clusapi::detail::RemoveTree(entry.path());
   }
 }
 

@@ -149,6 +149,10 @@ clusctl_tests(run_test.sh
     exec_passes_the_expanded_state_folder_on
     only_the_end_of_this_run_is_shown_of_a_log)
 
+if(CMAKE_CROSSCOMPILING)
+  clusctl_tests(run_test.sh CASES cleanup_spares_what_is_not_its_own)
+endif()
+
 clusctl_tests(states_test.sh
   CASES
     wait_says_what_is_not_yet_so

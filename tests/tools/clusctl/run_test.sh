@@ -147,6 +147,21 @@ keeps() {
   rm -rf "${TMPDIR:?}"/*
 }
 
+# Wine cannot create a junction, but reports a link to a folder as a reparse point.
+cleanup_spares_what_is_not_its_own() {
+  mkdir -p "$temp"/{project/src,tmp/clusctl-run-999996-1/sub,"tmp/clusctl-run-999996 notes"}
+  touch "$temp"/{project/src/main.c,file,tmp/clusctl-run-999996-1/sub/left}
+  ln -s "$temp/project" "$temp/tmp/clusctl-run-999996-1/link"
+  ln -s "$temp/file" "$temp/tmp/clusctl-run-999996-1/link-to-file"
+  ln -s "$temp/project" "$temp/tmp/clusctl-run-999996-2"
+  printf '%s\r\n' "@set TMP=$(program_path "$temp/tmp")" "@\"$own\" run -- \"$own\" --version" >"$temp/run.cmd"
+  run cmd.exe /c "$(program_path "$temp/run.cmd")"
+  expect_code 0
+  [[ ! -e $temp/tmp/clusctl-run-999996-1/sub ]] || fail "the folder of an earlier run was not deleted"
+  [[ -e $temp/project/src/main.c && -e $temp/file ]] || fail "a file behind a link was deleted"
+  [[ -e "$temp/tmp/clusctl-run-999996 notes" ]] || fail "a folder with a similar name was deleted"
+}
+
 folder_is_kept_as_asked() {
   begin
   keeps 0 --node A -- true

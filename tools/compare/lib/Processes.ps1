@@ -58,7 +58,10 @@ function Invoke-Simulated([string[]] $Options, [string[]] $CommandLine, [int] $S
 
 function Use-TemporaryFolder([scriptblock] $Action) {
     $temporary = [IO.Directory]::CreateDirectory((Join-Path ([IO.Path]::GetTempPath()) "clusapi-compare-$([guid]::NewGuid())")).FullName
-    try { & $Action $temporary } finally { Remove-Item -LiteralPath $temporary -Recurse -Force -ErrorAction Continue }
+    try { & $Action $temporary } finally {
+        # The Remove-Item of Windows PowerShell 5.1 can follow links.
+        try { [IO.Directory]::Delete($temporary, $true) } catch { Write-Warning "Cannot delete ${temporary}: $_" }
+    }
 }
 
 # Returns the type and number of an error. Its message can contain names.

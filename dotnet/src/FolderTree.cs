@@ -1,0 +1,49 @@
+using System;
+using System.IO;
+using System.Linq;
+using System.Runtime.InteropServices;
+using System.Text;
+using Microsoft.Win32.SafeHandles;
+
+namespace Clusapi.Testing;
+
+/// <summary>Deletes a folder without following links.</summary>
+internal static class FolderTree
+{
+    /// <summary>Throws as Directory.Delete does. Under Wine, a folder that contains a link of Linux stays.</summary>
+    internal static void Delete(string folder)
+    {
+        var isWine = RuntimeInformation.IsOSPlatform(OSPlatform.Windows)
+            && GetProcAddress(GetModuleHandleW("ntdll.dll"), "wine_get_version") != IntPtr.Zero;
+        if (!isWine || !HasLinkOfLinux(Path.GetFullPath(folder))) Directory.Delete(folder, recursive: true);
+    }
+
+    // Wine hides a symbolic link of Linux from .NET, and deletes the link's target in its place.
+    private static bool HasLinkOfLinux(string path)
+    {
+        var expected = Path.Combine(FinalPath(Path.GetDirectoryName(path)!), Path.GetFileName(path));
+        return !FinalPath(path).Equals(expected, StringComparison.OrdinalIgnoreCase)
+            || (Directory.Exists(path) && Directory.EnumerateFileSystemEntries(path).Any(HasLinkOfLinux));
+    }
+
+    private static string FinalPath(string path)
+    {
+        const int BackupSemantics = 0x0200_0000;
+        using var file = CreateFileW(path, 0, FileShare.ReadWrite | FileShare.Delete, IntPtr.Zero, FileMode.Open, BackupSemantics, IntPtr.Zero);
+        var name = new StringBuilder(short.MaxValue);
+        if (file.IsInvalid || GetFinalPathNameByHandleW(file, name, name.Capacity, 0) == 0) throw new IOException($"Cannot open {path}.");
+        return name.ToString();
+    }
+
+    [DllImport("kernel32", CharSet = CharSet.Unicode)]
+    private static extern IntPtr GetModuleHandleW(string name);
+
+    [DllImport("kernel32", CharSet = CharSet.Ansi)]
+    private static extern IntPtr GetProcAddress(IntPtr module, string name);
+
+    [DllImport("kernel32", CharSet = CharSet.Unicode)]
+    private static extern SafeFileHandle CreateFileW(string path, int access, FileShare share, IntPtr security, FileMode mode, int flags, IntPtr template);
+
+    [DllImport("kernel32", CharSet = CharSet.Unicode)]
+    private static extern int GetFinalPathNameByHandleW(SafeFileHandle file, StringBuilder name, int capacity, int flags);
+}

@@ -1,0 +1,23 @@
+"""Deletes a folder without following links."""
+import os
+import shutil
+import sys
+
+
+def _has_link_of_linux(path: str) -> bool:
+    """Wine hides a symbolic link of Linux from shutil, and deletes the link's target in its place."""
+    if sys.platform != "win32" or os.lstat(path).st_reparse_tag:
+        return False
+    folder, name = os.path.split(os.path.abspath(path))
+    if os.path.normcase(os.path.realpath(path)) != os.path.normcase(os.path.join(os.path.realpath(folder), name)):
+        return True
+    return os.path.isdir(path) and any(_has_link_of_linux(os.path.join(path, each)) for each in os.listdir(path))
+
+
+def remove_tree(folder: str) -> None:
+    """Deletes as much as possible. Under Wine, a folder that contains a link of Linux stays."""
+    try:
+        if not _has_link_of_linux(folder):
+            shutil.rmtree(folder, ignore_errors=True)
+    except OSError:  # the folder is missing, or cannot be checked
+        pass
