@@ -14,13 +14,16 @@ constexpr DWORD kPause_ms = 10;
 
 bool FileRetry::pause(const std::wstring& path) noexcept {
   const DWORD error = GetLastError();
-  const bool retries = !has_timed_out() && is_transient(error, path);
-  if (retries) {
-    ++pauses_;
-    Sleep(kPause_ms);
-  }
+  const bool retries = is_transient(error, path) && pause();
   SetLastError(error);
   return retries;
+}
+
+bool FileRetry::pause() noexcept {
+  if (has_timed_out()) return false;
+  ++pauses_;
+  Sleep(kPause_ms);
+  return true;
 }
 
 bool FileRetry::has_timed_out() const noexcept { return pauses_ == kMaxPauses; }

@@ -13,6 +13,9 @@ class FileRetry {
   // Reads and preserves the last error.
   bool pause(const std::wstring& path) noexcept;
 
+  // Pauses after a failure that the caller knows to be transient. Returns false if waiting has taken two seconds.
+  bool pause() noexcept;
+
   bool has_timed_out() const noexcept;
 
  private:

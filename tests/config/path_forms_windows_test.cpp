@@ -7,6 +7,7 @@
 #include <clusapi/gtest.hpp>
 
 #include <functional>
+#include <thread>
 
 #include "../files.hpp"
 #include "base/full_path.hpp"
@@ -109,8 +110,7 @@ class PathForms : public testing::Test {
 
   void TearDown() override {
     fs::current_path(first_folder_);
-    std::error_code ignored;
-    if (!server_.empty()) fs::remove_all(server_, ignored);
+    if (!server_.empty()) clusapi::detail::RemoveTree(server_);
   }
 
   void work_in(const std::string& folder) {
@@ -300,7 +300,7 @@ TEST_F(PathForms, clusters_that_a_release_has_stored_on_the_drive_instead_of_the
   fs::create_directory(former);
   create_by_win32(test::utf8(former / "cluster.db"), "");
   EXPECT_EQ(loaded(of_variable).state_dir, share + R"(\state)");
-  fs::remove_all(former.parent_path().parent_path());
+  clusapi::detail::RemoveTree(former.parent_path().parent_path());
 }
 
 struct Fixture : clusapi::ClusterTest {
@@ -319,6 +319,43 @@ TEST_F(PathForms, temporary_folder_of_the_fixture) {
   EXPECT_TRUE(fs::exists(on_share / "cluster.db"));
   fixture.TearDown();
   EXPECT_FALSE(fs::exists(on_share));
+}
+
+// A leaked read lock would keep every checkpoint from restarting the log.
+TEST_F(PathForms, write_ahead_log_on_a_share_is_reused_after_two_threads_have_used_it) {
+  put_variable("CLUSAPI_STATE_DIR", path_of(R"(\\{server}\c$\state)"));
+  PCWSTR node = L"N1";
+  CREATE_CLUSTER_CONFIG config{};
+  config.dwVersion = CLUSAPI_VERSION;
+  config.lpszClusterName = L"C1";
+  config.cNodes = 1;
+  config.ppszNodeNames = &node;
+  const HCLUSTER cluster = CreateCluster(&config, nullptr, nullptr);
+  ASSERT_TRUE(cluster);
+  const auto change = [cluster] {
+    for (int i = 0; i < 400; ++i) {
+      const HGROUP group = CreateClusterGroup(cluster, L"G");
+      EXPECT_EQ(DeleteClusterGroup(group), DWORD{ERROR_SUCCESS});
+      CloseClusterGroup(group);
+    }
+  };
+  const HCHANGE port =
+      CreateClusterNotifyPort(static_cast<HCHANGE>(INVALID_HANDLE_VALUE), cluster, CLUSTER_CHANGE_GROUP_ADDED, 0);
+  std::thread reader([port] {
+    DWORD_PTR key = 0;
+    DWORD filter = 0, cch = 0;
+    WCHAR name[100];
+    while (GetClusterNotify(port, &key, &filter, name, &(cch = 100), INFINITE) == ERROR_SUCCESS) {
+    }
+  });
+  change();
+  CloseClusterNotifyPort(port);
+  reader.join();
+  const fs::path log = server_ / "c$" / "state" / "cluster.db-wal";
+  const auto before = fs::file_size(log);
+  change();
+  EXPECT_LT(fs::file_size(log), before + (5U << 20));
+  CloseCluster(cluster);
 }
 
 // Wine cannot open these, so only the names are compared.

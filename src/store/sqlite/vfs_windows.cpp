@@ -1,9 +1,11 @@
 #include "store/sqlite/vfs.hpp"
 
 #include <cstdio>
+#include <mutex>
 #include <new>
 
 #include "base/file_retry_windows.hpp"
+#include "base/sync.hpp"
 #include "store/sqlite/checkpoint_guard.hpp"
 #include "store/sqlite/windows_path.hpp"
 
@@ -18,6 +20,7 @@ struct OurVfs : sqlite3_vfs {
   int extension_offset;  // bytes
 };
 OurVfs g_vfs;
+Mutex g_index_locks_mutex;
 
 // Lies behind SQLite's object for a database.
 struct Extension {
@@ -51,11 +54,25 @@ int while_writable(const char* path, const char* suffix, DWORD disposition, cons
   return code;
 }
 
+// The first connection truncates the index, which Windows refuses while any view of the file exists (SetEndOfFile,
+// Remarks). The view of a program that is ending outlives its locks.
 int map_index(sqlite3_file* database, int region, int size, int extend, void volatile** memory) {
   const ProcessIdentity identity;
   const Extension& extension = *extension_of(database);
-  const auto map = [&] { return extension.real->xShmMap(database, region, size, extend, memory); };
+  const auto map = [&] {
+    for (FileRetry retry;;) {
+      const int code = extension.real->xShmMap(database, region, size, extend, memory);
+      if (code != SQLITE_IOERR_TRUNCATE || !retry.pause()) return code;
+    }
+  };
   return region == 0 ? while_writable(extension.path, "-shm", OPEN_ALWAYS, map) : map();
+}
+
+// On a share, the connections of a process lock the index through one handle. SQLite 3.53.4 checks their locks under
+// its mutex, but takes and records them outside it, so two threads can leak or lose a lock. No call here waits.
+int lock_index(sqlite3_file* database, int offset, int count, int flags) {
+  const std::lock_guard lock(g_index_locks_mutex);
+  return extension_of(database)->real->xShmLock(database, offset, count, flags);
 }
 
 int unmap_index(sqlite3_file* database, int remove) {
@@ -66,6 +83,7 @@ int unmap_index(sqlite3_file* database, int remove) {
 void extend_database(sqlite3_file* database, const char* path) {
   auto* const extension = new (extension_of(database)) Extension{database->pMethods, path, {}, *database->pMethods};
   extension->methods.xShmMap = &map_index;
+  extension->methods.xShmLock = &lock_index;
   extension->methods.xShmUnmap = &unmap_index;
   database->pMethods = &extension->methods;
   extension->guard.stand_before(*database);

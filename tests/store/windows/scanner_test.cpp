@@ -23,7 +23,20 @@ class Scanner : public AccessTest {
     deleted_ = path;
   }
 
+  // The view of a program that is ending outlives its handles and locks.
+  void map(const std::filesystem::path& path) {
+    const HANDLE file = CreateFileW(path.c_str(), GENERIC_READ | GENERIC_WRITE, FILE_SHARE_READ | FILE_SHARE_WRITE,
+                                    nullptr, OPEN_ALWAYS, 0, nullptr);
+    const HANDLE mapping = CreateFileMappingW(file, nullptr, PAGE_READWRITE, 0, 32 << 10, nullptr);
+    view_ = MapViewOfFile(mapping, FILE_MAP_WRITE, 0, 0, 0);
+    CloseHandle(mapping);
+    CloseHandle(file);
+    ASSERT_NE(view_, nullptr);
+    pauses_ = 0;
+  }
+
   void release() {
+    if (view_ != nullptr) UnmapViewOfFile(std::exchange(view_, nullptr));
     if (is_scanning()) CloseHandle(std::exchange(scanned_, INVALID_HANDLE_VALUE));
     if (!deleted_.empty()) DeleteFileW(std::exchange(deleted_, {}).c_str());
   }
@@ -44,6 +57,7 @@ class Scanner : public AccessTest {
   }
 
   HANDLE scanned_ = INVALID_HANDLE_VALUE;
+  void* view_ = nullptr;
   std::filesystem::path deleted_;
   CLUS_HOOK(Sleep, [this](DWORD) {
     if (++pauses_ == 3 && !is_stuck_) release();
@@ -85,6 +99,17 @@ TEST_P(DeletedFile, is_waited_for_until_its_name_is_free) {
   scan_deleted(path_of(GetParam()));
   expect_working_library("BETA");
   EXPECT_FALSE(is_scanning());
+}
+
+TEST_F(Scanner, that_has_mapped_the_index_is_waited_for_but_not_for_ever) {
+  expect_working_library("ALPHA");
+  is_stuck_ = true;
+  map(state_ / "cluster.db-shm");
+  EXPECT_FALSE(open("ALPHA"));
+  is_stuck_ = false;
+  pauses_ = 0;
+  expect_working_library("BETA");
+  EXPECT_GE(pauses_, 3);
 }
 
 TEST_F(Scanner, that_keeps_a_deleted_owner_file_fails_no_call) {
