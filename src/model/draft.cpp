@@ -49,11 +49,14 @@ struct Draft::Difference {
 };
 
 Result<Draft> Draft::begin(store::Store& folder, store::Owners& owners, store::Store& memory) {
+  folder.detect_replacement();
+  const store::Generation generation = folder.generation();
   auto all = folder.range(whole_store());
   if (!all) return all.error();
   if (std::ranges::any_of(all->kvs, [&](const store::Kv& row) { return needs_the_folder(owners, row); }))
     return cause::keep(Error::InvalidState, "Other programs or faults take part in the changes of this state folder.");
   Draft draft;
+  draft.generation_ = generation;
   draft.copied_ = all->revision;
   for (const store::Kv& row : all->kvs) draft.revisions_.emplace_hint(draft.revisions_.end(), row.key, row.mod_rev);
   const Status written = write_rows(memory, std::move(all->kvs), {});
@@ -108,6 +111,7 @@ Status Draft::publish(store::Store& memory, Context folder, store::Owners& owner
   if (!hold) return hold.error();
   const auto reserved = reserve_for_draft(folder, attempt, found->name, revision_of(std::string(keys::kSeq)));
   if (!reserved) return reserved.error();
+  found->last.generation = generation_;
   found->last.guards.push_back({.key = std::string(keys::kSeq), .number = *reserved});
   const std::string addresses(keys::kAddresses);  // these two can change without that scope
   found->last.guards.push_back(

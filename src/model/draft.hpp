@@ -31,8 +31,9 @@ class Draft {
   store::Revision revision_of(const std::string& key) const;  // in the folder; 0: the row was missing
 
   std::map<std::string, store::Revision> revisions_;
-  store::Revision copied_ = 0;  // of the folder
-  store::Revision filled_ = 0;  // of the memory
+  store::Generation generation_ = 0;  // of the folder
+  store::Revision copied_ = 0;        // of the folder
+  store::Revision filled_ = 0;        // of the memory
 };
 
 }  // namespace clus::model

@@ -41,6 +41,7 @@ struct Transaction::Moved {};
 
 // What has been read at this revision is true together with all that was read before, once it is rewound.
 Status Transaction::stay(store::Revision revision) {
+  if (context_.store.generation() != generation_) throw Moved{};
   if (revision == as_of_ || session_) return {};
   auto same = confirm();
   if (same && *same == Outcome::Moved && purpose_ == Purpose::Read) {
@@ -280,6 +281,8 @@ void Transaction::erase_ahead(const std::string& key) {
 }
 
 Status Transaction::open(const Foreseen& foreseen) {
+  if (purpose_ == Purpose::Change) context_.store.detect_replacement();
+  generation_ = context_.store.generation();
   store::Txn reads;
   for (const auto& scope : scopes_) reads.then.push_back(store::Range{scope, "", 1});
   for (const auto& key : foreseen.keys) reads.then.push_back(store::Range{key, "", 1});
@@ -328,6 +331,7 @@ Result<Transaction::Outcome> Transaction::submit(std::vector<store::Op> ops, boo
   const std::string signature = make_signature(context_.random);
   store::Txn txn;
   txn.durable = is_last && durable_;   // what comes last makes all durable
+  txn.generation = generation_;
   for (const auto& seq : seqs_)
     txn.guards.push_back({seq.key, "", store::Guard::Target::ModRev, store::Guard::Cmp::Eq, seq.mod_rev, ""});
   for (const auto& [key, mod_rev] : relied_on_) txn.guards.push_back({.key = key, .number = mod_rev});

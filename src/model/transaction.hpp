@@ -5,7 +5,7 @@
 // clusters there are goes by the global one. A body whose seq has moved meanwhile is run again, as soon as it reads on, so
 // that it never sees two states at once; it must do nothing but read and write through the transaction. The value of seq is
 // the signature of the one who wrote it last: after an answer that was lost, the transaction looks for its own in the
-// store's history before anything is repeated.
+// store's history before anything is repeated. A body is also run again if the store begins another generation.
 //
 // A body that only reads is not run again when its seq moves: it goes on at its revision, see store::ReadSession.
 #include <array>
@@ -197,6 +197,7 @@ class Transaction {
   std::vector<std::string> scopes_;
   std::vector<Seq> seqs_;
   std::map<std::string, store::Revision> relied_on_;
+  store::Generation generation_ = 0;                           // of all that has been read
   store::Revision as_of_ = 0;                                  // by which the scopes are known
   std::optional<store::ReadSession> session_;                  // of a reader whose scopes have moved; at as_of_
   std::array<std::byte, 4096> first_bytes_;

@@ -58,6 +58,7 @@ Follower::Follower(Source source, const Start& start)
       widest_(start.interest) {}
 
 Result<Follower::Start> Follower::start_now(const Source& source, Interest interest) {
+  source.store.detect_replacement();
   if (auto joined = join(source, interest)) return *std::move(joined);
   const auto loaded = source.translators->load(source.store, source.cluster_id, interest, 0);
   if (!loaded) return loaded.error();
@@ -74,7 +75,7 @@ std::optional<Follower::Start> Follower::join(const Source& source, Interest int
   if (!start.translator) return std::nullopt;
   start.translator->widen(interest);
   const auto root = read_root(source);
-  if (!root || root->revision < start.position) return std::nullopt;  // the state has been replaced by an older one
+  if (!root || root->revision < start.position) return std::nullopt;  // the store has gone back
   const auto batches = batches_after(source, start.position);
   if (!batches) return std::nullopt;
   for (const store::Batch& batch : *batches) {
@@ -112,7 +113,7 @@ Status Follower::watch_from(store::Revision revision) {
 // ---- following ------------------------------------------------------------------------------------------------------
 
 Result<Step> Follower::next(std::int64_t timeout_ms) {
-  if (unfinished_) return begin_again();
+  if (unfinished_ || is_replaced()) return begin_again();
   const auto batch = watch_->next(timeout_ms);  // only this thread puts another in its place
   if (!batch && batch.error() == Error::InvalidData) return begin_again();
   if (!batch) return batch.error();
@@ -145,7 +146,7 @@ void Follower::take_starts_before(store::Revision revision) {
   for (; !starts_.empty() && starts_.front().since < revision; starts_.pop_front()) {
     Start& start = starts_.front();
     interest_ = start.interest;
-    if (position_ > start.since) continue;
+    if (position_ > start.since || start.translator->generation() != translator_->generation()) continue;
     translator_ = std::move(start.translator);
     position_ = start.position;
   }
@@ -154,6 +155,7 @@ void Follower::take_starts_before(store::Revision revision) {
 // Returns null if the store cannot tell how the cluster was before the batch.
 std::shared_ptr<const Step> Follower::step_of(const store::Batch& batch) {
   for (const auto& each : source_.translators->find(source_.store, source_.cluster_id, interest_.detail())) {
+    if (each->generation() != translator_->generation()) return nullptr;
     const bool is_shared = each.use_count() > (each == translator_ ? 2 : 1);
     if (auto step = each->step_of(batch, position_, interest_, is_shared)) {
       translator_ = each;
@@ -161,7 +163,7 @@ std::shared_ptr<const Step> Follower::step_of(const store::Batch& batch) {
     }
   }
   auto own = source_.translators->load(source_.store, source_.cluster_id, interest_, batch.revision - 1);
-  if (!own) return nullptr;
+  if (!own || is_replaced()) return nullptr;
   translator_ = *std::move(own);
   return translator_->step_of(batch, position_, interest_, false);
 }
@@ -173,14 +175,20 @@ Result<Step> Follower::begin_again() {
     interest_ = widest_;
     starts_.clear();
   }
+  const store::Generation generation = source_.store.generation();
   const auto start = start_now(source_, interest_);
   if (!start && start.error() != Error::RpcServerUnavailable) return start.error();
   if (!start) {
     const auto now = read_root(source_);
     if (!now) return now.error();
-    return Step{.revision = now->revision, .events = {translator_->event_of_end()}, .destroyed = true};
+    if (source_.store.generation() != generation) return begin_again();  // the folder was missing for a moment
+    return Step{.revision = now->revision,
+                .events = {translator_->event_of_end()},
+                .destroyed = true,
+                .is_replaced = is_replaced()};
   }
   Step step{.revision = start->since, .events = {start->translator->event_of_loss()}, .lost = true};
+  step.is_replaced = start->translator->generation() != translator_->generation();
   if (const Status watching = watch_from(step.revision + 1); !watching) return watching.error();
   translator_ = start->translator;
   position_ = start->position;

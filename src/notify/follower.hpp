@@ -32,8 +32,8 @@ class Follower {
   // RpcServerUnavailable: there is no such cluster.
   static Result<std::unique_ptr<Follower>> begin(Source source, Interest interest);
 
-  // One batch, as Watch::next() waits for it. When the store has forgotten what comes next, or a step could not be finished
-  // for want of memory, all is read anew and the step says that events were lost.
+  // One batch, as Watch::next() waits for it. When the store has forgotten what comes next, its state was replaced,
+  // or a step could not be finished for want of memory, all is read anew and the step says that events were lost.
   Result<Step> next(std::int64_t timeout_ms);
   void lose_step() { unfinished_ = true; }  // which next() has returned
 
@@ -66,6 +66,7 @@ class Follower {
   void take_starts_before(store::Revision revision);
   std::shared_ptr<const Step> step_of(const store::Batch& batch);
   Result<Step> begin_again();
+  bool is_replaced() const { return translator_->generation() != source_.store.generation(); }
   void follow_connection(const store::Batch& batch, Step& step);
 
   const Source source_;

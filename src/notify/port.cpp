@@ -129,7 +129,7 @@ void Port::let_go() {
 // ---- following ----------------------------------------------------------------------------------------------------
 
 void Port::changed() {
-  waitable_.set(!closed_ && (!queue_.empty() || destroyed_ || refused_));
+  waitable_.set(!closed_ && (!queue_.empty() || destroyed_ || refused_ || lacks_state_));
   moved_.notify_all();
 }
 
@@ -193,6 +193,7 @@ Status Port::turn(std::unique_lock<Mutex>& lock, const Deadline& deadline) {
   auto found = step(lock, 0);
   if (!found && found.error() == Error::WaitTimeout) {
     looked_at_ = std::max(looked_at_, count);
+    lacks_state_ = false;
     for (std::size_t i = 0; i < closings; ++i) let_go();
     changed();
     if (closed_ || !queue_.empty() || deadline.passed()) return {};
@@ -215,6 +216,8 @@ std::int64_t Port::settle(std::unique_lock<Mutex>& lock, std::int64_t at_most_ms
 }
 
 Status Port::digest(Result<Step> step) {
+  const bool lacks_state = step.error() == Error::RpcServerUnavailable;
+  if (std::exchange(lacks_state_, lacks_state) != lacks_state) changed();
   if (!step) {
     const bool told = step.error() == Error::WaitTimeout || step.error() == Error::Aborted;   // closed_ says the latter
     return told ? Error::None : step.error();
@@ -233,7 +236,8 @@ Status Port::digest(Result<Step> step) {
 }
 
 void Port::deliver(Step step) {
-  while (!closings_.empty() && closings_.front().at < step.revision) let_go();
+  if (step.is_replaced) registrations_.forget_revisions();
+  while (!closings_.empty() && (step.is_replaced || closings_.front().at < step.revision)) let_go();
   for (const Event& event : step.missed) registrations_.remove_ended_by(event, step.revision);
   step_ = std::move(step);
   delivered_ = 0;

@@ -105,6 +105,7 @@ class Port : public std::enable_shared_from_this<Port> {
   std::uint64_t looked_at_ = 0;          // nothing has happened up to this count of the store's changes
   bool destroyed_ = false, closed_ = false;
   bool refused_ = false;                 // its connection is, after the last step
+  bool lacks_state_ = false;             // the last step has failed, because the state was deleted
   Waitable waitable_;
   GuestThread thread_;
 };

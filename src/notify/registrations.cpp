@@ -41,6 +41,10 @@ void Registrations::remove(Entry entry) {
   all_.erase(entry);
 }
 
+bool Registrations::precedes(const All::value_type& entry, store::Revision revision) const {
+  return entry.first.since < revision || entry.second <= replaced_at_;
+}
+
 void Registrations::remove_of(const void* handle) {
   auto next = by_handle_.lower_bound({address_of(handle), 0});
   while (next != by_handle_.end() && next->first.first == address_of(handle)) remove((next++)->second);
@@ -50,7 +54,7 @@ void Registrations::remove_ended_by(const Event& event, store::Revision revision
   if (event.change != change::kNodeDeleted) return;
   for (auto next = all_.cbegin(); next != all_.cend();) {
     const auto entry = next++;
-    if (entry->first.since < revision && ends_with(entry->first, event)) remove(entry);
+    if (precedes(*entry, revision) && ends_with(entry->first, event)) remove(entry);
   }
 }
 
@@ -62,7 +66,7 @@ std::vector<std::uintptr_t> Registrations::keys_for(Version version, const Event
   const auto gather = [&](std::string_view text) {
     for (auto each = index.lower_bound({text, 0}); each != index.end() && each->first.first == text; ++each) {
       const auto& [kept, number] = *each->second;
-      if (kept.since < revision && wants(version, kept, event)) found.emplace_back(number, kept.notify_key);
+      if (precedes(*each->second, revision) && wants(version, kept, event)) found.emplace_back(number, kept.notify_key);
     }
   };
   const std::string_view subject = of_registry ? event.key : event.subject;
@@ -81,7 +85,7 @@ std::vector<std::uintptr_t> Registrations::keys_for(Version version, const Event
 const Registration* Registrations::first_before(store::Revision revision) const {
   const All::value_type* first = nullptr;
   for (const auto& each : all_)
-    if (each.first.since < revision && (first == nullptr || each.second < first->second)) first = &each;
+    if (precedes(each, revision) && (first == nullptr || each.second < first->second)) first = &each;
   return first != nullptr ? &first->first : nullptr;
 }
 

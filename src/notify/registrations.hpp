@@ -25,6 +25,9 @@ class Registrations {
   bool has(const Registration& registration) const { return all_.contains(registration); }
   void add(Registration registration);  // does nothing if it has the same already
 
+  // The state was replaced: all present registrations precede every revision of the new one.
+  void forget_revisions() { replaced_at_ = added_; }
+
   void remove_of(const void* handle);
   void remove_ended_by(const Event& event, store::Revision revision);
 
@@ -41,11 +44,13 @@ class Registrations {
   using Index = std::map<std::pair<Key, std::uint64_t>, Entry>;
 
   void remove(Entry entry);
+  bool precedes(const All::value_type& entry, store::Revision revision) const;
 
   All all_;
   Index<std::string_view> by_object_, by_key_;  // the texts are those in all_
   Index<std::uintptr_t> by_handle_;
   std::uint64_t added_ = 0;
+  std::uint64_t replaced_at_ = 0;  // added_ when the state was last replaced
 };
 
 }  // namespace clus::notify

@@ -13,17 +13,18 @@ constexpr std::size_t kMostKeptEvents = 8'192, kMostKeptSteps = kMostKeptEvents;
 
 }  // namespace
 
-Translator::Translator(store::Store& store, Mirror mirror)
+Translator::Translator(store::Store& store, store::Generation generation, Mirror mirror)
     : store_(&store),
       cluster_id_(mirror.cluster_id()),
       detail_(mirror.picture().detail()),
+      generation_(generation),
       beginning_(mirror.picture().revision()),
       mirror_(std::move(mirror)),
       paths_(store, cluster_id_),
       position_(beginning_) {}
 
 bool Translator::is_of(const store::Store& store, const std::string& cluster_id, Detail detail) const {
-  return &store == store_ && detail == detail_ && cluster_id == cluster_id_;
+  return &store == store_ && store.generation() == generation_ && detail == detail_ && cluster_id == cluster_id_;
 }
 
 std::optional<store::Revision> Translator::position() {
@@ -99,9 +100,10 @@ Event Translator::event_of_loss() {
 
 Result<std::shared_ptr<Translator>> Translators::load(store::Store& store, const std::string& cluster_id,
                                                       Interest interest, store::Revision at) {
+  const store::Generation generation = store.generation();
   auto mirror = Mirror::load(store, cluster_id, interest.detail(), at);
   if (!mirror) return mirror.error();
-  auto translator = std::make_shared<Translator>(store, *std::move(mirror));
+  auto translator = std::make_shared<Translator>(store, generation, *std::move(mirror));
   translator->widen(interest);
   const std::lock_guard lock(mutex_);
   std::erase_if(all_, [](const auto& each) { return each.expired(); });

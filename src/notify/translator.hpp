@@ -21,17 +21,19 @@ struct Step {
   std::vector<Event> events;     // may be none
   bool destroyed = false;        // the last step
   bool lost = false;             // events are missing in front of it, which its only one says
+  bool is_replaced = false;      // the first step in another generation of the store, whose revisions may be lower
   std::vector<Event> missed{};   // have happened while the connection of the port was refused
 };
 
 // For any number of threads.
 class Translator {
  public:
-  Translator(store::Store& store, Mirror mirror);
+  Translator(store::Store& store, store::Generation generation, Mirror mirror);
 
   bool is_of(const store::Store& store, const std::string& cluster_id, Detail detail) const;
 
   store::Revision beginning() const { return beginning_; }  // at which it was loaded
+  store::Generation generation() const { return generation_; }
 
   // Returns the revision up to which it knows the cluster. Nothing: it translates no further batch.
   std::optional<store::Revision> position();
@@ -59,6 +61,7 @@ class Translator {
   const store::Store* const store_;
   const std::string cluster_id_;
   const Detail detail_;
+  const store::Generation generation_;
   const store::Revision beginning_;
   std::atomic<bool> with_registry_{false}, with_derived_{false};
 
@@ -79,7 +82,7 @@ class Translators {
   Result<std::shared_ptr<Translator>> load(store::Store& store, const std::string& cluster_id, Interest interest,
                                            store::Revision at);
 
-  // Returns those that somebody holds, the oldest first.
+  // Returns the translators of the store's current generation that somebody holds, the oldest first.
   std::vector<std::shared_ptr<Translator>> find(const store::Store& store, const std::string& cluster_id,
                                                 Detail detail);
 

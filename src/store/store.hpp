@@ -26,6 +26,7 @@ namespace clus::store {
 
 using Bytes = std::string;
 using Revision = std::int64_t;
+using Generation = std::uint64_t;   // see Store::generation()
 
 inline constexpr std::size_t kMaxOps = 16'384;              // guards + then, or guards + otherwise, in one transaction
 inline constexpr std::size_t kMaxTxnBytes = 8u << 20;       // keys and values of one transaction
@@ -83,6 +84,7 @@ struct Txn {
   std::vector<Op> then{}, otherwise{};
   bool durable = true;              // false: a power failure may undo it, but not alone: with all that came after it. What
                                     // follows and is durable makes it so, and the end of a process undoes nothing
+  Generation generation = 0;        // not 0: the guards of a change fail in any other generation of the store
 };
 struct TxnResult {
   bool succeeded = false;
@@ -106,7 +108,7 @@ class Watch {
  public:
   virtual ~Watch() = default;
   // The next batch. WaitTimeout: none came in time (0: looks once). InvalidData: from_rev or the position is compacted,
-  // read again and watch anew. Aborted: cancelled.
+  // or the store is in another generation; read again and watch anew. Aborted: cancelled.
   virtual Result<Batch> next(std::int64_t timeout_ms) = 0;
   virtual void interrupt() = 0;     // from any thread; next() that waits, or else the next that would, finds none at once
   virtual void cancel() = 0;        // from any thread; a waiting next() returns Aborted
@@ -139,6 +141,13 @@ class Store {
   // A number that has moved since an earlier look when anything acknowledged in between has changed the store; equal
   // numbers mean that nothing has. Neither takes a lock nor makes a system call where the implementation can.
   virtual std::uint64_t change_count() const noexcept = 0;
+
+  // Returns a number that grows, together with change_count(), when the store finds its state replaced or deleted.
+  // Revisions of different generations cannot be compared. 0: the state of this store cannot be replaced.
+  virtual Generation generation() const noexcept { return 0; }
+
+  // Checks now whether the state was replaced or deleted. Otherwise, cached reads can take a second to find that out.
+  virtual void detect_replacement() noexcept {}
 
   // Returns whether reads and watches go to a copy, which may miss what other machines have changed a moment ago. They never go
   // backwards, and they have what the transactions of this store have changed or were refused for.

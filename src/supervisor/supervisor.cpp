@@ -116,6 +116,7 @@ class Supervisor::Loop {
   void read_all() {
     dispatcher_.set_watch(nullptr);
     store::Store& store = dispatcher_.context.store;
+    const store::Generation generation = store.generation();
     const auto rows = store.range(store::below(std::string(model::keys::kClusters)));
     if (!rows) return;
     PastStore past(store, rows->revision);
@@ -129,7 +130,8 @@ class Supervisor::Loop {
       for (const store::Kv& call : calls->kvs) take_call(id, call);
     }
     const store::Bytes all(1, '\0');
-    if (auto watch = store.watch(all, all, rows->revision + 1)) dispatcher_.set_watch(*std::move(watch));
+    auto watch = store.watch(all, all, rows->revision + 1);
+    if (watch && store.generation() == generation) dispatcher_.set_watch(*std::move(watch));
   }
 
   // A cluster that is damaged does not hold up the others.

@@ -58,8 +58,8 @@ add_executable(lifecycle_guest guest.cpp)
 target_link_libraries(lifecycle_guest PRIVATE clusapi lifecycle_measure clus_options)
 
 set(sources ../child.cpp processes_test.cpp touched_files_test.cpp)
-if(NOT WIN32)  # fork() and SIGSTOP
-  list(APPEND sources fork_test.cpp snapshot_test.cpp)
+if(NOT WIN32)  # fork(), SIGSTOP, and a folder that is renamed while it is open
+  list(APPEND sources fork_test.cpp restore_test.cpp snapshot_test.cpp)
 endif()
 clus_test(lifecycle_tests SOURCES ${sources} USES clusapi lifecycle_measure deps::sqlite)
 clus_test(kill_tests SOURCES ../child.cpp kill_test.cpp USES clusapi lifecycle_measure)

@@ -197,6 +197,22 @@ TEST_P(DamagedDatabase, says_so_at_opening_or_at_the_first_look_and_works_again_
   EXPECT_EQ(put(*opened.store, "a", ""), 62);
 }
 
+TEST_F(StateFiles, that_a_killed_program_has_left_are_checked_for_damage_and_left_untouched) {
+  put(*open().store, "needle", "1");
+  const fs::path left = folder_ / "left";
+  ASSERT_TRUE(make_state_folder(clus::test::utf8(left)));
+  {
+    const Opened opened = open();
+    ASSERT_TRUE(opened.store->compact(2));   // writes to the log, and leaves the page of the rows alone
+    for (const char* file : {"cluster.db", "cluster.db-wal"}) folder_.write(std::string("left/") + file, bytes_of(state_ / file));
+  }
+  ASSERT_GT(fs::file_size(left / "cluster.db-wal"), 0u);
+  overwrite(left / "cluster.db", static_cast<std::streamoff>(bytes_of(left / "cluster.db").find("needle")), "noodle");
+  const std::string damaged = bytes_of(left / "cluster.db");
+  for (int i = 0; i < 2; ++i) EXPECT_EQ(open_sqlite(clus::test::utf8(left)).error(), Error::DatabaseCorrupt);
+  EXPECT_TRUE(bytes_of(left / "cluster.db") == damaged);
+}
+
 TEST_F(StateFiles, begin_anew_when_the_database_was_deleted_whatever_is_left_of_it) {
   std::string log;
   {
@@ -279,6 +295,53 @@ TEST_F(StateFiles, that_are_deleted_are_missed_by_a_writer_at_once_and_by_a_read
   EXPECT_EQ(writing.store->txn({.then = {Put{"a", ""}}}).error(), Error::RpcServerUnavailable);
   std::this_thread::sleep_for(std::chrono::milliseconds(1));
   EXPECT_EQ(reading.store->range({.key = "b"}).error(), Error::RpcServerUnavailable);
+}
+
+// Two states with the same revisions, and different values.
+class SwappedFiles : public StateFiles {
+ protected:
+  SwappedFiles() {
+    put(*opened_.store, "a", "old");
+    put(*open_sqlite(backup_.string())->store, "a", "restored");
+  }
+  void swap() {
+    fs::rename(state_, folder_ / "old");
+    fs::rename(backup_, state_);
+  }
+
+  const fs::path backup_ = folder_ / "backup";
+  const Opened opened_ = open();
+  Store& store_ = *opened_.store;
+};
+
+TEST_F(SwappedFiles, end_the_watches_and_the_cache_of_the_old_state) {
+  const auto watch = *store_.watch("a", {}, 0);
+  ASSERT_EQ(get(store_, "a")->value, "old");
+  const auto count = store_.change_count();
+  swap();
+  EXPECT_EQ(watch->next(60'000).error(), Error::InvalidData);
+  EXPECT_GT(store_.change_count(), count);
+  EXPECT_EQ(get(store_, "a")->value, "restored");
+  const auto fresh = *store_.watch("a", {}, 0);
+  put(store_, "a", "later");
+  EXPECT_TRUE(fresh->next(0));
+  EXPECT_EQ(watch->next(0).error(), Error::InvalidData);
+}
+
+TEST_F(SwappedFiles, fail_the_guards_of_a_change_that_has_read_the_old_state) {
+  Txn txn{.guards = {{.key = "a", .number = get(store_, "a")->mod_rev}}, .then = {Put{"a", "of the old state"}}};
+  txn.generation = store_.generation();
+  swap();
+  EXPECT_FALSE(store_.txn(txn)->succeeded);
+  EXPECT_EQ(get(store_, "a")->value, "restored");
+  txn.generation = store_.generation();
+  EXPECT_TRUE(store_.txn(txn)->succeeded);
+}
+
+TEST_F(SwappedFiles, need_no_folder_of_owners) {
+  fs::remove(backup_ / "owners");
+  swap();
+  EXPECT_TRUE(opened_.owners->hold("id"));
 }
 
 TEST_F(StateFiles, are_made_for_their_owner_alone) {
@@ -372,6 +435,17 @@ TEST_F(StateFiles, of_a_read_only_folder_are_refused) {
   EXPECT_EQ(refusal(), Error::AccessDenied);
   ASSERT_EQ(::chmod(state_.c_str(), 0700), 0);
   EXPECT_EQ(refusal(), Error::None) << "the mode was the only reason";
+}
+
+TEST_F(StateFiles, of_a_read_only_folder_need_no_folder_of_owners) {
+  const OrdinaryUser user(folder_.path());
+  fill(1);
+  fs::remove(state_ / "owners");
+  ASSERT_EQ(::chmod(state_.c_str(), 0500), 0);
+  const auto opened = open_sqlite(state_.string());
+  ASSERT_EQ(::chmod(state_.c_str(), 0700), 0);
+  ASSERT_TRUE(opened);
+  EXPECT_TRUE(get(*opened->store, "key/0"));
 }
 
 std::size_t count_in(const char* folder) {

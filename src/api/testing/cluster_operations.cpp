@@ -247,7 +247,8 @@ Result<Json> tell_revision(const TestRequest& request) {
   if (const auto count = store.change_count(); session.change_count != count) {
     const auto newest = store.catch_up();
     if (!newest) return newest.error();
-    session.revision = *newest;
+    const auto replacements = static_cast<store::Revision>(std::max<store::Generation>(store.generation(), 1) - 1);
+    session.revision = (replacements << 32) + *newest;  // a restored state may repeat a revision
     session.change_count = count;
   }
   return Json::object({{"revision", session.revision}});

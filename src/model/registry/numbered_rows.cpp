@@ -25,6 +25,7 @@ void NumberedRows::begin() {
 }
 
 Result<std::optional<store::Kv>> NumberedRows::at(Context context, std::size_t index, std::uint64_t version) {
+  if (const auto generation = context.store.generation(); std::exchange(generation_, generation) != generation) begin();
   if (version != version_) {
     if (const Status now = catch_up(); !now) return now.error();
     version_ = version;

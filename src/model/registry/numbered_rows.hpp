@@ -42,6 +42,7 @@ class NumberedRows {
   const std::string prefix_, prefix_end_;
   const std::size_t page_;
   std::unique_ptr<store::Watch> watch_;
+  store::Generation generation_ = 0;
   std::uint64_t version_ = 0;
   std::vector<Block> blocks_;
   std::string known_to_;            // what lies from here on is in no block yet

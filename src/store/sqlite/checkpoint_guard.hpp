@@ -18,12 +18,17 @@ class CheckpointGuard {
   // Takes over the locks of the log's index from the methods of a database that has just been opened.
   void stand_before(sqlite3_file& database) noexcept;
 
+  // Returns whether the connection of this file has held the recovery lock. The first connection to open a database
+  // always takes that lock, to rebuild the log's index. Returns false for a file without a guard.
+  static bool has_recovered_log(const sqlite3_file& database) noexcept;
+
  private:
+  static CheckpointGuard& of(const sqlite3_file& database) noexcept;
   static int lock(sqlite3_file* database, int offset, int count, int flags) noexcept;
 
   sqlite3_io_methods methods_;  // first: the file's pointer to them leads to the guard
   const sqlite3_io_methods* real_;
-  bool has_write_lock_;
+  bool has_write_lock_, has_recovered_log_;
 };
 
 }  // namespace clus::store

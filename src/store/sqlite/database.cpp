@@ -9,6 +9,7 @@
 
 #include "base/sleep.hpp"
 #include "base/sync.hpp"
+#include "store/sqlite/checkpoint_guard.hpp"
 #include "store/sqlite/fork.hpp"
 #include "store/sqlite/vfs.hpp"
 
@@ -184,6 +185,12 @@ void Database::checkpoint(int mode) noexcept {
 bool Database::has_moved() const noexcept {
   int moved = 0;
   return sqlite3_file_control(handle_, "main", SQLITE_FCNTL_HAS_MOVED, &moved) == SQLITE_OK && moved != 0;
+}
+
+bool Database::has_recovered_log() const noexcept {
+  sqlite3_file* file = nullptr;
+  return sqlite3_file_control(handle_, "main", SQLITE_FCNTL_FILE_POINTER, &file) == SQLITE_OK &&
+         CheckpointGuard::has_recovered_log(*file);
 }
 
 void Database::fail_with(int code, const char* doing) const {

@@ -35,6 +35,7 @@ class Database {
   std::int64_t number(const char* sql);   // the one integer that `sql` yields
   std::int64_t changes() const noexcept { return sqlite3_changes(handle_); }
   bool has_moved() const noexcept;        // whether another file, or none, has its place
+  bool has_recovered_log() const noexcept;   // see CheckpointGuard
 
   // Brings the whole log of changes into the database once it has grown by enough since that was last tried, so that the
   // next writer begins it anew. Keeps other writers away meanwhile. Nothing is lost when it fails: it is tried again later.

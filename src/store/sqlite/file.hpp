@@ -54,6 +54,11 @@ class File final : private ForkMember {
 // -1: there is no such file. Does not open it: closing a database file drops the locks that an older copy of the library in this
 // process has on it.
 std::int64_t file_size(const std::string& path);
+
+// Identifies the file that has this path now. 0: there is none. Always 0 on Windows, where an open file keeps its path.
+using FileId = std::uint64_t;
+FileId file_id(const std::string& path) noexcept;
+
 std::optional<std::int64_t> free_space(const std::string& path);    // bytes, on the disk of a file; none: not known
 void remove_file(const std::string& path) noexcept;                 // also when it is not there
 void rename_file(const std::string& from, const std::string& to);   // durable when it returns

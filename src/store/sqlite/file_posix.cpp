@@ -117,6 +117,11 @@ std::int64_t file_size(const std::string& path) {
   fail_errno(Error::AccessDenied, "cannot examine " + path);
 }
 
+FileId file_id(const std::string& path) noexcept {
+  struct stat status;
+  return ::stat(path.c_str(), &status) == 0 ? status.st_ino ^ std::uint64_t{status.st_dev} << 32 : 0;
+}
+
 std::optional<std::int64_t> free_space(const std::string& path) {
   struct statvfs disk;
   if (::statvfs(path.c_str(), &disk) != 0 || disk.f_blocks == 0) return std::nullopt;

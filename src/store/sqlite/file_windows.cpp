@@ -123,6 +123,8 @@ std::int64_t file_size(const std::string& path) {
   fail_windows(Error::AccessDenied, "cannot examine " + path);
 }
 
+FileId file_id(const std::string&) noexcept { return 0; }
+
 std::optional<std::int64_t> free_space(const std::string& path) {
   const ProcessIdentity identity;
   ULARGE_INTEGER bytes;

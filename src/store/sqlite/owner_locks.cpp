@@ -43,6 +43,7 @@ Result<std::unique_ptr<Owners::Hold>> OwnerLocks::hold(const std::string& id) {
   return contain([&]() -> Result<std::unique_ptr<Hold>> {
     if (!valid_owner_id(id)) return Error::InvalidParameter;
     const FolderLock lock(folder_, busy_limit_ms_);
+    if (file_size(folder_.owners()) < 0) (void)StateFolder(folder_.path());   // a restored folder may lack it
     std::string path = folder_.owner(id);
     File file = File::create(path);
     if (!file.try_lock()) return Error::ObjectAlreadyExists;

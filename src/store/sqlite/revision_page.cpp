@@ -6,9 +6,6 @@
 
 #include "base/log.hpp"
 #include "store/sqlite/failure.hpp"
-#if !defined(_WIN32)
-#include <ctime>
-#endif
 
 namespace clus::store {
 namespace {
@@ -39,10 +36,7 @@ RevisionPage::RevisionPage(const std::string& path, const File& file, Revision n
   check(newest);
 }
 
-void RevisionPage::after_fork_in_child() noexcept {
-  id_ = make_id();
-  following_.clear();
-}
+void RevisionPage::after_fork_in_child() noexcept { id_ = make_id(); }
 
 void RevisionPage::check(Revision newest) noexcept {
   if (std::memcmp(page_->magic, kMagic, sizeof page_->magic) != 0) {
@@ -82,8 +76,8 @@ void RevisionPage::withdraw(Revision revision) noexcept {
 
 #if defined(_WIN32)
 
-void RevisionPage::follow() noexcept {}   // a file that is mapped stays where it is
-void RevisionPage::follow_now_and_then() noexcept {}
+bool RevisionPage::is_replaced() const noexcept { return false; }   // a file that is mapped stays where it is
+bool RevisionPage::follow() noexcept { return false; }
 
 void RevisionPage::wake() noexcept { events_.wake(page_->wakes.fetch_add(1)); }
 
@@ -98,30 +92,23 @@ void RevisionPage::wait(std::uint32_t ticket, int limit_ms) noexcept {
 
 #else
 
-void RevisionPage::follow() noexcept {
-  if (page_.is_of(path_) || following_.test_and_set()) return;
+bool RevisionPage::is_replaced() const noexcept { return !page_.is_of(path_); }
+
+bool RevisionPage::follow() noexcept {
+  if (!is_replaced()) return false;
   const std::uint64_t before = count();
   try {
     const std::optional<File> file = File::open(path_);
-    if (file && file->size() >= static_cast<std::int64_t>(SharedPage::kSize) && page_.move_to(*file)) {
-      log::warning("store: " + path_ + " has been replaced");
-      std::uint64_t now = count();
-      while (now <= before && !page_->count.compare_exchange_weak(now, before + 1)) {
-      }
-    }
+    if (!file || file->size() < static_cast<std::int64_t>(SharedPage::kSize)) return false;
+    log::warning("store: " + path_ + " has been replaced");
+    if (!page_.move_to(*file)) return false;
   } catch (...) {   // it is tried again
+    return false;
   }
-  following_.clear();
-}
-
-void RevisionPage::follow_now_and_then() noexcept {
-  constexpr std::int64_t kEvery_ms = 1'000;
-  timespec time{};
-  ::clock_gettime(CLOCK_MONOTONIC_COARSE, &time);
-  const std::int64_t now = std::int64_t{time.tv_sec} * 1'000 + time.tv_nsec / 1'000'000;
-  if (now < next_look_ms_.load(std::memory_order_relaxed)) return;
-  next_look_ms_.store(now + kEvery_ms, std::memory_order_relaxed);
-  follow();
+  std::uint64_t now = count();
+  while (now <= before && !page_->count.compare_exchange_weak(now, before + 1)) {
+  }
+  return true;
 }
 
 void RevisionPage::wake() noexcept {

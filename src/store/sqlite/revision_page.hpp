@@ -47,10 +47,10 @@ class RevisionPage {
   void wait(std::uint32_t ticket, int limit_ms) noexcept;
   void wake() noexcept;
 
-  // Somebody may have replaced the file, by one from a backup for example, and others may use that one already: goes on
-  // with it, and the count moves.
-  void follow() noexcept;
-  void follow_now_and_then() noexcept;      // costs no system call most of the time
+  // Somebody may have replaced the file, by one from a backup for example, and others may use that one already. follow()
+  // goes on with the new file, moves the count, and returns true. One thread at a time may call it.
+  bool is_replaced() const noexcept;
+  bool follow() noexcept;
   void after_fork_in_child() noexcept;
 
   // The last revision at which somebody knew that the table needed no index. Older copies of the library leave it behind.
@@ -72,8 +72,6 @@ class RevisionPage {
   const WakeEvents events_;
 #endif
   std::uint32_t id_;                        // among those who have the page
-  std::atomic_flag following_;
-  std::atomic<std::int64_t> next_look_ms_{0};
 };
 
 }  // namespace clus::store

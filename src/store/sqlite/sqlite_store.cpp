@@ -1,6 +1,7 @@
 #include "store/sqlite/sqlite_store.hpp"
 
 #include <algorithm>
+#include <ctime>
 #include <limits>
 #include <mutex>
 #include <new>
@@ -58,8 +59,10 @@ class SqliteStore final : public Store {
   Result<std::unique_ptr<Watch>> watch(Bytes key, Bytes end, Revision from) override {
     return contain([&]() -> Result<std::unique_ptr<Watch>> {
       if (key.empty() || from < 0) return Error::InvalidParameter;
+      if (from == 0) core_->follow_files();
+      const Generation generation = core_->generation();
       const Revision position = from == 0 ? core_->newest() + 1 : from;
-      return std::unique_ptr<Watch>(std::make_unique<SqliteWatch>(core_, std::move(key), std::move(end), position));
+      return std::unique_ptr<Watch>(std::make_unique<SqliteWatch>(core_, std::move(key), std::move(end), generation, position));
     });
   }
 
@@ -68,6 +71,8 @@ class SqliteStore final : public Store {
   }
 
   std::uint64_t change_count() const noexcept override { return core_->change_count(); }
+  Generation generation() const noexcept override { return core_->generation(); }
+  void detect_replacement() noexcept override { core_->follow_files(); }
 
  private:
   const std::shared_ptr<SqliteCore> core_;
@@ -81,8 +86,9 @@ SqliteCore::SqliteCore(const StateFolder& folder, const SqliteOptions& options)
       vfs_(options.vfs),
       busy_limit_ms_(options.busy_limit_ms),
       kept_(options.kept),
-      writer_(std::in_place, path_, vfs_.c_str(), busy_limit_ms_),
-      reader_(std::in_place, path_, vfs_.c_str(), busy_limit_ms_),
+      database_id_(file_id(path_)),
+      writer_(std::in_place, path_, vfs_.c_str(), busy_limit_ms_, generation_),
+      reader_(std::in_place, path_, vfs_.c_str(), busy_limit_ms_, generation_),
       page_(folder.revision(), reader_->newest()) {
   g_open_stores.add(*this);
 }
@@ -94,24 +100,47 @@ SqliteCore::~SqliteCore() {
   reader_.reset();
 }
 
+// A new page counts as a replacement, too: after a fork has closed the database, a new one can have its inode.
+void SqliteCore::follow_files() noexcept {
+  if (file_id(path_) == database_id_ && !page_.is_replaced()) return;
+  const std::lock_guard lock(cache_mutex_);
+  const FileId found = file_id(path_);
+  const bool has_new_page = page_.follow();
+  if (database_id_.exchange(found) == found && !has_new_page) return;
+  ++generation_;
+  page_.committed(0);   // last, so that nothing of the old generation is cached under the new count
+}
+
+void SqliteCore::follow_files_now_and_then() noexcept {
+#if !defined(_WIN32)
+  constexpr Millis kEvery_ms = 1'000;
+  timespec time{};
+  ::clock_gettime(CLOCK_MONOTONIC_COARSE, &time);
+  const Millis now = Millis{time.tv_sec} * 1'000 + time.tv_nsec / 1'000'000;
+  if (now < next_look_ms_.load(std::memory_order_relaxed)) return;
+  next_look_ms_.store(now + kEvery_ms, std::memory_order_relaxed);
+  follow_files();
+#endif
+}
+
 template <class Connection>
 Connection& SqliteCore::opened(std::optional<Connection>& connection) {
   if (connection && connection->has_moved_lately(page_.count())) connection.reset();
-  if (!connection) page_.follow();
-  else page_.follow_now_and_then();
-  if (connection) return *connection;
-  if (file_size(path_) < 0) fail(Error::RpcServerUnavailable, "The cluster state was deleted: " + path_);
-  return connection.emplace(path_, vfs_.c_str(), busy_limit_ms_);
+  if (!connection) follow_files();
+  while (!connection || connection->generation() != generation_) {
+    connection.reset();
+    const Generation generation = generation_;
+    if (file_size(path_) < 0) fail(Error::RpcServerUnavailable, "The cluster state was deleted: " + path_);
+    connection.emplace(path_, vfs_.c_str(), busy_limit_ms_, generation);
+    follow_files();   // the connection may have opened a still newer file
+  }
+  return *connection;
 }
 
 // Who writes tells the others on the page that they look at. Who reads may learn later of another one.
 Writer& SqliteCore::writer() {
-  if (!writer_ || writer_->has_moved()) {
-    writer_.reset();
-    return opened(writer_);
-  }
-  page_.follow();
-  return *writer_;
+  follow_files();
+  return writer_ && writer_->generation() == generation_ ? *writer_ : opened(writer_);
 }
 
 // Waits for one reader at most.
@@ -170,7 +199,8 @@ TxnResult SqliteCore::perform(const Txn& txn) {
   const Revision before = last.revision;
   batch_.clear();
   TxnResult result;
-  result.succeeded = std::all_of(txn.guards.begin(), txn.guards.end(), [&](const Guard& guard) { return holds(writer, guard, before); });
+  result.succeeded = (txn.generation == 0 || txn.generation == writer.generation()) &&
+                     std::all_of(txn.guards.begin(), txn.guards.end(), [&](const Guard& guard) { return holds(writer, guard, before); });
   if (!result.succeeded && txn.otherwise.empty()) writing.keep_turn();
   const auto& branch = result.succeeded ? txn.then : txn.otherwise;
   result.responses.reserve(branch.size());
@@ -268,6 +298,7 @@ bool SqliteCore::holds(Writer& writer, const Guard& guard, Revision newest) {
 }
 
 TxnResult SqliteCore::read(const Txn& txn) {
+  follow_files_now_and_then();
   discard_abandoned_commit();
   if (TxnResult result; known(txn, result)) return result;
   if (waiting_writers_ == 0) {
@@ -288,7 +319,7 @@ TxnResult SqliteCore::read(Reader& reader, const Txn& txn) {
   result.responses.reserve(branch.size());
   for (const Op& op : branch) result.responses.push_back(reader.select(std::get<Range>(op), result.revision));
   page_.seen(result.revision);
-  if (txn.guards.empty() && page_.count() == count) {
+  if (txn.guards.empty() && page_.count() == count && reader.generation() == generation_) {
     const std::lock_guard cache_lock(cache_mutex_);
     cache_.keep(txn.then, result, count);
   }
@@ -302,6 +333,7 @@ bool SqliteCore::known(const Txn& txn, TxnResult& result) {
 }
 
 Result<RangeResult> SqliteCore::range(const Range& query, Revision at) {
+  follow_files_now_and_then();
   discard_abandoned_commit();
   if (at == 0) {
     {
@@ -323,7 +355,7 @@ Result<RangeResult> SqliteCore::range(const Range& query, Revision at) {
 }
 
 std::uint64_t SqliteCore::change_count() noexcept {
-  page_.follow_now_and_then();
+  follow_files_now_and_then();
   discard_abandoned_commit();
   return page_.count();
 }
@@ -337,16 +369,25 @@ Revision SqliteCore::newest() {
 }
 
 void SqliteCore::check() {
+  const auto writing = lock_writer();
   const std::lock_guard lock(read_mutex_);
   Reader& reader = this->reader();
-  const Transaction snapshot = reader.snapshot();
-  reader.compare_with_log();
+  try {
+    const Transaction snapshot = reader.snapshot();
+    reader.compare_with_log();
+  } catch (const Failure&) {   // closing must not write to a damaged database
+    reader.leave_log_when_closed();
+    if (writer_) writer_->leave_log_when_closed();
+    throw;
+  }
 }
 
-Result<Batch> SqliteCore::look(Span span, Revision& position) {
+Result<Batch> SqliteCore::look(Span span, Revision& position, Generation generation) {
+  follow_files_now_and_then();
   discard_abandoned_commit();
   const std::lock_guard lock(read_mutex_);
   Reader& reader = this->reader();
+  if (reader.generation() != generation) return Error::InvalidData;
   const Transaction snapshot = reader.snapshot();
   page_.seen(reader.newest());
   if (position < reader.oldest()) return Error::InvalidData;
@@ -484,7 +525,7 @@ Result<Opened> open_sqlite(const std::string& folder_utf8, const SqliteOptions& 
     auto lock = lock_to_open(folder, settled.busy_limit_ms);
     const bool was_closed = file_size(folder.database() + "-wal") <= 0;
     auto core = open_core(folder, settled);
-    if (was_closed) core->check();
+    if (was_closed || core->is_first_user()) core->check();
     OwnerLocks::sweep(folder);
     lock.reset();
     core->examine();

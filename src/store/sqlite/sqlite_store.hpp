@@ -5,8 +5,9 @@
 //     readers share the other and wait for no writer. What is known to be current is not read again.
 //   - A read of the newest state borrows the writers' connection while none of them wants it: SQLite empties the page cache of
 //     every connection but the one that has committed.
-//   - The files may be replaced while they are open, or deleted: then the connections are opened anew at the next use.
-//     Reads that follow each other closely share one look at the files.
+//   - The files may be replaced or deleted while they are open. That begins a new generation, which ends the connections,
+//     the cache and the watches of the old one. Reads that follow each other closely share one look at the files, and
+//     cached reads look once a second.
 //   - Both are closed before a fork, and opened again when next used: a child would share the open files of its parent, and
 //     with them the locks.
 //   - SqliteCore is what a store and its watches share; a watch may outlive its store, and then keeps the files open.
@@ -46,13 +47,18 @@ class SqliteCore final : private ForkMember {
   // Of a state that nobody has had open: DatabaseCorrupt when somebody, or a disk, has changed it meanwhile.
   void check();
 
+  // Returns whether no other connection, in any process, had the database open when this store opened it.
+  bool is_first_user() const noexcept { return is_first_user_; }
+
   // Gives the table its index if older libraries have stored large values. Where that fails, the table stays as it is.
   void examine() noexcept;
 
   // One look for a watch: a batch, none so far (an empty one), or InvalidData. Moves `position`.
-  Result<Batch> look(Span span, Revision& position);
+  Result<Batch> look(Span span, Revision& position, Generation generation);
 
   std::uint64_t change_count() noexcept;
+  Generation generation() const noexcept { return generation_; }
+  void follow_files() noexcept;   // begins a new generation if they were replaced or deleted
   RevisionPage& page() noexcept { return page_; }
   Sleepers& sleepers() noexcept { return sleepers_; }
 
@@ -66,6 +72,7 @@ class SqliteCore final : private ForkMember {
   bool holds(Writer& writer, const Guard& guard, Revision newest);
   template <class Connection>
   Connection& opened(std::optional<Connection>& connection);
+  void follow_files_now_and_then() noexcept;   // costs no system call most of the time
 
   class Writing;
 
@@ -85,6 +92,9 @@ class SqliteCore final : private ForkMember {
   const std::string path_, vfs_;
   const int busy_limit_ms_;
   const Kept kept_;
+  std::atomic<FileId> database_id_;       // of this generation; both change under cache_mutex_
+  std::atomic<Generation> generation_{1};
+  std::atomic<Millis> next_look_ms_{0};   // at the files
   std::atomic<int> waiting_writers_{0};   // for write_mutex_
   Mutex write_mutex_;
   std::optional<Writer> writer_;   // both under write_mutex_
@@ -95,6 +105,7 @@ class SqliteCore final : private ForkMember {
   Mutex read_mutex_;
   std::optional<Reader> reader_;   // under read_mutex_
   RevisionPage page_;
+  const bool is_first_user_ = writer_->has_recovered_log();
   Sleepers sleepers_;
   Mutex cache_mutex_;
   ReadCache cache_;                // under cache_mutex_
@@ -102,8 +113,8 @@ class SqliteCore final : private ForkMember {
 
 class SqliteWatch final : public Watch {
  public:
-  SqliteWatch(std::shared_ptr<SqliteCore> core, Bytes key, Bytes end, Revision position)
-      : core_(std::move(core)), key_(std::move(key)), end_(std::move(end)), position_(position) {}
+  SqliteWatch(std::shared_ptr<SqliteCore> core, Bytes key, Bytes end, Generation generation, Revision position)
+      : core_(std::move(core)), key_(std::move(key)), end_(std::move(end)), generation_(generation), position_(position) {}
 
   Result<Batch> next(std::int64_t timeout_ms) override;
   void interrupt() override;
@@ -116,6 +127,7 @@ class SqliteWatch final : public Watch {
 
   const std::shared_ptr<SqliteCore> core_;
   const Bytes key_, end_;
+  const Generation generation_;
   Revision position_;                    // next revision to look at
   std::atomic<bool> interrupted_{false}, cancelled_{false};
   Sleepers::Place place_;

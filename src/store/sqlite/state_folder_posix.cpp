@@ -101,6 +101,7 @@ StateFolder::StateFolder(const std::string& folder_utf8) {
   refuse_foreign_link(folder);
   path_ = resolve(folder);
   refuse_foreign_folder(path_);
+  if (is_read_only(path_) && file_size(database()) >= 0) return;   // a snapshot has no owner files
   make(owners());
   refuse_foreign_folder(owners());
 }

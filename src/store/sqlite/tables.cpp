@@ -22,8 +22,8 @@ std::string insert_several_sql() {
 
 }  // namespace
 
-Reader::Reader(const std::string& path, const char* vfs, int busy_limit_ms)
-    : database_(path, vfs, busy_limit_ms) {}
+Reader::Reader(const std::string& path, const char* vfs, int busy_limit_ms, Generation generation)
+    : database_(path, vfs, busy_limit_ms), generation_(generation) {}
 
 bool Reader::has_moved_lately(std::uint64_t count) noexcept {
   constexpr std::chrono::microseconds kMoment{200};   // less than it takes to make a state anew

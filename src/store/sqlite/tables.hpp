@@ -17,8 +17,10 @@ struct LogMark {
 
 class Reader {
  public:
-  Reader(const std::string& path, const char* vfs, int busy_limit_ms);
+  Reader(const std::string& path, const char* vfs, int busy_limit_ms, Generation generation = 0);
 
+  Generation generation() const noexcept { return generation_; }   // of the store, when it opened this connection
+  bool has_recovered_log() const noexcept { return database_.has_recovered_log(); }
   void leave_log_when_closed() noexcept { database_.leave_log_when_closed(true); }
   bool has_moved() const noexcept { return database_.has_moved(); }
 
@@ -62,6 +64,7 @@ class Reader {
   void each_key(Span span, Visit&& visit);
   Changes changes_of(const Query& row);
 
+  const Generation generation_;
   std::chrono::steady_clock::time_point looked_at_;   // both of has_moved_lately()
   std::uint64_t looked_count_ = 0;
   Statement last_{database_, "SELECT rev, written FROM log ORDER BY rev DESC LIMIT 1"};

@@ -32,7 +32,7 @@ Result<Batch> SqliteWatch::wait(std::int64_t timeout_ms) {
     const std::uint64_t count = core_->page().count();   // before looking: what comes after wakes us
     if (cancelled_.load()) return Error::Aborted;
     const Revision before = position_;
-    auto found = core_->look({key_, end_}, position_);
+    auto found = core_->look({key_, end_}, position_, generation_);
     if (!found || !found->events.empty()) return found;
     if (position_ != before) continue;   // there may be more
     const std::int64_t left = left_ms(deadline);
