@@ -9,6 +9,8 @@
 
 #if defined(_WIN32)
 #include <windows.h>
+
+#include "base/windows_path.hpp"
 #else
 #include <pwd.h>
 #include <sys/stat.h>
@@ -46,6 +48,8 @@ std::optional<std::string> variable(const wchar_t* name) {
   }
 }
 
+std::optional<std::string> variable(const std::string& name) { return variable(to_wide(name).c_str()); }
+
 std::optional<std::string> home() { return users_variable("USERPROFILE"); }
 
 std::string default_state_dir() {
@@ -67,6 +71,8 @@ std::optional<std::string> variable(const char* name) {
   if (!value || !*value) return std::nullopt;
   return value;
 }
+
+std::optional<std::string> variable(const std::string& name) { return variable(name.c_str()); }
 
 std::optional<std::string> home() {
   if (auto folder = users_variable("HOME")) return folder;
@@ -94,10 +100,8 @@ std::optional<std::string> machine_root() { return "/"; }
 // A PowerShell session has the folders of its node, but must find its caller's configuration and clusters. So for each
 // variable that it changes, CLUSCTL_CALLER_<NAME> has a colon and the caller's value, if any (see SessionHome.cs).
 std::optional<std::string> users_variable(const std::string& name) {
-  using Name = decltype(std::basic_string(CLUS_VARIABLE("")));
-  const auto read = [](const std::string& text) { return variable(Name(text.begin(), text.end()).c_str()); };
-  const auto kept = read("CLUSCTL_CALLER_" + name);
-  if (!kept) return read(name);
+  const auto kept = variable("CLUSCTL_CALLER_" + name);
+  if (!kept) return variable(name);
   return kept->size() > 1 ? std::optional(kept->substr(1)) : std::nullopt;
 }
 

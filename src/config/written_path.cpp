@@ -22,7 +22,7 @@ constexpr char kSeparators[] = "/";
 constexpr std::string_view kNameLetters = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz_";
 
 struct PathVariable {
-  std::string written, name;
+  std::string written, name;  // a parameter of a batch file has no name
   bool is_of_this_system = false;
 };
 
@@ -32,20 +32,39 @@ std::string name_at_start(std::string_view text) {
   return std::string(text.substr(0, text.find_first_not_of(kNameLetters)));
 }
 
-// Returns whether %NAME% is meant as a variable even if none has that name. In %Y-%m, %Y%m%d and %C3%BC it is not.
-bool looks_like_variable(const std::string& name, std::string_view rest) {
-  const bool begins_next_code = name.size() < 3 && !name_at_start(rest).empty();
-  return name.find_first_not_of(std::string(kNameLetters) + "()") == std::string::npos && !begins_next_code;
+bool is_separator_at(const std::string& path, std::size_t at) { return path.find_first_of(kSeparators, at) == at; }
+
+bool is_word_letter(char letter) {
+  return static_cast<unsigned char>(letter) >= 0x80 || kNameLetters.find(letter) != kNameLetters.npos;
 }
 
-// `text` begins with %. A name of Windows can have nearly any character, as in %ProgramFiles(x86)%.
-std::optional<PathVariable> percent_variable(const std::string& text) {
-  const std::size_t end = text.find_first_of("%\\/", 1);
-  if (end == std::string::npos || text[end] != '%' || !begins_name(text.substr(1))) return std::nullopt;
-  const std::string name = text.substr(1, end - 1);
-  const bool is_set = kIsWindows && !variable_called(name).empty();
-  if (!is_set && !looks_like_variable(name, std::string_view(text).substr(end + 1))) return std::nullopt;
-  return PathVariable{text.substr(0, end + 1), name, kIsWindows};
+// Returns whether the text between the percent signs at `begin` and `end` is meant as a variable, although none has
+// that name. In %Y-%m, %Y%m%d, %C3%BC and 5%of 10% it is not.
+bool looks_like_variable(const std::string& path, std::size_t begin, std::size_t end) {
+  const std::string name = path.substr(begin + 1, end - begin - 1), rest = path.substr(end + 1);
+  if (name.find_first_of("\\/") != std::string::npos) return false;
+  if ((begin == 0 || is_separator_at(path, begin - 1)) && (rest.empty() || is_separator_at(rest, 0))) return true;
+  const bool is_plain = begins_name(name) && name.find_first_not_of(std::string(kNameLetters) + "()") == name.npos;
+  if (!name_at_start(rest).empty()) return is_plain && name.size() >= 3;  // otherwise the next code begins
+  const auto is_of_name = [](char letter) { return is_word_letter(letter) || letter == '.' || letter == '-'; };
+  return is_plain || (name.size() >= 3 && is_word_letter(name[0]) && std::ranges::all_of(name, is_of_name));
+}
+
+// Finds %~dp0 and the other forms of a parameter in a batch file.
+std::optional<PathVariable> batch_parameter(const std::string& text) {
+  const std::size_t last = text.find_first_not_of("adfnpstxzADFNPSTXZ", 2);
+  if (!text.starts_with("%~") || last == std::string::npos || text[last] < '0' || text[last] > '9') return std::nullopt;
+  return PathVariable{text.substr(0, last + 1), {}, false};
+}
+
+// On Windows, any text up to the next percent sign is a name if such a variable is set (ExpandEnvironmentStringsW).
+std::optional<PathVariable> percent_variable(const std::string& path, std::size_t at) {
+  const std::size_t end = path.find('%', at + 1);
+  const std::string name = end == std::string::npos ? std::string() : path.substr(at + 1, end - at - 1);
+  PathVariable variable{'%' + name + '%', name, kIsWindows};
+  if (kIsWindows && !name.empty() && !variable_called(name).empty()) return variable;
+  if (auto parameter = batch_parameter(path.substr(at))) return parameter;
+  return !name.empty() && looks_like_variable(path, at, end) ? std::optional(variable) : std::nullopt;
 }
 
 // `text` begins with $. Also finds those of PowerShell and of MSBuild: $env:NAME and $(NAME).
@@ -54,27 +73,34 @@ std::optional<PathVariable> dollar_variable(const std::string& text) {
   std::string_view inner = std::string_view(text).substr(is_bracketed ? 2 : 1);
   const bool is_of_powershell = inner.starts_with("env:") || inner.starts_with("Env:") || inner.starts_with("ENV:");
   if (is_of_powershell) inner.remove_prefix(4);
-  if (!begins_name(inner)) return std::nullopt;
-  const std::string name = name_at_start(inner);
-  const std::size_t last = is_bracketed ? text.find_first_of("})") : text.size() - inner.size() + name.size() - 1;
+  if (is_bracketed ? inner.empty() || !is_word_letter(inner[0]) : !begins_name(inner)) return std::nullopt;
+  const char closing = text[1] == '{' ? '}' : ')';
+  const std::string after_name = closing + std::string(":#%=?+/\\");  // a shell's operators, as in ${NAME:-default}
+  const std::string name(is_bracketed ? inner.substr(0, inner.find_first_of(after_name)) : name_at_start(inner));
+  if (name.find_first_not_of("0123456789") == std::string::npos) return std::nullopt;
+  const std::size_t last = is_bracketed ? text.find(closing) : text.size() - inner.size() + name.size() - 1;
   const std::string written = text.substr(0, last == std::string::npos ? last : last + 1);
   return PathVariable{written, name, !kIsWindows && (written == '$' + name || written == "${" + name + '}')};
 }
 
 // On Windows, a $ within a name is a letter, as in \\server\c$ and \\wsl$.
 std::optional<PathVariable> variable_at(const std::string& path, std::size_t at) {
-  if (path[at] == '%') return percent_variable(path.substr(at));
-  const bool is_letter = kIsWindows && at > 0 && path.find_first_of(kSeparators, at - 1) != at - 1;
+  if (path[at] == '%') return percent_variable(path, at);
+  const bool is_letter = kIsWindows && at > 0 && !is_separator_at(path, at - 1);
   return path[at] == '$' && !is_letter ? dollar_variable(path.substr(at)) : std::nullopt;
 }
 
-std::string value_of(const PathVariable& variable) {
+// `literal` is the file or folder whose existence would make the variable a part of its name.
+std::string value_of(const PathVariable& variable, const std::string& literal, const std::string& base) {
+  std::string value = variable.is_of_this_system ? variable_called(variable.name) : std::string();
+  if (!value.empty()) return value;
   const std::string right = kIsWindows ? '%' + variable.name + '%' : "${" + variable.name + '}';
-  const std::string subject = "has the variable " + variable.written;
-  if (!variable.is_of_this_system) throw RefusedPath(subject + "; on this system, write " + right);
-  std::string value = variable_called(variable.name);
-  if (value.empty()) throw RefusedPath(subject + ", which is not set; set it, or specify the full path");
-  return value;
+  const std::string remedy = variable.is_of_this_system ? ", which is not set; set it, or replace it with its value"
+                             : variable.name.empty()    ? ", which only a batch file expands; replace it with its value"
+                                                        : "; on this system, write " + right;
+  const auto whole = full_path(literal, base);
+  throw RefusedPath("has the variable " + variable.written + remedy + ". If it is not meant as a variable, create " +
+                    (whole ? *whole : literal) + " first");
 }
 
 bool exists_as_written(const std::string& path, const std::string& base) {
@@ -97,8 +123,9 @@ std::string with_variables_expanded(const std::string& path, const std::string& 
       expanded += path[at++];
       continue;
     }
-    const std::string name_end = path.substr(at, path.find_first_of(kSeparators, at) - at);
-    expanded += at > 0 && exists_as_written(expanded + name_end, base) ? variable->written : value_of(*variable);
+    const std::string literal = at == 0 ? path : expanded + path.substr(at, path.find_first_of(kSeparators, at) - at);
+    const bool is_literal = at > 0 && exists_as_written(literal, base);
+    expanded += is_literal ? variable->written : value_of(*variable, literal, base);
     at += variable->written.size();
   }
   return expanded;

@@ -4,6 +4,9 @@
 #include "../files.hpp"
 #include "config/config.hpp"
 #include "config/ignored_settings.hpp"
+#if defined(_WIN32)
+#include "base/windows_path.hpp"
+#endif
 
 namespace clus::config {
 namespace {
@@ -71,7 +74,9 @@ TEST_F(AsTyped, tilde_without_a_home_is_refused) {
 
 #if defined(_WIN32)
 const std::string kVariable = "%CLUS_PLACE%", kForeign = "${CLUS_PLACE}", kNotSet = "%CLUS_NOWHERE%";
-void set_variable(const char* name, const std::string& value) { _putenv_s(name, value.c_str()); }
+void set_variable(const char* name, const std::string& value) {
+  _wputenv_s(to_wide(name).c_str(), to_wide(value).c_str());
+}
 #else
 const std::string kVariable = "${CLUS_PLACE}", kForeign = "%CLUS_PLACE%", kNotSet = "$CLUS_NOWHERE";
 void set_variable(const char* name, const std::string& value) { setenv(name, value.c_str(), 1); }
@@ -109,12 +114,45 @@ TEST_F(AsTyped, a_variable_that_cannot_be_expanded_is_refused_with_a_remedy) {
   for (const std::string& each : {kForeign, std::string("$env:CLUS_PLACE"), std::string("$(CLUS_PLACE)"),
                                   std::string("${CLUS_PLACE:-x}"), kNotSet}) {
     loaded("{\n\"state_dir\": \"a/" + each + "/b\"}");
-    const std::string remedy = each == kNotSet ? ", which is not set; set it, or specify the full path"
+    const std::string remedy = each == kNotSet ? ", which is not set; set it, or replace it with its value"
                                                : "; on this system, write " + kVariable;
-    EXPECT_TRUE(problem_.ends_with("c.json:2: state_dir: has the variable " + each + remedy)) << problem_;
+    EXPECT_NE(problem_.find("c.json:2: state_dir: has the variable " + each + remedy + ". "), std::string::npos)
+        << problem_;
   }
   environment_.state_dir = place("clusters");
   EXPECT_EQ(loaded(R"({"state_dir": ")" + kForeign + "\"}").state_dir, place("clusters")) << "it is not used";
+}
+
+TEST_F(AsTyped, creating_the_folder_that_a_refusal_names_makes_the_path_usable) {
+  for (const std::string& name : {kNotSet + "/state", "Agent" + kNotSet, kForeign}) {
+    const std::string file = R"({"state_dir": ")" + name + "\"}";
+    loaded(file);
+    ASSERT_TRUE(problem_.ends_with(", create " + place(name.c_str()) + " first")) << problem_;
+    std::filesystem::create_directories(folder_ / name);
+    EXPECT_EQ(loaded(file).state_dir, place(name.c_str())) << problem_;
+  }
+}
+
+TEST_F(AsTyped, a_variable_with_an_unusual_name_is_refused_until_it_is_set_and_written_as_the_refusal_says) {
+  for (const std::string name : {"Prüfung", "1st", "Build.SourcesDirectory", "Clus Files(x86)"}) {
+    for (const std::string& written : {'%' + name + '%', "${" + name + '}'}) {
+      loaded(R"({"state_dir": ")" + written + "/state\"}");
+      EXPECT_NE(problem_.find("has the variable " + written), std::string::npos) << problem_;
+    }
+    const std::string right = kVariable[0] == '%' ? '%' + name + '%' : "${" + name + '}';
+    loaded(R"({"state_dir": "${env:)" + name + "}/state\"}");
+    EXPECT_NE(problem_.find("write " + right + ". "), std::string::npos) << problem_;
+    set_variable(name.c_str(), "var");
+    EXPECT_EQ(loaded(R"({"state_dir": ")" + right + "/state\"}").state_dir, place("var/state")) << problem_;
+    set_variable(name.c_str(), "");
+  }
+}
+
+TEST_F(AsTyped, a_parameter_of_a_batch_file_or_a_variable_within_a_name_is_not_taken_literally) {
+  loaded(R"({"state_dir": "%~dp0state"})");
+  EXPECT_NE(problem_.find("has the variable %~dp0, which only a batch file expands"), std::string::npos) << problem_;
+  loaded(R"({"state_dir": "state-%Build.BuildId%.d"})");
+  EXPECT_NE(problem_.find("has the variable %Build.BuildId%"), std::string::npos) << problem_;
 }
 
 TEST_F(AsTyped, a_log_or_trace_that_cannot_be_expanded_gives_way_to_the_default) {
@@ -139,8 +177,9 @@ TEST_F(AsTyped, a_path_that_is_not_used_need_not_be_expandable) {
 
 TEST_F(AsTyped, a_dollar_or_percent_sign_that_begins_no_variable_is_a_letter) {
   std::filesystem::create_directories(folder_ / "$Recycle.Bin");
-  for (const std::string name : {"c$", "c$/a", "100%", "50%/50%", "a%20b%20c", "$1", "./$Recycle.Bin/new", "t-%Y%m%d",
-                                 "%Y-%m-%d", "%C3%BC", "5%of 10%"})
+  for (const std::string name :
+       {"c$", "c$/a", "100%", "50%/50%", "a%20b%20c", "$1", "./$Recycle.Bin/new", "t-%Y%m%d", "%Y-%m-%d", "%C3%BC",
+        "5%of 10%", "My%20Project%20Two", "%Y-log-%m", "%Y-%-d", "50%-100%", "$(1)"})
     EXPECT_EQ(loaded(R"({"state_dir": ")" + name + "\"}").state_dir, place(name.c_str())) << problem_;
 }
 
