@@ -1,9 +1,9 @@
 #include "engine/computer_programs.hpp"
 
 #include <chrono>
-#include <thread>
 
 #include "base/cause.hpp"
+#include "base/sleep.hpp"
 #include "model/keys.hpp"
 #include "model/state/computers/inventory.hpp"
 
@@ -64,7 +64,7 @@ Status await_killed_programs(Engine& engine) {
             Error::Timeout,
             "Computer " + row.name +
                 " is down, but a program on it still runs. Check whether its clusctl process is stopped.");
-      std::this_thread::sleep_for(5ms);
+      sleep_us(5'000);
     }
   return {};
 }

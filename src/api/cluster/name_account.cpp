@@ -1,7 +1,6 @@
 // The account of a cluster's name.
 #include <chrono>
 #include <string>
-#include <thread>
 #include <utility>
 
 #include "api/cluster/ignored_members.hpp"
@@ -14,6 +13,7 @@
 #include "base/cause.hpp"
 #include "base/error_names.hpp"
 #include "base/log.hpp"
+#include "base/sleep.hpp"
 #include "model/cluster/access_point.hpp"
 #include "model/cluster/name_resource.hpp"
 #include "model/groups/groups.hpp"
@@ -61,7 +61,7 @@ class AccountPhases {
     object_ = std::move(object);
     percent_ += kPercentOfPhase;
     tell(Mark::Start, Severity::Informational, object_, Error::None);
-    std::this_thread::sleep_for(std::chrono::milliseconds(pace_ms_ * kPercentOfPhase / 100));
+    if (pace_ms_ > 0) sleep_us(std::int64_t{1'000} * pace_ms_ * kPercentOfPhase / 100);
   }
 
   // A status is a warning.

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <chrono>
-#include <thread>
 
+#include "base/sleep.hpp"
 #include "model/groups/groups.hpp"
 #include "model/properties/property_list.hpp"
 #include "model/state/resources/standard_types.hpp"
@@ -50,7 +50,7 @@ Status wait_until_settled(const GroupObject& group) {
     if (progress->under_way) last_moved = Clock::now();
     const bool goes_on = progress->under_way || (progress->due && Clock::now() - last_moved < kPatience);
     if (progress->outcome != Error::IoPending || !goes_on) return progress->outcome;
-    std::this_thread::sleep_for(kStep);
+    sleep_us(std::chrono::microseconds(kStep).count());
   }
 }
 
