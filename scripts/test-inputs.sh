@@ -32,7 +32,7 @@ find_readers_of_code() {
     dotnet/* | packaging/* | pyproject.toml) readers='quick front-ends packages package-docs released earlier-release' ;;
     tests/released/*) readers='quick front-ends powershell released released-api earlier-release' ;;
     tests/packages/*) readers='packages package-docs' ;;
-    tests/consumers/*) readers='install consumers' ;;
+    tests/consumers/*) readers='install consumers newest-tools' ;;
     tests/sim/*) readers='sim simulators more-asan more-wine' ;;
     tests/node/*.py) readers='quick front-ends site site-docs long-site newer-etcd old-library more-asan mixed' ;;
     *) return 1 ;;
@@ -65,6 +65,7 @@ declare -A subjects=(
     tests/@(host|keeper|net|node|resutils|runner|supervisor)/*pp'
   [tsan]='src/@(base|engine|net|notify|setup|store|api/edge|api/notify)/* tests/stress/*'
   [system-sqlite]='@(src|tests)/store/sqlite/*'
+  [newest-tools]='@(src|tests)/net/*'
   [release]='src/@(base|baseline|api/edge)/* tests/lifecycle/*'
   [more-wine]="$on_windows @(src|tests)/@(base|config|error_table|host|net|store/sqlite|supervisor)/*
     samples/* tests/@(preload|samples|tools)/*"

@@ -5,9 +5,9 @@
 first_ring=(quick)
 second_ring=(lint wine-build docs front-ends sim install powershell released wine site)
 # Stages with the same preset are adjacent, so that the rest of an interrupted run needs few builds.
-third_ring=(simulators consumers analyzer workflows release asan more-asan tsan system-sqlite more-wine newer-wine wine-pwsh
-  compare wmi msvc-abi x86 packages package-docs mixed processes explore more-browser released-api earlier-release
-  old-library site-docs long-site newer-etcd)
+third_ring=(simulators consumers analyzer workflows release asan more-asan tsan system-sqlite newest-tools more-wine newer-wine
+  wine-pwsh compare wmi msvc-abi x86 packages package-docs mixed processes explore more-browser released-api
+  earlier-release old-library site-docs long-site newer-etcd)
 # These only compute, and no result of theirs depends on time. They use what the other stages leave of the processors.
 background_stages=(wine-build simulators consumers analyzer)
 # These run in real time, so they wait until the background is done.
@@ -177,6 +177,11 @@ stage_msvc-abi() {
 stage_workflows() {
   command -v actionlint micromamba >/dev/null || { skip "the GitHub workflow, which needs actionlint or micromamba"; return; }
   check scripts/lint-workflows
+}
+
+stage_newest-tools() {
+  command -v micromamba >/dev/null || { skip "the build with the newest tools, which needs micromamba"; return; }
+  check tests/consumers/newest_tools.sh
 }
 
 stage_system-sqlite() {
