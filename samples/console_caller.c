@@ -4,7 +4,7 @@
 // Compile for Linux or for Windows, with CLUSAPI set to the folder that has the library's include and lib:
 //   cc console_caller.c -I"$CLUSAPI/include" -Wl,-rpath,"$CLUSAPI/lib" -ldl -o console_caller
 //   x86_64-w64-mingw32-gcc console_caller.c -I"$CLUSAPI/include" -lole32 -o console_caller.exe
-// Run it without arguments, or see kUsage.
+// Run it without arguments, or see kUsage. It exits with 1 after a failure, and with 2 after a partial success.
 #ifdef _WIN32
 #include <objbase.h>
 #include <windows.h>
@@ -94,13 +94,13 @@ static void put_line(FILE* stream, PCWSTR text) {
   fputc('\n', stream);
 }
 
-// Reports a failed call, and returns the exit status. Windows' own library has no ClusapiGetErrorCause, so it is optional.
+// Reports a failed call, and returns the exit status.
 static int fail_in(const char* call, DWORD error) {
   fprintf(stderr, "console_caller: %s failed with error %u. ", call, (unsigned)error);
-  const PCLUSAPI_GET_ERROR_CAUSE get_cause = (PCLUSAPI_GET_ERROR_CAUSE)find("ClusapiGetErrorCause");
+  const PCLUSAPI_GET_ERROR_CAUSE get_cause = (PCLUSAPI_GET_ERROR_CAUSE)require("ClusapiGetErrorCause");
   WCHAR cause[1001];
   DWORD cch = sizeof cause / sizeof *cause;
-  put_line(stderr, get_cause && get_cause(cause, &cch) == ERROR_SUCCESS ? cause : NULL);
+  put_line(stderr, get_cause(cause, &cch) == ERROR_SUCCESS ? cause : NULL);
   return EXIT_FAILURE;
 }
 
@@ -121,9 +121,9 @@ static const char* phase_name(CLUSTER_SETUP_PHASE phase) {
 
 // A setup call calls this when a phase starts, continues and ends. It is the only place that learns of a node or a
 // resource that fails while the cluster still forms.
-static BOOL WINAPI show_progress(PVOID argument, CLUSTER_SETUP_PHASE phase, CLUSTER_SETUP_PHASE_TYPE type,
+static BOOL WINAPI show_progress(PVOID failures, CLUSTER_SETUP_PHASE phase, CLUSTER_SETUP_PHASE_TYPE type,
                                  CLUSTER_SETUP_PHASE_SEVERITY severity, DWORD percent, PCWSTR object, DWORD status) {
-  (void)argument;
+  if (failures && type == ClusterSetupPhaseEnd && status != ERROR_SUCCESS) ++*(int*)failures;
   if (type != ClusterSetupPhaseEnd && severity == ClusterSetupPhaseInformational) return TRUE;
   printf("%3u%%  %-26s  ", (unsigned)percent, phase_name(phase));
   if (status != ERROR_SUCCESS) printf("error %u: ", (unsigned)status);
@@ -166,12 +166,13 @@ static int show_resources(HCLUSTER cluster) {
 
 static void load_and_check_library(void) {
   load_library();
-  if (!find("ClusapiGetErrorCause")) tell_of_other_library();
+  if (find("ClusapiGetErrorCause")) return;
+  tell_of_other_library();
+  exit(EXIT_FAILURE);  // Windows' library would change real servers.
 }
 
 static HCLUSTER open_cluster(const char* name) {
   load_and_check_library();
-  if (!find("ClusapiGetErrorCause")) exit(EXIT_FAILURE);  // Windows' library would change a production cluster.
   WCHAR* const wide = widen(name);
   const HCLUSTER cluster = ((PCLUSAPI_OPEN_CLUSTER)require("OpenCluster"))(wide);
   if (!cluster) exit(fail_in("OpenCluster", last_error()));
@@ -237,7 +238,8 @@ static int create(int argc, char** argv) {
   };
   load_and_check_library();
   const PCLUSAPI_CREATE_CLUSTER create_cluster = (PCLUSAPI_CREATE_CLUSTER)require("CreateCluster");
-  const HCLUSTER cluster = create_cluster(&config, show_progress, NULL);
+  int failures = 0;  // A handle alone does not mean that every node, the address and the name are working.
+  const HCLUSTER cluster = create_cluster(&config, show_progress, &failures);
   if (!cluster) {
     const DWORD error = last_error();
     fail_in("CreateCluster", error);
@@ -246,10 +248,10 @@ static int create(int argc, char** argv) {
     return EXIT_FAILURE;
   }
 
-  printf("Cluster %s is formed.\n", named ? argv[1] : "DEMO");
+  printf("Cluster %s is %s.\n", named ? argv[1] : "DEMO", failures ? "formed, but incomplete" : "formed");
   const int status = show_resources(cluster);
   ((PCLUSAPI_CLOSE_CLUSTER)require("CloseCluster"))(cluster);  // The cluster stays, for every other program.
-  return status;
+  return failures ? 2 : status;
 }
 
 int main(int argc, char** argv) {

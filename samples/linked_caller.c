@@ -7,6 +7,7 @@
 // Run:
 //   linked_caller                  forms DEMO of NODE1, NODE2 and NODE3, with the address 10.0.0.10/24
 //   linked_caller CLUSTER NODE...  forms a cluster of these nodes, which has no address and so no resources
+// It exits with 1 after a failure, and with 2 after a partial success.
 #ifdef _WIN32
 #include <objbase.h>
 #include <windows.h>
@@ -70,9 +71,9 @@ static const char* phase_name(CLUSTER_SETUP_PHASE phase) {
 
 // CreateCluster calls this when a phase starts, continues and ends. It is the only place that learns of a node or a
 // resource that fails while the cluster still forms.
-static BOOL WINAPI show_progress(PVOID argument, CLUSTER_SETUP_PHASE phase, CLUSTER_SETUP_PHASE_TYPE type,
+static BOOL WINAPI show_progress(PVOID failures, CLUSTER_SETUP_PHASE phase, CLUSTER_SETUP_PHASE_TYPE type,
                                  CLUSTER_SETUP_PHASE_SEVERITY severity, DWORD percent, PCWSTR object, DWORD status) {
-  (void)argument;
+  if (type == ClusterSetupPhaseEnd && status != ERROR_SUCCESS) ++*(int*)failures;
   if (type != ClusterSetupPhaseEnd && severity == ClusterSetupPhaseInformational) return TRUE;
   printf("%3u%%  %-26s  ", (unsigned)percent, phase_name(phase));
   if (status != ERROR_SUCCESS) printf("error %u: ", (unsigned)status);
@@ -131,11 +132,12 @@ int main(int argc, char** argv) {
   if (FAILED(CoInitializeEx(NULL, COINIT_MULTITHREADED | COINIT_DISABLE_OLE1DDE)))
     fail("CreateCluster needs COM,", "which does not start.");
 #endif
-  const HCLUSTER cluster = CreateCluster(&config, show_progress, NULL);
+  int failures = 0;  // A handle alone does not mean that every node, the address and the name are working.
+  const HCLUSTER cluster = CreateCluster(&config, show_progress, &failures);
   if (!cluster) return fail_in("CreateCluster");
 
-  printf("Cluster %s is formed.\n", named ? argv[1] : "DEMO");
+  printf("Cluster %s is %s.\n", named ? argv[1] : "DEMO", failures ? "formed, but incomplete" : "formed");
   const int status = show_resources(cluster);
   CloseCluster(cluster);  // The cluster stays, for every other program.
-  return status;
+  return failures ? 2 : status;
 }

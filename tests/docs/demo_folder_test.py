@@ -52,7 +52,7 @@ class DemoFolder(unittest.TestCase):
         if UNDER_WINE:  # which does not inherit that variable
             command = [ROOT / "scripts/wine", "cmd", "/c", "set", "ProgramData=%CD%&", *command]
         done = subprocess.run(command, cwd=self.folder, env=self.environment, input="", capture_output=True, text=True)
-        self.assertEqual((done.returncode, bool(done.stderr)), (status, status != 0), done.stdout + done.stderr)
+        self.assertEqual((done.returncode, bool(done.stderr)), (status, status == 1), done.stdout + done.stderr)
         return done.stdout + done.stderr
 
     def take_log(self):
@@ -72,7 +72,7 @@ class DemoFolder(unittest.TestCase):
         output, log = self.call(arguments, status), self.take_log()
         name = re.search(rf"{phase} +error 31: ([\w ]+)\n", output)[1]
         self.assertIn(f"({phase}) of {name}: ERROR_GEN_FAILURE (31), by the scenario", log)
-        if status:
+        if status == 1:
             self.assertRegex(log, rf"ERROR_GEN_FAILURE \(31\) in phase \d+ \({phase}\)")
         self.file.unlink()
 
@@ -105,14 +105,14 @@ class DemoFolder(unittest.TestCase):
         self.edit_sample("FormingCluster")
         self.assertIn("The scenario", self.call(status=1))
         self.edit_sample("CreateNetworkName", "NODE2")
-        self.assertTrue(self.call().endswith("is formed.\n  Online   Cluster IP Address\n"))
+        self.assertTrue(self.call(status=2).endswith("is formed, but incomplete.\n  Online   Cluster IP Address\n"))
         self.assertRegex(self.take_log(), r"(?s)StartingClusSvc\) of NODE2.*of Cluster Name: ERROR_ACCESS_DENIED")
 
     def test_each_phase_fails_in_turn(self):
         of_create, of_add, of_destroy = (phases_in(self.call(each)) for each in ("", "--add DEMO N4", "--destroy DEMO"))
         self.assertEqual((19, 8, 5), (len(of_create), len(of_add), len(of_destroy)))
         for phase in *of_create, "ValidateClusterNameAccount":
-            self.fail_phase(phase, "", 0 if phase in RESOURCE_PHASES else 1)
+            self.fail_phase(phase, "", 2 if phase in RESOURCE_PHASES else 1)
             if phase in RESOURCE_PHASES:
                 self.call("--destroy NODE1")
         self.call()

@@ -4,6 +4,7 @@ if(MSVC OR CMAKE_C_FLAGS MATCHES "-fsanitize")  # Those commands cannot use such
 endif()
 
 set(cases
+  console_caller_calls_no_foreign_library
   console_caller_forms_clusters_and_explains_failures
   console_caller_says_when_the_library_is_not_usable
   linked_caller_forms_clusters_and_explains_failures

@@ -87,8 +87,9 @@ forms_clusters_and_explains_failures() {
   configure '{"strict":true,"timeouts":{"online_ms":0,"offline_ms":0},
               "scenario":{"resources":{"Cluster IP Address":{"status":5057}}}}'
   run "$program"
-  expect_code 0
+  expect_code 2
   expect_line 'CreateIPAddressResources +error 5057: '
+  expect_line '^Cluster DEMO is formed, but incomplete\.$'
   expect_line '^  Failed +Cluster IP Address$'
 }
 
@@ -114,6 +115,22 @@ console_caller_says_when_the_library_is_not_usable() {
   expect_code 1
   expect_empty "$out"
   expect_in "$err" -E 'cannot load the library: .*clusapi|loaded .*system32.clusapi.dll, which is not'
+}
+
+console_caller_calls_no_foreign_library() {
+  local library=$CLUSAPI/lib/libclusapi.so builder=cc arguments
+  compile console_caller
+  if [[ $system == MinGW ]]; then library=$work/clusapi.dll builder=$processor-w64-mingw32-gcc; else rm "$CLUSAPI"/lib/*; fi
+  "$builder" -w -shared -fPIC -x c - -o "$library" <<<'#include <stdio.h>
+    void *CreateCluster(void) { puts("called"); return 0; }
+    void *OpenCluster(void) { puts("called"); return 0; }'
+  for arguments in 'C1 N1' '--add C1 N1' '--destroy C1'; do
+    # shellcheck disable=SC2086  # several arguments
+    run "$program" $arguments
+    expect_code 1
+    expect_empty "$out"
+    expect_err "which is not this project's library"
+  done
 }
 
 # ---- events and registry --------------------------------------------------------------------------------------------
