@@ -59,9 +59,12 @@ class FirstSteps(unittest.TestCase):
         self.type(block("create-cluster", f"-o {name}.exe" if UNDER_WINE else f"-o {name}\n"))
 
     def follow_readme(self):
-        self.compile("installer", "README", "main(")
-        self.assertIn("LAB is ready", self.type("./installer"))
-        self.assertIn("failed with error 5900", self.type("./installer", status=1))
+        folder, system = ("x64", "windows/x64") if UNDER_WINE else (".", "linux")
+        self.save(f"{folder}/lab.c", "README", "main(")
+        self.type(f"cd {folder}; " + re.search(f"// build/demo/{system}: (.*)", block("README", "main("))[1])
+        program = "wine x64/bin/lab.exe" if UNDER_WINE else "bin/lab"
+        self.assertIn("LAB is ready", self.type(program))
+        self.assertIn("failed with error 5900", self.type(program, status=1))
 
     def follow_guide(self, clean_up):
         self.compile("first", "create-cluster", "GetProcAddress(")
