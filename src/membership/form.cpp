@@ -104,6 +104,7 @@ void Form::on(const GracePassed& grace) {
 
 void Form::on(const DeadlinePassed&) {
   late_ = true;
+  if (state_ == State::Rising && up_.votes >= needed_) return complete();
   look_for_majority();
 }
 
@@ -196,7 +197,8 @@ void Form::look_for_majority(News news) {
   const bool enough = turnout.votes >= needed_;
   if (!enough && !late_) return;
   if (!enough && joining) return time_out();
-  if (enough && (late_ || !anyone_moving())) return joining ? form() : complete();
+  const bool waits = late_ ? !joining && anyone_moving(Among::Joined) : anyone_moving();
+  if (enough && !waits) return joining ? form() : complete();
   const std::uint32_t round = joining ? 1 : 2;        // for the rest, or for a majority that joined in time to be up
   if (grace_round_ < round) out_.push_back(ArmGrace{grace_round_ = round});
 }
@@ -224,7 +226,7 @@ void Form::checked(Phase phase, Error status) {
   const bool is_refused = phase == Phase::CreateIPAddressResources && request_.refused_addresses.contains(address_in_hand());
   if (!ok && (!is_phase_of_resource(phase) || is_refused)) return give_up(status);
   switch (phase) {
-    case Phase::Initialize: return out_.push_back(Commit{Change::Reserve});
+    case Phase::Initialize: return late_ && !nodes_.empty() ? time_out() : out_.push_back(Commit{Change::Reserve});
     case Phase::FormingCluster: return out_.push_back(Commit{Change::Form, members()});
     case Phase::AddClusterProperties: return out_.push_back(Commit{Change::Complete, members()});
     default:
@@ -391,9 +393,10 @@ std::uint32_t Form::votes_within_reach(bool Node::*flag) const {
   return sum;
 }
 
-bool Form::anyone_moving() {
+bool Form::anyone_moving(Among among) {
   for (std::size_t looked = 0; looked < nodes_.size(); ++looked) {
-    if (nodes_[seen_moving_].walk.moving()) return true;
+    const Node& node = nodes_[seen_moving_];
+    if (node.walk.moving() && (among == Among::All || node.joined)) return true;
     seen_moving_ = (seen_moving_ + 1) % nodes_.size();
   }
   return false;

@@ -34,6 +34,8 @@
 // precedes a creation, and then adds nothing to the percentage.
 // Deadlines: that of the call, armed by the driver, is for a majority to have joined. ArmGrace round 1 begins when it has,
 // round 2 when a majority is up, or at the deadline for one that has joined and is not, round 3 with the cleaning.
+// A deadline that passes before a majority is up leaves round 2 to the nodes that have joined. One that passes during the
+// check of phase 1 fails that phase, because no node has been asked yet.
 #include <cstdint>
 #include <deque>
 #include <optional>
@@ -147,7 +149,8 @@ class Form {
   std::vector<Member> members() const;
 
   std::uint32_t votes_within_reach(bool Node::*flag) const;
-  bool anyone_moving();
+  enum class Among { All, Joined };
+  bool anyone_moving(Among among = Among::All);
   bool is_formed() const { return state_ == State::Rising || state_ == State::Completing; }
 
   FormRequest request_;

@@ -84,6 +84,7 @@ Committed CreateCall::commit(const membership::Commit& commit) {
     case Change::Reserve: {
       auto taken = model::reserve(model, plan_);
       if (taken) {
+        is_reserved_ = true;
         taken_ = std::move(taken->refused);
         plan_.given = std::move(taken->given);
       }
@@ -164,6 +165,9 @@ std::string CreateCall::why(Error status) const {
                 ? " To remove all clusters, close their programs and delete cluster.db* in the state folder " +
                       environment_.config.state_dir + "."
                 : "");
+  if (status == Error::Timeout && !is_injected && !is_reserved_)
+    return "The phase Initialize left the nodes no time to join. timeouts.create_ms allows " +
+           std::to_string(environment_.config.timeouts.create_ms) + " ms." + faults_.hint_at_timeout();
   if (status == Error::Timeout && !is_injected)
     return "No majority of the " + std::to_string(plan_.nodes.size()) +
            " nodes joined in time. timeouts.create_ms allows " +

@@ -46,6 +46,7 @@ class CreateCall final : public Call {
   Refusals refusals_;
   std::set<std::size_t> taken_;          // nodes that could not be reserved
   std::vector<faults::Fault> consumed_;  // by the first starts; a rollback restores them
+  bool is_reserved_ = false;
   membership::Form machine_;
 };
 

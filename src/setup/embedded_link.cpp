@@ -23,7 +23,8 @@ class EmbeddedLink final : public WaitingLink {
   }
 
   void arm(const Event& event, Millis delay_ms) override {
-    if (delay_ms <= 0) return arrived_.push_back(event);
+    // Even a grace of 0 ms waits for the nodes that answer at once.
+    if (delay_ms <= 0 && !std::holds_alternative<membership::GracePassed>(event)) return arrived_.push_back(event);
     // Asio keeps no order among timers that expire together, so no two are armed at the same time.
     last_armed_ = std::max(Clock::now(), last_armed_ + Clock::duration(1));
     unstarted_.emplace_back(last_armed_ + std::chrono::milliseconds(delay_ms), event);
