@@ -9,6 +9,7 @@
 #include "model/keys.hpp"
 #include "model/look.hpp"
 #include "model/names.hpp"
+#include "model/state/addresses/address_resources.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
@@ -190,8 +191,13 @@ bool is_still_partial(Transaction& tx, const std::string& cluster_id, const Reco
     const auto row = tx.read(keys::run_resource(cluster_id, id));
     return row && resource_state(*row) == ResourceState::Online;
   };
-  return name_id.empty() || !is_online(name_id) ||
-         !std::ranges::all_of(plan_missing_resources(tx, cluster_id, cluster, {}, name_id).address_ids, is_online);
+  if (name_id.empty() || !is_online(name_id)) return true;
+  const Plan plan = plan_missing_resources(tx, cluster_id, cluster, {}, name_id);
+  const auto owner = tx.read(keys::run_group(cluster_id, plan.core_group_id)).value_or(Record{}).number(value::kOwner);
+  AddressResources addresses(tx, cluster_id);
+  return !std::ranges::all_of(plan.address_ids, [&](const std::string& id) {
+    return is_online(id) || contains(addresses.nodes_off_network(id), owner);
+  });
 }
 
 void forget_partial_success(Transaction& tx, const std::string& cluster_id) {

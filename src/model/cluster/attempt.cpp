@@ -210,16 +210,6 @@ void give_votes(Transaction& tx, std::map<std::string, Record>& rows) {
   }
 }
 
-// A name that waits for its addresses has the status of the first one.
-std::vector<Error> statuses_in(const failover::Group& core) {
-  std::vector<Error> statuses;
-  for (const failover::Resource& each : core.resources) {
-    const bool waits = each.state == ResourceState::Offline && !statuses.empty();
-    statuses.push_back(waits ? statuses.front() : each.status);
-  }
-  return statuses;
-}
-
 // With asymmetric storage, the start of such a disk would fail Available Storage over.
 void leave_unseen_disks_offline(Transaction& tx, const Plan& plan, std::uint32_t owner) {
   if (!plan.is_of_described || plan.disks.empty()) return;
@@ -280,7 +270,7 @@ Result<std::vector<Error>> complete(Context context, const Plan& plan, const std
     std::vector<faults::Fault> adopted;
     if (!plan.is_real) adopted = adopt_early_faults(tx, plan.cluster_id, plan.name);   // any user of a site may have added them
     if (!plan.disks.empty()) start_new_group(tx, context, plan.cluster_id, plan.storage_group_id, nodes);
-    statuses = statuses_in(start_new_group(tx, context, plan.cluster_id, plan.core_group_id, std::move(nodes), first_faults));
+    statuses = start_new_group(tx, context, plan.cluster_id, plan.core_group_id, std::move(nodes), first_faults);
     if (consumed) *consumed = consumed_faults(tx, plan.cluster_id, std::move(adopted));
     set_complete(tx, plan, statuses);
     if (!plan.is_refused) tx.erase(keys::attempt(plan.attempt_id));

@@ -1,5 +1,6 @@
 #include "model/hosting/first_start.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "failover/planner.hpp"
@@ -11,10 +12,44 @@
 #include "model/state/refusals.hpp"
 
 namespace clus::model {
+namespace {
 
-failover::Group start_new_group(Transaction& tx, Context context, const std::string& cluster_id,
-                                const std::string& group_id, std::vector<failover::Node> nodes,
-                                const std::vector<faults::Fault>& first_faults) {
+// Returns how the start of a simulated resource is going to end, if a stored fault keeps that start pending.
+Error outcome_of_pending_start(const failover::Resource& resource, const Errand& errand) {
+  if (resource.state != ResourceState::OnlinePending || !errand.runner.empty()) return Error::None;
+  const Pledge& pledge = errand.pledge;
+  return pledge.report && pledge.at_ms <= resource.order.deadline_ms ? pledge.report->status : Error::Timeout;
+}
+
+std::vector<Error> first_statuses(const failover::Group& group, const Dispatch& dispatch) {
+  const std::vector<failover::Resource>& all = group.resources;
+  std::vector<Error> statuses(all.size(), Error::None);
+  const auto note = [&](std::size_t at, Error status) {
+    if (statuses[at] == Error::None) statuses[at] = status;
+  };
+  for (const failover::Happening& each : group.journal)
+    if (const auto* failed = std::get_if<failover::Failed>(&each)) note(failed->resource, failed->failure.status);
+
+  std::vector<bool> comes_online(all.size(), false);
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    const Error outcome = outcome_of_pending_start(all[i], dispatch.errand_of(all[i].id));
+    note(i, outcome);
+    comes_online[i] = all[i].state == ResourceState::Online ||
+                      (all[i].state == ResourceState::OnlinePending && outcome == Error::None);
+  }
+  for (std::size_t i = 0; i < all.size(); ++i)
+    for (const auto& any_of : all[i].needs) {
+      if (std::ranges::any_of(any_of, [&](std::size_t provider) { return comes_online[provider]; })) continue;
+      for (const std::size_t provider : any_of) note(i, statuses[provider]);
+    }
+  return statuses;
+}
+
+}  // namespace
+
+std::vector<Error> start_new_group(Transaction& tx, Context context, const std::string& cluster_id,
+                                   const std::string& group_id, std::vector<failover::Node> nodes,
+                                   const std::vector<faults::Fault>& first_faults) {
   failover::World world;
   world.now_ms = context.clock.now();
   world.nodes = std::move(nodes);
@@ -31,8 +66,9 @@ failover::Group start_new_group(Transaction& tx, Context context, const std::str
   for (faults::Fault& fault : at_once.scenario) fault.delay_ms.reset();
   dispatch.simulate(group_id, std::move(at_once));
   failover::advance(*group, world);
+  std::vector<Error> statuses = first_statuses(*group, dispatch);  // saving empties the journal
   groups.save(*group);
-  return *std::move(group);
+  return statuses;
 }
 
 Result<Starts> look_at_starts(Context context, const std::string& cluster_id, const std::string& group_id) {

@@ -10,12 +10,16 @@
 
 namespace clus::model {
 
-// Advances a group that this transaction has written, and returns it. Its simulated orders take no time. A new cluster
-// has no rules about groups, and its maker knows the nodes, so neither is read. `first_faults` name resources by
-// their ids, and hold for this start only.
-failover::Group start_new_group(Transaction& tx, Context context, const std::string& cluster_id,
-                                const std::string& group_id, std::vector<failover::Node> nodes,
-                                const std::vector<faults::Fault>& first_faults = {});
+// Advances a group that this transaction has written. Its simulated orders take no time. A new cluster has no rules
+// about groups, and its maker knows the nodes, so neither is read. `first_faults` name resources by their ids, and hold
+// for this start only.
+//
+// Returns the status of each resource, in the order of the group: its own first failure, even if a restart or a failover
+// has followed. A resource that is offline for lack of a provider has the status of the first provider that failed. A
+// resource on standby has no error.
+std::vector<Error> start_new_group(Transaction& tx, Context context, const std::string& cluster_id,
+                                   const std::string& group_id, std::vector<failover::Node> nodes,
+                                   const std::vector<faults::Fault>& first_faults = {});
 
 // How far the start of a group with real resources has come.
 struct Starts {
