@@ -92,14 +92,14 @@ typedef enum CLUSTER_STORAGENODE_STATE {
  *   lpszNodeName         UTF-16, host or DNS name; its first label is the name of the node.
  *   pfnProgressCallback  told of phases 100, 300, 301, 102 to 105 and 302, on this thread; may be null.
  *   pvCallbackArg        handed to it; may be null.
- * Returns a handle to be closed with CloseClusterNode. A node that has been added but is late is Joining.
+ * Returns a handle to be closed with CloseClusterNode. The node is up then.
  * Returns null on failure, and the node is no member then; GetLastError:
  *   ERROR_CLUSTER_NODE_ALREADY_MEMBER (5065)  of this or another cluster: phase 100 is Fatal, and nothing of it is cleaned
  *   ERROR_CLUSTER_NODE_UNREACHABLE, ERROR_CLUSTER_INCOMPATIBLE_VERSIONS or what else the node said
- *   ERROR_TIMEOUT            the deadline passed
+ *   ERROR_TIMEOUT            the node was not up by the deadline
  *   ERROR_INVALID_NAME       malformed, or the name of the cluster itself
  *   ERROR_INVALID_HANDLE, ERROR_INVALID_PARAMETER (null name), RPC_S_SERVER_UNAVAILABLE
- * One node is added at a time; another call waits. The documentation asks to wait 30 seconds after CreateCluster; here
+ * Several calls can add nodes at the same time. The documentation asks to wait 30 seconds after CreateCluster; here
  * that is a warning, and an error in strict mode only.
  * Source: Microsoft Learn, "AddClusterNode function". Silent there: errors, the form of the name. */
 HNODE WINAPI AddClusterNode(HCLUSTER hCluster, PCWSTR lpszNodeName,

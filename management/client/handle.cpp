@@ -151,6 +151,8 @@ Texts Handle::list(DWORD what) const {
     return take_names(ClusterGroupOpenEnum(group(), what), ClusterGroupEnum, ClusterGroupCloseEnum);
   if (kind_ == CLUS_OBJECT_RESOURCE)
     return take_names(ClusterResourceOpenEnum(resource(), what), ClusterResourceEnum, ClusterResourceCloseEnum);
+  if (kind_ == CLUS_OBJECT_NETWORK)
+    return take_names(ClusterNetworkOpenEnum(as<HNETWORK>(), what), ClusterNetworkEnum, ClusterNetworkCloseEnum);
   return take_names(ClusterResourceTypeOpenEnum(parent_, name_.c_str(), what), ClusterResourceTypeEnum,
                     ClusterResourceTypeCloseEnum);
 }

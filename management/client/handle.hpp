@@ -44,7 +44,7 @@ class Handle {
   std::string name() const { return ask_text(CLCTL_GET_NAME); }
   std::string id() const { return ask_text(CLCTL_GET_ID); }
 
-  // Lists what belongs to a cluster, a group, a resource or a resource type.
+  // Lists what belongs to a cluster, a group, a resource, a network or a resource type.
   Texts list(DWORD what) const;
 
  private:

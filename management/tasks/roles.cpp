@@ -58,6 +58,10 @@ std::set<std::string> networks_with_dhcp(const Handle& cluster) {
   return names;
 }
 
+bool has_nodes(const Handle& cluster, const Network& network) {
+  return !cluster.open(CLUS_OBJECT_NETWORK, network.name).list(CLUSTER_NETWORK_ENUM_NETINTERFACES).empty();
+}
+
 // Machines report neither DHCP nor gateways, and each of their bridges is a client network. Their runners lease one
 // address from the allowlist.
 void keep_leasable(const Handle& cluster, std::vector<Network>& open, bool has_static) {
@@ -91,6 +95,7 @@ std::vector<PlannedResource> plan_windows_addresses(const Handle& cluster, const
   std::vector<Network> open;
   for (const Network& each : networks)
     if (each.is_for_clients && !each.subnet.network.v6 && served.insert(each.name).second) open.push_back(each);
+  if (!has_placeholder) std::erase_if(open, [&](const Network& each) { return !has_nodes(cluster, each); });
   if (!open.empty() && !has_placeholder) keep_leasable(cluster, open, !planned.empty());
   for (const Network& each : open)
     planned.push_back(

@@ -12,7 +12,10 @@
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/cluster.hpp"
+#include "model/state/computers/contradictions.hpp"
+#include "model/state/computers/validation.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/nodes/network_members.hpp"
 #include "model/state/objects/common_properties.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "model/state/refusals.hpp"
@@ -42,10 +45,16 @@ void plan_address(Context context, const Record& network, const Subnet& subnet, 
   plan.address_ids.push_back(make_guid(context.clock, context.random));
 }
 
+// An empty cluster has only the networks that its first nodes are going to use.
+Rows networks_for_addresses(Transaction& tx, const std::string& cluster_id) {
+  Rows networks = networks_with_nodes(tx, cluster_id);
+  return networks.empty() ? tx.list(keys::reg_objects(cluster_id, ObjectKind::Network)) : networks;
+}
+
 // The addresses are leased when their resources come online.
 void plan_leased_addresses(Transaction& tx, Plan& plan) {
   constexpr std::uint32_t kClientsBit = 2;  // of CLUSTER_NETWORK_ROLE
-  for (const auto& [key, network] : tx.list(keys::reg_objects(plan.cluster_id, ObjectKind::Network))) {
+  for (const auto& [key, network] : networks_for_addresses(tx, plan.cluster_id)) {
     const auto subnet = subnet_of(network);
     if (subnet && (number_of(network, ObjectKind::Network, "Role") & kClientsBit) != 0)
       plan_address(tx.context(), network, *subnet, {}, plan);
@@ -64,9 +73,13 @@ bool replace_missing(std::map<std::string, std::string>& missing, const std::str
   return true;
 }
 
-// Returns the address, or nothing, for a lease, if another has taken it since the creation.
+// Returns the address, or nothing, for a lease, if the address is in use or belongs to a described computer or a gateway.
 std::string address_if_free(Transaction& tx, const std::string& address) {
-  if (AddressBook(tx).holders(parse_ip(address).value_or(IpAddress{})).empty()) return address;
+  AddressBook book(tx);
+  const auto has_it = [&](const AddressHolder& holder) { return has_or_gets(tx, holder); };
+  if (std::ranges::none_of(book.holders(parse_ip(address).value_or(IpAddress{})), has_it) &&
+      !violation_of_address(tx, address, "CreateClusterNameAccount"))
+    return address;
   tx.context().strict.advise("CreateClusterNameAccount",
                              "The cluster's address " + address + " is in use, so another is leased.",
                              "To choose one, create its resource in the core group first.");
@@ -89,7 +102,7 @@ void plan_addresses_of_creation(Transaction& tx, const Record& cluster, Plan& pl
         {.text = {}, .network = {}, .v6 = !same_name(key.text("Name"), kAddressResource), .is_omitted = true});
     plan.address_ids.push_back(id);
   }
-  for (const auto& [key, network] : tx.list(keys::reg_objects(plan.cluster_id, ObjectKind::Network))) {
+  for (const auto& [key, network] : networks_for_addresses(tx, plan.cluster_id)) {
     const auto subnet = subnet_of(network);
     for (const auto& [address, with_prefix] : missing) {
       if (!subnet || parse_subnet(with_prefix) != subnet) continue;

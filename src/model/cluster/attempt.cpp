@@ -79,8 +79,9 @@ Error undone_by_another(const Plan& plan) {
 }
 
 // All traces of it.
-void forget_cluster(Transaction& tx, const std::string& cluster_id) {
-  part_with_computers(tx, cluster_id);
+void forget_cluster(Transaction& tx, const std::string& attempt_id, const std::string& cluster_id, Record cluster, bool is_rollback) {
+  give_back_account(tx, cluster);
+  part_with_computers(tx, cluster_id, is_rollback);
   forget_addresses(tx, cluster_id);
   for (const auto& [key, name] : tx.list(std::string(keys::kNames)))
     if (name.text(value::kCluster) == cluster_id) tx.erase(key);
@@ -88,6 +89,7 @@ void forget_cluster(Transaction& tx, const std::string& cluster_id) {
     if (host.text(value::kCluster) == cluster_id && host.number(kNeedsClearing) == 0) tx.erase_ahead(key);
   tx.erase(keys::cluster(cluster_id));
   tx.erase_all(keys::all_of_cluster(cluster_id));
+  tx.erase(keys::attempt(attempt_id));
 }
 
 }  // namespace
@@ -295,16 +297,14 @@ Status set_creation_time(Context context, const std::string& cluster_id, std::in
 void erase_cluster(Transaction& tx, const std::string& attempt_id, const std::string& cluster_id) {
   auto cluster = tx.read(keys::cluster(cluster_id));
   if (!cluster || cluster->text(value::kAttempt) != attempt_id) return;
-  give_back_account(tx, *cluster);
-  forget_cluster(tx, cluster_id);
-  tx.erase(keys::attempt(attempt_id));
+  forget_cluster(tx, attempt_id, cluster_id, std::move(*cluster), false);
 }
 
 void undo_create(Transaction& tx, const std::string& attempt_id, const std::string& cluster_id, const std::vector<faults::Fault>& consumed) {
   const auto cluster = tx.read(keys::cluster(cluster_id));
   if (!cluster || cluster->text(value::kAttempt) != attempt_id) return;
   give_back_faults(tx, cluster_id, cluster->name, consumed);
-  erase_cluster(tx, attempt_id, cluster_id);
+  forget_cluster(tx, attempt_id, cluster_id, *cluster, true);
 }
 
 Status undo_create(Context context, const std::string& attempt_id, const std::string& cluster_id, const std::vector<faults::Fault>& consumed) {

@@ -309,14 +309,14 @@ Cleanup part_with_computer(Transaction& tx, const std::string& cluster_id, std::
   return is_kept ? Cleanup::Impossible : Cleanup::Assumed;
 }
 
-void part_with_computers(Transaction& tx, const std::string& cluster_id) {
+void part_with_computers(Transaction& tx, const std::string& cluster_id, bool is_rollback) {
   const Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
   std::vector<ComputerStatus> nodes;
   if (cluster.number(value::kOfMachines) == 0 && stage_of(cluster) != Stage::Formed) {
     Inventory inventory(tx);
     for (const auto& [key, node] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Node))) {
       nodes.push_back(inventory.status(node.text("NodeName")));
-      remember_former_node(tx, node.text("NodeName"), nodes.back().computer.booted_ms);
+      if (!is_rollback) remember_former_node(tx, node.text("NodeName"), nodes.back().computer.booted_ms);
     }
   }
   for (const LeavingComputer& each : leaving_computers(tx, cluster_id))

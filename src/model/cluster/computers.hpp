@@ -54,8 +54,8 @@ enum class Cleanup {
 Cleanup part_with_computer(Transaction& tx, const std::string& cluster_id, std::uint32_t number,
                            const std::string& name);
 
-// Does that for the computers of a cluster that is being erased.
-void part_with_computers(Transaction& tx, const std::string& cluster_id);
+// Does that for the computers of a cluster that is being erased. A creation that is rolled back leaves no former nodes.
+void part_with_computers(Transaction& tx, const std::string& cluster_id, bool is_rollback);
 
 // Returns the folded names of those that will become stale, and warns of those that would on Windows.
 Result<std::set<std::string>> computers_out_of_reach(Context context, const std::string& cluster_id);

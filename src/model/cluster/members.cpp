@@ -41,8 +41,11 @@ void touch_holders(Transaction& tx, const std::string& cluster_id) {
   for (const ObjectKind kind : {ObjectKind::Node, ObjectKind::Interface}) touch_holder(tx, cluster_id, kind);
 }
 
+enum class Leaving { Evicted, RolledBack };
+
 // Everything the cluster knows of a node that is no member any more.
-void erase_node(Transaction& tx, const std::string& cluster_id, std::uint32_t number) {
+void erase_node(Transaction& tx, const std::string& cluster_id, std::uint32_t number, Leaving how) {
+  const Record row = tx.read(keys::run_node(cluster_id, number)).value_or(Record{});
   const auto node = tx.read(keys::reg(cluster_id, node_path(number)));
   if (node) set_addresses(tx, {cluster_id, node->text("NodeName"), {}}, {});
   erase_object(tx, cluster_id, ObjectKind::Node, std::to_string(number));
@@ -54,8 +57,9 @@ void erase_node(Transaction& tx, const std::string& cluster_id, std::uint32_t nu
       interfaces.insert(record.name);
       networks.push_back(record.text("Network"));
     }
-  if (node && !is_real(tx, cluster_id)) remember_networks(tx, cluster_id, node->text("NodeName"), networks);
   for (const std::string& id : interfaces) erase_object(tx, cluster_id, ObjectKind::Interface, id);
+  if (how == Leaving::RolledBack) take_back_networks(tx, cluster_id, row);
+  else if (node && !is_real(tx, cluster_id)) remember_networks(tx, cluster_id, node->text("NodeName"), networks);
   StoredFaults(tx, cluster_id).remove([&](const faults::Fault& fault) {
     return fault.kind == faults::Kind::Interface && interfaces.contains(fault.id);
   });
@@ -63,8 +67,8 @@ void erase_node(Transaction& tx, const std::string& cluster_id, std::uint32_t nu
 }
 
 // What follows when it is no member any more. Whether there is a quorum among the rest, and anybody.
-bool leave(Transaction& tx, Context context, const std::string& cluster_id, std::uint32_t number) {
-  erase_node(tx, cluster_id, number);
+bool leave(Transaction& tx, Context context, const std::string& cluster_id, std::uint32_t number, Leaving how) {
+  erase_node(tx, cluster_id, number, how);
   Hosting hosting(tx, context, cluster_id);
   hosting.raise({.kind = GroupEvent::Kind::OwnerGone, .nodes = {number}});
   hosting.nodes_are_gone({number});
@@ -92,7 +96,7 @@ void undo_add(Transaction& tx, Context context, const std::string& cluster_id, c
   const std::uint32_t number = attempt->number(value::kNumber);
   if (host && host->text(value::kCluster) == cluster_id && host->number(value::kNumber) == number) tx.erase(host_key);
   tx.erase(keys::attempt(attempt_id));
-  if (tx.read(keys::cluster(cluster_id))) (void)leave(tx, context, cluster_id, number);
+  if (tx.read(keys::cluster(cluster_id))) (void)leave(tx, context, cluster_id, number, Leaving::RolledBack);
   else tx.erase_all(keys::all_of_cluster(cluster_id));     // destroyed meanwhile: nothing may be left of it
 }
 
@@ -151,13 +155,14 @@ Result<std::uint32_t> add_member(Context context, const std::string& cluster_id,
     host.set_text(value::kCluster, cluster_id);
     host.set_number(value::kNumber, number);      // so that this attempt, undone late, frees nobody else's node
 
-    const NodeRow row{number, node, NodeState::Joining, 0, taken.serial, release ? release : &release_of_cluster_version(version)};
-    write_node(tx, cluster_id, row);
+    NodeRow row{number, node, NodeState::Joining, 0, taken.serial, release ? release : &release_of_cluster_version(version)};
     if (is_real(tx, cluster_id)) {
+      write_node(tx, cluster_id, row);
       tx.write(keys::host(node), host);
       add_real_interfaces(tx, context, cluster_id, {row});
     } else {
       const auto addresses = add_interfaces(tx, cluster_id, row, computer.adapters);
+      write_node(tx, cluster_id, row);
       host.set_list(value::kAddresses, addresses);
       set_addresses(tx, {cluster_id, node, {}}, addresses);
       tx.write(keys::host(node), host);
@@ -224,7 +229,7 @@ Status remove(Context context, const std::string& cluster_id, std::uint32_t numb
     const bool awaits_cleanup = cleanup == Cleanup::Possible || cleanup == Cleanup::Assumed;
     if (const auto stored = tx.read(keys::host(node)); awaits_cleanup && (!stored || stored->text(value::kCluster) == cluster_id))
       tx.write(keys::host(node), host);   // NodeName is a value of the registry, and may name the node of another cluster
-    const bool stands = leave(tx, context, cluster_id, number);
+    const bool stands = leave(tx, context, cluster_id, number, in_any_case ? Leaving::RolledBack : Leaving::Evicted);
     give_addresses(tx, cluster_id);      // those of the node are free
     return stands || in_any_case ? Error::None : Error::CantEvictActiveNode;
   });

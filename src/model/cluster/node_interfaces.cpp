@@ -1,17 +1,30 @@
 #include "model/cluster/node_interfaces.hpp"
 
+#include <algorithm>
 #include <cstdlib>
 #include <map>
 #include <set>
 
 #include "base/contains.hpp"
 #include "model/names.hpp"
+#include "model/state/addresses/address_resources.hpp"
 #include "model/state/addresses/addresses.hpp"
+#include "model/state/faults/stored_faults.hpp"
+#include "model/state/nodes/network_members.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "model/state/objects/object_pages.hpp"
 
 namespace clus::model {
 namespace {
+
+// Makes the network go if the addition of this node is rolled back.
+void hand_network_over(Transaction& tx, const std::string& cluster_id, std::uint32_t node, const std::string& id) {
+  Record row = tx.read(keys::run_node(cluster_id, node)).value_or(Record{});
+  std::vector<std::string> ids = row.list(kBroughtNetworks);
+  ids.push_back(id);
+  row.set_list(kBroughtNetworks, ids);
+  tx.write(keys::run_node(cluster_id, node), row);
+}
 
 std::string former_node_key(const std::string& cluster_id, const std::string& node) {
   return keys::all_of_cluster(cluster_id) + "former/" + name_key(node);
@@ -50,8 +63,9 @@ std::vector<Interface> usual_interfaces(Transaction& tx, const std::string& clus
   std::vector<Interface> interfaces;
   std::set<std::string> names;
   std::size_t next = examples.size();
+  const bool is_first_node = examples.empty() && former.empty();
   for (const auto& [key, network] : networks) {
-    const bool is_deserted = !examples.contains(network.name) && !former.empty() && !contains(former, network.name);
+    const bool is_deserted = !examples.contains(network.name) && !is_first_node && !contains(former, network.name);
     if (is_deserted || elsewhere.contains(network.name)) continue;
     const Record& example = examples[network.name];
     std::string adapter = example.text("Adapter");
@@ -78,11 +92,10 @@ std::string find_or_add_network(Transaction& tx, const std::string& cluster_id, 
 
 }  // namespace
 
-std::vector<std::string> add_interfaces(Transaction& tx, const std::string& cluster_id, const NodeRow& node,
+std::vector<std::string> add_interfaces(Transaction& tx, const std::string& cluster_id, NodeRow& node,
                                         const std::vector<Adapter>& adapters) {
   const Rows networks = tx.list(keys::reg_objects(cluster_id, ObjectKind::Network));
   const auto former = tx.read(former_node_key(cluster_id, node.name));
-  if (former) tx.erase(former_node_key(cluster_id, node.name));
   std::map<std::string, std::optional<Subnet>> subnets;
   for (const auto& [key, network] : networks) subnets[network.name] = subnet_of(network);
   std::vector<Interface> interfaces;
@@ -93,7 +106,7 @@ std::vector<std::string> add_interfaces(Transaction& tx, const std::string& clus
   std::size_t next = 0;
   for (const Adapter& each : adapters) {
     const std::string id = find_or_add_network(tx, cluster_id, networks, each, next);
-    subnets[id] = each.subnet;
+    if (subnets.insert_or_assign(id, each.subnet).second) node.brought_networks.push_back(id);
     interfaces.push_back({{}, id, each.name, each.address, each.dhcp});
   }
   std::vector<std::string> addresses;
@@ -107,12 +120,31 @@ std::vector<std::string> add_interfaces(Transaction& tx, const std::string& clus
   return addresses;
 }
 
+void take_back_networks(Transaction& tx, const std::string& cluster_id, const Record& node_row) {
+  for (const std::string& id : node_row.list(kBroughtNetworks)) {
+    const Rows interfaces = tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface));
+    const auto other = std::ranges::find(interfaces, id, [](const auto& each) { return each.second.text("Network"); });
+    if (other != interfaces.end()) {
+      hand_network_over(tx, cluster_id, static_cast<std::uint32_t>(std::stoul(other->second.text("Node"))), id);
+    } else if (!AddressResources(tx, cluster_id).is_named_by_any(id)) {
+      erase_object(tx, cluster_id, ObjectKind::Network, id);
+      StoredFaults(tx, cluster_id).remove([&](const faults::Fault& fault) { return fault.id == id; });
+      touch_holder(tx, cluster_id, ObjectKind::Network);
+    }
+  }
+}
+
 void remember_networks(Transaction& tx, const std::string& cluster_id, const std::string& node,
                        const std::vector<std::string>& network_ids) {
-  if (network_ids.size() >= tx.list(keys::reg_objects(cluster_id, ObjectKind::Network)).size()) return;
+  const std::string key = former_node_key(cluster_id, node);
+  const std::size_t all = tx.list(keys::reg_objects(cluster_id, ObjectKind::Network)).size();
+  if (network_ids.size() >= all && (all == 1 || networks_with_nodes(tx, cluster_id).size() == all)) {
+    if (tx.exists(key)) tx.erase(key);
+    return;
+  }
   Record row{node, {}};
   row.set_list("Networks", network_ids);
-  tx.write(former_node_key(cluster_id, node), row);
+  tx.write(key, row);
 }
 
 }  // namespace clus::model

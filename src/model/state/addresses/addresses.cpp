@@ -129,7 +129,7 @@ std::string AddressBook::take_free(const Subnet& subnet) {
 // ---- of a cluster that is being created -----------------------------------------------------------------------------
 
 Foreseen foreseen_addresses(const Plan& plan) {
-  Foreseen foreseen;
+  Foreseen foreseen{{}, {std::string(kComputerRows)}};
   std::set<IpAddress> blocks;
   for (const Plan::Network& network : plan.networks) {
     const auto ip = parse_ip(network.address);
@@ -143,7 +143,7 @@ PlannedAddresses plan_addresses(Transaction& tx, const Plan& plan) {
   AddressBook book(tx);
   for (const Address& address : plan.addresses)
     if (!address.dhcp) book.add(address.text, {plan.cluster_id, {}, {}});
-  if (plan.is_of_described) reserve_described_addresses(tx, book);
+  reserve_described_addresses(tx, book);
   const auto take = [&](const std::string& network, std::uint32_t prefix) {
     const auto ip = parse_ip(network);
     return ip ? book.take_free({*ip, prefix}) : std::string();

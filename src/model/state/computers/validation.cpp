@@ -9,6 +9,7 @@
 #include "model/names.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/computers/directory.hpp"
+#include "model/state/nodes/network_members.hpp"
 #include "model/state/nodes/releases.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
@@ -169,11 +170,9 @@ class ComputerValidator {
   // A computer without a gateway reaches only its own subnets. Those without adapters are beside the first that has any.
   void check_routes() {
     std::map<Subnet, std::size_t> users;
-    std::size_t parties = cluster_id_.empty() ? 0 : 1;
-    if (!cluster_id_.empty()) {
-      for (const auto& [key, network] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Network)))
-        if (const auto subnet = subnet_of(network)) ++users[*subnet];
-    }
+    for (const auto& [key, network] : cluster_id_.empty() ? Rows() : networks_with_nodes(tx_, cluster_id_))
+      if (const auto subnet = subnet_of(network)) ++users[*subnet];
+    std::size_t parties = users.empty() ? 0 : 1;
     for (const Computer& computer : found_.computers) {
       parties += computer.adapters.empty() ? 0 : 1;
       for (const Adapter& each : computer.adapters) ++users[each.subnet];

@@ -8,8 +8,20 @@
 #include "model/state/nodes/network_states.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/shifts.hpp"
+#include "model/state/objects/object_pages.hpp"
 
 namespace clus::model {
+
+Rows networks_with_nodes(Transaction& tx, const std::string& cluster_id) {
+  Rows networks = tx.list(keys::reg_objects(cluster_id, ObjectKind::Network));
+  std::set<std::string> used;
+  read_objects_until(tx, cluster_id, ObjectKind::Interface, [&](const Record& record) {
+    used.insert(record.text("Network"));
+    return used.size() == networks.size();
+  });
+  std::erase_if(networks, [&](const auto& each) { return !used.contains(each.second.name); });
+  return networks;
+}
 
 NetworkMembers::NetworkMembers(Transaction& tx, std::string cluster_id) : tx_(tx), cluster_id_(std::move(cluster_id)) {}
 

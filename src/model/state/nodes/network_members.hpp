@@ -11,6 +11,9 @@
 
 namespace clus::model {
 
+// Returns the keys of the networks on which any node has an interface. It usually reads only a few interfaces.
+Rows networks_with_nodes(Transaction& tx, const std::string& cluster_id);
+
 // Of one cluster within a transaction. It reads what it needs once.
 class NetworkMembers {
  public:

@@ -140,6 +140,7 @@ void write_node(Transaction& tx, const std::string& cluster_id, const NodeRow& n
   row.set_big(value::kDue, static_cast<std::uint64_t>(node.due_ms));
   if (node.state != NodeState::Up) row.set_number(value::kVote, 0);    // it has none before it is up
   if (node.serial != 0 && node.serial != node.number) row.set_number(value::kSerial, node.serial);
+  if (!node.brought_networks.empty()) row.set_list(kBroughtNetworks, node.brought_networks);
   tx.write_ahead(keys::run_node(cluster_id, node.number), row);
 }
 

@@ -50,7 +50,9 @@ struct NodeRow {
   std::int64_t due_ms = 0;          // when a member that is not up looks again whether it can join; 0: never by itself
   std::uint32_t serial = 0;         // 0: its number
   const WindowsRelease* release = nullptr;   // null: the default
+  std::vector<std::string> brought_networks{};   // ids of the networks that were added with the node
 };
+inline constexpr char kBroughtNetworks[] = "BroughtNetworks";   // in its run-time row
 
 void write_node(Transaction& tx, const std::string& cluster_id, const NodeRow& node);       // ahead: key and row
 
