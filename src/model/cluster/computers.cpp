@@ -137,6 +137,14 @@ const char* contradiction_of_node(const Computer& wanted, const ComputerStatus& 
   return wanted.adapters.empty() || has_same_adapters(wanted, actual) ? nullptr : "adapters";
 }
 
+// A node whose domain is not described counts as being in that of its cluster. Only an account makes that binding.
+ComputerStatus binding_status(Transaction& tx, const ComputerStatus& described) {
+  ComputerStatus status = Inventory(tx).full_status(described.computer.name);
+  if (!has_account(access_point_in(tx.read(keys::reg(status.cluster_id, "")).value_or(Record{}))))
+    status.computer.domain = described.computer.domain;
+  return status;
+}
+
 void tell_interfaces_of_dhcp(Transaction& tx, const ComputerStatus& status, const Computer& computer) {
   for (auto& [key, record] : tx.list(keys::reg_objects(status.cluster_id, ObjectKind::Interface))) {
     if (record.text("Node") != std::to_string(status.node)) continue;
@@ -234,7 +242,7 @@ Status edit_computer(Context context, const std::string& name, const ComputerEdi
     wanted.off_until_ms = status.computer.off_until_ms;
     wanted.booted_ms = status.computer.booted_ms;
     const bool is_free = status.cluster_id.empty();
-    if (const char* fixed = is_free ? nullptr : contradiction_of_node(wanted, Inventory(tx).full_status(name))) {
+    if (const char* fixed = is_free ? nullptr : contradiction_of_node(wanted, binding_status(tx, status))) {
       return cause::keep(Error::InvalidState, "Computer " + name + " belongs to a cluster, so its " + fixed +
                                                   " cannot change. Evict or reinstall it first.");
     }

@@ -8,6 +8,7 @@
 #include "base/windows_release.hpp"
 #include "model/names.hpp"
 #include "model/state/objects/standard_objects.hpp"
+#include "model/state/resources/standard_types.hpp"
 #include "reader.hpp"
 #include "values.hpp"
 #include "writer.hpp"
@@ -107,6 +108,14 @@ void list_nodes_of_networks(Object& file, const std::set<std::string>& wired) {
       if (!wired.contains(node.name) || named(node.interfaces, network.name)) network.on_nodes.push_back(node.name);
     if (network.on_nodes.empty()) refuse(network.place, "no computer has an adapter in subnet " + network.subnet);
   }
+}
+
+// Without an account, the computers of a cluster can be in several domains.
+bool needs_one_domain(const Object& cluster) {
+  const auto is_core_name = [](const Object& each) { return each.core && clus::model::is_name_type(each.type); };
+  const auto has_core_name = [&](const Object& group) { return std::ranges::any_of(group.resources, is_core_name); };
+  return number_of(cluster.common, "AdminAccessPoint") != CLUSTER_MGMT_POINT_TYPE_DNS_ONLY &&
+         std::ranges::any_of(cluster.groups, has_core_name);
 }
 
 // Returns the descriptions that nodes go by, by folded name. A stored one yields to the file once its computer is a node.
@@ -219,7 +228,7 @@ void fill_from_computers(Object& file) {
       refuse(computer.place, "node " + node.name + " needs the Failover Clustering feature");
     if (const auto* release = clus::find_release(computer.release); release && release != release_of_node(node))
       imply(node, "version", &Object::version, clus::version_text(release->os), computer);
-    if (!clus::same_folded(computer.domain, clus::model::kWorkgroup))
+    if (!clus::same_folded(computer.domain, clus::model::kWorkgroup) && (file.domain.empty() || needs_one_domain(file)))
       imply(file, "domain", &Object::domain, computer.domain, computer);
     connect_node(file, node, computer);
     if (!computer.adapters.empty()) wired.insert(node.name);
@@ -307,7 +316,8 @@ void survey_computers(Object& cluster) {
     const Json& listed = found->second;
     if (listed.at("membership") != "Node" || listed.at("cluster") != cluster.name) continue;
     computer.power.clear();  // the node tells it
-    if (!cluster.domain.empty() && !clus::same_folded(computer.domain, cluster.domain)) computer.domain.clear();
+    const bool is_outside = !cluster.domain.empty() && !clus::same_folded(computer.domain, cluster.domain);
+    if (is_outside && needs_one_domain(cluster)) computer.domain.clear();
     cluster.computers.push_back(std::move(computer));
   }
 }
