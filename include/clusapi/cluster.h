@@ -289,7 +289,7 @@ typedef BOOL(WINAPI *PCLUSTER_SETUP_PROGRESS_CALLBACK)(PVOID pvCallbackArg, CLUS
 
 /* Forms a cluster of the given nodes and returns once a majority of them is up.
  *   pConfig              what to make; read before the first report, not kept, and no member above its dwVersion.
- *                        A node may be given by host or DNS name; its first label is the name, in any case.
+ *                        Names may be DNS names, whose first label counts, and the cluster's also a distinguished name.
  *   pfnProgressCallback  told of every phase, on this thread; may be null. See PCLUSTER_SETUP_PROGRESS_CALLBACK.
  *   pvCallbackArg        handed to it; may be null.
  * Returns a handle to be closed with CloseCluster. Every requested node is a member then, but not all may have gone well:
@@ -622,12 +622,12 @@ typedef DWORD(WINAPI *PCLUSTER_SET_ACCOUNT_ACCESS)(HCLUSTER hCluster, LPCWSTR sz
  * is online at the return. A disabled account of that name is used. After a partial success of CreateCluster, it creates
  * and starts what is missing.
  *   pConfig              dwVersion above CLUSAPI_VERSION_WINDOWSBLUE; dwFlags 0; credentials and domain only give an advisory;
- *                        the managementPointType NONE counts as CNO
+ *                        the managementPointType NONE counts as CNO; the name is read as by CreateCluster
  *   pfnProgressCallback  may be null; is told the phases 106, 107 or 108, 109 and 206
  * Returns ERROR_SUCCESS, ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED, ERROR_INVALID_PARAMETER, ERROR_INVALID_NAME,
  * ERROR_CLUSTER_CANT_CREATE_DUP_CLUSTER_NAME, ERROR_OBJECT_ALREADY_EXISTS (5010: the name has an account),
- * ERROR_CLUSTER_NETWORK_NOT_FOUND (no network is for clients) or RPC_S_SERVER_UNAVAILABLE.
- * Microsoft Learn: "CreateClusterNameAccount function (clusapi.h)". */
+ * ERROR_CLUSTER_NETWORK_NOT_FOUND (no network is for clients), RPC_S_SERVER_UNAVAILABLE or, in strict mode,
+ * ERROR_NO_SUCH_DOMAIN (the nodes are not in the name's domain). Microsoft Learn: "CreateClusterNameAccount function (clusapi.h)". */
 DWORD WINAPI CreateClusterNameAccount(HCLUSTER hCluster, PCREATE_CLUSTER_NAME_ACCOUNT pConfig,
                                       PCLUSTER_SETUP_PROGRESS_CALLBACK pfnProgressCallback, PVOID pvCallbackArg);
 typedef DWORD(WINAPI *PCLUSAPI_CREATE_CLUSTER_NAME_ACCOUNT)(HCLUSTER hCluster, PCREATE_CLUSTER_NAME_ACCOUNT pConfig,

@@ -122,9 +122,13 @@ bool Engine::recover_if_due() {
   const Millis now_ms = system_clock_.now();
   if (std::abs(now_ms - recovered_at_ms_.load()) < kCallerCheck_ms) return false;
   recovered_at_ms_ = now_ms;
-  const cause::Interlude keeps_the_cause;
-  (void)setup::recover(setup());       // as in find()
+  recover();
   return true;
+}
+
+void Engine::recover() {
+  const cause::Interlude keeps_the_cause;
+  (void)setup::recover(setup());       // what cannot be ended now, on a full disk, does not concern the others
 }
 
 Status Engine::settle(const std::string& cluster_id) {
@@ -145,7 +149,7 @@ Result<std::string> Engine::look_up(const std::string& name) {
 }
 
 Result<std::string> Engine::find(const std::string& name) {
-  (void)setup::recover(setup());       // what cannot be ended now, on a full disk, does not concern the others
+  recover();
   cause::forget();
   auto found = look_up(name);
   const bool is_unknown = found.error() == Error::RpcServerUnavailable || found.error() == Error::EndpointNotRegistered;

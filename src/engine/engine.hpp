@@ -67,8 +67,11 @@ class Engine {
   // The same for a call that is going to create a cluster of this name.
   Status meet_faults_of_create(const std::string& cluster_name, const ExportCall* call);
 
-  // Ends what dead callers have left, as far as that can be done now, then finds a cluster: by its name or address, or one
-  // of a node; empty or a name of this computer: the local one.
+  // Ends what dead callers have left, as far as that can be done now. It keeps the cause of the last error.
+  void recover();
+
+  // Calls recover(), then finds a cluster: by its name or address, or one of a node; empty or a name of this computer: the
+  // local one.
   Result<std::string> find(const std::string& name);
 
   // The node of a cluster that is this computer; else its first, of machines the first that runs. Null: it has none.

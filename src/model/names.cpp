@@ -31,6 +31,29 @@ std::string check_label(std::string_view label) {
   return {};
 }
 
+std::string_view without_outer_spaces(std::string_view text) {
+  text.remove_prefix(std::min(text.find_first_not_of(' '), text.size()));
+  return text.substr(0, text.find_last_not_of(' ') + 1);
+}
+
+struct Component {
+  std::string_view type, value;
+};
+
+// Removes the first component from a distinguished name. A comma after a backslash or within quotes does not end it.
+Component take_component(std::string_view& rest) {
+  std::size_t end = 0;
+  for (bool is_quoted = false; end < rest.size() && (is_quoted || rest[end] != ','); ++end) {
+    if (rest[end] == '"') is_quoted = !is_quoted;
+    else if (rest[end] == '\\') ++end;
+  }
+  const std::string_view text = rest.substr(0, end);
+  rest.remove_prefix(std::min(end + 1, rest.size()));
+  const std::size_t sign = text.find('=');
+  if (sign == std::string_view::npos) return {};
+  return {without_outer_spaces(text.substr(0, sign)), without_outer_spaces(text.substr(sign + 1))};
+}
+
 }  // namespace
 
 Result<std::string> check_name(std::string_view name, std::string& reason) {
@@ -47,6 +70,34 @@ Result<std::string> check_name(std::string_view name, std::string& reason) {
   if (reason.empty() && std::all_of(first.begin(), first.end(), is_digit)) reason = "it has digits only; give a name with a letter, not a number or an address";
   if (!reason.empty()) return Error::InvalidName;
   return std::string(first);
+}
+
+Result<ClusterName> read_cluster_name(std::string_view text, std::string& reason) {
+  std::string_view rest = text;
+  const Component first = take_component(rest);
+  const bool is_distinguished = same_folded(first.type, "CN");
+  const std::string_view host = is_distinguished ? first.value : text;
+  const auto label = check_name(host, reason);
+  if (!label && is_distinguished) reason = "its CN is not valid: " + reason;
+  if (!label) return label.error();
+  ClusterName name{*label, std::string(domain_of(host))};
+  if (!is_distinguished || !name.domain.empty()) return name;
+  std::string qualified = name.label;
+  while (!rest.empty())
+    if (const Component next = take_component(rest); same_folded(next.type, "DC")) qualified += '.' + std::string(next.value);
+  if (!check_name(qualified, reason)) {
+    reason = "its DC components are not a DNS name: " + reason;
+    return Error::InvalidName;
+  }
+  name.domain = domain_of(qualified);
+  name.is_domain_of_unit = !name.domain.empty();
+  return name;
+}
+
+std::string label_of_cluster(std::string_view text) {
+  std::string reason;
+  const auto name = read_cluster_name(text, reason);
+  return name ? name->label : std::string(text);
 }
 
 std::string_view domain_of(std::string_view name) {

@@ -17,6 +17,20 @@ namespace clus::model {
 // Returns the first label, the name by which the object goes. Otherwise InvalidName and why, in `reason`.
 Result<std::string> check_name(std::string_view name, std::string& reason);
 
+// What a caller of setup means by the name of a cluster.
+struct ClusterName {
+  std::string label;
+  std::string domain;             // empty: the name has none
+  bool is_domain_of_unit = false; // the domain is that of the DC components
+};
+
+// Reads a DNS name, or a distinguished name such as CN=C1,OU=Clusters,DC=corp,DC=example, whose CN is a DNS name. Its
+// other components than CN and DC are ignored. Otherwise InvalidName and why, in `reason`.
+Result<ClusterName> read_cluster_name(std::string_view text, std::string& reason);
+
+// Returns the label of such a name, or an invalid name as it is.
+std::string label_of_cluster(std::string_view text);
+
 // The name of a group, a resource, a network and the like: one to kMaxObjectName characters that can be seen, and not
 // only spaces (MS-CMRP 3.1.1.1.1). InvalidName.
 inline constexpr std::size_t kMaxObjectName = 260;

@@ -67,6 +67,7 @@ void take_from_computers(const model::Validation& found, const StrictMode& stric
   found.advise(strict, "CreateCluster");
   plan.is_of_described = true;
   plan.domain = found.domain.value_or("");
+  plan.is_in_workgroup = found.domain == "";
   plan.release = found.release;
   for (const model::DiskId& id : found.disks.shared) plan.disks.push_back({id.signature, id.guid});
   if (found.networks.empty()) return;
@@ -115,24 +116,28 @@ Result<Findings> plan_with_computers(model::Context context, const config::Confi
                                      model::Plan& plan) {
   const bool uses_directory = plan.management_point != model::ManagementPoint::DnsOnly;
   const bool gets_account = model::gets_account(plan);
+  const bool is_domain_fixed = !domain_in_names(request, context.strict).empty();
   std::optional<model::Validation> found;
   model::AccountSearch account;
   Violations violations;
   const Status read = model::inspect(context, {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) -> Status {
-    if (gets_account) account = model::search_account(tx, plan.name);
+    if (gets_account) {
+      account = model::search_account(tx, plan.name);
+      model::add_future_nodes(account.holders, plan.name, plan.nodes);
+    }
     model::advise_of_node_names(tx, plan.nodes, "CreateCluster");
     if (!tx.any(std::string(model::kComputerRows))) return {};
     violations = contradictions_in(tx, request, plan);
     if (!names_described_computer(tx, plan)) return {};
-    found = model::validate_for_new_cluster(tx, plan.nodes,
-                                            {plan.domain, plan.domain != request.default_domain, uses_directory,
-                                             gets_account, config.release, configured_disks(config)});
+    found = model::validate_for_new_cluster(
+        tx, plan.nodes,
+        {plan.domain, is_domain_fixed, uses_directory, gets_account, config.release, configured_disks(config)});
     return {};
   });
   if (!read) return read.error();
   Refusals refusals;
   if (found) take_from_computers(*found, context.strict, plan, refusals);
-  if (gets_account && found && found->domain == "") {
+  if (gets_account && plan.is_in_workgroup) {
     refusals.insert({{Phase::QueryClusterNameAccount, membership::kNoNode},
                      {"domain", Error::NoSuchDomain,
                       "The nodes are in a workgroup, so the cluster needs a DNS-only access point. In C, set "

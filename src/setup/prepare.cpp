@@ -46,6 +46,7 @@ Result<Prepared> prepare(const Environment& environment, const CreateRequest& re
                                   ? Findings()
                                   : plan_with_computers(environment.model(), environment.config, request, *plan);
   if (!findings) return findings.error();
+  take_domain_of_unit(request, environment.config.strict_mode(), *plan);
   plan->is_refused = refuses_address(*findings);
 
   // The first commit of the call finds out whether another cluster has the name or a node.

@@ -6,6 +6,7 @@
 #include "base/ip_address.hpp"
 #include "base/text.hpp"
 #include "model/names.hpp"
+#include "model/state/computers/directory.hpp"
 
 namespace clus::setup {
 namespace {
@@ -126,25 +127,42 @@ Result<model::Address> parse_address(const IpEntry& entry, std::string& reason) 
   return address;
 }
 
-std::string domain_of_request(const CreateRequest& request) {
-  std::string_view domain = model::domain_of(request.name);
+std::string domain_in_names(const CreateRequest& request, const StrictMode& strict) {
+  std::string reason;
+  const auto name = model::read_cluster_name(request.name, reason);
+  const bool counts = name && (!name->is_domain_of_unit || strict.selects(Leniency{"account-outside-domain"}));
+  std::string domain = counts ? name->domain : std::string();
   for (const std::string& node : request.nodes)
     if (domain.empty()) domain = model::domain_of(node);
-  return domain.empty() ? request.default_domain : std::string(domain);
+  return domain;
+}
+
+std::string domain_of_request(const CreateRequest& request, const StrictMode& strict) {
+  const std::string domain = domain_in_names(request, strict);
+  return domain.empty() ? request.default_domain : domain;
+}
+
+void take_domain_of_unit(const CreateRequest& request, const StrictMode& strict, model::Plan& plan) {
+  std::string reason;
+  const auto name = model::read_cluster_name(request.name, reason);
+  if (!name || !name->is_domain_of_unit || same_folded(name->domain, plan.domain)) return;
+  if (plan.domain.empty() && !plan.is_in_workgroup) plan.domain = name->domain;
+  else if (!model::gets_account(plan)) strict.advise_of_no_effect("The domain of the distinguished name", "the cluster gets no account");
+  else if (!plan.is_in_workgroup) strict.warn(model::violation_of_domain("CreateCluster", name->domain, plan.domain));
 }
 
 Result<model::Plan> validate(const CreateRequest& request, const StrictMode& strict, config::Cloud cloud) {
   model::Plan plan;
   std::string reason;
-  auto name = model::check_name(request.name, reason);
+  auto name = model::read_cluster_name(request.name, reason);
   if (!name) return refuse_text(request, name.error(), "lpszClusterName", request.name, reason);
-  plan.name = *name;
+  plan.name = name->label;
   Error error = check_management(request, strict);
   if (error == Error::None) error = check_nodes(request, plan);
   if (error == Error::None) error = check_addresses(request, plan);
   if (error != Error::None) return error;
   if (request.without_name) plan.addresses.clear();
-  plan.domain = domain_of_request(request);
+  plan.domain = domain_of_request(request, strict);
   if (request.is_supplied) plan.age_ms = kSettlingTime_ms;
   plan.name_resource = name_resource_of(request, cloud);
   plan.cloud = static_cast<std::uint32_t>(cloud);

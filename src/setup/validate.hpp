@@ -31,8 +31,15 @@ struct CreateRequest {
   bool is_supplied = false;                // by the test kit: it stands for an existing cluster, and has settled
 };
 
-// Returns the domain in the name of the cluster, or else of the first node that has one, or else the default.
-std::string domain_of_request(const CreateRequest& request);
+// Returns the domain in the name of the cluster, or else of the first node that has one. Empty: no name has a domain.
+// The DC components of a distinguished name count only in strict mode: see take_domain_of_unit().
+std::string domain_in_names(const CreateRequest& request, const StrictMode& strict);
+
+// Returns domain_in_names(), or else the default.
+std::string domain_of_request(const CreateRequest& request, const StrictMode& strict);
+
+// Gives the plan the domain of a distinguished name, unless the nodes or the caller have another, which leaves an advisory.
+void take_domain_of_unit(const CreateRequest& request, const StrictMode& strict, model::Plan& plan);
 
 // Returns which resource carries the name of a cluster that has one. The automatic choice is a distributed name in a cloud.
 model::NameResource choose_name_resource(std::uint32_t management_resource, config::Cloud cloud);

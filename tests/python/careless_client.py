@@ -26,6 +26,7 @@ def set_up_and_destroy():
     create("LARGE", [f"L{number}" for number in range(65)])
     for number in 1, 2:
         create(f"SQLCLUSTER-PROD-{number}.corp.example", [f"S{number}"], {f"10.9.{number}.9": 24})
+    create("CN=UNIT,DC=other,DC=example", ["U1.corp.example"], {"10.9.3.9": 24})
     ctl("A", "computer set A1 --adapter 10.1.0.0/24,gateway=10.1.0.1")
     cluster = create("A", ["A1"], {"10.1.0.1": 24}, constants.CLUSTER_MGMT_POINT_TYPE_NONE)
     ctl("A", "node evict A1", "node set A1 NodeWeight=0", "group create G", "resource offline 'Cluster Name' --wait")

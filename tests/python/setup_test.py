@@ -331,6 +331,19 @@ class DeadCaller(Lab):
         self.assertEqual(0, self.api.GetClusterNotify(port, clusapi.DWORD_PTR(), clusapi.DWORD(), clusapi.TextBuffer(),
                                                       clusapi.DWORD(261), 60_000))
 
+    def test_the_name_of_its_cluster_is_free_for_a_handle_that_is_open(self):
+        name = "C1\0".encode("utf-16-le")
+        account = NameAccount(constants.CLUSAPI_VERSION_RS3, name)
+        for rename in (lambda: self.api.SetClusterName(self.handle, "C1"),
+                       lambda: self.api.CreateClusterNameAccount(self.handle, ctypes.byref(account), None, None)):
+            self.assertEqual(0, self.create(["M1"], {}, "C0"))
+            child = self.hold("CreateCluster(config, wait, None)", 104)
+            self.assertEqual(errors.ERROR_CLUSTER_CANT_CREATE_DUP_CLUSTER_NAME, rename())
+            child.kill()
+            child.wait()
+            self.assertEqual(0, rename())
+            self.api.DestroyCluster(self.handle, None, None, True)
+
     def test_a_handle_loses_a_cluster_that_was_unfinished_or_refused(self):
         self.describe("N1", **SERVER)  # its address is on no network
         for phase in 201, 203:
@@ -456,6 +469,30 @@ class Requests(Lab):
             self.describe("N1", **defect)
             self.assertNotEqual(0, self.create())
             self.assertIn(words, self.api.error().cause)
+
+    def test_an_export_keeps_the_domain_of_each_computer(self):
+        domains = {"N1": "WORKGROUP", "N2": "lab.example", "N3": "corp.example"}
+        for name, domain in domains.items():
+            self.describe(name, domain=domain)
+        self.lab.ctl("cluster", "create", "C1.corp.example", "--node", "N1,N2,N3", "--ip", "10.1.0.9/24",
+                     "--access-point", "dns")
+        exported = self.export()
+        self.begin()
+        self.apply(exported)
+        self.assertEqual((exported, list(domains.values())),
+                         (self.export(), [self.shown(name, "domain")[0] for name in domains]))
+
+    def test_a_role_needs_no_address_on_a_network_without_nodes(self):
+        self.describe(*THREE, **SERVER)
+        self.describe("N4", adapters={"Lan": {"subnet": "10.2.0.0/24", "gateway": "10.2.0.1"}})
+        self.assertEqual((0, 0, 0), (self.create(), self.add("N4"), self.evict("N4")))
+        self.lab.ctl("role", "create", "Web", "--ip", "10.1.0.80", "--windows-defaults")
+        self.assertEqual(["IP Address 10.1.0.80", "Web"], sorted(self.export()["groups"]["Web"]["resources"]))
+
+    def test_clusctl_takes_a_distinguished_name(self):
+        self.lab.ctl("cluster", "create", "CN=C1,OU=Clusters,DC=corp,DC=example", "--node", "N1")
+        self.assertEqual([("C1", "corp.example")],
+                         [(each["name"], each["domain"]) for each in self.lab.request("cluster list")])
 
     def test_two_files_may_describe_the_same_nat_address(self):
         for name, node in ("C1", "N1"), ("C2", "N2"):

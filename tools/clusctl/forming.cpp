@@ -107,8 +107,10 @@ std::string warning_about(const tasks::CreatedCluster& created, const std::strin
 FormedCluster form_with_reports(const NewCluster& wanted, PCLUSTER_SETUP_PROGRESS_CALLBACK report, void* argument) {
   NewCluster request = wanted;
   const auto has_domain = [](const std::string& node) { return !clus::model::domain_of(node).empty(); };
-  if (std::ranges::none_of(wanted.nodes, has_domain))
-    request.name = clus::model::qualified_name(wanted.name, caller().domain);
+  std::string why_invalid;  // CreateCluster says that
+  const auto name = clus::model::read_cluster_name(wanted.name, why_invalid);
+  if (name && name->domain.empty() && std::ranges::none_of(wanted.nodes, has_domain))
+    request.name = clus::model::qualified_name(name->label, caller().domain);
 
   const Com com;
   const FromAnywhere anywhere;

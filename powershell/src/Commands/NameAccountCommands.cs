@@ -60,7 +60,7 @@ public sealed class NewClusterNameAccountCommand : ClusterObjectCommand
         }
 
         Win32.Check(status);
-        var isRenamed = !connection.Cluster.Label.Equals(Name!.Split('.')[0], StringComparison.OrdinalIgnoreCase);
+        var isRenamed = !connection.Cluster.Label.Equals(bar.Subject, StringComparison.OrdinalIgnoreCase);
         if (isRenamed && oldName != null) RestartName(connection, oldName);
     });
 

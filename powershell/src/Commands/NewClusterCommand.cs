@@ -60,17 +60,17 @@ public sealed class NewClusterCommand : ClusterCommand
         {
             Library.Prepare();
             var created = TestInterface.Directly(() => new ClusterTask(null, this, bar).Run(
-                "cluster create", ("name", CommonName()), ("nodes", Node ?? [Computer.Node]), ("addresses", StaticAddress), ("ignored", IgnoreNetwork),
+                "cluster create", ("name", Name), ("nodes", Node ?? [Computer.Node]), ("addresses", StaticAddress), ("ignored", IgnoreNetwork),
                 ("accessPoint", (int)AdministrativeAccessPoint), ("nameType", (int)ManagementPointNetworkType), ("disks", !NoStorage), ("storageSpaces", S2D.IsPresent)));
             var issues = created.Element("problems").Elements()
                 .Select(each => new[] { $"{(SetupPhase)(int)each.Element("phase")}", each.Member("object")!, Win32.Describe((uint)each.Element("status")) })
-                .Concat(ClusterTask.Texts(created.Element("quorum")).Select(text => new[] { "Quorum", CommonName(), text })).ToList();
+                .Concat(ClusterTask.Texts(created.Element("quorum")).Select(text => new[] { "Quorum", bar.Subject ?? Name!, text })).ToList();
             if (issues.Count > 0)
             {
                 WriteWarning(
                     "There were issues while creating the clustered role that may prevent it from starting. " +
                     "For more information view the report file below.");
-                WriteReport(issues);
+                WriteReport(bar.Subject ?? Name!, issues);
             }
 
             bar.Advice.ForEach(WriteWarning);
@@ -79,18 +79,16 @@ public sealed class NewClusterCommand : ClusterCommand
         catch (Win32Failure failure)
         {
             var error = Explain(failure);
-            if (error.Step != null) WriteReport([["Create", CommonName(), $"{Win32.Describe(failure.Code)} {failure.Explanation}"]]);
+            var cluster = bar.Subject ?? Name!;
+            if (error.Step != null) WriteReport(cluster, [["Create", cluster, $"{Win32.Describe(failure.Code)} {failure.Explanation}"]]);
             Fail(error);
         }
     }
 
-    /// <summary>A distinguished name also says where the account is to be. Organizational units are not simulated.</summary>
-    private string CommonName() => Name!.StartsWith("CN=", StringComparison.OrdinalIgnoreCase) ? Name.Substring(3).Split(',')[0].Trim() : Name;
-
-    private void WriteReport(List<string[]> issues)
+    private void WriteReport(string cluster, List<string[]> issues)
     {
         var time = DateTime.Now;
-        var name = string.Concat(CommonName().Take(63).Select(each => char.IsLetterOrDigit(each) || each is '-' or '.' ? each : '_')); // it may be invalid
+        var name = string.Concat(cluster.Take(63).Select(each => char.IsLetterOrDigit(each) || each is '-' or '.' ? each : '_')); // it may be invalid
         var file = Path.Combine(DefaultFolders.Reports, $"Create Cluster Wizard {name} on {time:yyyy.MM.dd} At {time:HH.mm.ss}.htm");
         new Report($"Create Cluster {Name}")
             .Table(new[] { "Step", "Object", "Result" }, issues)

@@ -30,6 +30,9 @@ internal sealed class SetupBar : IDisposable
     /// <summary>Warnings without a status, such as those about the voters of a real cluster.</summary>
     internal List<string> Advice { get; } = new List<string>();
 
+    /// <summary>The object of the first report: a new name of a cluster, as the library has read it. Null before that.</summary>
+    internal string? Subject { get; private set; }
+
     public void Dispose()
     {
         record.RecordType = ProgressRecordType.Completed;
@@ -38,6 +41,7 @@ internal sealed class SetupBar : IDisposable
 
     private int Report(IntPtr argument, int phase, int phaseType, int severity, uint percent, string? name, uint status)
     {
+        Subject ??= name;
         if (phaseType == ReportText && severity != Informational && status == 0 && name != null) Advice.Add(name);
         record.PercentComplete = (int)percent;
         record.StatusDescription = $"{Words((SetupPhase)phase)} {name}";

@@ -50,7 +50,7 @@ Result<void*> create(const CREATE_CLUSTER_CONFIG* config, Naming naming, const s
   for (std::string& node : request->nodes) node = (*engine)->node_name(node);
   if (naming == Naming::None) request = without_name(std::move(*request));
   if (const Status ready = check_com(**engine); !ready) return ready.error();
-  if (const Status met = (*engine)->meet_faults_of_create(request->name, Call::take_name()); !met)
+  if (const Status met = (*engine)->meet_faults_of_create(model::label_of_cluster(request->name), Call::take_name()); !met)
     return met.error();
   const auto domain = domain_of_caller();
   if (!domain) return domain.error();
@@ -58,7 +58,7 @@ Result<void*> create(const CREATE_CLUSTER_CONFIG* config, Naming naming, const s
   request->is_of_tool = (*engine)->played_computers().is_direct();
   request->is_supplied = (*engine)->played_computers().of_this_thread() == "";  // only clusctl is on no computer
   setup::Environment environment = (*engine)->setup();
-  environment.is_administrator = is_administrator(setup::domain_of_request(*request));
+  environment.is_administrator = is_administrator(setup::domain_of_request(*request, (*engine)->config().strict_mode()));
   const auto link = setup::make_link((*engine)->setup());
   auto id = setup::create_cluster(environment, *link, *request, progress);
   if (!id) return id.error() == Error::NodeUnreachable ? cause::restate(Error::RpcServerUnavailable) : id.error();
@@ -161,6 +161,7 @@ Status rename(HCLUSTER hCluster, LPCWSTR lpszNewClusterName) {
     return cause::tell(checked.error(), "SetClusterName: " + why);
   }
   if (const Status met = (*cluster)->reach(); !met) return met;
+  (*cluster)->engine->recover();   // a creation whose caller has died may hold the name
   const Status renamed = model::rename_cluster((*cluster)->engine->model(), (*cluster)->id(), *checked);
   if (renamed.error() == Error::InvalidName)
     return cause::tell(renamed.error(), "SetClusterName: a node of the cluster has this name");

@@ -10,10 +10,10 @@ template <class Config>
 void advise_of_credentials(const StrictMode& strict, const char* call, const Config& config) {
   if (config.pszUserName || config.pszPassword)
     strict.advise(call, "pszUserName and pszPassword have no effect: the simulated domain checks no credentials.",
-                  "To test missing rights, inject a fault into an account phase.");
+                  R"(To test missing rights, run "clusctl computer account --creation denied".)");
   if (config.pszDomain)
     strict.advise(call, "pszDomain has no effect: it neither selects nor joins a domain.",
-                  "Create the cluster with a name such as C1.corp.example.");
+                  "Give the cluster a name such as C1.corp.example.");
 }
 
 template <class Config>

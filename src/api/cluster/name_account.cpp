@@ -28,7 +28,7 @@ using namespace clus::api;
 namespace {
 
 struct AccountRequest {
-  std::string name;
+  std::string name, domain;
   model::ManagementPoint kind = model::ManagementPoint::Cno;  // also for NONE, which a cleared structure has
   std::uint32_t resource = CLUSTER_MGMT_POINT_RESTYPE_AUTO;
 };
@@ -45,9 +45,10 @@ Result<AccountRequest> read_account(const CREATE_CLUSTER_NAME_ACCOUNT* config) {
   const auto name = read_text(config->lpszClusterName, kNameLimit);
   if (!name) return name.error();
   std::string why;
-  auto checked = model::check_name(*name, why);
+  auto checked = model::read_cluster_name(*name, why);
   if (!checked) return cause::tell(checked.error(), "CREATE_CLUSTER_NAME_ACCOUNT.lpszClusterName: " + why);
-  request.name = std::move(*checked);
+  request.name = std::move(checked->label);
+  request.domain = std::move(checked->domain);
   return request;
 }
 
@@ -111,10 +112,14 @@ Status create_account(HCLUSTER hCluster, const CREATE_CLUSTER_NAME_ACCOUNT* conf
   const auto present = model::name_resource(engine.model(), (*cluster)->id());
   if (!present) return present.error();
   advise_of_ignored_members(engine.config().strict_mode(), *config, *present);
+  const model::AccessPoint wanted{request->name, request->kind,
+                                  setup::choose_name_resource(request->resource, engine.config().cloud),
+                                  request->domain};
+  engine.recover();  // a creation whose caller has died may hold the name or its account
   AccountPhases phases(progress, engine.config().scenario.pace_ms);
   phases.start(Phase::QueryClusterNameAccount, request->name);
   const auto account = model::has_account(request->kind)
-                           ? model::search_account(engine.model(), (*cluster)->id(), request->name)
+                           ? model::search_account(engine.model(), (*cluster)->id(), wanted)
                            : model::AccountSearch{};
   if (!account) return phases.fail(account.error());
   phases.end();
@@ -123,9 +128,7 @@ Status create_account(HCLUSTER hCluster, const CREATE_CLUSTER_NAME_ACCOUNT* conf
   if (account->refusal != Error::None) return phases.fail(cause::keep(account->refusal, account->why));
   phases.end();
   phases.start(Phase::ConfigureClusterAccount, request->name);
-  const auto made = model::give_access_point(
-      engine.model(), (*cluster)->id(),
-      {request->name, request->kind, setup::choose_name_resource(request->resource, engine.config().cloud)});
+  const auto made = model::give_access_point(engine.model(), (*cluster)->id(), wanted);
   if (!made) return phases.fail(made.error());
   phases.end();
   phases.start(Phase::ClusterGroupOnline, model::kCoreGroup);

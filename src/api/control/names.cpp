@@ -115,7 +115,9 @@ Bytes check_network_name(const Request& request) {
   if (!key) return key.error();
   if (!model::is_name_type(key->name)) return Error::InvalidFunction;
   const auto wanted = request.text();
-  return wanted ? done(model::check_new_name(request.context(), request.cluster_id(), *wanted)) : wanted.error();
+  if (!wanted) return wanted.error();
+  request.target.cluster.engine->recover();  // a creation whose caller has died may hold the name
+  return done(model::check_new_name(request.context(), request.cluster_id(), *wanted));
 }
 
 // ---- paths ----------------------------------------------------------------------------------------------------------

@@ -63,7 +63,12 @@ Bytes take_list(const Request& request, bool common, Do what) {
   const auto list = model::read_property_list(request.input);
   if (!list) return list.error();
   if (std::any_of(list->begin(), list->end(), is_broken_descriptor)) return Error::InvalidData;
-  return done(model::set_properties(request.context(), request.cluster_id(), request.target.object, common, *list, what == Do::Check));
+  const auto take = [&] {
+    return model::set_properties(request.context(), request.cluster_id(), request.target.object, common, *list, what == Do::Check);
+  };
+  if (const Status taken = take(); taken.error() != Error::ClusterNameExists) return done(taken);
+  request.target.cluster.engine->recover();   // a creation whose caller has died may hold the name
+  return done(take());
 }
 
 }  // namespace

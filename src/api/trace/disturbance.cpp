@@ -17,6 +17,7 @@
 #include "faults/conditions.hpp"
 #include "faults/phases.hpp"
 #include "faults/words.hpp"
+#include "model/names.hpp"
 #include "model/state/objects/plan.hpp"
 
 namespace clus::api::trace {
@@ -286,7 +287,8 @@ class OtherProgram {
       const auto name = read_text(type == "LPCWSTR" ? static_cast<LPCWSTR>(first)
                                                     : static_cast<const CREATE_CLUSTER_CONFIG*>(first)->lpszClusterName,
                                   kNameLimit);
-      return name ? *name : std::string();
+      if (!name) return {};
+      return type == "LPCWSTR" ? *name : model::label_of_cluster(*name);
     }
     const auto cluster = cluster_of_handle();
     if (!cluster) return {};

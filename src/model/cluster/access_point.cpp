@@ -182,6 +182,44 @@ AccountSearch search_name_account(Transaction& tx, const std::string& cluster_id
   return found;
 }
 
+// Returns the domain that the cluster has with this access point; empty: none. Outside strict mode, a cluster whose
+// account would be outside its nodes' domain keeps what it has.
+Result<std::string> domain_with(Transaction& tx, const std::string& cluster_id, const AccessPoint& wanted) {
+  constexpr char kCall[] = "CreateClusterNameAccount";
+  const StrictMode& strict = tx.context().strict;
+  const std::string present = domain_of_cluster(tx, cluster_id), domain = present.empty() ? wanted.domain : present;
+  const bool is_contradicted = !wanted.domain.empty() && !same_folded(wanted.domain, domain);
+  if (!has_account(wanted.kind)) {
+    if (is_contradicted) strict.advise_of_no_effect("The domain in lpszClusterName", "the cluster has another one");
+    return domain;
+  }
+  const auto refuse = [&](const Violation& violation) -> Result<std::string> {
+    const Error error = strict.refuse(violation);
+    return error == Error::None ? Result<std::string>(present) : error;
+  };
+  if (is_contradicted) return refuse(violation_of_domain(kCall, wanted.domain, domain));
+  if (tx.read(keys::cluster(cluster_id)).value_or(Record{}).number(value::kOfMachines) != 0) return domain;
+  const Validation found = validate_for_account(tx, cluster_id, domain);
+  Violation violation = violation_of_domain(kCall, domain, {});
+  if (found.domain == "") return refuse(violation);
+  for (std::size_t i = 0; i < found.computers.size(); ++i) {
+    const Defect* const defect = found.refusal_of(i);
+    if (!defect) continue;
+    violation.reason = defect->why;
+    return refuse(violation);
+  }
+  return found.domain.value_or("");
+}
+
+Status take_domain(Transaction& tx, const std::string& cluster_id, const AccessPoint& wanted) {
+  const auto domain = domain_with(tx, cluster_id, wanted);
+  if (!domain || *domain == domain_of_cluster(tx, cluster_id)) return domain.error();
+  Record root = tx.read(keys::reg(cluster_id, "")).value_or(Record{});
+  root.set_text(kDnsDomain, *domain);
+  tx.write(keys::reg(cluster_id, ""), root);
+  return {};
+}
+
 Status obtain_account(Transaction& tx, const std::string& cluster_id, const std::string& name) {
   if (const AccountSearch found = search_name_account(tx, cluster_id, name); found.refusal != Error::None)
     return cause::keep(found.refusal, found.why);
@@ -190,6 +228,7 @@ Status obtain_account(Transaction& tx, const std::string& cluster_id, const std:
 }
 
 Status take_name_and_account(Transaction& tx, const std::string& cluster_id, const AccessPoint& wanted) {
+  if (const Status placed = take_domain(tx, cluster_id, wanted); !placed) return placed;
   if (const Status taken = has_account(wanted.kind) ? obtain_account(tx, cluster_id, wanted.name) : Status(); !taken)
     return taken;
   const Status renamed = rename_cluster(tx, cluster_id, wanted.name);
@@ -258,10 +297,12 @@ void note_partial_success(const Plan& plan, const std::vector<Error>& statuses, 
   if (has_failure || !omitted.empty()) cluster.set_number(kPartialSuccess, 1);
 }
 
-Result<AccountSearch> search_account(Context context, const std::string& cluster_id, const std::string& name) {
+Result<AccountSearch> search_account(Context context, const std::string& cluster_id, const AccessPoint& wanted) {
   return look<AccountSearch>(context, cluster_id, [&](Transaction& tx) -> Result<AccountSearch> {
     const bool has_one = has_account(access_point_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{})));
-    return has_one ? AccountSearch{true} : search_name_account(tx, cluster_id, name);
+    if (has_one) return AccountSearch{true};
+    if (const auto domain = domain_with(tx, cluster_id, wanted); !domain) return domain.error();
+    return search_name_account(tx, cluster_id, wanted.name);
   });
 }
 

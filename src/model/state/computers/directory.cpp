@@ -19,6 +19,8 @@ constexpr char kAccountGuid[] = "AccountGuid";
 constexpr char kRetiredAccount[] = "RetiredAccount";  // accompanies the GUID of an account that a cluster has given up
 constexpr char kAccountOfNewName[] = "AccountOfNewName";  // the account is that of the name which is not yet in effect
 
+constexpr char kDomainRemedy[] = "Put the nodes and the name into one domain.";
+
 // The directory knows an account by its NetBIOS name.
 std::string account_key(std::string_view name, AccountState state) {
   return std::string(state == AccountState::Enabled ? kAccountRows : kDisabledAccountRows) + netbios_name(name);
@@ -64,6 +66,16 @@ std::vector<NameHolders::Cluster> clusters_with_account(Transaction& tx, const s
   return found;
 }
 
+// Prefers the computer that has the whole name.
+std::string computer_with_account(Transaction& tx, const std::string& name) {
+  if (is_name_of_computer(tx, name)) return name;
+  const std::string account = netbios_name(name);
+  if (!may_be_shortened(account)) return {};
+  for (const std::string& prefix : {keys::host(account), std::string(kComputerRows) + account})
+    if (const Rows rows = tx.list(prefix); !rows.empty()) return rows.front().second.name;
+  return {};
+}
+
 // No source shows what Windows does with such a name outside setup.
 void advise_of_claim(Transaction& tx, const NameHolders& holders, const NameClaim& claim) {
   if (const auto violation = violation_of_claim(holders, claim)) tx.context().strict.warn(*violation);
@@ -86,12 +98,18 @@ bool is_name_of_computer(Transaction& tx, const std::string& name) {
 }
 
 NameHolders holders_of_name(Transaction& tx, const std::string& name) {
-  NameHolders holders{is_name_of_computer(tx, name)};
-  holders.is_domain_computer = holders.is_computer && !read_computer(tx, name).domain.value_or("").empty();
+  NameHolders holders{computer_with_account(tx, name)};
+  holders.is_domain_computer = holders.computer == name && !read_computer(tx, name).domain.value_or("").empty();
   holders.clusters = clusters_with_account(tx, netbios_name(name));
   for (const AccountState each : {AccountState::Disabled, AccountState::Enabled})
     if (tx.exists(account_key(name, each))) holders.account = each;
   return holders;
+}
+
+void add_future_nodes(NameHolders& holders, const std::string& name, const std::vector<std::string>& nodes) {
+  const std::string account = netbios_name(name);
+  if (!holders.computer.empty() || !may_be_shortened(account)) return;
+  if (const auto node = std::ranges::find(nodes, account, netbios_name); node != nodes.end()) holders.computer = *node;
 }
 
 // A cluster with the very same name has an error of its own.
@@ -100,29 +118,42 @@ std::optional<Violation> violation_of_claim(const NameHolders& holders, const Na
     return Violation{Leniency{"account-in-use"}, refusal::kAccountExists, claim.call, reason, remedy,
                      WarningKind::Advisory};
   };
-  if (holders.is_computer)
+  const auto shared_with = [&](const std::string& holder) {
+    return violation(
+        claim.name + " needs the computer account " + netbios_name(claim.name) + ", which " + holder + " uses.",
+        "Choose a name that differs in its first 15 characters.");
+  };
+  if (name_key(holders.computer) == name_key(claim.name))
     return violation("The network name " + claim.name + " belongs to a computer.", "Choose another name.");
+  if (!holders.computer.empty()) return shared_with("computer " + holders.computer);
   for (const NameHolders::Cluster& each : holders.clusters) {
     const bool is_elsewhere = !each.domain.empty() && !claim.domain.empty() && !same_folded(each.domain, claim.domain);
     if (each.id == claim.cluster_id || is_elsewhere || name_key(each.name) == name_key(claim.name)) continue;
-    return violation(claim.name + " needs the computer account " + netbios_name(claim.name) + ", which cluster " +
-                         each.name + " uses.",
-                     "Choose a name that differs in its first 15 characters.");
+    return shared_with("cluster " + each.name);
   }
   return std::nullopt;
+}
+
+Violation violation_of_domain(const char* call, const std::string& wanted, const std::string& own) {
+  const std::string reason = own.empty() ? "The nodes are in a workgroup, so the cluster cannot have an account."
+                                         : "The name is in domain " + wanted + ", but the cluster is in " + own + ".";
+  return {Leniency{"account-outside-domain"}, Error::NoSuchDomain, call, reason, kDomainRemedy, WarningKind::Advisory};
 }
 
 void advise_of_node_names(Transaction& tx, const std::vector<std::string>& nodes, const char* call) {
   if (nodes.empty()) return;
   std::set<std::string> wanted;
-  for (const std::string& node : nodes) wanted.insert(keys::name(node));
+  for (const std::string& node : nodes) wanted.insert(keys::name(netbios_name(node)));
   for (auto next = wanted.begin();
        next != wanted.end();) {  // usually one read, however many nodes and clusters there are
-    const auto found = tx.first_keys(*next, *wanted.rbegin() + '\0', 1);
+    const auto found = tx.first_keys(*next, store::prefix_end(*wanted.rbegin()), 1);
     if (found.empty()) return;
-    if (wanted.contains(found.front()))
-      return tx.context().strict.advise(call, found.front().substr(keys::kNames.size()) + " is the name of a cluster.",
-                                        "Give the node another name.");
+    const std::string cluster = found.front().substr(keys::kNames.size()), account = netbios_name(cluster);
+    if (wanted.contains(keys::name(account))) {
+      const char* const what =
+          may_be_shortened(account) ? " is the NetBIOS name of a cluster." : " is the name of a cluster.";
+      return tx.context().strict.advise(call, account + what, "Give the node another name.");
+    }
     next = wanted.upper_bound(found.front());
   }
 }

@@ -36,8 +36,8 @@ std::string domain_of_cluster(Transaction& tx, const std::string& cluster_id);  
 
 // Everyone who has a name, or the account that it needs. There can be several, because the default mode permits that.
 struct NameHolders {
-  bool is_computer = false;         // a node, or a described computer
-  bool is_domain_computer = false;  // described with a domain
+  std::string computer{};           // a node or a described computer with the same NetBIOS name; empty: none
+  bool is_domain_computer = false;  // it has the very same name, and is described with a domain
   struct Cluster {
     std::string id, name, domain;
   };
@@ -45,7 +45,12 @@ struct NameHolders {
   AccountState account = AccountState::Missing;  // one that no cluster uses
 };
 NameHolders holders_of_name(Transaction& tx, const std::string& name);
-bool is_name_of_computer(Transaction& tx, const std::string& name);  // only that member
+
+// Adds the nodes of a new cluster, which the store does not have yet, to the holders of that cluster's name.
+void add_future_nodes(NameHolders& holders, const std::string& name, const std::vector<std::string>& nodes);
+
+// Returns whether a node or a described computer has the whole name.
+bool is_name_of_computer(Transaction& tx, const std::string& name);
 
 // Who wants a name.
 struct NameClaim {
@@ -57,7 +62,10 @@ struct NameClaim {
 // Returns what strict mode refuses in addition to search_account(): the account is that of a node or of another cluster.
 std::optional<Violation> violation_of_claim(const NameHolders& holders, const NameClaim& claim);
 
-// Advises of new nodes that have the name of a cluster.
+// Returns the violation of an account that is to be in another domain than its cluster. An empty `own` is a workgroup.
+Violation violation_of_domain(const char* call, const std::string& wanted, const std::string& own);
+
+// Advises of new nodes that have the NetBIOS name of a cluster.
 void advise_of_node_names(Transaction& tx, const std::vector<std::string>& nodes, const char* call);
 
 // What setup finds for a new name. It validates an account that it has found, and otherwise creates one.

@@ -62,6 +62,15 @@ class ComputerValidator {
     return std::move(found_);
   }
 
+  Validation run_for_account() {
+    for (const auto& [key, node] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Node)))
+      found_.computers.push_back(read_computer(tx_, node.text("NodeName")));
+    found_.defects.resize(size());
+    choose_domain();
+    if (found_.domain) check_domains(*found_.domain);
+    return std::move(found_);
+  }
+
  private:
   void add_defect(std::size_t at, const char* subject, Error status, const std::string& what,
                   const char* advice = nullptr, const char* remedy = nullptr) {
@@ -249,6 +258,10 @@ Validation validate_for_new_cluster(Transaction& tx, const std::vector<std::stri
 Validation validate_for_cluster(Transaction& tx, const std::string& cluster_id, const std::vector<std::string>& names,
                                 const Expectations& expected) {
   return ComputerValidator(tx, cluster_id, expected).run(names);
+}
+
+Validation validate_for_account(Transaction& tx, const std::string& cluster_id, const std::string& domain) {
+  return ComputerValidator(tx, cluster_id, {.domain = domain, .is_domain_fixed = !domain.empty()}).run_for_account();
 }
 
 // A computer without a description can only have the wrong release, which takes no look at the other nodes.

@@ -63,6 +63,10 @@ Validation validate_for_new_cluster(Transaction& tx, const std::vector<std::stri
 Validation validate_for_cluster(Transaction& tx, const std::string& cluster_id, const std::vector<std::string>& names,
                                 const Expectations& expected);
 
+// Validates only the domains of a cluster's nodes, for an account that the cluster is to get. Without a `domain`, the
+// computers choose one, as for a new cluster.
+Validation validate_for_account(Transaction& tx, const std::string& cluster_id, const std::string& domain);
+
 // Returns the refusal of a computer that is to be added, with its cause, and advises of its other defects.
 Status check_newcomer(Transaction& tx, const std::string& cluster_id, const std::string& name,
                       const WindowsRelease* configured);

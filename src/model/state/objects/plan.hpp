@@ -56,6 +56,7 @@ struct Plan {
   bool is_real = false;                     // their runners run its resources, see state/nodes/shifts.hpp
   std::uint32_t cloud = 0;                  // CLUSTER_CLOUD_TYPE of the nodes
   std::string domain;                       // in DNS; empty: it has none
+  bool is_in_workgroup = false;             // its computers are described so
   const WindowsRelease* release = nullptr;  // of the nodes; null: none was chosen
   std::vector<const WindowsRelease*> node_releases;   // of described computers, as `nodes`; none: all have `release`
   std::vector<Address> addresses;           // of the networks; after complete_plan(), those that get a resource
