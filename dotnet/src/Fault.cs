@@ -148,4 +148,7 @@ public enum ResourceStep
 
     /// <summary>The nodes of the fault have no path to this disk while it lasts.</summary>
     Path,
+
+    /// <summary>CreateCluster returns. In the phase NodeUp, the nodes of the fault come up by its delay later.</summary>
+    Return,
 }

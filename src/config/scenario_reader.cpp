@@ -135,6 +135,7 @@ std::vector<Phase> phases_of_all_calls() {
 // An entry without a call applies to every call that has its phase.
 std::vector<std::string_view> calls_of_entry(const faults::Fault& entry) {
   if (!entry.name.empty()) return {entry.name};
+  if (entry.step == faults::Step::Return) return {faults::kCreate};
   std::vector<std::string_view> calls;
   for (const std::string_view call : kSetupCalls)
     if (std::ranges::count(faults::phases_of(call), static_cast<Phase>(entry.phase), &faults::CallPhase::phase) != 0)
@@ -159,12 +160,13 @@ void read_phase_fault(const JsonCursor& at, Scenario& scenario) {
       {"status", [&](const JsonCursor& value) { entry.status = read_status(value); }},
       {"at",
        [&](const JsonCursor& value) {
-         entry.step = value.choice<faults::Step>({{"create", faults::Step::Create}});
+         entry.step = value.choice<faults::Step>({{"create", faults::Step::Create}, {"return", faults::Step::Return}});
        }},
       {"times", [&](const JsonCursor& value) { entry.times = read_times(value); }},
   });
   if (entry.phase == 0) at.refuse("has no phase; expected phase");
   if (!entry.has_outcome() && entry.step == faults::Step::Create) at.refuse("has at and no status; expected status");
+  if (!entry.delay_ms && entry.step == faults::Step::Return) at.refuse("has at and no delay_ms; expected delay_ms");
   if (!entry.has_outcome() && !entry.delay_ms) at.refuse("has no outcome; expected status or delay_ms");
   for (const std::string_view call : calls_of_entry(entry)) {
     faults::Fault& fault = scenario.phases.emplace_back(entry);

@@ -24,7 +24,8 @@ enum class Step : std::uint32_t {
   Migrate = 5,
   Lock = 6,
   Create = 7,  // only in the phases in which CreateCluster creates an address or the name
-  Path = 8     // from a node to a disk
+  Path = 8,    // from a node to a disk
+  Return = 9   // only in the phase NodeUp of CreateCluster: the delay begins when the call returns
 };
 
 inline constexpr std::uint32_t kAlways = 0;
@@ -40,7 +41,7 @@ struct Fault {
   Kind kind = Kind::Resource;
   std::string name{};                // of the resource, type, interface, network, setup call or function
   std::string id{};                  // of a resource, interface or network; without one, the name decides
-  Step step = Step::None;            // of a resource or type, or Create
+  Step step = Step::None;            // of a resource or type, or Create or Return
   std::uint32_t phase = 0;           // of a setup call: CLUSTER_SETUP_PHASE
   std::vector<std::string> nodes{};  // by name; empty: everywhere
   std::uint32_t times = kAlways;     // that are left

@@ -42,12 +42,21 @@ std::string objection_to_creation(const Fault& fault) {
          "For other resources, target the function CreateClusterResource.";
 }
 
+std::string objection_to_return(const Fault& fault) {
+  if (fault.kind != Kind::Phase || fault.name != kCreate || static_cast<Phase>(fault.phase) != Phase::NodeUp)
+    return "The step return is only for the phase NodeUp of the call create.";
+  if (fault.has_outcome() || fault.delay_ms.value_or(0) == 0)
+    return "A node that comes up after the return needs a delay, and has no error code.";
+  return fault.nodes.empty() ? "Name the nodes that come up after the return. They must be a minority." : "";
+}
+
 std::string objection_to_subject(const Fault& fault) {
   if (!noun_of(fault.kind)) return "There are no faults of this kind.";
   const std::string noun = noun_of(fault.kind);
   if (fault.name.empty()) return "The fault needs the name of " + noun + ".";
   if (has_unseen(fault.name)) return '"' + printable(fault.name) + "\" cannot be the name of " + noun + ".";
   if (fault.step == Step::Create) return objection_to_creation(fault);
+  if (fault.step == Step::Return) return objection_to_return(fault);
   if (!is_of_resources(fault) && fault.step != Step::None)
     return "Only resources have a start, a stop, a terminate and a health check; " + noun + " has none.";
   if (is_of_resources(fault) && (fault.step < Step::Start || fault.step > Step::Path))
@@ -184,6 +193,8 @@ const char* step_in_words(Step step) {
       return " at its live migration";
     case Step::Create:
       return " before its resource is created";
+    case Step::Return:
+      return " after the call returns";
     case Step::Lock:
     case Step::Path:
     case Step::None:

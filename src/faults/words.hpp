@@ -26,8 +26,9 @@ inline constexpr Word<Kind> kKindWords[] = {{Kind::Resource, "resource"},   {Kin
                                             {Kind::Interface, "interface"}, {Kind::Network, "network"},
                                             {Kind::Phase, "call"},          {Kind::Function, "function"}};
 inline constexpr Word<Step> kStepWords[] = {
-    {Step::Start, "start"},     {Step::Stop, "stop"}, {Step::Terminate, "terminate"}, {Step::Health, "health"},
-    {Step::Migrate, "migrate"}, {Step::Lock, "lock"}, {Step::Create, "create"},       {Step::Path, "path"}};
+    {Step::Start, "start"},   {Step::Stop, "stop"},       {Step::Terminate, "terminate"},
+    {Step::Health, "health"}, {Step::Migrate, "migrate"}, {Step::Lock, "lock"},
+    {Step::Create, "create"}, {Step::Path, "path"},       {Step::Return, "return"}};
 
 // Each returns an empty word, or the value 0, for what it does not know.
 std::string word_of(Kind kind);

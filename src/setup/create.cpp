@@ -64,7 +64,9 @@ Status create_in_steps(Environment environment, WaitingLink& link, Prepared prep
   if (!injected) return injected.error();
   CreateCall call(environment, link, std::move(prepared.plan), progress, std::move(*injected), prepared.findings);
   const Status made = carry_out(call, link, attempt);
-  if (made) call.store_end_time();
+  if (!made) return made;
+  call.store_end_time();
+  call.start_late_nodes();
   return made;
 }
 

@@ -8,6 +8,7 @@
 #include "model/cluster/members.hpp"
 #include "model/state/computers/directory.hpp"
 #include "setup/core_resources.hpp"
+#include "setup/late_nodes.hpp"
 
 namespace clus::setup {
 namespace {
@@ -90,8 +91,11 @@ Committed CreateCall::commit(const membership::Commit& commit) {
       }
       return {commit.change, taken.error()};
     }
-    case Change::Form:
-      return {commit.change, model::form(model, plan_, planned(commit)).error()};
+    case Change::Form: {
+      std::vector<model::PlannedMember> members = planned(commit);
+      predict_late_nodes(environment_, faults_, plan_, members);
+      return {commit.change, model::form(model, plan_, members).error()};
+    }
     case Change::Complete:
       return complete(commit);
     case Change::Condemn:
@@ -105,7 +109,9 @@ Committed CreateCall::commit(const membership::Commit& commit) {
 
 Committed CreateCall::complete(const membership::Commit& commit) {
   plan_.created_ms = creation_time(environment_, plan_);
-  auto statuses = complete_with_core_resources(environment_, faults_, plan_, planned(commit), consumed_);
+  std::vector<model::PlannedMember> members = planned(commit);
+  has_late_nodes_ = hold_back_late_nodes(environment_, faults_, plan_, members);
+  auto statuses = complete_with_core_resources(environment_, faults_, plan_, members, consumed_);
   if (!statuses) return {commit.change, statuses.error()};
   return {commit.change, Error::None, std::move(*statuses)};
 }
@@ -119,6 +125,13 @@ void CreateCall::store_end_time() const {
   if (const Status stored = model::set_creation_time(environment_.model(), plan_.cluster_id, created_ms); !stored)
     log::warning("the creation time of cluster " + plan_.name +
                  " could not be updated: " + error_in_words(stored.error()));
+}
+
+void CreateCall::start_late_nodes() const {
+  if (!has_late_nodes_) return;
+  if (const Status started = model::start_late_nodes(environment_.model(), plan_.cluster_id); !started)
+    log::warning("the late nodes of cluster " + plan_.name +
+                 " will come up later than their fault says: " + error_in_words(started.error()));
 }
 
 // A member that is not up gets the time at which it joins by itself, or tries to.

@@ -23,6 +23,9 @@ class CreateCall final : public Call {
   // After a success: makes the wait before AddClusterNode count from now.
   void store_end_time() const;
 
+  // After a success: makes the delays of late nodes count from now.
+  void start_late_nodes() const;
+
   // After a failure: sets its cause, unless a lower layer has done that.
   void explain() const;
 
@@ -46,7 +49,7 @@ class CreateCall final : public Call {
   Refusals refusals_;
   std::set<std::size_t> taken_;          // nodes that could not be reserved
   std::vector<faults::Fault> consumed_;  // by the first starts; a rollback restores them
-  bool is_reserved_ = false;
+  bool is_reserved_ = false, has_late_nodes_ = false;
   membership::Form machine_;
 };
 

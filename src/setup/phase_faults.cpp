@@ -40,6 +40,10 @@ bool is_node_entry_of(std::string_view call, const Fault& entry) {
   });
 }
 
+faults::Applies at_return_of(const std::string& node) {
+  return [node](const Fault& fault) { return faults::is_at_return(fault, node); };
+}
+
 bool is_lasting(const Fault& entry) { return entry.times == faults::kAlways; }
 
 Error status_of(const faults::Effect& effect) { return effect.hangs ? Error::NodeUnreachable : effect.status; }
@@ -112,8 +116,14 @@ Injection PhaseFaults::trigger_ahead(model::Context context, Phase phase) {
   return has_faults_ ? ahead_[phase].emplace_back(trigger_lists(context, phase, {})).injection : Injection();
 }
 
+Millis PhaseFaults::trigger_return(model::Context context, const std::string& node) {
+  Injection injection{trigger_stored(context, at_return_of(node))};
+  trigger_entries(of_phases_, at_return_of(node), injection);
+  return injection.delay_ms();
+}
+
 PhaseFaults::Triggered PhaseFaults::trigger_lists(model::Context context, Phase phase, const std::string& node) {
-  Injection injection{trigger_stored(context, phase, node)};
+  Injection injection{trigger_stored(context, at(phase, node))};
   trigger_entries(of_phases_, at(phase, node), injection);
   const Millis other_delay_ms = injection.delay_ms();
   if (!node.empty() && !scenario_->nodes.empty()) {
@@ -123,15 +133,15 @@ PhaseFaults::Triggered PhaseFaults::trigger_lists(model::Context context, Phase 
   return {.injection = injection, .node_delay_ms = injection.delay_ms() - other_delay_ms};
 }
 
-faults::Effect PhaseFaults::trigger_stored(model::Context context, Phase phase, const std::string& node) {
-  if (std::ranges::none_of(stored_, at(phase, node))) return {};
+faults::Effect PhaseFaults::trigger_stored(model::Context context, const faults::Applies& applies) {
+  if (std::ranges::none_of(stored_, applies)) return {};
   const bool is_create = call_ == faults::kCreate;
   const std::string scope = is_create ? std::string(model::keys::kSeq) : model::keys::seq(cluster_);
   faults::Effect effect;
   std::vector<Fault> left;
   const Status committed = model::run(context, {scope}, [&](model::Transaction& tx) -> Status {
     auto stored = is_create ? model::StoredFaults::of_create(tx, cluster_) : model::StoredFaults(tx, cluster_);
-    effect = stored.meet(at(phase, node));
+    effect = stored.meet(applies);
     left = stored.all();
     return {};
   });
@@ -170,6 +180,12 @@ std::set<Phase> PhaseFaults::phases() const {
 faults::Effect PhaseFaults::predict(Phase phase, const std::string& node) const {
   if (!has_faults_) return {};
   return faults::effect_of(of_phases_.left, at(phase, node), faults::effect_of(stored_, at(phase, node)));
+}
+
+Millis PhaseFaults::predict_return(const std::string& node) const {
+  if (!has_faults_) return 0;
+  const faults::Applies applies = at_return_of(node);
+  return faults::effect_of(of_phases_.left, applies, faults::effect_of(stored_, applies)).delay_ms.value_or(0);
 }
 
 Error PhaseFaults::lasting_error(const config::Scenario& scenario, const std::string& node) {

@@ -1,6 +1,6 @@
 #pragma once
-// The fault engine of setup: every injected error or delay of a phase enters a call through trigger() or
-// trigger_ahead(). Each call owns one engine, which remembers what it has injected. docs/guides/fault-injection.md
+// The fault engine of setup: every injected error or delay of a phase enters a call through one of the functions
+// trigger...(). Each call owns one engine, which remembers what it has injected. docs/guides/fault-injection.md
 //
 // A phase triggers three lists in this order. Their delays add up, and the first error ends the search.
 //
@@ -58,6 +58,9 @@ class PhaseFaults {
   // Does the same for a phase whose work is done before it is reported. Its next trigger() returns this injection.
   Injection trigger_ahead(model::Context context, Phase phase);
 
+  // Consumes the faults of Step::Return. Returns how long after the call the node is to come up; 0: it is not late.
+  Millis trigger_return(model::Context context, const std::string& node);
+
   // Extends the delays that are running, because the call pauses for so long.
   void postpone(Millis pause_ms) { paused_ms_ += pause_ms; }
 
@@ -66,6 +69,9 @@ class PhaseFaults {
 
   // Returns what these two would inject, as far as the call knows, and consumes nothing.
   faults::Effect predict(Phase phase, const std::string& node = {}) const;
+
+  // Returns what trigger_return() would, as far as the call knows, and consumes nothing.
+  Millis predict_return(const std::string& node) const;
 
   // Returns how long a node that a create leaves in `phase` still needs to join.
   Millis time_to_join(const std::string& node, Phase phase, Millis now_ms, Millis rejoin_ms) const;
@@ -104,7 +110,7 @@ class PhaseFaults {
 
   faults::Applies at(Phase phase, const std::string& node) const;
   Triggered trigger_lists(model::Context context, Phase phase, const std::string& node);
-  faults::Effect trigger_stored(model::Context context, Phase phase, const std::string& node);
+  faults::Effect trigger_stored(model::Context context, const faults::Applies& applies);
   void trigger_entries(Entries& entries, const faults::Applies& applies, Injection& injection);
 
   std::string_view call_;

@@ -146,7 +146,7 @@ class Commands(unittest.TestCase):
         (self.folder / "web.json").write_text(WEB.replace('"resources": {', added))
         self.replay(transcript)
 
-    @runs("fault-injection", "$ clusctl cluster create", "--hang", "--function", "--phase")
+    @runs("fault-injection", "$ clusctl cluster create", "--hang", "--function", "--phase Forming")
     def test_the_faults_trigger_on_the_cluster_of_their_page(self, transcript, resource, function, phase):
         self.replay(transcript)
         self.sh(function)
@@ -156,6 +156,13 @@ class Commands(unittest.TestCase):
         self.sh(phase)
         for status in (1, 0):
             self.sh("clusctl cluster create C2 --node M1", status)
+
+    @runs("fault-injection", "--at return")
+    def test_a_late_node_comes_up_after_a_creation_without_a_warning(self, fault):
+        self.sh(fault.replace("5s", "1h"))
+        self.assertEqual("", self.sh("clusctl cluster create C3 --node N1,N2,N3"))
+        for state in "Down", "Joining", "Up":
+            self.assertRegex(self.sh("clusctl node list; clusctl clock advance 30m"), f"N3 +3 +{state}")
 
     @runs("nodes", "--as N2 -- ./agent")
     def test_a_program_gets_the_name_of_its_node(self, command):

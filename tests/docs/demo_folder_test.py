@@ -13,6 +13,7 @@ import time
 import unittest
 from pathlib import Path
 
+from blocks import find
 from manual import ROOT
 
 UNDER_WINE = sys.argv[1:2] == ["wine"]
@@ -107,6 +108,10 @@ class DemoFolder(unittest.TestCase):
         self.edit_sample("CreateNetworkName", "NODE2")
         self.assertTrue(self.call(status=2).endswith("is formed, but incomplete.\n  Online   Cluster IP Address\n"))
         self.assertRegex(self.take_log(), r"(?s)StartingClusSvc\) of NODE2.*of Cluster Name: ERROR_ACCESS_DENIED")
+        self.start_over()
+        self.edit_sample("NODE3")
+        self.call()
+        self.assertNotIn("no effect", self.take_log())
 
     def test_each_phase_fails_in_turn(self):
         of_create, of_add, of_destroy = (phases_in(self.call(each)) for each in ("", "--add DEMO N4", "--destroy DEMO"))
@@ -122,6 +127,22 @@ class DemoFolder(unittest.TestCase):
             self.start_over()
             self.call()
             self.fail_phase(phase, "--destroy DEMO")
+
+    def test_a_late_node_fails_only_the_program_that_does_not_wait(self):
+        alone = self.folder / "alone"
+        alone.mkdir()
+        self.addCleanup(shutil.rmtree, alone)
+        for library in [self.library] if UNDER_WINE else self.library.parent.glob("libclusapi.so.?"):
+            shutil.copy(library, alone)
+        self.caller = r"alone\user.exe" if UNDER_WINE else "alone/user"
+        compiler, option = ("x86_64-w64-mingw32-gcc", "-lole32") if UNDER_WINE else ("cc", "-Wl,-rpath,$ORIGIN")
+        subprocess.run([compiler, ROOT / "tests/docs/late_node_user.c", "-I", ROOT / "include", "-o", alone / "user",
+                        "-L", self.library.parents[1] / "lib", "-lclusapi", option], check=True)
+        line = find("create-cluster", '"at": "return"').text
+        for text, arguments, status in ("{}", "", 0), (line.replace("5s", "1h"), "", 3), (line, "wait", 0):
+            self.start_over()
+            (alone / "clusapi.json").write_text(text)
+            self.assertEqual(status != 0, "The move to N3 failed" in self.call(arguments, status))
 
     def test_an_invalid_file_changes_no_cluster(self):
         self.call()

@@ -141,7 +141,8 @@ std::vector<Option> fault_options() {
       {"--type", "TYPE", "target every resource of this type", false, Kind::Type},
       {"--at",
        "STEP",
-       "resource step: start (default), stop, terminate, health, migrate, lock or path; in phase 204 or 205, create",
+       "resource step: start (default), stop, terminate, health, migrate, lock or path; in phase 204 or 205, create; "
+       "in phase 302, return",
        false,
        {},
        0,

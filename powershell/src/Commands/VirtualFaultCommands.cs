@@ -81,7 +81,7 @@ public sealed class AddVirtualClusterFaultCommand : VirtualFaultCommand
     public ClusterObject? InputObject { get; set; }
 
     [Parameter]
-    [ValidateSet("Start", "Stop", "Terminate", "Health", "Migrate", "Lock", "Create", "Path")]
+    [ValidateSet("Start", "Stop", "Terminate", "Health", "Migrate", "Lock", "Create", "Path", "Return")]
     public string? At { get; set; }
 
     /// <summary>A number, or a name such as ERROR_TIMEOUT.</summary>

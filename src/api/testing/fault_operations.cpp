@@ -180,7 +180,7 @@ Result<faults::Fault> fault_in_arguments(Json arguments, bool includes_later_for
     return refuse_argument(R"(The argument "kind" must be resource, type, interface, network, call or function.)");
   if (arguments.contains("at") && fault.step == faults::Step::None)
     return refuse_argument(
-        R"(The argument "at" must be start, stop, terminate, health, migrate, lock, path or create.)");
+        R"(The argument "at" must be start, stop, terminate, health, migrate, lock, path, create or return.)");
   if (fault.kind != faults::Kind::Function && !fault.id.empty())
     return refuse_argument("Only a function fault can name a program, an object, a control code or a call.");
   faults::fill_defaults(fault);

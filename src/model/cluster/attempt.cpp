@@ -15,7 +15,9 @@
 #include "model/state/computers/computer.hpp"
 #include "model/state/computers/directory.hpp"
 #include "model/state/faults/stored_faults.hpp"
+#include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/machines.hpp"
+#include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/quorum.hpp"
 #include "model/state/nodes/real_networks.hpp"
@@ -243,8 +245,9 @@ Result<std::vector<Error>> complete(Context context, const Plan& plan, const std
       const std::uint32_t number = number_of_member(member);
       const auto row = rows.find(keys::run_node(plan.cluster_id, number));
       if (row == rows.end()) return undone_by_another(plan);
-      const bool has_changed = state_of(row->second) != member.state;
+      const bool has_changed = state_of(row->second) != member.state || member.joins_for_ms != 0;
       if (has_changed) set_state(row->second, member.state, member.due_ms);
+      if (member.joins_for_ms != 0) put_time(row->second, power::kJoinsFor, member.joins_for_ms);
       if (plan.of_machines) go_by_machine(tx, plan.nodes[member.node], plan.is_real, row->second);
       const bool tries_again = member.state != NodeState::Up && member.again_ms != 0;
       if (tries_again) put_rejoin_interval(row->second, member.again_ms);
@@ -290,6 +293,17 @@ Status set_creation_time(Context context, const std::string& cluster_id, std::in
     if (!cluster) return {};
     cluster->set_big(value::kCreated, static_cast<std::uint64_t>(created_ms));
     tx.write(keys::cluster(cluster_id), *cluster);
+    return {};
+  });
+}
+
+Status start_late_nodes(Context context, const std::string& cluster_id) {
+  return run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+    for (auto& [key, row] : tx.list(keys::run_nodes(cluster_id))) {
+      if (!row.find(power::kJoinsFor) || service_in(row) != membership::Service::Retrying) continue;
+      set_state(row, NodeState::Down, context.clock.now() + time_in(row, power::kJoinsFor));
+      tx.write(key, row);
+    }
     return {};
   });
 }

@@ -34,6 +34,7 @@ struct PlannedMember {
   NodeState state = NodeState::Up;
   std::int64_t due_ms = 0;
   std::int64_t again_ms = 0;     // between the tries that follow the one at `due_ms`
+  std::int64_t joins_for_ms = 0; // not 0: it is Down until `due_ms`, and then Joining for so long
 };
 Status form(Context context, const Plan& plan, const std::vector<PlannedMember>& members);
 
@@ -46,6 +47,9 @@ Result<std::vector<Error>> complete(Context context, const Plan& plan, const std
 
 // Replaces the time that complete() has stored, for a call that went on after it. None also when the cluster is gone.
 Status set_creation_time(Context context, const std::string& cluster_id, std::int64_t created_ms);
+
+// Lets the members with a `joins_for_ms` stay Down for just as long, from now.
+Status start_late_nodes(Context context, const std::string& cluster_id);
 
 // The rollback: the cluster is gone, its name and nodes are free, and its account and stored faults are as before the attempt.
 // `consumed` comes from complete(). None also when there is no such attempt.

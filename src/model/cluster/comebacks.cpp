@@ -95,6 +95,11 @@ void Comebacks::try_node(MembershipRows& members, std::uint32_t number, const Re
   if (node == nullptr) return;  // the transaction has failed
   members.touch(*node);
   if (node->service != Service::Joining && node->service != Service::Retrying) return;  // its quarantine ends
+  if (node->service == Service::Retrying && row.find(power::kJoinsFor)) {
+    node->service = Service::Joining;
+    node->due_ms = at_ms + time_in(row, power::kJoinsFor);
+    return;
+  }
   const auto record = members.tx().read(keys::reg(cluster_id_, node_path(number)));
   if (row.find(power::kStarting) || (record && rejoin_(record->text("NodeName")) == Error::None &&
                                      !is_kept_from_joining(members.tx(), cluster_id_, record->text("NodeName")))) {

@@ -26,8 +26,8 @@ Millis first_timer_until(Millis end_ms, Transaction& tx, const std::string& clus
   consider(time_in(tx.read(keys::run_quorum(cluster_id)).value_or(Record{}), value::kDue));
   for (const auto& [key, row] : tx.list(keys::run_nodes(cluster_id))) {
     const membership::NodeFacts node = facts_in(row, number_at(key));
-    if (with_retries || node.service != membership::Service::Retrying || row.find(power::kStarting))
-      consider(node.due_ms);
+    const bool is_starting = row.find(power::kStarting) || row.find(power::kJoinsFor);
+    if (with_retries || node.service != membership::Service::Retrying || is_starting) consider(node.due_ms);
     consider(power::drain_check_at(row));
   }
   return end_ms;

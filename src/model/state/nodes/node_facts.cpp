@@ -70,6 +70,7 @@ void put_facts(Record& row, const membership::NodeFacts& node) {
     row.remove(power::kStarting);
     row.remove(power::kOffUntil);
   }
+  if (node.service != Service::Retrying) row.remove(power::kJoinsFor);
   set_vote(row, node.vote);
   put_number(row, kNodeCleared, node.is_cleared ? 1 : 0);
   put_number(row, kAwaitsNetwork, node.awaits_network ? 1 : 0);

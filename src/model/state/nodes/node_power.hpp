@@ -15,6 +15,9 @@ inline constexpr char kRestarts[] = "Restarts";
 // While the service is Joining or Retrying, because somebody has started it or rebooted the computer.
 inline constexpr char kStarting[] = "Starting";
 
+// While the service of a new cluster's late node is Retrying: how long it is going to be Joining after that.
+inline constexpr char kJoinsFor[] = "JoinsFor";
+
 // These two are also values in the row of a computer. During a reboot, it is off until kOffUntil.
 inline constexpr char kOffUntil[] = "OffUntil", kBootedAt[] = "BootedAt";
 

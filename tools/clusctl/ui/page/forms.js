@@ -102,6 +102,9 @@ const SUBJECTS = [
   ['--function', 'An API function'],
 ];
 
+/** @param {string} step */
+const isStepOfResource = step => step !== 'create' && step !== 'return';
+
 /**
  * Returns the options that apply to what the form says so far, in the order of their fields.
  * @param {Values} values
@@ -144,7 +147,7 @@ export async function addFault(preset = {}) {
         '--interface': () => pick('--interface', 'Interface'),
         '--call': () => pick('--call', 'Call'),
         '--function': () => fields.text('--function', 'Function', {required: true, placeholder: 'MoveClusterGroup'}),
-        '--at': () => fields.choice('--at', 'Operation', asChoices(of('--at').filter(step => step !== 'create'))),
+        '--at': () => fields.choice('--at', 'Operation', asChoices(of('--at').filter(isStepOfResource))),
         '--phase': () => pick('--phase', 'Phase'),
         'effect': () => effect,
         '--error': () =>
