@@ -20,7 +20,14 @@ clus_test(api_tests
 set_tests_properties(api_tests PROPERTIES COST 100)
 clus_test_in_memory(api_tests)
 
-# What only the embedded engine has: a database in the state folder. All other tests here run on a site, too.
+# Setup with described computers and an advancing clock, which a site does not have.
+clus_test(setup_outcome_tests
+  SOURCES cluster/late_node_test.cpp cluster/setup_names_test.cpp cluster/setup_outcome_test.cpp
+    cluster/setup_random_test.cpp cluster_fixture.cpp
+  USES clusapi clus_engine clus_base deps::json $<$<BOOL:${WIN32}>:ole32>)
+clus_test_in_memory(setup_outcome_tests)
+
+# What only the embedded engine has: a database in the state folder. The tests below it run on a site, too.
 clus_test(state_folder_tests SOURCES cluster_fixture.cpp state_folder_test.cpp
   USES clusapi clus_engine clus_base $<$<BOOL:${WIN32}>:ole32>)
 

@@ -1,0 +1,118 @@
+// How CreateCluster, AddClusterNode and CreateClusterNameAccount read the name of a cluster.
+#include "setup_lab.hpp"
+
+namespace clus::test {
+namespace {
+
+constexpr DWORD kNoDomain = ERROR_NO_SUCH_DOMAIN;
+constexpr char kInCorp[] = "CN=C1,OU=Clusters,DC=corp,DC=example";
+
+using SetupNames = SetupLab;
+
+TEST_F(SetupNames, a_distinguished_name_gives_the_name_and_the_domain) {
+  for (const char* name :
+       {kInCorp, "cn = C1 , ou=A\\,DC=x, OU=\"B,DC=y\", dc=corp, DC=example", "CN=C1.corp.example,DC=z"}) {
+    ASSERT_EQ(form(name, {"N1"}), kSuccess) << name;
+    EXPECT_EQ(full_name(), "C1.corp.example");
+    EXPECT_EQ(reports_.lines.front().object, "C1");
+    ASSERT_EQ(destroy(cluster_), kSuccess);
+  }
+  EXPECT_EQ(advisories(), "[]");
+}
+
+TEST_F(SetupNames, a_distinguished_name_needs_valid_parts) {
+  for (const char* name : {"CN=,DC=corp", "CN=C 1,DC=corp", "OU=Clusters,DC=corp", "CN=C1,DC=", "CN=C1,DC=a b",
+                           "CN=N1,DC=a", "CN=C1\\", "CN=\"C1"})
+    EXPECT_EQ(form(name, {"N1"}), DWORD{ERROR_INVALID_NAME}) << name;
+}
+
+TEST_F(SetupNames, a_distinguished_name_triggers_the_faults_of_its_cluster) {
+  request("fault add", {{"function", "CreateCluster"}, {"error", ERROR_DISK_FULL}, {"times", 1}});
+  fail_phase("create", 200);
+  EXPECT_EQ(form(kInCorp, {"N1"}), DWORD{ERROR_DISK_FULL});
+  EXPECT_EQ(form(kInCorp, {"N1"}), DWORD{ERROR_GEN_FAILURE});
+}
+
+TEST_F(SetupNames, a_distinguished_name_in_another_domain_is_refused_only_in_strict_mode) {
+  describe({"N1", "M1"}, {{"domain", "lab.example"}});
+  ASSERT_EQ(form("CN=C0,DC=corp,DC=example", {"M1", "M2", "M3"}), kSuccess);
+  EXPECT_EQ(full_name(), "C0.lab.example");
+  EXPECT_TRUE(has_text(advisories(), "The name is in domain corp.example, but the cluster is in lab.example."));
+  set_env("CLUSAPI_STRICT", "1");
+  EXPECT_EQ(form(kInCorp, {"N1"}), kNoDomain);
+}
+
+TEST_F(SetupNames, a_domain_counts_even_if_it_is_that_of_the_caller) {
+  describe({"N1"}, {{"domain", "lab.example"}});
+  set_env("CLUSAPI_DOMAIN", "corp.example");
+  for (const char* name : {"C1.corp.example", "C1.CORP.example"}) EXPECT_EQ(form(name, {"N1"}), kNoDomain) << name;
+  EXPECT_EQ(form("C1", {"N1", "N2.corp.example"}), kNoDomain);
+  ASSERT_EQ(form("C1", {"N1"}), kSuccess);
+  EXPECT_EQ(full_name(), "C1.lab.example");
+}
+
+TEST_F(SetupNames, the_first_15_characters_of_a_computer_are_taken) {
+  describe({"WIN-ABCDEFGHIJK", "WIN-LONGER-NAME-1"}, {{"domain", "corp.example"}});
+  ASSERT_EQ(form("WIN-ABCDEFGHIJK-0", {"NODE-OF-ANOTHER-1"}), kSuccess);
+  EXPECT_TRUE(has_text(advisories(), "which computer WIN-ABCDEFGHIJK uses"));
+  set_env("CLUSAPI_STRICT", "1");
+  const Names taken{"win-abcdefghijk-cl", "WIN-LONGER-NAME", "WIN-LONGER-NAME-2", "NODE-OF-ANOTHER-2",
+                    "NODE-OF-THIS-ONE-CL"};
+  for (const std::string& name : taken)
+    EXPECT_EQ(form(name, {"NODE-OF-THIS-ONE-1"}), DWORD{ERROR_CLUSTER_OBJECT_ALREADY_USED}) << name;
+  ASSERT_EQ(form("C1", {"NODE-OF-THIS-ONE-1"}, {}), kSuccess);
+  for (const std::string& name : taken) EXPECT_EQ(create_account(name), DWORD{ERROR_OBJECT_ALREADY_EXISTS}) << name;
+  EXPECT_EQ(create_account("WIN-ABCDEFGHIJ"), kSuccess);
+}
+
+TEST_F(SetupNames, an_added_node_with_the_first_15_characters_of_a_cluster_is_advised_of) {
+  ASSERT_EQ(form("SQLCLUSTER-PROD-CL", {"N1"}), kSuccess);
+  ASSERT_EQ(join("SQLCLUSTER-PRO"), kSuccess);
+  EXPECT_FALSE(has_text(advisories(), "name of a cluster"));
+  ASSERT_EQ(join("sqlcluster-prod-2"), kSuccess);
+  EXPECT_TRUE(has_text(advisories(), "SQLCLUSTER-PROD is the NetBIOS name of a cluster."));
+}
+
+TEST_F(SetupNames, a_later_account_takes_the_domain_of_its_name) {
+  ASSERT_EQ(form("C0", {"N1"}, {}), kSuccess);
+  ASSERT_EQ(create_account(kInCorp), kSuccess);
+  EXPECT_EQ(full_name(), "C1.corp.example");
+  EXPECT_EQ(request("computer account", {{"all", true}}).at("accounts").at(0).at("cluster"), "C1");
+}
+
+struct Misplaced {
+  const char *test, *first_domain, *second_domain, *name, *words;
+};
+
+class LaterAccount : public SetupLab, public testing::WithParamInterface<Misplaced> {
+ protected:
+  DWORD create_cluster_and_account() {
+    describe({"N1"}, {{"domain", GetParam().first_domain}});
+    describe({"N2"}, {{"domain", GetParam().second_domain}});
+    EXPECT_EQ(form("C1", {"N1", "N2"}, {"10.1.0.10"}, CLUSTER_MGMT_POINT_TYPE_DNS_ONLY), kSuccess);
+    return create_account(GetParam().name);
+  }
+};
+
+TEST_P(LaterAccount, is_refused_in_strict_mode) {
+  set_env("CLUSAPI_STRICT", "1");
+  EXPECT_EQ(create_cluster_and_account(), kNoDomain);
+  EXPECT_EQ(errors(), Names{"106 C1 1355"});
+}
+
+TEST_P(LaterAccount, is_advised_of_by_default) {
+  EXPECT_EQ(create_cluster_and_account(), kSuccess);
+  EXPECT_TRUE(has_text(advisories(), GetParam().words));
+}
+
+INSTANTIATE_TEST_SUITE_P(
+    outside_the_domain, LaterAccount,
+    testing::Values(Misplaced{"workgroup", "WORKGROUP", "WORKGROUP", "C1", "in a workgroup"},
+                    Misplaced{"workgroup_and_dns_name", "WORKGROUP", "WORKGROUP", "C1.corp.example", "in a workgroup"},
+                    Misplaced{"two_domains", "lab.example", "corp.example", "C1", "N2 is in domain corp.example"},
+                    Misplaced{"dns_name", "lab.example", "lab.example", "C1.corp.example", "name is in domain corp"},
+                    Misplaced{"distinguished_name", "lab.example", "lab.example", kInCorp, "name is in domain corp"}),
+    [](const auto& row) { return row.param.test; });
+
+}  // namespace
+}  // namespace clus::test
