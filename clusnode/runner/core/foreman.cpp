@@ -13,7 +13,7 @@ namespace {
 using failover::Task;
 
 constexpr Millis kAfterStoreFailure_ms = 50, kBetweenReports_ms = 1'000, kBetweenClaims_ms = 1'000,
-                 kBetweenTerminations_ms = 10'000;
+                 kBetweenTerminations_ms = 10'000, kBetweenActionPolls_ms = 100;
 constexpr Millis kLastCheck_ms = 20'000;  // so long a check may hold up the stop of what nobody asks for
 
 Outcome not_running() { return {Error::ResourceNotOnline, "The runner of its machine does not run it."}; }
@@ -51,6 +51,7 @@ void Foreman::assign(const std::vector<model::Assignment>& assignments) {
 
 void Foreman::adopt(const model::Assignment& assignment) {
   Run run{.assignment = assignment, .is_asked = false, .is_adopted = true, .state = State::Broken};
+  run.assignment.deadlock_ms = std::max(assignment.deadlock_ms, assignment.pending_ms);
   run.began_at = ++count_;
   run.came_at = ++count_;
   runs_.try_emplace(assignment.resource_id, std::move(run));
@@ -105,7 +106,7 @@ void Foreman::end_call(const std::string& resource_id, const Outcome& outcome, M
   } else if (run.is_cancelled || outcome.status != Error::None) {
     run.state = State::Broken;
     run.failure = std::exchange(run.is_cancelled, false) ? outcome_of_cancelled(call) : outcome;
-    if (call == Call::Start && hands_.has_alternative(run.assignment, run.failure)) run.started = 0;
+    if (call == Call::Start && hands_->has_alternative(run.assignment, run.failure)) run.started = 0;
     if (call == Call::Terminate && !run.is_asked) run.rests_until_ms = now_ms + kBetweenTerminations_ms;
     if (call == Call::Terminate && !run.stuck_ms) run.stuck_ms = run.call_began_ms;
   } else if (call == Call::Stop || call == Call::Terminate) {
@@ -135,7 +136,7 @@ void Foreman::retry(const std::string& resource_id, Millis now_ms) {
   run.stuck_ms = now_ms;
   run.terminated = 0;
   run.rests_until_ms = 0;
-  if (run.call && !std::exchange(run.is_cancelled, true)) hands_.cancel(run.assignment);
+  if (run.call && !std::exchange(run.is_cancelled, true)) hands_->cancel(run.assignment);
 }
 
 Millis Foreman::work(Millis now_ms) {
@@ -166,19 +167,20 @@ bool Foreman::tend(Run& run) {
   return false;
 }
 
-// The planner times the starts and stops that it has ordered. A check may delay a stop, but not a termination.
+// The planner times the starts that it has ordered. A check may delay a stop, but not a termination.
 void Foreman::watch_call(Run& run) {
   const Call call = *run.call;
-  bool is_over = call != Call::Terminate && run.is_asked && run.assignment.task == Task::Terminate;
+  const bool is_to_terminate = run.is_asked && run.assignment.task == Task::Terminate;
+  bool is_over = false;
   if (call == Call::Start)
     is_over = !run.is_asked || run.assignment.order != run.started;
   else if (call == Call::Stop)
-    is_over = is_over || has_come(run.call_began_ms + run.assignment.pending_ms);
+    is_over = has_come(run.call_began_ms + run.assignment.pending_ms);
   else if (call != Call::Terminate && !run.is_asked)
     is_over = has_come(run.call_began_ms + std::min(run.assignment.deadlock_ms, kLastCheck_ms));
   else
-    is_over = is_over || has_come(run.call_began_ms + run.assignment.deadlock_ms);
-  if (is_over && !std::exchange(run.is_cancelled, true)) hands_.cancel(run.assignment);
+    is_over = (call != Call::Terminate && is_to_terminate) || has_come(run.call_began_ms + run.assignment.deadlock_ms);
+  if (is_over && !std::exchange(run.is_cancelled, true)) hands_->cancel(run.assignment);
 }
 
 void Foreman::start(Run& run) {
@@ -188,7 +190,7 @@ void Foreman::start(Run& run) {
   if (run.state == State::Broken)
     return run.terminated == assignment.order ? report(run, run.failure) : begin(run, Call::Terminate);
   if (!has_store_) return;
-  const auto claim = hands_.claim(assignment);
+  const auto claim = hands_->claim(assignment);
   if (!has_worked(claim.error())) return;
   if (claim->kind == Hands::Claim::Kind::Refused) {
     run.started = assignment.order;
@@ -196,7 +198,7 @@ void Foreman::start(Run& run) {
     return report(run, run.failure);
   }
   if (claim->outcome.why != assignment.waits_for &&
-      !has_worked(hands_.note_wait(assignment, claim->outcome.why).error()))
+      !has_worked(hands_->note_wait(assignment, claim->outcome.why).error()))
     return;
   if (claim->kind == Hands::Claim::Kind::Granted) return begin(run, Call::Start);
   run.rests_until_ms = now_ms_ + kBetweenClaims_ms;
@@ -235,7 +237,7 @@ void Foreman::terminate(Run& run) {
   if (!awaits_dependents(run)) return begin(run, Call::Terminate);
   run.ending_ms.reset();
   if (!run.waits_ms) run.waits_ms = now_ms_;
-  if (!has_come(*run.waits_ms + run.assignment.deadlock_ms) || !hands_.is_blocked(run.assignment)) return;
+  if (!has_come(*run.waits_ms + run.assignment.deadlock_ms) || !hands_->is_blocked(run.assignment)) return;
   run.terminated = run.assignment.order;
   run.failure = {Error::Timeout, "Its health check was killed, but still waits for a disk or a file server."};
   if (!run.stuck_ms) run.stuck_ms = run.waits_ms;
@@ -243,11 +245,18 @@ void Foreman::terminate(Run& run) {
 }
 
 bool Foreman::leave(Run& run) {
-  if (run.state == State::Absent) return has_store_ && has_worked(hands_.release(run.assignment).error());
+  if (run.state == State::Absent) return has_store_ && has_worked(hands_->release(run.assignment).error());
   const bool may_be_in_use = run.came_at > run.began_at && !run.stuck_ms;
-  if (awaits_dependents(run) || (may_be_in_use && is_needed(run))) return false;
+  if (awaits_dependents(run) || (may_be_in_use && is_needed(run)) || awaits_earlier_action(run)) return false;
   begin(run, run.state == State::Broken ? Call::Terminate : Call::Stop);
   return false;
+}
+
+bool Foreman::awaits_earlier_action(Run& run) {
+  if (!run.is_adopted || run.stuck_ms || !hands_->has_running_action(run.assignment)) return false;
+  if (!run.waits_ms) run.waits_ms = now_ms_;
+  has_come(now_ms_ + kBetweenActionPolls_ms);
+  return !has_come(*run.waits_ms + run.assignment.deadlock_ms);
 }
 
 // One that has stopped counts until its assignment is gone, because only then does the next in a chain get its order.
@@ -286,11 +295,11 @@ void Foreman::begin(Run& run, Call call) {
   run.waits_ms.reset();
   run.call = call;
   run.call_began_ms = now_ms_;
-  hands_.begin(run.assignment, call);
+  hands_->begin(run.assignment, call);
 }
 
 void Foreman::report(Run& run, const Outcome& outcome) {
-  if (!has_store_ || !has_worked(hands_.report(run.assignment, outcome, run.state == State::Absent).error())) return;
+  if (!has_store_ || !has_worked(hands_->report(run.assignment, outcome, run.state == State::Absent).error())) return;
   run.rests_until_ms = now_ms_ + kBetweenReports_ms;
   has_come(run.rests_until_ms);
 }

@@ -12,7 +12,7 @@
 // During maintenance a resource stays Running, whatever becomes of it. One check follows.
 //
 // The planner orders a failed resource to terminate while its dependents still stop. The foreman lets them finish first,
-// each for up to its PendingTimeout.
+// each for up to its PendingTimeout. Only that timeout cuts a stop short: an order to terminate waits for the stop.
 #include <array>
 #include <cstdint>
 #include <map>
@@ -56,15 +56,22 @@ class Hands {
   virtual bool has_alternative(const model::Assignment& assignment, const Outcome& failure) = 0;
 
   virtual bool is_blocked(const model::Assignment&) { return false; }  // as Driver::is_blocked()
+
+  // For an adopted resource. Returns whether a start or stop that an earlier runner began is still running.
+  virtual bool has_running_action(const model::Assignment&) { return false; }
 };
 
 class Foreman {
  public:
-  explicit Foreman(Hands& hands) : hands_(hands) {}
+  explicit Foreman(Hands& hands) : hands_(&hands) {}
+
+  // The new hands continue the calls that the old ones have begun.
+  void change_hands(Hands& hands) { hands_ = &hands; }
 
   void assign(const std::vector<model::Assignment>& assignments);  // all that there are now
 
   // Terminates what an earlier shift has left. That of one group goes in turn, and what was adopted last goes first.
+  // A running action of that shift may finish first. The action and the termination each get the longer timeout.
   void adopt(const model::Assignment& assignment);
 
   void end_call(const std::string& resource_id, const Outcome& outcome, Millis now_ms);
@@ -98,7 +105,7 @@ class Foreman {
     Outcome failure{};
     std::optional<Millis> stuck_ms{};   // when the first termination that has failed began
     std::optional<Millis> ending_ms{};  // since when it is to stop, and has waited for no dependent
-    std::optional<Millis> waits_ms{};   // since when its termination waits for dependents
+    std::optional<Millis> waits_ms{};   // since when its termination waits for dependents or an earlier action
 
     std::optional<Call> call{};
     Millis call_began_ms = 0;
@@ -126,10 +133,11 @@ class Foreman {
   void report(Run& run, const Outcome& outcome);
   bool has_worked(Error error);
   bool awaits_dependents(const Run& run);
+  bool awaits_earlier_action(Run& run);
   bool is_needed(const Run& run) const;
   bool has_come(Millis time_ms);
 
-  Hands& hands_;
+  Hands* hands_;
   std::map<std::string, Run> runs_;
   std::uint64_t count_ = 0;
   bool winds_up_ = false;

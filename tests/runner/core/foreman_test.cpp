@@ -26,6 +26,7 @@ class ForemanTest : public testing::Test, public Hands {
   void cancel(const model::Assignment& assignment) override { (void)note("cancel " + assignment.resource_id); }
   bool has_alternative(const model::Assignment&, const Outcome&) override { return has_alternative_; }
   bool is_blocked(const model::Assignment&) override { return is_blocked_; }
+  bool has_running_action(const model::Assignment&) override { return has_running_action_; }
 
   Status note(const std::string& what) {
     done_ += (done_.empty() ? "" : ", ") + what;
@@ -66,7 +67,7 @@ class ForemanTest : public testing::Test, public Hands {
   Millis now_ms_ = 1;
   Claim claim_;
   Error store_error_ = Error::None;
-  bool has_alternative_ = false, is_blocked_ = false;
+  bool has_alternative_ = false, is_blocked_ = false, has_running_action_ = false;
   std::string done_;
 };
 
@@ -201,6 +202,34 @@ TEST_F(ForemanTest, TerminatesLeftoversInTheReverseOrderAndKeepsTheProviderOfASt
   EXPECT_EQ(ended(kBroken, "server"), "");
   EXPECT_EQ(after(10'000), "terminate server");
   EXPECT_EQ(ended({}, "server"), "terminate disk, release server");
+}
+
+TEST_F(ForemanTest, AnOrderToTerminateWaitsForARunningStop) {
+  bring_online();
+  ASSERT_EQ(given({assignment(Task::Stop, 2)}), "stop r");
+  EXPECT_EQ(given({assignment(Task::Terminate, 3)}), "");
+  EXPECT_EQ(after(179'999), "");
+  EXPECT_EQ(ended(), "report 3: 0 and release");
+}
+
+TEST_F(ForemanTest, ALeftoverGetsItsLongerTimeoutAfterTheEarlierRunnersActionHasEnded) {
+  model::Assignment slow = assignment(Task::None, 0);
+  slow.pending_ms = 600'000;
+  foreman_.adopt(slow);
+  has_running_action_ = true;
+  EXPECT_EQ(after(0), "");
+  EXPECT_EQ(after(599'000), "");
+  has_running_action_ = false;
+  EXPECT_EQ(after(100), "terminate r");
+  EXPECT_EQ(after(599'999), "");
+  EXPECT_EQ(after(1), "cancel r");
+}
+
+TEST_F(ForemanTest, WaitsForAnEarlierRunnersActionNoLongerThanItsTimeout) {
+  foreman_.adopt(assignment(Task::None, 0));
+  has_running_action_ = true;
+  EXPECT_EQ(after(0), "");
+  EXPECT_EQ(after(300'000), "terminate r");
 }
 
 TEST_F(ForemanTest, AStuckLeftoverDoesNotKeepTheRunnerFromEnding) {
