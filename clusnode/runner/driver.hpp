@@ -6,6 +6,7 @@
 //   - After a failure of any kind, terminate() is called until it succeeds. It may also be the only call.
 //     After a failure during maintenance, stop() or a check may come instead.
 //   - All that a driver starts ends when the runner's process is killed. An address ends by its lifetime instead.
+//     A resource that requires fencing may outlast the runner, so that the next one can stop it.
 #include <functional>
 #include <map>
 #include <stop_token>

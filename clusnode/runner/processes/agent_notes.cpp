@@ -1,5 +1,7 @@
 #include "runner/processes/agent_notes.hpp"
 
+#include <algorithm>
+#include <cstdio>
 #include <fstream>
 #include <utility>
 
@@ -7,30 +9,136 @@
 #include "runner/processes/enclosure.hpp"
 
 namespace clus::runner::processes {
+namespace {
+
+using State = AgentNotes::State;
+
+constexpr char kOwedSuffix[] = ".owed";
+
+std::string_view line_of(State state) {
+  return state == State::Starting ? "starting\n" : state == State::Running ? "running\n" : "stopped\n";
+}
+
+bool write_at(int file, std::string_view text, std::size_t offset) {
+  errno = ENOSPC;  // a short write sets none
+  return ::pwrite(file, text.data(), text.size(), static_cast<off_t>(offset)) == std::ssize(text);
+}
+
+Failure unwritable(const std::filesystem::path& file) {
+  return {Error::WriteFault, file.string() + " cannot be written: " + errno_text(errno) + '.'};
+}
+
+Descriptor open_note(const std::filesystem::path& file) {
+  make_folder_of(file);
+  Descriptor opened(::open(file.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644));
+  if (!opened) throw unwritable(file);
+  return opened;
+}
+
+// The rest of a longer text stays behind the last line, where no reader looks.
+void overwrite(const std::filesystem::path& file, std::string_view text, std::size_t offset = 0) {
+  if (!write_at(*open_note(file), text, offset)) throw unwritable(file);
+}
+
+}  // namespace
 
 AgentNotes::AgentNotes(const std::filesystem::path& folder, std::string boot, const std::string& lock)
     : boot_(std::move(boot)),
-      owed_stop_(folder / (flat_name(lock) + ".owed")),
-      processes_(folder / (flat_name(lock) + ".processes")) {}
+      owed_stop_(folder / (flat_name(lock) + kOwedSuffix)),
+      processes_(folder / (flat_name(lock) + ".processes")),
+      spare_(folder / (flat_name(lock) + ".spare")) {}
 
-bool AgentNotes::owes_stop() const {
-  if (!std::filesystem::exists(owed_stop_)) return false;
-  std::string boot;
-  return !std::getline(std::ifstream(owed_stop_), boot) || boot == boot_;
+// An append cannot damage a note that a driver writes at the same time.
+void AgentNotes::reserve() const {
+  prepare_spare();
+  if (::lseek(*open_note(processes_), 0, SEEK_END) == 0) std::ofstream(processes_, std::ios::app) << '\n';
 }
+
+// A note that stays empty for lack of space counts for every boot.
+void AgentNotes::prepare_spare() const { write_at(*open_note(spare_), boot_ + '\n', 0); }
+
+bool AgentNotes::is_owed_in_this_boot(const std::filesystem::path& note) const {
+  if (::access(note.c_str(), F_OK) != 0 && errno == ENOENT) return false;
+  std::string boot;
+  return !std::getline(std::ifstream(note), boot) || boot == boot_;
+}
+
+bool AgentNotes::owes_stop() const { return is_owed_in_this_boot(owed_stop_); }
 
 void AgentNotes::set_owes_stop(bool owes) const {
-  if (owes)
-    put_file(owed_stop_, boot_ + '\n');
-  else
-    std::filesystem::remove(owed_stop_);
+  if (owes == owes_stop()) return;
+  if (owes) prepare_spare();
+  std::filesystem::rename(owes ? spare_ : owed_stop_, owes ? owed_stop_ : spare_);
 }
 
-void AgentNotes::note_processes(const std::string& trace) const { put_file(processes_, trace); }
+bool AgentNotes::are_all_stops_settled() const {
+  if (state() != State::Stopped) return false;
+  return std::ranges::none_of(std::filesystem::directory_iterator(owed_stop_.parent_path()), [this](const auto& each) {
+    return each.path().extension() == kOwedSuffix && is_owed_in_this_boot(each.path());
+  });
+}
+
+std::string AgentNotes::trace() const {
+  std::string trace;
+  std::getline(std::ifstream(processes_), trace);
+  return trace;
+}
+
+State AgentNotes::state() const {
+  std::ifstream note(processes_);
+  std::string trace, line;
+  std::getline(std::getline(note, trace), line);
+  for (const State each : {State::Running, State::Stopped})
+    if (line + '\n' == line_of(each)) return each;
+  return State::Starting;
+}
+
+void AgentNotes::set_state(State state) const { overwrite(processes_, trace() + '\n' + std::string(line_of(state))); }
+
+void AgentNotes::note_processes(const std::string& trace) const {
+  overwrite(processes_, trace + '\n' + std::string(line_of(State::Running)));
+}
+
+std::unique_ptr<ControlGroup> AgentNotes::find_control_group() const { return Enclosure::control_group_in(trace()); }
 
 void AgentNotes::end_processes(const std::stop_token& token) const {
-  std::string trace;
-  if (std::getline(std::ifstream(processes_), trace)) Enclosure::kill_and_await_traced(trace, token);
+  if (const std::string noted = trace(); !noted.empty()) Enclosure::kill_and_await_traced(noted, token);
+}
+
+// The lock belongs to the open file, so it lasts as long as the recorder keeps the descriptor.
+Descriptor AgentNotes::open_for_action() const {
+  Descriptor note = open_note(processes_);
+  struct flock lock {};
+  lock.l_type = F_RDLCK;
+  if (::fcntl(*note, F_OFD_SETLK, &lock) != 0) throw unwritable(processes_);
+  return note;
+}
+
+bool AgentNotes::has_running_action() const {
+  const Descriptor note(::open(processes_.c_str(), O_RDONLY | O_CLOEXEC));
+  struct flock lock {};
+  lock.l_type = F_WRLCK;
+  return note && ::fcntl(*note, F_OFD_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
+}
+
+Recording AgentNotes::recording_of_start() const {
+  const std::size_t offset = trace().size() + 1;
+  prepare_spare();
+  return {open_for_action(), [offset](int note) { return write_at(note, line_of(State::Starting), offset); },
+          [offset](int note, int) { write_at(note, line_of(State::Running), offset); }};
+}
+
+Recording AgentNotes::recording_of_stop(bool counts) const {
+  const std::size_t offset = trace().size() + 1;
+  const bool is_owed = owes_stop();
+  if (!is_owed) prepare_spare();
+  const auto before = [offset, is_owed, spare = spare_, owed = owed_stop_](int note) {
+    return write_at(note, line_of(State::Running), offset) && (is_owed || ::rename(spare.c_str(), owed.c_str()) == 0);
+  };
+  const auto after = [offset, counts, spare = spare_, owed = owed_stop_](int note, int status) {
+    if (counts && status == 0 && write_at(note, line_of(State::Stopped), offset)) ::rename(owed.c_str(), spare.c_str());
+  };
+  return {open_for_action(), before, after};
 }
 
 }  // namespace clus::runner::processes

@@ -87,6 +87,7 @@ Failure explain(const Command& command, const SpawnFailure& mishap) {
       return {Error::NotSupported,
               program + " cannot enter its cgroup" + cause + "Let the runner manage the cgroups below its own."};
     case kPrepareStep:
+      if (command.account) break;  // only the recorder of an action prepares a program that has an account
       return refused_namespaces("mount /proc", mishap.code);
     case kAccountStep:
       return {Error::AccessDenied,

@@ -90,8 +90,12 @@ void remove_drop_in(const std::string& unit) {
   ::rmdir(file.parent_path().c_str());  // unless it has others
 }
 
-void put_file(const std::filesystem::path& file, const std::string& text) {
+void make_folder_of(const std::filesystem::path& file) {
   if (::mkdir(file.parent_path().c_str(), 0) == 0) ::chmod(file.parent_path().c_str(), 0755);
+}
+
+void put_file(const std::filesystem::path& file, const std::string& text) {
+  make_folder_of(file);
   const std::string draft = file.string() + ".new";
   const Descriptor written(::open(draft.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644));
   errno = written ? ENOSPC : errno;  // a short write sets none

@@ -39,10 +39,15 @@ Command first_process(std::function<bool()> mount_proc) {
           }};
 }
 
-// Outside a namespace it is a process like any other. So it has a name of its own, and is deaf to the usual signals.
-Command guarding_process(const ControlGroup* group) {
-  constexpr const char* kScript = R"sh(printf %s "$0" >/proc/self/comm; read -r _; [ -z "$1" ] || echo 1 >"$1")sh";
-  return {.arguments = {"/bin/sh", "-c", kScript, "clusapi-guard", group ? group->kill_file().string() : ""},
+// Outside a namespace the guard is a process like any other. So it has a name of its own, and is deaf to the usual
+// signals. Its input ends with the runner. Processes that outlast the runner would die of SIGPIPE without a reader of
+// their output, so the guard opens the other end of its own.
+Command guarding_process(const ControlGroup* group, bool outlasts_runner) {
+  constexpr const char* kKills = R"sh(printf %s "$0" >/proc/self/comm; read -r _; [ -z "$1" ] || echo 1 >"$1")sh";
+  constexpr const char* kDrains =
+      R"sh(exec 3</proc/self/fd/1 >/dev/null 2>&1; printf %s "$0" >/proc/self/comm; read -r _; /bin/cat <&3)sh";
+  const char* const script = group && outlasts_runner ? kDrains : kKills;
+  return {.arguments = {"/bin/sh", "-c", script, "clusapi-guard", group ? group->kill_file().string() : ""},
           .prepare = [last_signal = group ? SIGCONT : SIGKILL] {
             raise_process_priority(Priority::Guards);
             for (int number = 1; number < NSIG; ++number) ::signal(number, SIG_IGN);
@@ -82,8 +87,9 @@ pid_t Enclosure::open(const std::stop_token& token) {
   require(static_cast<bool>(bell_ = Descriptor(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK))));
   {
     const std::lock_guard lock(mutex_);
-    first_ = std::make_shared<Child>(
-        Child{.command = has_namespaces() ? first_process(proc_mounter()) : guarding_process(group_.get())});
+    first_ =
+        std::make_shared<Child>(Child{.command = has_namespaces() ? first_process(proc_mounter())
+                                                                  : guarding_process(group_.get(), outlasts_runner_)});
     children_ = {first_};
     thread_ = deaf_thread([this] { serve(); });
     is_served_ = true;
@@ -171,6 +177,10 @@ void Enclosure::kill_and_await(const std::stop_token& token) {
 std::string Enclosure::trace() const {
   const std::lock_guard lock(mutex_);
   return group_ ? group_->folder().string() : trace_of_process(std::to_string(first_->id));
+}
+
+std::unique_ptr<ControlGroup> Enclosure::control_group_in(const std::string& trace) {
+  return trace.starts_with('/') && ::access(trace.c_str(), F_OK) == 0 ? std::make_unique<ControlGroup>(trace) : nullptr;
 }
 
 // Process 1 of a namespace was killed with its runner, and exits only after all others.

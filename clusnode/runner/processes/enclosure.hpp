@@ -9,8 +9,9 @@
 // so it may be stopped: the kernel reaps the orphans of a process that ignores SIGCHLD. As `cat`, it holds none of the
 // runner's memory, and ends by itself if the runner has ended before it could ask.
 //
-// With a cgroup instead of namespaces, the first process is a shell. It kills the cgroup when the runner has ended.
-// That is no guarantee, so it only suits a resource whose lock lingers.
+// With a cgroup instead of namespaces, the first process is a shell, which acts when the runner has ended. It either
+// kills the cgroup, or leaves the processes to the next runner and discards their output. The kill is not guaranteed,
+// so a cgroup only suits a resource that requires fencing.
 #include <functional>
 #include <memory>
 #include <optional>
@@ -36,8 +37,9 @@ class Enclosure {
   using Listener = std::function<void(const Ending&)>;  // is called by the thread of the enclosure
 
   Enclosure(Output& output, std::string host_name) : output_(&output), host_name_(std::move(host_name)) {}
-  // Without a group it has namespaces.
-  Enclosure(Output& output, std::unique_ptr<ControlGroup> group) : output_(&output), group_(std::move(group)) {}
+  // Without a group the enclosure has namespaces, and cannot outlast the runner. A group may have processes already.
+  Enclosure(Output& output, std::unique_ptr<ControlGroup> group, bool outlasts_runner = false)
+      : output_(&output), group_(std::move(group)), outlasts_runner_(outlasts_runner) {}
   Enclosure() = default;  // for the first process alone, without namespaces
   ~Enclosure();
 
@@ -57,6 +59,7 @@ class Enclosure {
 
   // Returns a line by which another runner of this boot finds the processes of an open enclosure.
   std::string trace() const;
+  static std::unique_ptr<ControlGroup> control_group_in(const std::string& trace);  // null: it names none that exists
   static void kill_and_await_traced(const std::string& trace, const std::stop_token& token);
 
  private:
@@ -73,6 +76,7 @@ class Enclosure {
   Output* const output_ = nullptr;
   const std::string host_name_;
   const std::unique_ptr<ControlGroup> group_;
+  const bool outlasts_runner_ = false;
   Pipe lifeline_, printed_;
   Descriptor nothing_, bell_;
 

@@ -1,6 +1,7 @@
 #include "runner/processes/forecast.hpp"
 
 #include "runner/processes/command.hpp"
+#include "runner/processes/shared_mounts.hpp"
 #include "runner/processes/unit_kind.hpp"
 
 namespace clus::runner::processes {
@@ -26,7 +27,7 @@ void require_program_of(const Unit& unit) {
 
 Forecast Forecaster::of(const Grant& grant) {
   bool lingers = grant.lingers;
-  const Outcome start = outcome_of([&] {
+  Outcome start = outcome_of([&] {
     if (const auto* application = std::get_if<ApplicationGrant>(&grant.what))
       require_executable(application->arguments.at(0));
     if (const auto* script = std::get_if<ScriptGrant>(&grant.what)) require_executable(script->path);
@@ -38,6 +39,8 @@ Forecast Forecaster::of(const Grant& grant) {
     require_program_of(unit);
     lingers = service->ends_with_processes ? !*service->ends_with_processes : needs_stop_command(unit);
   });
+  if (start.status == Error::None && lingers)
+    start = outcome_of([&] { require_sandboxes_to_follow_unmounts(bus_, Patience(kForecastPatience_ms, {}).token()); });
   if (start.status == Error::Timeout) throw Failure(start.status, start.why);
   return {start, lingers};
 }

@@ -5,28 +5,16 @@
 #include <sys/statvfs.h>
 
 #include <cerrno>
-#include <fstream>
 #include <random>
-#include <sstream>
 #include <tuple>
 
 #include "runner/processes/posix.hpp"
+#include "runner/processes/shared_mounts.hpp"
 
 namespace clus::runner::processes {
 namespace {
 
 constexpr unsigned long kProcFlags = MS_NOSUID | MS_NODEV | MS_NOEXEC;
-
-bool is_root_shared() {
-  std::ifstream mounts("/proc/thread-self/mountinfo");
-  bool is_shared = false;
-  for (std::string line; std::getline(mounts, line);) {
-    std::string skipped, point;
-    std::istringstream(line) >> skipped >> skipped >> skipped >> skipped >> point;
-    if (point == "/") is_shared = line.find(" shared:") != std::string::npos;
-  }
-  return is_shared;
-}
 
 void demand(int result, const char* what) {
   const int code = errno;
@@ -39,9 +27,7 @@ void enter_namespaces(const std::string& host_name) {
   demand(::unshare(CLONE_NEWPID | (host_name.empty() ? 0 : CLONE_NEWUTS)), "create namespaces");
   if (!host_name.empty()) demand(::sethostname(host_name.data(), host_name.size()), "set a host name");
 
-  // Otherwise an agent's mount would not reach the machine, and a disk that it unmounts would stay mounted for other
-  // resources. systemd does the same at boot, but not in a container.
-  if (!is_root_shared()) demand(::mount(nullptr, "/", nullptr, MS_REC | MS_SHARED, nullptr), "share mounts");
+  share_mounts();
   demand(::unshare(CLONE_NEWNS), "create namespaces");
   demand(::mount(nullptr, "/proc", nullptr, MS_REC | MS_SLAVE, nullptr), "mount /proc");
 }

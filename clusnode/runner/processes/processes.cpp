@@ -4,6 +4,7 @@
 #include "runner/processes/precedence.hpp"
 #include "runner/processes/script.hpp"
 #include "runner/processes/service.hpp"
+#include "runner/processes/shared_mounts.hpp"
 #include "runner/processes/unit_kind.hpp"
 
 namespace clus::runner {
@@ -34,6 +35,8 @@ class MachineProcesses final : public Processes {
     return processes::probe_script(grant, timeout_ms, scripts_, token);
   }
 
+  bool has_running_action(const std::string& lock) override { return scripts_.notes_of(lock).has_running_action(); }
+
   void forget_stop(const std::string& lock) override {
     processes::outcome_of([&] { scripts_.notes_of(lock).set_owes_stop(false); });
   }
@@ -58,18 +61,29 @@ class MachineProcesses final : public Processes {
     if (service == nullptr) return grant.lingers;
     if (service->ends_with_processes) return !*service->ends_with_processes;
     if (!processes::has_systemd() || !processes::is_service_name(service->unit)) return false;
-    if (std::chrono::steady_clock::now() < may_ask_at_) return std::nullopt;
     bool needs_stop = false;  // other failures are left to the start, which tells them
-    const Outcome asked = processes::outcome_of([&] {
-      const processes::Patience patience(kQuestionPatience_ms, {});
-      needs_stop = processes::needs_stop_command(processes::Unit(watch_.bus(), service->unit, patience.token()));
+    const auto asked = ask_systemd([&](const std::stop_token& token) {
+      needs_stop = processes::needs_stop_command(processes::Unit(watch_.bus(), service->unit, token));
     });
-    if (asked.status != Error::Timeout) return needs_stop;
+    return asked ? std::optional(needs_stop) : std::nullopt;
+  }
+
+  std::optional<Outcome> prepare_unmounts() override {
+    if (Outcome shared = processes::outcome_of(processes::share_mounts); shared.status != Error::None) return shared;
+    return ask_systemd(
+        [this](const std::stop_token& token) { processes::require_sandboxes_to_follow_unmounts(watch_.bus(), token); });
+  }
+
+ private:
+  // Returns nothing if systemd does not answer at once.
+  std::optional<Outcome> ask_systemd(const std::function<void(const std::stop_token&)>& question) {
+    if (std::chrono::steady_clock::now() < may_ask_at_) return std::nullopt;
+    Outcome asked = processes::outcome_of([&] { question(processes::Patience(kQuestionPatience_ms, {}).token()); });
+    if (asked.status != Error::Timeout) return asked;
     may_ask_at_ = std::chrono::steady_clock::now() + std::chrono::milliseconds(kQuestionPatience_ms);
     return std::nullopt;
   }
 
- private:
   processes::Logs logs_;
   const processes::ScriptGround scripts_;
   processes::UnitWatch watch_;

@@ -31,6 +31,9 @@ class Processes {
   // which on a hung disk may be long after the timeout.
   virtual AgentState probe(const Grant& grant, Millis timeout_ms, const std::stop_token& token) = 0;
 
+  // Returns whether the agent of a lock is in a start or stop, even one that an earlier runner began.
+  virtual bool has_running_action(const std::string& lock) = 0;
+
   // Forgets the stop that an agent owes. No driver may have its lock.
   virtual void forget_stop(const std::string& lock) = 0;
 
@@ -41,6 +44,10 @@ class Processes {
   // Returns what Grant::lingers has to be, which for a unit depends on its file. Nothing: systemd is busy, so ask again.
   // It returns soon, and is for one thread.
   virtual std::optional<bool> lingers(const Grant& grant) = 0;
+
+  // Ensures that an unmount reaches every process of clusapi, or says why it would not. Nothing: systemd is busy, so ask
+  // again. The call returns soon, and is for the thread of lingers().
+  virtual std::optional<Outcome> prepare_unmounts() = 0;
 };
 
 struct ProcessFolders {

@@ -38,8 +38,11 @@ class ScriptDriver final : public Driver, private Agent {
         output_(ground.logs, lock_) {
     if (!keeps_notes) return;
     notes_ = ground.notes_of(lock_);
-    if (grant_.owes_stop) notes_->set_owes_stop(true);
-    owes_stop_ = notes_->owes_stop();
+    // The stop that the grant means may have counted after its runner had ended. The owed note is read first, because
+    // the recorder of that stop may still be running.
+    if (grant_.owes_stop && !notes_->owes_stop() && !notes_->are_all_stops_settled()) notes_->set_owes_stop(true);
+    if (grant_.was_found && notes_->state() == AgentNotes::State::Stopped)
+      notes_->set_state(AgentNotes::State::Running);
   }
 
   Outcome start(std::stop_token token) override { return rules_for(timing_.pending_ms, token).start(); }
@@ -87,16 +90,16 @@ class ScriptDriver final : public Driver, private Agent {
     started.outcome = outcome_of([&] {
       const ocf::Action action{"start", left_.ms()};
       output_.note(action.name);
-      const Ending ending = run(action, token_);
+      const Ending ending = run(action, token_, notes_ ? notes_->recording_of_start() : Recording{});
       started.has_exited = !ending.by_signal;
       if (ending.by_signal || ending.number != ocf::kSuccess) throw failure(action, ending);
     });
     return started;
   }
 
-  Outcome stop(Limit limit) override {
-    if (limit == Limit::OfCall) return run_stop(left_.ms(), token_);
-    return run_stop(std::min(grace_ms_, left_.ms()), Patience(grace_ms_, token_).token());
+  Outcome stop(Limit limit, bool counts) override {
+    if (limit == Limit::OfCall) return run_stop(left_.ms(), token_, counts);
+    return run_stop(std::min(grace_ms_, left_.ms()), Patience(grace_ms_, token_).token(), counts);
   }
 
   Outcome end_processes(Limit limit) override {
@@ -109,12 +112,22 @@ class ScriptDriver final : public Driver, private Agent {
     });
   }
 
-  bool owes_stop() const override { return owes_stop_; }
+  Inherited await_earlier_action() override {
+    if (!notes_) return {};
+    while (notes_->has_running_action())
+      if (!rest(20, token_))
+        return {.failure = {Error::Timeout, "An action that the previous runner began has not ended yet."}};
+    const AgentNotes::State state = notes_->state();
+    return {.is_start_cut = state == AgentNotes::State::Starting,
+            .has_stopped = state == AgentNotes::State::Stopped && !notes_->owes_stop()};
+  }
 
-  Outcome set_owes_stop(bool owes) override {
+  bool owes_stop() const override { return notes_ && notes_->owes_stop(); }
+
+  Outcome forget_owed_stop(bool has_stopped) override {
     return outcome_of([&] {
-      if (notes_) notes_->set_owes_stop(owes);
-      owes_stop_ = owes;
+      if (notes_ && has_stopped) notes_->set_state(AgentNotes::State::Stopped);
+      if (notes_) notes_->set_owes_stop(false);
     });
   }
 
@@ -137,21 +150,26 @@ class ScriptDriver final : public Driver, private Agent {
     return ocf::meaning_of(ending.number).is_unfit ? Finding::Unfit : Finding::Error;
   }
 
-  Outcome run_stop(Millis timeout_ms, const std::stop_token& token) {
+  Outcome run_stop(Millis timeout_ms, const std::stop_token& token, bool counts) {
     return outcome_of([&] {
       enclose(token);
       const ocf::Action action{"stop", timeout_ms};
       output_.note(action.name);
-      const Ending ending = run(action, token);
+      const Ending ending = run(action, token, notes_ ? notes_->recording_of_stop(counts) : Recording{});
       if (ending.by_signal || ending.number != ocf::kSuccess) throw failure(action, ending);
     });
   }
 
   // Agents expect to see the processes of the machine. Only a lock that lingers can do without a PID namespace.
+  // The processes outlast the runner only if the notes lead the next runner to them.
   void enclose(const std::stop_token& token) {
     if (enclosure_ && enclosure_->is_open()) return;
+    if (auto earlier = !enclosure_ && notes_ ? notes_->find_control_group() : nullptr) {
+      enclosure_.emplace(output_, std::move(earlier), true).open(token);
+      return;
+    }
     clear(token);
-    enclosure_.emplace(output_, lingers_ ? ControlGroup::make() : nullptr).open(token);
+    enclosure_.emplace(output_, lingers_ ? ControlGroup::make() : nullptr, notes_.has_value()).open(token);
     try {
       if (notes_) notes_->note_processes(enclosure_->trace());
     } catch (const Failure&) {
@@ -167,10 +185,12 @@ class ScriptDriver final : public Driver, private Agent {
       notes_->end_processes(token);
   }
 
-  Ending run(const ocf::Action& action, const std::stop_token& token) {
+  Ending run(const ocf::Action& action, const std::stop_token& token, const Recording& recording = {}) {
     if (!enclosure_) throw Failure(kServiceNotActive, "The OCF resource agent was not started.");
     output_.forget();
-    const auto child = enclosure_->start(ocf::prepare(grant_, lock_, action), token);
+    Command command = ocf::prepare(grant_, lock_, action);
+    if (recording.file) command = recorded(std::move(command), recording, action.timeout_ms);
+    const auto child = enclosure_->start(std::move(command), token);
     if (const auto ending = enclosure_->await(*child, token)) return *ending;
     enclosure_->kill_group(*child);
     timed_out_ = child;
@@ -197,7 +217,6 @@ class ScriptDriver final : public Driver, private Agent {
   const bool lingers_;
   const Timing& timing_;
   const Millis grace_ms_;
-  bool owes_stop_ = false;
   std::optional<AgentNotes> notes_;
   AgentRules rules_{*this, lingers_, grant_.was_found};
   TimeLeft left_{0};  // of the current call, like the token
@@ -216,7 +235,10 @@ std::unique_ptr<Driver> drive_script(const Grant& grant, const Timing& timing, c
 AgentState probe_script(const Grant& grant, Millis timeout_ms, const ScriptGround& ground,
                         const std::stop_token& token) {
   AgentState state = ScriptDriver(grant, kDefaultTiming, ground, false).find_state(timeout_ms, token);
-  outcome_of([&] { state.owes_stop = grant.lingers && ground.notes_of(grant.lock).owes_stop(); });
+  if (!grant.lingers) return state;
+  const AgentNotes notes = ground.notes_of(grant.lock);
+  state.owes_stop = notes.owes_stop();
+  outcome_of([&] { notes.reserve(); });  // a standby stops the agent after a probe that fails
   return state;
 }
 

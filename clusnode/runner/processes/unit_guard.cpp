@@ -4,6 +4,8 @@
 #include <fstream>
 #include <random>
 
+#include "base/log.hpp"
+
 namespace clus::runner::processes {
 namespace {
 
@@ -121,7 +123,12 @@ void UnitGuard::release(const Unit& unit, const std::stop_token& token) {
     std::filesystem::remove(folder_ / (unit.name() + suffix));
   unit.forget_failures();
   const auto turn = await_turn(token);
-  unit.reload_if_changed();
+  try {
+    unit.reload_if_changed();
+  } catch (const BusRefusal& refusal) {  // as with a full /run. The loaded drop-in only keeps the unit from starting
+    log::warning("systemd keeps the cluster's settings of " + unit.name() + " until its next reload. " +
+                 refusal.what());
+  }
   std::filesystem::remove(folder_ / unit.name());
 }
 

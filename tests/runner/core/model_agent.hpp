@@ -2,6 +2,7 @@
 // An agent with two parts, a mount and a server. Its "monitor" sees only the server, and its "stop" exits with 0 at once
 // if that is not running. Choices decides at each step whether something goes wrong.
 #include <cstddef>
+#include <deque>
 #include <functional>
 #include <string>
 #include <utility>
@@ -23,7 +24,9 @@ class Choices {
     const std::size_t chosen = made_[at_++].chosen;
     if (chosen == 0) return 0;
     ++faults_;
-    story_ += std::string(where) + ": " + std::data(faults)[chosen - 1] + ". ";
+    const std::string_view fault = std::data(faults)[chosen - 1];
+    has_harm_ = has_harm_ || !(fault.starts_with("the runner") || fault.starts_with("the operator"));
+    story_ += std::string(where) + ": " + std::string(fault) + ". ";
     return chosen;
   }
 
@@ -35,10 +38,14 @@ class Choices {
     at_ = 0;
     faults_ = 0;
     story_.clear();
+    has_harm_ = false;
     return true;
   }
 
   const std::string& story() const { return story_; }
+
+  // Returns whether the agent, its server or its disk has had a fault. The others are the runner's and the operator's.
+  bool has_harm() const { return has_harm_; }
 
  private:
   struct Choice {
@@ -49,6 +56,7 @@ class Choices {
   std::vector<Choice> made_;
   std::size_t at_ = 0;
   int faults_ = 0;
+  bool has_harm_ = false;
   std::string story_;
 };
 
@@ -59,10 +67,14 @@ inline constexpr char kServerEndsAfterProbe[] = "A server outside the agent's pr
 
 struct RunnerEnds {};  // is thrown
 
+struct AgentTraits {
+  bool is_server_outside = false;  // not among the agent's processes, like one that it starts with systemctl
+  bool dies_with_runner = false;   // as up to 0.7.0
+};
+
 class ModelAgent final : public Agent {
  public:
-  // `is_outside`: the server is not among the agent's processes, like one that it starts with systemctl.
-  ModelAgent(Choices& choices, bool is_outside) : choices_(choices), is_outside_(is_outside) {}
+  ModelAgent(Choices& choices, AgentTraits traits) : choices_(choices), traits_(traits) {}
 
   Monitored monitor(Limit) override {
     pass_time("before monitor");
@@ -77,50 +89,73 @@ class ModelAgent final : public Agent {
 
   Started start() override {
     stops_ = 0;
-    Outcome outcome = step("mount", [this] { is_mounted_ = true; });
-    if (outcome.status == Error::None) outcome = step("start of the server", [this] { serves_ = true; });
+    is_start_cut_ = true;
+    has_stopped_ = false;
+    const Outcome outcome =
+        run({{"mount", [this] { is_mounted_ = true; }}, {"start of the server", [this] { serves_ = true; }}},
+            [this](bool) { is_start_cut_ = false; });
     has_start_failed_ = outcome == failure();
     return {outcome, outcome != timeout()};
   }
 
-  Outcome stop(Limit) override {
+  Outcome stop(Limit, bool counts) override {
     pass_time("before stop");
+    if (choices_.fault("before stop", {"the runner ends"}) != 0) end_runner();
     const bool follows_probe = std::exchange(has_just_reported_running_, false);
     ++stops_;
-    if (Outcome begun = step("begin of stop", [] {}); begun.status != Error::None) return begun;
-    if (!serves_) {
+    owes_stop_ = true;
+    has_stopped_ = is_start_cut_ = false;
+    const auto skip_unless_serving = [this, follows_probe] {
+      if (serves_) return;
+      steps_.clear();
       if (is_mounted_ && stops_ == 1) limit_ = kFirstStopIsBelieved;
-      if (is_mounted_ && stops_ > 1 && follows_probe && is_outside_) limit_ = kServerEndsAfterProbe;
-      return {};
-    }
-    if (Outcome ended = step("stop of the server", [this] { serves_ = false; }); ended.status != Error::None)
-      return ended;
-    return step("umount", [this] { is_mounted_ = false; });
+      if (is_mounted_ && stops_ > 1 && follows_probe && traits_.is_server_outside) limit_ = kServerEndsAfterProbe;
+    };
+    return run({{"begin of stop", skip_unless_serving, false},
+                {"stop of the server", [this] { serves_ = false; }},
+                {"umount", [this] { is_mounted_ = false; }}},
+               [this, counts](bool has_succeeded) {
+                 has_stopped_ = counts && has_succeeded;
+                 owes_stop_ = !has_stopped_;
+               });
+  }
+
+  Inherited await_earlier_action() override {
+    if (has_running_action()) continue_action();
+    return {.is_start_cut = is_start_cut_, .has_stopped = has_stopped_};
   }
 
   Outcome end_processes(Limit) override {
-    has_just_reported_running_ = false;
-    serves_ = serves_ && is_outside_;
+    kill_processes();
+    if (choices_.fault("after a kill", {"the runner ends"}) != 0) end_runner();
     return await_killed_action();
   }
 
   Outcome await_killed_action() override { return blocked_.empty() ? Outcome{} : timeout(); }
   bool owes_stop() const override { return owes_stop_; }
 
-  Outcome set_owes_stop(bool owes) override {
+  Outcome forget_owed_stop(bool has_stopped) override {
     if (choices_.fault("note", {"the runner ends"}) != 0) end_runner();
-    owes_stop_ = owes;
+    owes_stop_ = false;
+    has_stopped_ = has_stopped;
+    if (has_stopped && has_start_failed_) limit_ = kFailedStartIsForgiven;
     return {};
   }
+
+  bool has_running_action() const { return static_cast<bool>(on_exit_); }
+  void cancel_next_action(bool cancels) { is_cancelled_ = cancels; }
 
   void pass_time(const char* when) {
     if (serves_ && choices_.fault(when, {"the server dies"}) != 0) serves_ = false;
     if (!blocked_.empty() && choices_.fault(when, {"the disk returns"}) != 0) unblock();
   }
 
+  // The lease is lost, or the runner is killed or replaced.
   [[noreturn]] void end_runner() {
-    serves_ = serves_ && is_outside_;
-    has_just_reported_running_ = has_start_failed_ = false;
+    if (traits_.dies_with_runner) kill_processes();
+    has_just_reported_running_ = has_start_failed_ = is_cancelled_ = false;
+    if (has_running_action() && choices_.fault("then", {"the runner returns only after the action"}) != 0)
+      continue_action();
     throw RunnerEnds{};
   }
 
@@ -132,26 +167,51 @@ class ModelAgent final : public Agent {
   bool may_use_disk() const { return is_mounted_ || uses_disk_while_blocked_; }
 
   // Returns the stated limit that explains a second mount; empty: none does.
-  std::string limit(const Outcome& last) const {
-    if (uses_disk_while_blocked_) return {};
-    return has_start_failed_ && last.why.starts_with("Its start had failed") ? kFailedStartIsForgiven : limit_;
-  }
+  std::string limit() const { return uses_disk_while_blocked_ ? "" : limit_; }
 
  private:
   static Outcome failure() { return {Error::GenFailure, "It failed."}; }
   static Outcome timeout() { return {Error::Timeout, "It timed out."}; }
 
+  struct Step {
+    const char* name;
+    std::function<void()> effect;
+    bool may_block = true;
+  };
+
+  Outcome run(std::deque<Step> steps, std::function<void(bool has_succeeded)> on_exit) {
+    steps_ = std::move(steps);
+    on_exit_ = std::move(on_exit);
+    return continue_action();
+  }
+
   // A step that hangs in the kernel cannot be killed, and takes effect when the disk returns.
-  Outcome step(const char* name, const std::function<void()>& effect) {
-    const std::size_t fault = choices_.fault(name, {"fails", "times out", "hangs in the kernel", "the runner ends",
-                                                    "hangs in the kernel, and the runner ends"});
-    if (fault == 0) effect();
-    if (fault == 3 || fault == 5) {
-      blocked_.push_back(effect);
-      uses_disk_while_blocked_ = uses_disk_while_blocked_ || std::string_view(name).ends_with("mount");
+  Outcome continue_action() {
+    Outcome outcome;
+    while (!steps_.empty() && outcome.status == Error::None) {
+      const Step step = steps_.front();
+      const std::size_t fault =
+          choices_.fault(step.name, {"fails", "times out", "hangs in the kernel", "the runner ends"});
+      if (fault == 4) end_runner();
+      steps_.pop_front();
+      if (fault == 0) step.effect();
+      if (fault == 3 && step.may_block) {
+        blocked_.push_back(step.effect);
+        uses_disk_while_blocked_ = uses_disk_while_blocked_ || std::string_view(step.name).ends_with("mount");
+      }
+      if (fault != 0) outcome = fault == 1 ? failure() : timeout();
+      if (is_cancelled_ && !serves_) outcome = timeout();
     }
-    if (fault >= 4) end_runner();
-    return fault == 0 ? Outcome{} : fault == 1 ? failure() : timeout();
+    if (outcome != timeout()) on_exit_(outcome.status == Error::None);
+    on_exit_ = nullptr;
+    if (choices_.fault("after an action", {"the runner ends"}) != 0) end_runner();
+    return outcome;
+  }
+
+  void kill_processes() {
+    has_just_reported_running_ = false;
+    serves_ = serves_ && traits_.is_server_outside;
+    on_exit_ = nullptr;
   }
 
   void unblock() {
@@ -160,8 +220,12 @@ class ModelAgent final : public Agent {
   }
 
   Choices& choices_;
-  const bool is_outside_;
-  bool is_mounted_ = false, serves_ = false, owes_stop_ = false;
+  const AgentTraits traits_;
+  bool is_mounted_ = false, serves_ = false;
+  bool owes_stop_ = false, has_stopped_ = false, is_start_cut_ = false;  // the notes
+  std::deque<Step> steps_;                                               // that remain of the last action
+  std::function<void(bool has_succeeded)> on_exit_;                      // set while that action runs
+  bool is_cancelled_ = false;
   std::vector<std::function<void()>> blocked_;
   bool uses_disk_while_blocked_ = false;
   int stops_ = 0;  // since the start

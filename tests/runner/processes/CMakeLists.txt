@@ -1,5 +1,6 @@
 clus_test(runner_processes_tests
-  SOURCES application_test.cpp failed_stop_test.cpp ground.cpp output_test.cpp script_test.cpp service_test.cpp
+  SOURCES application_test.cpp failed_stop_test.cpp ground.cpp lost_runner_test.cpp output_test.cpp script_test.cpp
+          service_test.cpp
   USES clus_model_cluster clus_runner_core clus_runner_processes)
 
 add_executable(unit_driver unit_driver.cpp)

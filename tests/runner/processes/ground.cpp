@@ -84,8 +84,8 @@ bool DriverTest::has_stubborn_child() const {
   return ::read(*held_, &nothing, 1) != 0;
 }
 
-void DriverTest::in_killed_runner(const std::function<bool()>& work) {
-  ASSERT_FALSE(processes_) << "its threads would be missing in the child";
+pid_t DriverTest::run_in_runner(const std::function<bool()>& work) {
+  EXPECT_FALSE(processes_) << "its threads would be missing in the child";
   const pid_t runner = ::fork();
   if (runner == 0) {
     if (work()) ::raise(SIGSTOP);
@@ -93,7 +93,19 @@ void DriverTest::in_killed_runner(const std::function<bool()>& work) {
   }
   int status = 0;
   ::waitpid(runner, &status, WUNTRACED);
-  ASSERT_TRUE(WIFSTOPPED(status));
+  return WIFSTOPPED(status) ? runner : 0;
+}
+
+void DriverTest::in_lost_runner(const std::function<bool()>& work) {
+  const pid_t runner = run_in_runner(work);
+  ASSERT_NE(runner, 0);
+  ::kill(runner, SIGKILL);
+  ::waitpid(runner, nullptr, 0);
+}
+
+void DriverTest::in_killed_runner(const std::function<bool()>& work) {
+  const pid_t runner = run_in_runner(work);
+  ASSERT_NE(runner, 0);
   for (const auto& process : std::filesystem::directory_iterator("/proc"))
     if (text_of(process.path() / "status").find("\nPPid:\t" + std::to_string(runner) + '\n') != std::string::npos)
       ::kill(std::stoi(process.path().filename()), SIGSTOP);

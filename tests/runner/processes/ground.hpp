@@ -36,8 +36,11 @@ class DriverTest : public testing::Test {
   std::string stubborn_child() const;
   bool has_stubborn_child() const;
 
-  // Runs `work` in another process, which is killed when that returns true.
+  // Runs `work` in another process, which is killed when that returns true. A stubborn child must end with it.
   void in_killed_runner(const std::function<bool()>& work);
+
+  // Kills such a process without freezing its children first, and expects nothing of them.
+  void in_lost_runner(const std::function<bool()>& work);
 
   test::Folder folder_;
   Millis grace_ms_ = kAgentGrace_ms;
@@ -47,6 +50,8 @@ class DriverTest : public testing::Test {
   std::unique_ptr<Processes> processes_;
 
  private:
+  pid_t run_in_runner(const std::function<bool()>& work);  // returns the stopped process, or 0
+
   Descriptor held_;
 };
 

@@ -235,7 +235,7 @@ TEST_F(Script, IsNotStoppedByAStopThatFindsNothingAfterOneHasFailed) {
 
 TEST_F(Script, OwesItsFailedStopToTheNextRunnerUntilRootConfirmsIt) {
   std::unique_ptr<Driver> driver;
-  in_killed_runner([&] {
+  in_lost_runner([&] {
     driver = agent("start) : >on; " + stubborn_child() + ";;" + kStopsHalfway);
     return driver->start({}) == Outcome{} && driver->stop({}) != Outcome{};
   });
@@ -257,7 +257,7 @@ TEST_F(Script, ThatIsKnownToOweAStopIsStoppedOnlyIfItReportsRunning) {
   EXPECT_FALSE(processes_->probe(owing, 600'000, {}).owes_stop);
 }
 
-TEST_F(Script, EndsTheProcessesOfAnEarlierDriverBeforeItsStop) {
+TEST_F(Script, EndsTheProcessesOfAnEarlierDriver) {
   if (!processes::ControlGroup::make()) GTEST_SKIP() << "it takes cgroups of version 2";
   const auto earlier = agent(stubborn_start());
   ASSERT_EQ(earlier->start({}), Outcome{});
@@ -284,7 +284,7 @@ TEST_F(Script, MountsForTheMachineAndANewRunnerUnmountsForAll) {
   const std::string cases =
       "start) mount -t tmpfs disk disk; : >disk/data\n" + stubborn_child() + ";; stop) umount disk;;";
   std::unique_ptr<Driver> driver;
-  in_killed_runner([&] { return (driver = agent(cases))->start({}) == Outcome{}; });
+  in_lost_runner([&] { return (driver = agent(cases))->start({}) == Outcome{}; });
   EXPECT_TRUE(std::filesystem::exists(path("disk/data")));
 
   const std::string reader = script("reader", "while [ -e disk/data ]; do : >seen; sleep 0.01; done; : >unmounted");
