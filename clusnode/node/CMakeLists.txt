@@ -31,7 +31,7 @@ add_library(clus_node_runner STATIC runner/calls.cpp runner/kill_timer.cpp runne
   runner/armed_device.cpp runner/fence_agent.cpp runner/fencer.cpp runner/inspector.cpp runner/ipmi_password.cpp
   runner/solicitation.cpp runner/device_watch.cpp runner/evacuation.cpp runner/fence_execution.cpp
   runner/fence_test_command.cpp runner/agent_prober.cpp runner/start_inquiry.cpp
-          runner/stop_confirmation.cpp runner/stop_order.cpp
+  runner/leaseless_hands.cpp runner/stop_confirmation.cpp runner/stop_list.cpp runner/stop_order.cpp
   runner/renewer.cpp runner/shift.cpp runner/site_line.cpp runner/watchdog.cpp)
 target_link_libraries(clus_node_runner
   PUBLIC clus_node clus_runner_core clus_runner_dlls clus_runner_network clus_runner_permissions clus_runner_processes

@@ -13,6 +13,7 @@
 #include "node/host/process.hpp"
 #include "node/host/settings.hpp"
 #include "node/refusal.hpp"
+#include "runner/processes/shared_mounts.hpp"
 
 namespace clus::node {
 namespace {
@@ -79,8 +80,11 @@ bool limit_capabilities(bool binds_low_ports) noexcept {
 
 bool is_root_of_system(const Files& files) { return files.root == Files().root && ::geteuid() == 0; }
 
+// The mounts must be shared before systemd copies them for the units' sandboxes. If that fails, the runner says so.
 void prepare_machine(const Files& files) {
-  if (is_root_of_system(files)) make_own_folders(files, make_system_user());
+  if (!is_root_of_system(files)) return;
+  make_own_folders(files, make_system_user());
+  if (runner::processes::has_systemd()) runner::processes::outcome_of(runner::processes::share_mounts);
 }
 
 void leave_root(const Files& files) {

@@ -19,7 +19,7 @@ struct SystemUser {
 // Returns whether this process is root, and has no --root. Otherwise nothing changes hands, and the next two do nothing.
 bool is_root_of_system(const Files& files);
 
-// Makes the user, and the folders of its data and its log.
+// Makes the user, and the folders of its data and its log. Under systemd, it also shares the mounts.
 void prepare_machine(const Files& files);
 
 // Gives the user these folders and that of the programs, and becomes that user for good. No other thread may run.

@@ -28,8 +28,9 @@ sigset_t signals_of_runner() {
   return signals;
 }
 
-[[noreturn]] void be_shift(const Files& files, const ArmedDevice& armed, pid_t parent) {
+[[noreturn]] void be_shift(const Files& files, const ArmedDevice& armed, pid_t parent, bool only_stops) {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+  if (only_stops) ::kill(::getpid(), SIGTERM);
   try {
     if (::getppid() == parent) work_shift(files, armed);
   } catch (const std::exception& e) {
@@ -47,8 +48,12 @@ void remove_addresses_of_last_shift() {
   }
 }
 
-// Returns whether the runner was told to end meanwhile.
-bool await_shift(pid_t child) {
+struct ShiftEnd {
+  bool is_told = false;     // the runner was told to end meanwhile
+  bool is_orderly = false;  // the lease holder has tried every stop
+};
+
+ShiftEnd await_shift(pid_t child) {
   const sigset_t signals = signals_of_runner();
   bool is_told = false;
   int status = 0;
@@ -61,10 +66,11 @@ bool await_shift(pid_t child) {
   remove_addresses_of_last_shift();
   if (WIFSIGNALED(status))
     log::warning(WTERMSIG(status) == SIGKILL
-                     ? "The lease holder was killed with its resources. That happens if it cannot renew in time."
+                     ? "The lease holder was killed, with the resources that do not require fencing. That happens if "
+                       "it cannot renew in time."
                      : "The lease holder was killed by signal " + std::to_string(WTERMSIG(status)) +
-                           ", with its resources.");
-  return is_told;
+                           ", with the resources that do not require fencing.");
+  return {is_told, status == 0};
 }
 
 bool is_told_within_a_second() {
@@ -104,11 +110,14 @@ void run_runner(const Files& files) {
   const pid_t self = ::getpid();
   const ArmedDevice armed;
   remove_addresses_of_last_shift();
-  for (bool ends = false; !ends;) {
+  // A runner that is to end, and has lost its lease holder, starts a last one for the stops that remain.
+  for (bool is_last = false;;) {
     const pid_t child = ::fork();
-    if (child == 0) be_shift(files, armed, self);
+    if (child == 0) be_shift(files, armed, self, is_last);
     if (child < 0) log::error(std::string("Cannot start the lease holder: ") + std::strerror(errno) + ".");
-    ends = (child > 0 && await_shift(child)) || !exists(files.permissions()) || is_told_within_a_second();
+    const ShiftEnd end = child > 0 ? await_shift(child) : ShiftEnd{};
+    if (is_last || (end.is_told && end.is_orderly) || !exists(files.permissions())) break;
+    is_last = is_told_within_a_second() || end.is_told;
   }
   await_reset(armed);
   log::info("The runner ends.");

@@ -3,9 +3,11 @@
 #include <algorithm>
 
 #include "base/log.hpp"
+#include "model/hosting/probe_verdict.hpp"
 #include "model/hosting/wishes.hpp"
 #include "node/daemon/alive_key.hpp"
 #include "node/refusal.hpp"
+#include "node/runner/futures.hpp"
 #include "node/runner/kill_timer.hpp"
 #include "node/runner/stop_confirmation.hpp"
 #include "node/site/reserved.hpp"
@@ -17,17 +19,23 @@ using Kind = runner::Hands::Claim::Kind;
 
 constexpr Millis kTakenFor_ms = 600'000;  // so long an address that has answered a probe is not leased
 
+runner::Hands::Claim refuse_claim(const model::Assignment& assignment, const runner::Outcome& refusal) {
+  log::warning("Resource \"" + assignment.name + "\" is refused. " + refusal.why);
+  return {Kind::Refused, refusal};
+}
+
 }  // namespace
 
-MachineHands::MachineHands(const Files& files, SiteLine& site, const model::Shift& shift, Tools tools, Inbox& inbox)
+MachineHands::MachineHands(const Files& files, SiteLine& site, const model::Shift& shift, Tools tools,
+                           const std::map<std::string, Adoption>& adopted)
     : files_(files),
       site_(site),
       shift_(shift),
       tools_(tools),
       permissions_(runner::open_permissions(files.permissions(), shift.machine)),
-      locks_(site.store(), shift, boot_of("/proc")),
-      dlls_(site.context(), shift.machine, {files.permissions(), files.runner_logs(), files.configuration()}),
-      calls_(tools.network, tools.processes, dlls_, inbox) {}
+      locks_(site.store(), shift, boot_of("/proc")) {
+  for (const auto& [lock, each] : adopted) holdings_.emplace(lock, Holding{each.grant, {}, each.lock});
+}
 
 bool MachineHands::is_taken(const runner::Grant& grant, const model::Assignment& assignment) {
   const auto answered = answered_ms_.find(grant.lock);
@@ -44,22 +52,46 @@ Result<runner::Hands::Claim> MachineHands::claim(const model::Assignment& assign
   if (!all) return all.error();
   runner::Verdict verdict =
       permissions_->judge(assignment, *all, [&](const runner::Grant& grant) { return is_taken(grant, assignment); });
-  if (auto* const grant = std::get_if<runner::Grant>(&verdict)) {
-    const std::optional<bool> lingers = tools_.processes.lingers(*grant);
-    if (!lingers) return Error::Aborted;
-    grant->lingers = *lingers;
-    if (std::holds_alternative<runner::ScriptGrant>(grant->what)) return claim_agent(assignment, *grant);
-    if (auto* const service = std::get_if<runner::ServiceGrant>(&grant->what); service != nullptr && *lingers) {
-      const auto is_needed = has_lingering_dependent(site_.context(), shift_.machine, assignment,
-                                                     [this](const auto& each) { return this->lingers(each); });
-      if (!is_needed) return is_needed.error();
-      service->outlasts_runner = *is_needed;
-    }
-    return claim_lock(assignment, *grant);
-  }
-  const auto& refusal = std::get<runner::Outcome>(verdict);
-  log::warning("Resource \"" + assignment.name + "\" is refused. " + refusal.why);
-  return Claim{Kind::Refused, refusal};
+  auto* const grant = std::get_if<runner::Grant>(&verdict);
+  if (grant == nullptr) return refuse_claim(assignment, std::get<runner::Outcome>(verdict));
+  const std::optional<bool> lingers = tools_.processes.lingers(*grant);
+  if (!lingers) return Error::Aborted;
+  grant->lingers = *lingers;
+  if (*lingers) return claim_lingering(assignment, *grant);
+  const bool is_agent = std::holds_alternative<runner::ScriptGrant>(grant->what);
+  return is_agent ? claim_agent(assignment, *grant) : claim_lock(assignment, *grant);
+}
+
+Result<runner::Hands::Claim> MachineHands::claim_lingering(const model::Assignment& assignment,
+                                                           const runner::Grant& grant) {
+  const std::optional<runner::Outcome> unmounts = tools_.processes.prepare_unmounts();
+  if (!unmounts) return Error::Aborted;
+  if (unmounts->status != Error::None) return refuse_claim(assignment, *unmounts);
+  const bool is_agent = std::holds_alternative<runner::ScriptGrant>(grant.what);
+  auto claim = is_agent ? claim_agent(assignment, grant) : claim_unit(assignment, grant);
+  return claim && claim->kind == Kind::Granted ? list_for_stop(assignment, grant.lock) : claim;
+}
+
+Result<runner::Hands::Claim> MachineHands::claim_unit(const model::Assignment& assignment, runner::Grant grant) {
+  const auto is_needed = has_lingering_dependent(site_.context(), shift_.machine, assignment,
+                                                 [this](const auto& each) { return lingers(each); });
+  if (!is_needed) return is_needed.error();
+  std::get<runner::ServiceGrant>(grant.what).outlasts_runner = *is_needed;
+  return claim_lock(assignment, grant);
+}
+
+Result<runner::Hands::Claim> MachineHands::list_for_stop(const model::Assignment& assignment,
+                                                         const std::string& lock) try {
+  const auto taken = runner::read_lock(site_.store(), lock);
+  if (!taken || !*taken) return taken ? Error::Aborted : taken.error();
+  const auto providers = model::read_needed_resources(site_.context(), assignment);
+  if (!providers) return providers.error();
+  Leftover started{**taken, assignment};
+  started.assignment.providers = *providers;
+  tools_.stop_list.add(started);
+  return Claim{};
+} catch (const Refusal& refusal) {
+  return refuse_claim(assignment, {Error::WriteFault, refusal.what()});
 }
 
 bool MachineHands::lingers(const model::Assignment& assignment) {
@@ -99,9 +131,10 @@ Result<runner::Hands::Claim> MachineHands::claim_lock(const model::Assignment& a
                       .resource_id = assignment.resource_id,
                       .lingers = grant.lingers,
                       .group_id = assignment.group_id};
-  if (const auto watchdog = grant.lingers ? permissions_->watchdog() : std::nullopt) {
-    if (is_watched_for_leftovers_)
-      return Claim{Kind::Waits, {.why = shift_.machine + " first cleans up what its previous runner left running."}};
+  const auto watchdog = grant.lingers ? permissions_->watchdog() : std::nullopt;
+  if (holdings_.contains(grant.lock) || (watchdog && is_watched_for_leftovers_))
+    return Claim{Kind::Waits, {.why = shift_.machine + " first cleans up what its previous runner left running."}};
+  if (watchdog) {
     try {
       wanted.watchdog_ms = tools_.watchdog.arm(*watchdog);
     } catch (const Refusal& refusal) {
@@ -143,25 +176,46 @@ Result<runner::Hands::Claim> MachineHands::face(const runner::Locks::Obstacle& o
   return waits(lock.machine + " has not stopped what it runs with it. See its runner.log.");
 }
 
-// It needs no daemon.
-Status MachineHands::free_holding(const std::string& resource_id) {
-  store::Store& store = site_.origin();
-  const auto holding = holdings_.find(resource_id);
-  if (holding == holdings_.end()) return {};
-  std::optional<runner::Lock> lock = holding->second.left;
-  if (!lock) {
-    const auto found = runner::read_lock(store, holding->second.grant.lock);
+// The resource has stopped. Returns a function that frees its lock, needs no daemon, and may run in any thread.
+std::function<Status()> MachineHands::release_of(const std::string& resource_id) {
+  const Holding& holding = holdings_.at(resource_id);
+  unlist_stopped(resource_id);
+  return [&store = site_.origin(), shift = shift_, resource_id, name = holding.grant.lock,
+          left = holding.left]() -> Status {
+    if (left) return runner::free_lock(store, *left);
+    const auto found = runner::read_lock(store, name);
     if (!found) return found.error();
-    if (*found && (*found)->is_of(shift_) && (*found)->resource_id == resource_id) lock = *found;
-  }
-  if (const Status freed = lock ? runner::free_lock(store, *lock) : Status{}; !freed) return freed;
-  holdings_.erase(holding);
+    const bool is_own = *found && (*found)->is_of(shift) && (*found)->resource_id == resource_id;
+    return is_own ? runner::free_lock(store, **found) : Status{};
+  };
+}
+
+void MachineHands::unlist_stopped(const std::string& resource_id) {
+  if (holdings_.contains(resource_id))
+    tools_.stop_list.remove(holdings_.at(resource_id).grant.lock, resource_of(resource_id));
+}
+
+Status MachineHands::free_holding(const std::string& resource_id) {
+  if (const Status freed = release_of(resource_id)(); !freed) return freed;
+  holdings_.erase(resource_id);
   return {};
 }
 
-Status MachineHands::release(const model::Assignment& assignment) { return free_holding(assignment.resource_id); }
+// A release in another thread could free a lock that was taken again. A runner that winds up takes none.
+Status MachineHands::release(const model::Assignment& assignment) {
+  const auto holding = holdings_.find(assignment.resource_id);
+  if (holding == holdings_.end()) return {};
+  if (!winds_up_) return free_holding(assignment.resource_id);
+  std::future<Status>& release = holding->second.release;
+  if (!release.valid()) release = std::async(std::launch::async, release_of(assignment.resource_id));
+  if (!has_result(release)) return Error::Aborted;
+  const Status freed = release.get();
+  if (freed) holdings_.erase(holding);
+  return freed;
+}
 
 Status MachineHands::report(const model::Assignment& assignment, const runner::Outcome& outcome, bool releases) {
+  if (releases) unlist_stopped(assignment.resource_id);
   if (releases) record_forgiven_stops();  // before the move that the report may cause
   model::Answer answer{{assignment.order, outcome.status, outcome.why}};
   answer.is_refusal = assignment.task == failover::Task::Start && releases;
@@ -195,7 +249,7 @@ Status MachineHands::note_wait(const model::Assignment& assignment, const std::s
 
 void MachineHands::begin(const model::Assignment& assignment, runner::Call call) {
   const runner::Grant& grant = holdings_.at(assignment.resource_id).grant;
-  calls_.begin(assignment, grant, call);  // first, so that the driver has noted a stop that the prober forgets
+  tools_.calls.begin(assignment, grant, call);  // first, so that the driver has noted a stop that the prober forgets
   if (call == runner::Call::Start && std::holds_alternative<runner::ScriptGrant>(grant.what))
     tools_.prober.note_start(grant.lock);
 }
@@ -207,8 +261,12 @@ bool MachineHands::has_alternative(const model::Assignment& assignment, const ru
 }
 
 bool MachineHands::is_blocked(const model::Assignment& assignment) {
-  runner::Driver* const driver = calls_.driver_of(assignment.resource_id);
+  runner::Driver* const driver = tools_.calls.driver_of(assignment.resource_id);
   return driver != nullptr && driver->is_blocked();
+}
+
+bool MachineHands::has_running_action(const model::Assignment& assignment) {
+  return tools_.processes.has_running_action(holdings_.at(assignment.resource_id).grant.lock);
 }
 
 void MachineHands::resolve(const std::vector<model::HostName>& names) {
@@ -221,7 +279,7 @@ void MachineHands::resolve(const std::vector<model::HostName>& names) {
 }
 
 void MachineHands::follow_dlls(const model::Assignments& assignments, bool reads_file) {
-  dlls_.follow(assignments, reads_file ? permissions_->listed_dlls() : std::vector<runner::DllGrant>());
+  tools_.dlls.follow(assignments, reads_file ? permissions_->listed_dlls() : std::vector<runner::DllGrant>());
 }
 
 void MachineHands::sweep(runner::Foreman& foreman) {
@@ -233,31 +291,18 @@ void MachineHands::sweep(runner::Foreman& foreman) {
   is_watched_for_leftovers_ = std::ranges::any_of(*left, [](const auto& lock) { return lock.watchdog_ms != 0; });
   if (!is_watched_for_leftovers_) disarm_left_watchdog();
   std::erase_if(*left, [this](const runner::Lock& lock) { return holdings_.contains(lock.name); });
-  const auto leftovers = read_leftovers(site_.context(), shift_.machine, *left);
+  auto leftovers = read_leftovers(site_.context(), shift_.machine, *left);
   if (!leftovers) return;
   has_swept_ = true;
+  const auto is_unlisted = [this](const Leftover& each) { return !permissions_->find(each.lock.name); };
+  std::erase_if(*leftovers, [&](const Leftover& each) { return is_unlisted(each) && frees_if_confirmed(each); });
   unlisted_.clear();
-  std::set<std::string> needed;  // by what nobody may stop
-  for (const Leftover& each : *leftovers) {
-    if (permissions_->find(each.lock.name) || frees_if_confirmed(each)) continue;
-    unlisted_.push_back(each.lock.name);
-    needed.insert(each.assignment.providers.begin(), each.assignment.providers.end());
-  }
   for (const Leftover& each : *leftovers)
-    if (!needed.contains(each.lock.resource_id)) adopt(each, foreman);
-}
-
-// It goes by the name of its lock, because its resource may have an assignment of its own, or be gone.
-void MachineHands::adopt(const Leftover& leftover, runner::Foreman& foreman) {
-  const runner::Lock& lock = leftover.lock;
-  auto grant = permissions_->find(lock.name);
-  if (!grant) return;
-  if (std::holds_alternative<runner::ServiceGrant>(grant->what)) grant->lingers = true;  // or the lock were free
-  if (auto* const script = std::get_if<runner::ScriptGrant>(&grant->what)) script->owes_stop = !lock.notes_stops;
-  holdings_.emplace(lock.name, Holding{*std::move(grant), {}, lock});
-  model::Assignment assignment = leftover.assignment;
-  assignment.resource_id = lock.name;
-  foreman.adopt(assignment);
+    if (is_unlisted(each)) unlisted_.push_back(each.lock.name);
+  for (const auto& [lock, grant, assignment] : plan_adoptions(*leftovers, *permissions_)) {
+    holdings_.emplace(lock.name, Holding{grant, {}, lock});
+    foreman.adopt(assignment);
+  }
 }
 
 // Nothing may be run for it, so root's word is all there is.
@@ -267,8 +312,9 @@ bool MachineHands::frees_if_confirmed(const Leftover& unlisted) {
       tools_.processes.write_off(lock.name).status != Error::None || !runner::free_lock(site_.origin(), lock))
     return false;
   log::warning("Resource \"" + assignment.name + "\" counts as stopped. " + runner::kConfirmedByRoot);
-  calls_.forgiven_stops().push_back({assignment, runner::kConfirmedByRoot});
+  tools_.calls.forgiven_stops().push_back({assignment, runner::kConfirmedByRoot});
   tools_.prober.set_confirmed(lock.resource_id, true);
+  tools_.stop_list.remove(lock.name, lock.resource_id);
   return true;
 }
 
@@ -301,39 +347,39 @@ void MachineHands::disarm_left_watchdog() {
 }
 
 void MachineHands::tidy(runner::Foreman& foreman) {
-  std::erase_if(calls_.findings(), [&](const auto& each) {
+  std::erase_if(tools_.calls.findings(), [&](const auto& each) {
     return foreman.is_online(each.first) &&
            model::note_results(site_.context(), each.second.assignment, each.second.values);
   });
   if (std::ranges::none_of(holdings_, [](const auto& each) { return each.second.grant.lingers; }))
     tools_.watchdog.disarm();
-  record_forgiven_stops();
+  if (!winds_up_) record_forgiven_stops();
   follow_confirmations(foreman);
   std::vector<model::Assignment> stuck = foreman.stuck_since(boot_ms() - kFenceAfterStuck_ms);
-  for (model::Assignment& assignment : stuck) assignment.resource_id = resource_of(assignment);
+  for (model::Assignment& assignment : stuck) assignment.resource_id = resource_of(assignment.resource_id);
   std::ranges::move(tools_.prober.stuck_since(boot_ms() - kFenceAfterStuck_ms), std::back_inserter(stuck));
   std::erase_if(stuck, [this](const model::Assignment& each) { return tools_.prober.is_confirmed(each.resource_id); });
   tools_.fencer.set_stuck(std::move(stuck));
 }
 
 void MachineHands::record_forgiven_stops() {
-  for (auto& stops = calls_.forgiven_stops(); !stops.empty(); stops.erase(stops.begin()))
+  for (auto& stops = tools_.calls.forgiven_stops(); !stops.empty(); stops.erase(stops.begin()))
     if (!record_forgiven_stop(site_, stops.front().assignment, stops.front().why)) return;
 }
 
-std::string MachineHands::resource_of(const model::Assignment& assignment) const {
-  const auto& left = holdings_.at(assignment.resource_id).left;
-  return left ? left->resource_id : assignment.resource_id;
+std::string MachineHands::resource_of(const std::string& holding_id) const {
+  const auto& left = holdings_.at(holding_id).left;
+  return left ? left->resource_id : holding_id;
 }
 
 // The prober hears only of one that the driver has accepted.
 void MachineHands::follow_confirmations(runner::Foreman& foreman) {
   for (const model::Assignment& assignment : foreman.stuck_since(boot_ms())) {
-    runner::Driver* const driver = calls_.driver_of(assignment.resource_id);
-    if (driver == nullptr || !take_stop_confirmation(files_, resource_of(assignment))) continue;
+    runner::Driver* const driver = tools_.calls.driver_of(assignment.resource_id);
+    if (driver == nullptr || !take_stop_confirmation(files_, resource_of(assignment.resource_id))) continue;
     driver->confirm_stopped();
     foreman.retry(assignment.resource_id, boot_ms());
-    confirmed_[assignment.resource_id] = resource_of(assignment);
+    confirmed_[assignment.resource_id] = resource_of(assignment.resource_id);
   }
   std::erase_if(confirmed_, [&](const auto& each) {
     if (foreman.is_on_machine(each.first)) return false;
@@ -352,8 +398,10 @@ Status MachineHands::free_all_unused(const runner::Foreman& foreman) {
   for (const auto& [id, holding] : holdings_)
     if (!foreman.is_on_machine(id)) unused.push_back(id);
   if (foreman.is_machine_clear()) tools_.watchdog.disarm();
+  for (const std::string& id : unused) unlist_stopped(id);
   for (const std::string& id : unused)
     if (const Status freed = free_holding(id); !freed) return freed;
+  record_forgiven_stops();
   if (!tools_.watchdog.is_left_armed()) return {};
   const auto locks = runner::read_locks(site_.origin());
   const auto is_watched = [&](const runner::Lock& lock) {

@@ -10,7 +10,9 @@
 #include "model/keys.hpp"
 #include "node/daemon/alive_key.hpp"
 #include "node/refusal.hpp"
+#include "node/runner/futures.hpp"
 #include "node/runner/inspector.hpp"
+#include "node/runner/leaseless_hands.hpp"
 #include "node/runner/machine_hands.hpp"
 #include "node/runner/renewer.hpp"
 #include "node/runner/solicitation.hpp"
@@ -22,52 +24,98 @@ constexpr Millis kLongestWait_ms = 250;  // of the main thread, which looks for 
 constexpr Millis kChores_ms = 2'000;     // assignments, locks and root's file are looked at so often without a reason
 constexpr Millis kLongestBlind_ms = 20'000;  // a restart of the daemon takes far less
 
-bool is_told_to_end(Millis wait_ms = 0) {
+bool is_told_to_end() {
   sigset_t ends;
   ::sigemptyset(&ends);
   for (const int signal : {SIGTERM, SIGINT}) ::sigaddset(&ends, signal);
-  const timespec wait{wait_ms / 1'000, wait_ms % 1'000 * 1'000'000};
-  return ::sigtimedwait(&ends, nullptr, &wait) > 0;
+  const timespec no_wait{};
+  return ::sigtimedwait(&ends, nullptr, &no_wait) > 0;
 }
 
 // Only a runner that has no copy to read hears of those.
 bool is_renewal(const store::Event& event) { return event.kv.key.starts_with(model::keys::kPulses); }
 
-// Returns the revision of the machine's last shift, once that is closed and the daemon serves.
-std::optional<store::Revision> await_turn(const Files& files, SiteLine& site) {
-  for (std::string told; exists(files.permissions()) && !is_told_to_end(told.empty() ? 0 : kLongestWait_ms);) {
+// The parts of a runner that need no lease. They are never destroyed, which would cancel the stops that are running.
+struct Workshop {
+  Workshop(const Files& files, SiteLine& site, runner::Processes& machine_processes)
+      : processes(machine_processes),
+        network(runner::open_network(files.root / "etc/hosts")),
+        dlls(site.context(), site.self().name, {files.permissions(), files.runner_logs(), files.configuration()}),
+        stop_list(files.runner_run() / "stop-list", boot_of("/proc")) {}
+
+  runner::Processes& processes;
+  const std::unique_ptr<runner::Network> network;
+  runner::Dlls dlls;
+  StopList stop_list;
+  Inbox inbox;
+  Calls calls{*network, processes, dlls, inbox};
+  LeaselessHands leaseless_hands{calls, processes, stop_list};
+  runner::Foreman foreman{leaseless_hands};
+};
+
+// Returns the revision of the machine's last shift, if that is closed and the daemon serves. Throws a Refusal.
+store::Revision read_turn(SiteLine& site) {
+  site.keep_members();
+  must(site.store().catch_up());
+  if (!must(read_roster(site.store())).has(site.self())) throw Refusal("This machine was removed from its site.");
+  must(model::announce_agent_probes(site.origin(), site.self().name));
+  const auto rows = must(site.store().range({.key = model::keys::shift(site.self().name)})).kvs;
+  if (rows.empty()) return 0;
+  if (!model::decode_shift(rows.front().value).value_or(model::Shift{}).is_open) return rows.front().mod_rev;
+  throw Refusal("The previous lease has not ended yet.");
+}
+
+store::Revision await_turn(SiteLine& site) {
+  for (std::string told;; std::this_thread::sleep_for(std::chrono::milliseconds(kLongestWait_ms))) {
     try {
-      site.keep_members();
-      must(site.store().catch_up());
-      if (!must(read_roster(site.store())).has(site.self())) throw Refusal("This machine was removed from its site.");
-      must(model::announce_agent_probes(site.origin(), site.self().name));
-      const auto rows = must(site.store().range({.key = model::keys::shift(site.self().name)})).kvs;
-      if (rows.empty()) return 0;
-      if (!model::decode_shift(rows.front().value).value_or(model::Shift{}).is_open) return rows.front().mod_rev;
-      throw Refusal("The previous lease has not ended yet.");
+      return read_turn(site);
     } catch (const Refusal& refusal) {
       if (std::exchange(told, refusal.what()) != refusal.what()) log::info("Waiting for a new lease. " + told);
     }
   }
-  return std::nullopt;
+}
+
+// Stops what the last shift has left while the site is awaited. Returns as await_turn() does, without waiting for
+// these stops: other machines fence one that has no lease. A runner that is to end completes the stops, and exits.
+store::Revision stop_leftovers_until_turn(const Files& files, SiteLine& site, Workshop& shop) {
+  constexpr Millis kBetweenPolls_ms = 20;
+  shop.leaseless_hands.adopt_leftovers(*runner::open_permissions(files.permissions(), site.self().name), shop.foreman);
+  std::future<store::Revision> turn;
+  for (bool ends = false;;) {
+    ends = ends || is_told_to_end() || !exists(files.permissions());
+    if (ends) shop.foreman.wind_up();
+    const Millis next_ms = shop.foreman.work(boot_ms());
+    if (shop.foreman.has_wound_up()) ::_exit(0);
+    if (!ends && has_result(turn)) return turn.get();
+    if (!ends && !turn.valid()) {
+      std::packaged_task<store::Revision()> waiter([&site] { return await_turn(site); });
+      turn = waiter.get_future();
+      std::thread(std::move(waiter)).detach();
+    }
+    shop.inbox.run(std::min(next_ms - boot_ms(), kBetweenPolls_ms), shop.foreman);
+  }
 }
 
 class Shift {
  public:
-  Shift(const Files& files, SiteLine& site, runner::Processes& processes, const ArmedDevice& armed,
-        store::Revision last)
+  Shift(const Files& files, SiteLine& site, Workshop& shop, const ArmedDevice& armed, store::Revision last)
       : files_(files),
         site_(site),
-        network_(runner::open_network(files.root / "etc/hosts")),
+        stop_list_(shop.stop_list),
+        inbox_(shop.inbox),
+        foreman_(shop.foreman),
         watchdog_(files.runner_run() / "watchdog-armed", armed),
-        renewer_(site, last, [this](Millis until_ms) { network_->prolong(until_ms); }),
+        renewer_(site, last, [&shop](Millis until_ms) { shop.network->prolong(until_ms); }),
         fencer_(files, site, renewer_.shift()),
-        prober_(files, site, renewer_.shift(), processes),
-        hands_(files, site, renewer_.shift(), {*network_, processes, watchdog_, fencer_, prober_}, inbox_),
-        inspector_(files, site, renewer_, *network_, fencer_) {}
+        prober_(files, site, renewer_.shift(), shop.processes),
+        hands_(files, site, renewer_.shift(),
+               {*shop.network, shop.processes, shop.dlls, shop.calls, stop_list_, watchdog_, fencer_, prober_},
+               shop.leaseless_hands.adoptions()),
+        inspector_(files, site, renewer_, *shop.network, fencer_) {}
 
   [[noreturn]] void work() noexcept {
     log::info("The lease " + renewer_.shift().id + " begins.");
+    foreman_.change_hands(hands_);
     const std::jthread follower([this] { follow_changes(); });
     while (!foreman_.has_wound_up()) round();
     end();
@@ -95,6 +143,8 @@ class Shift {
         return wind_up("This machine was removed from its site.");
       is_stale_ = has_chores_ = true;
       hands_.sweep(foreman_);
+      if (has_site_changed_.exchange(false) && !stop_list_.refresh(site_.context(), site_.self().name))
+        has_site_changed_ = true;
       chores_ms_ = boot_ms() + (hands_.awaits_leftovers() ? kLongestWait_ms : kChores_ms);
     }
     if (now_ms >= may_read_ms_ && is_stale_.exchange(false)) read_assignments();
@@ -137,37 +187,43 @@ class Shift {
   void note_change() {
     inspector_.note_change();
     prober_.note_change();
+    has_site_changed_ = true;
     if (!is_stale_.exchange(true)) inbox_.wake();
   }
 
+  // The stops do not wait for the site, which may have lost its majority.
   void wind_up(const std::string& why) {
     log::info(why + " All resources are stopped.");
     winds_up_ = true;
     foreman_.wind_up();
-    (void)site_.repeat(runner::notice_of_end(renewer_.shift()));
+    hands_.wind_up();
+    notice_ = std::jthread([this] { (void)site_.repeat(runner::notice_of_end(renewer_.shift())); });
   }
 
   // What could not be terminated dies with the process, or keeps its lock. Others must then wait for the hold time.
   void end() {
     if (!exists(files_.permissions())) hands_.resolve({});
     const Status freed = hands_.free_all_unused(foreman_);
+    notice_.join();
     if (foreman_.is_machine_clear() && freed && renewer_.close()) return log::info("The lease was released.");
     log::warning("Cannot release the lease. It will expire.");
   }
 
   const Files& files_;
   SiteLine& site_;
-  const std::unique_ptr<runner::Network> network_;
+  StopList& stop_list_;
+  Inbox& inbox_;
+  runner::Foreman& foreman_;
   Watchdog watchdog_;
   Renewer renewer_;
-  Inbox inbox_;
   Fencer fencer_;
   AgentProber prober_;
   MachineHands hands_;
   Inspector inspector_;
   Rounds solicitations_{std::chrono::milliseconds(kChores_ms), [this] { solicit_silent_hosts(site_); }};
-  runner::Foreman foreman_{hands_};
-  std::atomic<bool> is_stale_{true};  // the assignments may have changed
+  std::jthread notice_;                        // tells the site that the runner winds up
+  std::atomic<bool> is_stale_{true};           // the assignments may have changed
+  std::atomic<bool> has_site_changed_{false};  // since the stop list was refreshed
   Millis seen_ms_ = boot_ms(), hold_ms_ = 0, may_read_ms_ = 0, chores_ms_ = 0;
   bool has_chores_ = false;  // for the next reading of the assignments
   bool winds_up_ = false;
@@ -178,9 +234,13 @@ class Shift {
 void work_shift(const Files& files, const ArmedDevice& armed) {
   const auto processes = runner::open_processes({files.runner_run(), files.runner_logs(), boot_of("/proc")});
   SiteLine site(files);
-  const auto last = await_turn(files, site);
-  if (!last) ::_exit(0);
-  Shift(files, site, *processes, armed, *last).work();
+  Workshop shop(files, site, *processes);
+  try {
+    Shift(files, site, shop, armed, stop_leftovers_until_turn(files, site, shop)).work();
+  } catch (const std::exception& e) {
+    log::error(e.what());
+  }
+  ::_exit(1);
 }
 
 }  // namespace clus::node

@@ -1,6 +1,7 @@
 #include "node/runner/stop_order.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "base/contains.hpp"
 #include "model/hosting/probe_verdict.hpp"
@@ -14,6 +15,30 @@ constexpr Millis kLeftoverLimit_ms = 300'000;  // the default of DeadlockTimeout
 
 // A dependent has more providers than each of its own. A deleted resource has none, but took its lock directly before
 // its start, and so after its providers.
+void sort_providers_first(std::vector<Leftover>& leftovers) {
+  std::ranges::sort(leftovers, {}, [](const Leftover& each) {
+    return std::pair(each.assignment.providers.size(), each.lock.revision);
+  });
+}
+
+std::vector<Adoption> plan_adoptions(const std::vector<Leftover>& leftovers, runner::Permissions& permissions) {
+  std::vector<Adoption> adoptions;
+  std::set<std::string> needed;  // by what nobody may stop
+  for (auto [lock, assignment] : leftovers) {
+    auto grant = permissions.find(lock.name);
+    if (!grant) {
+      needed.insert(assignment.providers.begin(), assignment.providers.end());
+      continue;
+    }
+    if (std::holds_alternative<runner::ServiceGrant>(grant->what)) grant->lingers = true;  // or the lock were free
+    if (auto* const script = std::get_if<runner::ScriptGrant>(&grant->what)) script->owes_stop = !lock.notes_stops;
+    assignment.resource_id = lock.name;
+    adoptions.push_back({lock, *std::move(grant), assignment});
+  }
+  std::erase_if(adoptions, [&](const Adoption& each) { return needed.contains(each.lock.resource_id); });
+  return adoptions;
+}
+
 Result<std::vector<Leftover>> read_leftovers(model::Context context, const std::string& machine,
                                              const std::vector<runner::Lock>& locks) {
   std::vector<Leftover> leftovers;
@@ -32,9 +57,7 @@ Result<std::vector<Leftover>> read_leftovers(model::Context context, const std::
     }
     leftovers.push_back({lock, assignment});
   }
-  std::ranges::sort(leftovers, {}, [](const Leftover& each) {
-    return std::pair(each.assignment.providers.size(), each.lock.revision);
-  });
+  sort_providers_first(leftovers);
   return leftovers;
 }
 
