@@ -2,7 +2,8 @@
 
 With CLUS_SITE_SECONDS, the faults go on for so long, in random order. The worst gap of each kind is printed. Nobody
 repairs anything: the cluster has to power the machines on again. Before each round of faults, other roles
-make mistakes, which must cost no machine.
+make mistakes, which must cost no machine. Neither may a stop of the whole site, which CLUS_SITE_RUNS repeats, or an
+outage of the switch during a slow stop.
 """
 import collections
 import json
@@ -12,7 +13,7 @@ import re
 import shutil
 import time
 
-from machines import LONG_S, SEED, main, skip, soon
+from machines import LONG_S, RUNS, SEED, main, skip, soon
 from pages import PageTest, commands_in, read_page
 from power_switches import FENCING, PowerSwitches
 from shared_disk import SharedDisk, is_mounted
@@ -25,6 +26,7 @@ ACKNOWLEDGED = "/var/tmp/acknowledged"
 SHELL = "import os, signal; os.chdir('/srv/db'); signal.signal(signal.SIGTERM, signal.SIG_IGN)"
 PIN = ("import os, socket; pair = socket.socketpair(); held = os.open('/srv/db', os.O_RDONLY); "
        "socket.send_fds(pair[0], [b'x'], [held]); os.close(held)")  # fuser does not see a descriptor in flight
+SLOW_UMOUNT = '#!/bin/sh\ntouch /run/unmounting; while [ -e /run/slow ]; do sleep 0.1; done; exec /bin/umount "$@"\n'
 
 MISTAKES = {"Route": ("/usr/lib/ocf/resource.d/heartbeat/Route", "destination=192.0.2.0/24 device=eht0"),
             "Mount": ("/usr/lib/ocf/resource.d/heartbeat/Filesystem", "device=/dev/typo directory=/srv/x fstype=ext4"),
@@ -112,6 +114,11 @@ class Recipe(PageTest):
         standby, = set(self.NODES) - {owner}
         fault(owner)
         soon(lambda: is_mounted(self.disk.devices[standby]), 3 * LONG_S)
+        times = list(self.expect_all_rows(owner).values())[first:]
+        return max(later - earlier for earlier, later in zip(times, times[1:]))
+
+    def expect_all_rows(self, owner):
+        """Returns the acknowledged rows once the database serves again."""
         self.await_write()
         self.await_ok()
         self.await_write()
@@ -119,8 +126,39 @@ class Recipe(PageTest):
         stored = self.on("n4", f"psql {URL} --tuples-only -c 'select number from written'")
         self.assertEqual(set(rows) - set(map(int, stored.split())), set(), "acknowledged rows are lost")
         self.assertEqual(self.disk.set(owner, "well"), 0, "the disk was mounted twice")
-        times = list(rows.values())[first:]
-        return max(later - earlier for earlier, later in zip(times, times[1:]))
+        return rows
+
+    def survive_without_a_fence(self, outage):
+        owner, power_cuts = self.listed("n3", "group", "owner")["DB"], self.power_cuts
+        outage(owner)
+        self.expect_all_rows(owner)
+        self.assertEqual(self.power_cuts, power_cuts, "a machine was powered off")
+
+    def on_all(self, command):
+        for process in [self.begin(machine, command) for machine in (*self.NODES, "n3")]:
+            self.finish(process)
+
+    def stop_and_start_site(self, owner):
+        self.on_all("clusnode stop")
+        self.assertFalse(is_mounted(self.disk.devices[owner]))
+        self.on_all("clusnode start")
+
+    def lose_switch_during_a_slow_stop(self, owner):
+        def count_in_log(text):
+            return self.file(owner, "/var/log/clusapi-runner/runner.log").read_text().count(text)
+        machines, kills, leases = (*self.NODES, "n3"), count_in_log("holder was killed"), count_in_log(" begins.")
+        self.file(owner, "/etc/slow-umount").write_text(SLOW_UMOUNT)
+        self.on(owner, "sh -ec 'install /etc/slow-umount /usr/local/sbin/umount; touch /run/slow'")
+        self.ctl("role move DB")
+        soon(lambda: "unmounting" in self.on(owner, "ls /run"))
+        for machine in machines:
+            self.machines("cut", machine)
+        soon(lambda: count_in_log("holder was killed") > kills)
+        for machine in machines:
+            self.machines("heal", machine)
+        soon(lambda: count_in_log(" begins.") > leases)
+        self.assertTrue(is_mounted(self.disk.devices[owner]))
+        self.on(owner, "rm /run/slow /run/unmounting /usr/local/sbin/umount")
 
     def restart_beside_a_hung_standby(self):
         owner = self.listed("n3", "group", "owner")["DB"]
@@ -164,6 +202,9 @@ class Recipe(PageTest):
         self.addCleanup(self.finish, writer)
         self.await_write()
         self.restart_beside_a_hung_standby()
+        for outage in [self.stop_and_start_site] * RUNS + [self.lose_switch_during_a_slow_stop]:
+            self.survive_without_a_fence(outage)
+            print(outage.__name__, "survived", flush=True)
         faults = {"crash": self.cut_power,
                   "split": lambda owner: self.machines("split", owner),
                   "busy mount": lambda owner: self.move_despite(owner, SHELL),

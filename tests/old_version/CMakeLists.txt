@@ -13,7 +13,8 @@ endif()
 foreach(commit 6cacc0e0be543a5e7ccdb02989d797fbb9aa7163 e3a016d19d961e5c6bc3c569b8d6b513e11cd00e
                f50252679b4ff62d57822e7aca850710972d570e 6ff5efc7d5065cc1bc7535891ebff25fe19f87cd
                3dfd5bdffe0c617077782ac01cd14d58bbc62bcc 8d835bab6d9602f407c721721965dd9bd7911ef7
-               5d9674c6a0ebef75e2ce53252e82b5873f9b1151 00aeea47ae802d8d780e487430567a56e10605f2)
+               5d9674c6a0ebef75e2ce53252e82b5873f9b1151 00aeea47ae802d8d780e487430567a56e10605f2
+               82b16a5e157d6729661894448492c077b11f9267)
   string(SUBSTRING ${commit} 0 7 release)
   add_test(NAME old_version.library_${release}
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/build_library.sh ${PROJECT_SOURCE_DIR} ${commit} ${old_libraries}/${release}
@@ -71,6 +72,9 @@ if(TARGET clusnode)
   add_test(NAME old_version.real_owed_stop_update COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/node/real_owed_stop_update_test.py)
   set_tests_properties(old_version.real_owed_stop_update PROPERTIES FIXTURES_REQUIRED old_library SKIP_RETURN_CODE 77
     ENVIRONMENT "CLUSAPI_BIN=$<TARGET_FILE_DIR:clusnode>;CLUS_RELEASE=${old_libraries}/00aeea4/bin")
+  add_test(NAME old_version.real_takeover_update COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/node/real_takeover_update_test.py)
+  set_tests_properties(old_version.real_takeover_update PROPERTIES FIXTURES_REQUIRED old_library SKIP_RETURN_CODE 77
+    ENVIRONMENT "CLUSAPI_BIN=$<TARGET_FILE_DIR:clusnode>;CLUS_RELEASE=${old_libraries}/82b16a5/bin")
   add_test(NAME old_version.site_recovery COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/node/recovery_test.py -k old_machines)
   set_tests_properties(old_version.site_recovery PROPERTIES FIXTURES_REQUIRED old_library SKIP_RETURN_CODE 77
     ENVIRONMENT "CLUSAPI_BIN=$<TARGET_FILE_DIR:clusnode>;CLUS_OLD_LIBRARY=${old_libraries}/e3a016d/bin")
