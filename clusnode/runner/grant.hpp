@@ -50,8 +50,9 @@ struct ServiceGrant {
 struct ScriptGrant {
   std::string path{};  // absolute
   std::map<std::string, std::string> parameters{};
-  bool was_found = false;  // a probe has seen it running on this machine, or its stop here has failed
-  bool owes_stop = false;  // a stop may have begun on this machine, and not succeeded; see core/agent_rules.hpp
+  bool was_found = false;     // a probe has seen it running on this machine, or its stop here has failed
+  bool owes_stop = false;     // a stop may have begun on this machine, and not succeeded; see core/agent_rules.hpp
+  std::string resource_id{};  // empty: unknown
 };
 
 struct DllGrant {

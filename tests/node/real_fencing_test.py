@@ -51,6 +51,11 @@ class Fencing(RealCluster):
         self.assertLess(len(found), 2, "it is mounted twice")
         return "".join(found)
 
+    def expect_no_failover_from_cut_off(self, owner):
+        """The owner unmounts without the site, but its lock stays."""
+        soon(lambda: self.mounted_on(owner) != owner)
+        self.assertEqual(self.mounted_on(owner), "")
+
     def await_failover(self, owner):
         soon(lambda: self.mounted_on(owner) not in ("", owner))
         self.assertEqual(self.switches.off(), [owner])
@@ -70,7 +75,7 @@ class Fencing(RealCluster):
         self.harm("n2", "cut")
         self.await_finding('cannot fence it, and keeps trying. The action "status" of fence_ipmilan failed')
         self.await_finding('could not fence n3. The action "status" of fence_ipmilan failed')
-        self.assertEqual(self.mounted_on(), "n2")
+        self.expect_no_failover_from_cut_off("n2")
         self.on("n1", "clusnode backup /var/log/site.backup")
         for machine in self.NODES:
             for file in filter(lambda each: each.is_file(), self.file(machine, "/var/log").rglob("*")):
@@ -106,7 +111,7 @@ class Fencing(RealCluster):
             self.signal(machine, self.daemons(machine, "shift"), "KILL")
         time.sleep(LONGER_THAN_THE_GRACE_S)
         self.await_finding("keeps trying. The agent reports that the power is off")
-        self.assertEqual(self.mounted_on(), "n2")
+        self.expect_no_failover_from_cut_off("n2")
 
     def test_neither_a_lost_standby_nor_the_last_vote_of_the_majority_is_fenced(self):
         self.harm("n3", "split")  # it still reaches the devices

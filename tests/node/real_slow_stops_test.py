@@ -106,6 +106,14 @@ class SlowStops(RealCluster):
         self.mend()
         self.expect_clean_return()
 
+    def test_a_server_is_stopped_although_the_allowlist_now_says_that_it_ends_with_its_processes(self):
+        for name in ("Disk", "Server"):
+            self.allow(name, "--ends-with-processes", ["n2"])
+        self.ctl("role owners App --set n1,n3")
+        self.signal("n2", self.daemons("n2", "shift"), "KILL")
+        self.await_state("Server", "Online n[13]")
+        self.assertEqual((self.mounted_on("n2"), self.running("n2", "sleep 1000")), ([], []))
+
     def test_failing_a_resource_does_not_end_its_stop(self):
         self.hold_stop("Disk")
         self.ctl("group move App n3")

@@ -28,6 +28,13 @@ class Unmounts(RealCluster, SystemdTest):
         self.on("n2", "systemctl restart clusapi-etcd clusnode")
         self.expect_clean_move()
 
+    def test_reaches_a_daemon_and_an_etcd_that_have_started_at_boot(self):
+        self.harm("n2", "kill")
+        self.machines("start", "n2")
+        self.await_rest()
+        self.ctl("group online Own n2 --wait")
+        self.expect_clean_move()
+
     def test_that_would_not_reach_the_daemon_keeps_the_resource_from_starting(self):
         self.ctl("group online Own n3 --wait")
         self.on("n2", "mount --make-rprivate /")

@@ -112,6 +112,9 @@ void stop_runner(const Files& files) {
     tell_systemd("stop", {kRunnerUnit});
   }
   signal_runner_to_end(files);
+  if (std::error_code no_folder; !is_empty(files.stop_list(), no_folder) && !no_folder)
+    say("A resource that requires fencing has not stopped, and may still run. See " + files.runner_log().string() +
+        ".");
 }
 
 void retire_runner(const Files& files) {

@@ -45,6 +45,7 @@ struct Files {
   // The runner is root, so its folders are root's.
   Path runner_run() const { return root / "run/clusapi-runner"; }
   Path runner_lock() const { return runner_run() / "runner.lock"; }
+  Path stop_list() const { return runner_run() / "stop-list"; }
   Path permissions_lock() const { return runner_run() / "permissions.lock"; }  // of a command that changes the file
   Path foreground_lock() const { return runner_run() / "foreground.lock"; }    // of the parent of daemon and runner
   Path runner_logs() const { return root / "var/log/clusapi-runner"; }

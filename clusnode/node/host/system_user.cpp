@@ -84,7 +84,7 @@ bool is_root_of_system(const Files& files) { return files.root == Files().root &
 void prepare_machine(const Files& files) {
   if (!is_root_of_system(files)) return;
   make_own_folders(files, make_system_user());
-  if (runner::processes::has_systemd()) runner::processes::outcome_of(runner::processes::share_mounts);
+  if (runner::processes::has_systemd()) runner::processes::outcome_of(runner::processes::share_mounts_of_systemd);
 }
 
 void leave_root(const Files& files) {

@@ -5,11 +5,16 @@
 namespace clus::node {
 
 void LeaselessHands::adopt_leftovers(runner::Permissions& permissions, runner::Foreman& foreman) {
-  for (const Adoption& each : plan_adoptions(stop_list_.leftovers(), permissions)) {
+  const std::vector<Leftover> leftovers = stop_list_.leftovers();
+  for (const Adoption& each : plan_adoptions(leftovers, permissions)) {
     log::info("Stopping resource \"" + each.assignment.name + "\", which the previous lease has left.");
     adoptions_.emplace(each.lock.name, each);
     foreman.adopt(each.assignment);
   }
+  for (const auto& [lock, assignment] : leftovers)
+    if (!adoptions_.contains(lock.name))
+      log::warning("Resource \"" + assignment.name + "\" may still run, and keeps its lock. The allowlist does not " +
+                   "permit its stop, or that of a dependent. Allow the resource again, or stop it yourself.");
 }
 
 Status LeaselessHands::release(const model::Assignment& assignment) {

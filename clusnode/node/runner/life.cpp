@@ -30,9 +30,8 @@ sigset_t signals_of_runner() {
 
 [[noreturn]] void be_shift(const Files& files, const ArmedDevice& armed, pid_t parent, bool only_stops) {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-  if (only_stops) ::kill(::getpid(), SIGTERM);
   try {
-    if (::getppid() == parent) work_shift(files, armed);
+    if (::getppid() == parent) work_shift(files, armed, only_stops);
   } catch (const std::exception& e) {
     log::error(e.what());
   }

@@ -201,7 +201,8 @@ Status MachineHands::free_holding(const std::string& resource_id) {
   return {};
 }
 
-// A release in another thread could free a lock that was taken again. A runner that winds up takes none.
+// Only a runner that winds up frees locks in other threads. Otherwise such a thread could free a lock that the runner
+// has taken again.
 Status MachineHands::release(const model::Assignment& assignment) {
   const auto holding = holdings_.find(assignment.resource_id);
   if (holding == holdings_.end()) return {};

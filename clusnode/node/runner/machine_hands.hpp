@@ -75,7 +75,7 @@ class MachineHands final : public runner::Hands {
     model::Wish wish{};                  // of which the grant was made
     std::optional<runner::Lock> left{};  // by an earlier shift
     std::optional<StartInquiry> inquiry{};
-    std::future<Status> release{};  // of a runner that winds up
+    std::future<Status> release{};  // frees the lock while the runner winds up
   };
 
   bool is_taken(const runner::Grant& grant, const model::Assignment& assignment);

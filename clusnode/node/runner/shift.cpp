@@ -41,7 +41,7 @@ struct Workshop {
       : processes(machine_processes),
         network(runner::open_network(files.root / "etc/hosts")),
         dlls(site.context(), site.self().name, {files.permissions(), files.runner_logs(), files.configuration()}),
-        stop_list(files.runner_run() / "stop-list", boot_of("/proc")) {}
+        stop_list(files.stop_list(), boot_of("/proc")) {}
 
   runner::Processes& processes;
   const std::unique_ptr<runner::Network> network;
@@ -77,11 +77,11 @@ store::Revision await_turn(SiteLine& site) {
 
 // Stops what the last shift has left while the site is awaited. Returns as await_turn() does, without waiting for
 // these stops: other machines fence one that has no lease. A runner that is to end completes the stops, and exits.
-store::Revision stop_leftovers_until_turn(const Files& files, SiteLine& site, Workshop& shop) {
+store::Revision stop_leftovers_until_turn(const Files& files, SiteLine& site, Workshop& shop, bool ends) {
   constexpr Millis kBetweenPolls_ms = 20;
   shop.leaseless_hands.adopt_leftovers(*runner::open_permissions(files.permissions(), site.self().name), shop.foreman);
   std::future<store::Revision> turn;
-  for (bool ends = false;;) {
+  for (;;) {
     ends = ends || is_told_to_end() || !exists(files.permissions());
     if (ends) shop.foreman.wind_up();
     const Millis next_ms = shop.foreman.work(boot_ms());
@@ -231,12 +231,12 @@ class Shift {
 
 }  // namespace
 
-void work_shift(const Files& files, const ArmedDevice& armed) {
+void work_shift(const Files& files, const ArmedDevice& armed, bool only_stops) {
   const auto processes = runner::open_processes({files.runner_run(), files.runner_logs(), boot_of("/proc")});
   SiteLine site(files);
   Workshop shop(files, site, *processes);
   try {
-    Shift(files, site, shop, armed, stop_leftovers_until_turn(files, site, shop)).work();
+    Shift(files, site, shop, armed, stop_leftovers_until_turn(files, site, shop, only_stops)).work();
   } catch (const std::exception& e) {
     log::error(e.what());
   }

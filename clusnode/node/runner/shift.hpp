@@ -7,8 +7,8 @@
 namespace clus::node {
 
 // Never returns: it ends the process, without waiting for threads. The process has no other thread yet, and has SIGTERM
-// and SIGINT blocked. They end the shift in order; one that is pending already lets the process only complete those
-// stops. Throws if it cannot begin.
-[[noreturn]] void work_shift(const Files& files, const ArmedDevice& armed);
+// and SIGINT blocked. They end the shift in order. Throws if it cannot begin. With `only_stops`, the process stops what
+// the previous shift has left, and opens no shift.
+[[noreturn]] void work_shift(const Files& files, const ArmedDevice& armed, bool only_stops);
 
 }  // namespace clus::node

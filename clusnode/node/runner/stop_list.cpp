@@ -49,11 +49,13 @@ Leftover entry_in(const model::Record& record) {
 
 // A resource whose file is missing or damaged still has its lock, by which the next lease finds it.
 StopList::StopList(Path folder, std::string boot) : folder_(std::move(folder)), boot_(std::move(boot)) {
-  std::error_code no_folder;
-  for (const auto& file : std::filesystem::directory_iterator(folder_, no_folder)) {
+  std::error_code ignored;
+  for (const auto& file : std::filesystem::directory_iterator(folder_, ignored)) {
     const auto record = model::decode(read_file(file).value_or(""));
     if (record && record->text(kListedBoot) == boot_ && file == file_of(record->name))
       entries_.emplace(record->name, entry_in(*record));
+    else
+      std::filesystem::remove(file, ignored);
   }
 }
 
@@ -87,8 +89,10 @@ Status StopList::refresh(model::Context context, const std::string& machine) try
   for (const auto& [name, entry] : entries_) locks.push_back(entry.lock);
   const auto current = read_leftovers(context, machine, locks);
   if (!current) return current.error();
-  for (const Leftover& each : *current)
-    if (encode_entry(each, boot_) != encode_entry(entries_.at(each.lock.name), boot_)) add(each);
+  for (const Leftover& each : *current) {
+    const bool is_deleted = each.assignment.resource_id.empty();
+    if (!is_deleted && encode_entry(each, boot_) != encode_entry(entries_.at(each.lock.name), boot_)) add(each);
+  }
   return {};
 } catch (const Refusal& refusal) {
   log::debug(refusal.what());

@@ -17,10 +17,12 @@ class StopList {
 
   std::vector<Leftover> leftovers() const;  // providers first
 
-  void add(const Leftover& started);                                     // throws a Refusal
-  void remove(const std::string& lock, const std::string& resource_id);  // unless another resource has that lock
+  void add(const Leftover& started);  // throws a Refusal
 
-  // Follows changes of dependencies and timeouts. An entry that cannot be written keeps its earlier values.
+  // Does nothing if the lock is listed for another resource.
+  void remove(const std::string& lock, const std::string& resource_id);
+
+  // Follows changes of dependencies and timeouts. An entry stays as it is if its resource is gone, or /run is full.
   Status refresh(model::Context context, const std::string& machine);
 
  private:

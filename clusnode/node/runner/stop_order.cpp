@@ -30,8 +30,11 @@ std::vector<Adoption> plan_adoptions(const std::vector<Leftover>& leftovers, run
       needed.insert(assignment.providers.begin(), assignment.providers.end());
       continue;
     }
-    if (std::holds_alternative<runner::ServiceGrant>(grant->what)) grant->lingers = true;  // or the lock were free
-    if (auto* const script = std::get_if<runner::ScriptGrant>(&grant->what)) script->owes_stop = !lock.notes_stops;
+    grant->lingers = true;  // as when the resource was started, whatever the allowlist says now
+    if (auto* const script = std::get_if<runner::ScriptGrant>(&grant->what)) {
+      script->owes_stop = !lock.notes_stops;
+      script->resource_id = lock.resource_id;
+    }
     assignment.resource_id = lock.name;
     adoptions.push_back({lock, *std::move(grant), assignment});
   }

@@ -37,7 +37,6 @@ Outcome AgentRules::start() {
   if (finding != Finding::NotRunning)  // the lock stays here, so this stop has nothing to prove, and settles no other
     if (Outcome stopped = run_stop(!agent_.owes_stop()); fails(stopped)) return stopped;
   const auto [outcome, has_exited] = agent_.start();
-  has_started_ = true;
   is_start_cut_ = !has_exited;
   has_never_run_ = fails(outcome) && has_exited && finding == Finding::NotRunning && !may_have_run;
   return fails(outcome) ? outcome : agent_.forget_owed_stop(false);
@@ -53,10 +52,8 @@ Outcome AgentRules::stop() {
 }
 
 // A "mount" that was killed can be blocked in the kernel, and still take effect after a stop that has found nothing.
-// Of an earlier runner's start, only the whole set of processes is known.
 Outcome AgentRules::stop_first() {
-  Outcome settled;
-  if (is_start_cut_) settled = has_started_ ? agent_.await_killed_action() : agent_.end_processes(Limit::OfCall);
+  const Outcome settled = is_start_cut_ ? agent_.await_killed_action() : Outcome{};
   return fails(settled) ? settled : run_stop(true);
 }
 

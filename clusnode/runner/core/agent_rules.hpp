@@ -44,7 +44,7 @@ class Agent {
 
   // What an earlier runner has left.
   struct Inherited {
-    Outcome failure{};          // of the wait
+    Outcome failure{};          // set if an action is still running when the call times out
     bool is_start_cut = false;  // a start may have been killed
     bool has_stopped = false;   // the last action was a stop that counts
   };
@@ -58,13 +58,14 @@ class Agent {
   // that by exiting with 0, even after the runner has ended.
   virtual Outcome stop(Limit limit, bool counts) = 0;
 
-  // Returns once no start or stop of an earlier runner is running.
+  // Returns once no action of an earlier runner is running.
   virtual Inherited await_earlier_action() = 0;
 
   // Kills all processes of the resource, also those of an earlier runner. Succeeds once all have exited.
   virtual Outcome end_processes(Limit limit) = 0;
 
-  // Succeeds once the processes of the last action that timed out have exited. A server that has detached stays.
+  // Succeeds once the processes of the last action that timed out have exited, also under an earlier runner. A server
+  // that has detached stays.
   virtual Outcome await_killed_action() = 0;
 
   // The next runner of this boot knows of an owed stop, too.
@@ -95,7 +96,6 @@ class AgentRules {
   const bool lingers_, was_found_;
   bool needs_stop_ = true;  // without a start, an earlier runner may have left something
   bool has_taken_over_ = false;
-  bool has_started_ = false;    // this runner has run the start action, whatever its result
   bool is_start_cut_ = false;   // the last start action, of any runner, has not exited by itself
   bool has_never_run_ = false;  // nothing ran before the start, which has just exited with an error
   Outcome failure_{Error::GenFailure, "An earlier stop has not succeeded."};

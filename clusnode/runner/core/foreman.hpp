@@ -57,7 +57,7 @@ class Hands {
 
   virtual bool is_blocked(const model::Assignment&) { return false; }  // as Driver::is_blocked()
 
-  // For an adopted resource. Returns whether a start or stop that an earlier runner began is still running.
+  // For an adopted resource. Returns whether an action that an earlier runner began is still running.
   virtual bool has_running_action(const model::Assignment&) { return false; }
 };
 

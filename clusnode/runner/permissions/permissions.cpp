@@ -125,8 +125,10 @@ struct PermissionCheck {
     if (!request.host_name.empty() && !rules.permits(request.host_name))
       return not_allowed("the host name " + request.host_name);
     Verdict verdict = grant_of(*entry);
-    if (auto* const granted = std::get_if<Grant>(&verdict); granted != nullptr && !request.host_name.empty())
-      std::get<ApplicationGrant>(granted->what).host_name = request.host_name;
+    auto* const granted = std::get_if<Grant>(&verdict);
+    if (granted == nullptr) return verdict;
+    if (!request.host_name.empty()) std::get<ApplicationGrant>(granted->what).host_name = request.host_name;
+    if (auto* const script = std::get_if<ScriptGrant>(&granted->what)) script->resource_id = assignment.resource_id;
     return verdict;
   }
 

@@ -15,7 +15,7 @@ using Steady = std::chrono::steady_clock;
 constexpr int kRecordersFile = STDIN_FILENO;
 constexpr int kLastOpenFile = 3;  // spawn_program() leaves the standard streams and its report open
 
-// In a PID namespace the parent is 0, and the kernel kills the action with the runner.
+// Returns whether the runner has ended. In a PID namespace the parent is 0, and the recorder dies with the runner.
 bool is_orphan(pid_t runner) { return ::getppid() != runner && ::getppid() != 0; }
 
 int await_action(pid_t action, pid_t runner, Steady::time_point deadline) {
@@ -25,13 +25,16 @@ int await_action(pid_t action, pid_t runner, Steady::time_point deadline) {
   const timespec pause{0, 200'000'000};
   int status = SIGKILL;
   while (::waitpid(action, &status, WNOHANG) == 0) {
-    if (Steady::now() >= deadline && is_orphan(runner)) ::kill(0, SIGKILL);
+    if (Steady::now() >= deadline && is_orphan(runner)) {
+      ::kill(-action, SIGKILL);  // the action may have made a process group of its own
+      ::kill(0, SIGKILL);
+    }
     ::sigtimedwait(&ended, nullptr, &pause);
   }
   return status;
 }
 
-// A core dump would hold the runner's secrets.
+// Ends the recorder by the signal, but without a core dump, which would hold the runner's secrets.
 [[noreturn]] void die_of(int signal) {
   ::prctl(PR_SET_DUMPABLE, 0);
   sigset_t fatal;
@@ -56,7 +59,7 @@ Command recorded(Command action, const Recording& recording, Millis timeout_ms) 
     sigset_t all, usual;
     ::sigfillset(&all);
     ::sigprocmask(SIG_SETMASK, &all, &usual);  // an agent may signal its whole process group
-    const pid_t child = before(kRecordersFile) ? ::fork() : -1;
+    const pid_t child = !before || before(kRecordersFile) ? ::fork() : -1;
     if (child < 0) return false;
     if (child == 0) return ::sigprocmask(SIG_SETMASK, &usual, nullptr) == 0 && replace_input_by_null_device();
 
@@ -65,7 +68,7 @@ Command recorded(Command action, const Recording& recording, Millis timeout_ms) 
     for (int file = kRecordersFile + 1; file <= kLastOpenFile; ++file) ::close(file);
     const int status = await_action(child, runner, deadline);
     if (WIFSIGNALED(status)) die_of(WTERMSIG(status));
-    after(kRecordersFile, WEXITSTATUS(status));
+    if (after) after(kRecordersFile, WEXITSTATUS(status));
     ::_exit(WEXITSTATUS(status));
   };
   return action;

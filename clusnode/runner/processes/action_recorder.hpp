@@ -14,15 +14,15 @@
 
 namespace clus::runner::processes {
 
-// Both functions run in the recorder, where they may only make system calls. Each gets a descriptor of `file`.
+// Both functions are optional. They run in the recorder, where they may only make system calls. Each gets a descriptor of `file`.
 struct Recording {
   Descriptor file{};                                  // the recorder keeps this file open until the action has ended
   std::function<bool(int file)> before{};             // false: the action does not begin
   std::function<void(int file, int status)> after{};  // not for an action that a signal has ended
 };
 
-// Returns the command with a recorder, which leads the action's process group and ends as the action does. Once the
-// runner is gone, the recorder kills that group after the timeout. `recording` must outlive the command's launch.
+// Returns the command with a recorder, which leads the action's session and ends as the action does. Once the
+// runner is gone, the recorder kills the action after the timeout. `recording` must outlive the command's launch.
 Command recorded(Command action, const Recording& recording, Millis timeout_ms);
 
 }  // namespace clus::runner::processes

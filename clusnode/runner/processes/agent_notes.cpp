@@ -1,8 +1,10 @@
 #include "runner/processes/agent_notes.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <cstdio>
 #include <fstream>
+#include <sstream>
 #include <utility>
 
 #include "runner/processes/drop_in.hpp"
@@ -15,13 +17,23 @@ using State = AgentNotes::State;
 
 constexpr char kOwedSuffix[] = ".owed";
 
+// The line of a start goes on with the id of its session.
 std::string_view line_of(State state) {
-  return state == State::Starting ? "starting\n" : state == State::Running ? "running\n" : "stopped\n";
+  return state == State::Starting ? "starting " : state == State::Running ? "running\n" : "stopped\n";
 }
 
 bool write_at(int file, std::string_view text, std::size_t offset) {
   errno = ENOSPC;  // a short write sets none
   return ::pwrite(file, text.data(), text.size(), static_cast<off_t>(offset)) == std::ssize(text);
+}
+
+// For the recorder of a start, which leads the session.
+bool write_starting(int note, std::size_t offset) {
+  std::array<char, 32> line{};
+  char* const id = std::ranges::copy(line_of(State::Starting), line.data()).out;
+  char* const end = std::to_chars(id, &line.back(), ::getpid()).ptr;
+  *end = '\n';
+  return write_at(note, {line.data(), end + 1}, offset);
 }
 
 Failure unwritable(const std::filesystem::path& file) {
@@ -35,35 +47,42 @@ Descriptor open_note(const std::filesystem::path& file) {
   return opened;
 }
 
-// The rest of a longer text stays behind the last line, where no reader looks.
-void overwrite(const std::filesystem::path& file, std::string_view text, std::size_t offset = 0) {
-  if (!write_at(*open_note(file), text, offset)) throw unwritable(file);
+// Writes in place. The rest of a longer text stays behind the last line, where no reader looks.
+void overwrite(const std::filesystem::path& file, std::string_view text) {
+  if (!write_at(*open_note(file), text, 0)) throw unwritable(file);
 }
 
 }  // namespace
 
-AgentNotes::AgentNotes(const std::filesystem::path& folder, std::string boot, const std::string& lock)
+AgentNotes::AgentNotes(const std::filesystem::path& folder, std::string boot, const std::string& lock,
+                       std::string resource_id)
     : boot_(std::move(boot)),
+      resource_id_(std::move(resource_id)),
       owed_stop_(folder / (flat_name(lock) + kOwedSuffix)),
       processes_(folder / (flat_name(lock) + ".processes")),
       spare_(folder / (flat_name(lock) + ".spare")) {}
 
-// An append cannot damage a note that a driver writes at the same time.
 void AgentNotes::reserve() const {
   prepare_spare();
-  if (::lseek(*open_note(processes_), 0, SEEK_END) == 0) std::ofstream(processes_, std::ios::app) << '\n';
+  const bool is_new = ::lseek(*open_note(processes_), 0, SEEK_END) == 0;
+  if (is_new)
+    std::ofstream(processes_, std::ios::app) << '\n';  // an append cannot damage what a driver writes meanwhile
 }
 
-// A note that stays empty for lack of space counts for every boot.
-void AgentNotes::prepare_spare() const { write_at(*open_note(spare_), boot_ + '\n', 0); }
+// Gives the spare the text of an owed stop. A note that stays empty for lack of space counts for every boot.
+void AgentNotes::prepare_spare() const { write_at(*open_note(spare_), boot_ + '\n' + resource_id_ + '\n', 0); }
 
-bool AgentNotes::is_owed_in_this_boot(const std::filesystem::path& note) const {
-  if (::access(note.c_str(), F_OK) != 0 && errno == ENOENT) return false;
-  std::string boot;
-  return !std::getline(std::ifstream(note), boot) || boot == boot_;
+// Returns the id of the resource that owes the stop, which is empty if unknown. Nothing: no stop of this boot is owed.
+std::optional<std::string> AgentNotes::debtor_in(const std::filesystem::path& note) const {
+  std::ifstream lines(note);
+  if (!lines && errno == ENOENT) return std::nullopt;
+  std::string boot, resource_id;
+  if (std::getline(lines, boot) && boot != boot_) return std::nullopt;
+  std::getline(lines, resource_id);
+  return resource_id;
 }
 
-bool AgentNotes::owes_stop() const { return is_owed_in_this_boot(owed_stop_); }
+bool AgentNotes::owes_stop() const { return debtor_in(owed_stop_).has_value(); }
 
 void AgentNotes::set_owes_stop(bool owes) const {
   if (owes == owes_stop()) return;
@@ -71,10 +90,11 @@ void AgentNotes::set_owes_stop(bool owes) const {
   std::filesystem::rename(owes ? spare_ : owed_stop_, owes ? owed_stop_ : spare_);
 }
 
-bool AgentNotes::are_all_stops_settled() const {
+bool AgentNotes::are_stops_settled() const {
   if (state() != State::Stopped) return false;
   return std::ranges::none_of(std::filesystem::directory_iterator(owed_stop_.parent_path()), [this](const auto& each) {
-    return each.path().extension() == kOwedSuffix && is_owed_in_this_boot(each.path());
+    const auto debtor = each.path().extension() == kOwedSuffix ? debtor_in(each.path()) : std::nullopt;
+    return debtor && (debtor->empty() || *debtor == resource_id_);
   });
 }
 
@@ -84,12 +104,17 @@ std::string AgentNotes::trace() const {
   return trace;
 }
 
-State AgentNotes::state() const {
+std::string AgentNotes::state_line() const {
   std::ifstream note(processes_);
   std::string trace, line;
   std::getline(std::getline(note, trace), line);
+  return line + '\n';
+}
+
+State AgentNotes::state() const {
+  const std::string line = state_line();
   for (const State each : {State::Running, State::Stopped})
-    if (line + '\n' == line_of(each)) return each;
+    if (line == line_of(each)) return each;
   return State::Starting;
 }
 
@@ -105,7 +130,16 @@ void AgentNotes::end_processes(const std::stop_token& token) const {
   if (const std::string noted = trace(); !noted.empty()) Enclosure::kill_and_await_traced(noted, token);
 }
 
-// The lock belongs to the open file, so it lasts as long as the recorder keeps the descriptor.
+void AgentNotes::end_cut_start(const std::stop_token& token) const {
+  std::string state;
+  pid_t session = 0;
+  std::istringstream(state_line()) >> state >> session;
+  const auto group = find_control_group();
+  if (!group || session <= 0) return end_processes(token);
+  Enclosure::kill_and_await_session(*group, session, token);
+}
+
+// Opens the note with a read lock. The lock belongs to the open file, so it lasts as long as the recorder keeps the descriptor.
 Descriptor AgentNotes::open_for_action() const {
   Descriptor note = open_note(processes_);
   struct flock lock {};
@@ -124,7 +158,7 @@ bool AgentNotes::has_running_action() const {
 Recording AgentNotes::recording_of_start() const {
   const std::size_t offset = trace().size() + 1;
   prepare_spare();
-  return {open_for_action(), [offset](int note) { return write_at(note, line_of(State::Starting), offset); },
+  return {open_for_action(), [offset](int note) { return write_starting(note, offset); },
           [offset](int note, int) { write_at(note, line_of(State::Running), offset); }};
 }
 

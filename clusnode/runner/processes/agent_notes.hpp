@@ -7,6 +7,7 @@
 // Methods throw a Failure.
 #include <filesystem>
 #include <memory>
+#include <optional>
 #include <stop_token>
 #include <string>
 
@@ -23,7 +24,8 @@ class AgentNotes {
     Stopped,  // the last action was a stop that counts
   };
 
-  AgentNotes(const std::filesystem::path& folder, std::string boot, const std::string& lock);
+  AgentNotes(const std::filesystem::path& folder, std::string boot, const std::string& lock,
+             std::string resource_id = {});
 
   // Creates the files that are missing, so that a later stop needs no free space.
   void reserve() const;
@@ -31,8 +33,8 @@ class AgentNotes {
   bool owes_stop() const;
   void set_owes_stop(bool owes) const;
 
-  // Returns whether the agent's last stop has counted, and no agent of this machine owes a stop.
-  bool are_all_stops_settled() const;
+  // Returns whether the agent's last stop has counted, and the resource owes none under another lock either.
+  bool are_stops_settled() const;
 
   State state() const;
   void set_state(State state) const;
@@ -46,7 +48,11 @@ class AgentNotes {
   // Kills the noted processes, and returns when all have exited.
   void end_processes(const std::stop_token& token) const;
 
-  // Both return how the recorder of the action keeps the notes. The processes must have been noted.
+  // Does so for a start that has not exited by itself. Its server stays if it has detached, and the note tells it apart.
+  void end_cut_start(const std::stop_token& token) const;
+
+  // These return how the recorder of the action keeps the notes. The processes must have been noted.
+  Recording recording_of_check() const { return {open_for_action()}; }
   Recording recording_of_start() const;
   Recording recording_of_stop(bool counts) const;
 
@@ -55,11 +61,13 @@ class AgentNotes {
 
  private:
   std::string trace() const;
-  bool is_owed_in_this_boot(const std::filesystem::path& note) const;
+  std::string state_line() const;
+  std::optional<std::string> debtor_in(const std::filesystem::path& note) const;
   void prepare_spare() const;
   Descriptor open_for_action() const;
 
   std::string boot_;  // a container may keep its /run
+  std::string resource_id_;
   std::filesystem::path owed_stop_, processes_;
   std::filesystem::path spare_;  // the name of the owed stop's file while no stop is owed
 };

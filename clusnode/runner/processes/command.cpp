@@ -87,7 +87,9 @@ Failure explain(const Command& command, const SpawnFailure& mishap) {
       return {Error::NotSupported,
               program + " cannot enter its cgroup" + cause + "Let the runner manage the cgroups below its own."};
     case kPrepareStep:
-      if (command.account) break;  // only the recorder of an action prepares a program that has an account
+      if (command.account)  // only the recorder of an action prepares a program that has an account
+        return {Error::NoSystemResources, "The runner cannot record the action of " + program + cause +
+                                              "Check the machine's memory, and that /run is writable."};
       return refused_namespaces("mount /proc", mishap.code);
     case kAccountStep:
       return {Error::AccessDenied,

@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <ctime>
 #include <fstream>
+#include <iterator>
 #include <random>
 #include <string>
 #include <tuple>
@@ -84,5 +85,10 @@ ControlGroup::~ControlGroup() { remove_group(folder_); }
 void ControlGroup::kill() const { std::ignore = ::write(*kill_, "1", 1); }
 
 bool ControlGroup::has_processes() const { return is_populated(folder_); }
+
+std::vector<std::string> ControlGroup::process_ids() const {
+  std::ifstream ids(folder_ / "cgroup.procs");
+  return {std::istream_iterator<std::string>(ids), {}};
+}
 
 }  // namespace clus::runner::processes

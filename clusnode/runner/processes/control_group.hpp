@@ -2,6 +2,8 @@
 // A cgroup below the runner's own. It holds processes together that see, and are seen by, all others of the machine.
 #include <filesystem>
 #include <memory>
+#include <string>
+#include <vector>
 
 #include "base/descriptor.hpp"
 
@@ -26,6 +28,7 @@ class ControlGroup {
 
   void kill() const;
   bool has_processes() const;
+  std::vector<std::string> process_ids() const;  // without those in cgroups further below
 
  private:
   const std::filesystem::path folder_;

@@ -38,7 +38,7 @@ std::string scope_in_drop_in(const std::string& unit);
 
 void remove_drop_in(const std::string& unit);
 
-void make_folder_of(const std::filesystem::path& file);  // unless the folder exists
+void make_folder_of(const std::filesystem::path& file);
 
 // Replaces a file as a whole, and makes its folder. Throws a Failure.
 void put_file(const std::filesystem::path& file, const std::string& text);

@@ -6,6 +6,7 @@
 #include <sys/syscall.h>
 #include <sys/wait.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <filesystem>
 
@@ -41,7 +42,7 @@ Command first_process(std::function<bool()> mount_proc) {
 
 // Outside a namespace the guard is a process like any other. So it has a name of its own, and is deaf to the usual
 // signals. Its input ends with the runner. Processes that outlast the runner would die of SIGPIPE without a reader of
-// their output, so the guard opens the other end of its own.
+// their output. The guard writes to the same pipe, and opens its reading end through /proc.
 Command guarding_process(const ControlGroup* group, bool outlasts_runner) {
   constexpr const char* kKills = R"sh(printf %s "$0" >/proc/self/comm; read -r _; [ -z "$1" ] || echo 1 >"$1")sh";
   constexpr const char* kDrains =
@@ -143,17 +144,34 @@ void Enclosure::ask_to_end(const Child& child) {
   send(child, SIGCONT, false);
 }
 
-void Enclosure::kill_group(const Child& child) {
+void Enclosure::kill_session(const Child& child) {
   const std::lock_guard lock(mutex_);
+  if (child.ending) return;
+  for (const ProcessStatus& each : processes_in_session(child.id)) ::kill(-each.group, SIGKILL);
   send(child, SIGKILL, true);
 }
 
-bool Enclosure::is_group_blocked(const Child& child) {
-  return states_in_process_group(child.id).find('D') != std::string::npos;
+bool Enclosure::is_session_blocked(const Child& child) {
+  return std::ranges::any_of(processes_in_session(child.id), [](const auto& each) { return each.state == 'D'; });
 }
 
-void Enclosure::await_group(const Child& child, const std::stop_token& token) {
-  await_exit([&] { return states_in_process_group(child.id).empty(); }, token);
+void Enclosure::await_session(const Child& child, const std::stop_token& token) {
+  await_exit([&] { return processes_in_session(child.id).empty(); }, token);
+}
+
+// Outside the cgroup, the id may be that of a later session.
+void Enclosure::kill_and_await_session(const ControlGroup& group, pid_t session, const std::stop_token& token) {
+  const auto has_ended = [&] {
+    bool is_empty = true;
+    for (const std::string& id : group.process_ids()) {
+      const auto status = status_of_process(id);
+      if (!status || status->session != session) continue;
+      ::kill(-status->group, SIGKILL);
+      is_empty = false;
+    }
+    return is_empty;
+  };
+  await_exit(has_ended, token);
 }
 
 void Enclosure::kill() {

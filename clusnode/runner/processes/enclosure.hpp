@@ -1,5 +1,5 @@
 #pragma once
-// Processes that the kernel kills when the runner ends, whatever they and the runner do.
+// The processes of one resource. In namespaces, the kernel kills them when the runner ends, whatever they and it do.
 //
 //   runner --- thread of the enclosure --+-- cat       process 1 of a PID namespace, with PR_SET_PDEATHSIG
 //                                        '-- commands  in that namespace, with all that they start
@@ -50,9 +50,14 @@ class Enclosure {
   std::shared_ptr<Child> start(Command command, const std::stop_token& token, Listener listener = {});
   std::optional<Ending> await(const Child& child, const std::stop_token& token);  // nothing: the token is stopped
   void ask_to_end(const Child& child);
-  void kill_group(const Child& child);
-  static bool is_group_blocked(const Child& child);  // one of its processes is in uninterruptible sleep
-  static void await_group(const Child& child, const std::stop_token& token);
+
+  // A child leads a session, which has all its descendants except the servers that have detached.
+  void kill_session(const Child& child);
+  static bool is_session_blocked(const Child& child);  // one of its processes is in uninterruptible sleep
+  static void await_session(const Child& child, const std::stop_token& token);
+
+  // Kills the processes of a session that are in the cgroup, and returns when they have exited.
+  static void kill_and_await_session(const ControlGroup& group, pid_t session, const std::stop_token& token);
 
   void kill();
   void kill_and_await(const std::stop_token& token);

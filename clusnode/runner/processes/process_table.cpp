@@ -1,6 +1,5 @@
 #include "runner/processes/process_table.hpp"
 
-#include <csignal>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
@@ -8,25 +7,24 @@
 namespace clus::runner::processes {
 
 std::optional<ProcessStatus> status_of_process(const std::string& id) {
-  constexpr int kFieldsBeforeStartTime = 16;  // after the group; see proc_pid_stat(5)
+  constexpr int kFieldsBeforeStartTime = 15;  // after the session; see proc_pid_stat(5)
   std::string stat, skipped;
   std::getline(std::ifstream("/proc/" + id + "/stat"), stat, '\0');
   std::istringstream fields(stat.substr(stat.rfind(')') + 1));
   ProcessStatus status;
-  fields >> status.state >> skipped >> status.group;
+  fields >> status.state >> skipped >> status.group >> status.session;
   for (int i = 0; i < kFieldsBeforeStartTime; ++i) fields >> skipped;
   if (!(fields >> status.began) || status.state == 'Z') return std::nullopt;
   return status;
 }
 
-std::string states_in_process_group(pid_t group) {
-  std::string states;
-  if (::kill(-group, 0) != 0) return states;
+std::vector<ProcessStatus> processes_in_session(pid_t session) {
+  std::vector<ProcessStatus> found;
   std::error_code error;
   for (std::filesystem::directory_iterator each("/proc", error), end; each != end; each.increment(error))
-    if (const auto status = status_of_process(each->path().filename()); status && status->group == group)
-      states += status->state;
-  return states;
+    if (const auto status = status_of_process(each->path().filename()); status && status->session == session)
+      found.push_back(*status);
+  return found;
 }
 
 }  // namespace clus::runner::processes

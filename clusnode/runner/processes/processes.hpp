@@ -31,7 +31,7 @@ class Processes {
   // which on a hung disk may be long after the timeout.
   virtual AgentState probe(const Grant& grant, Millis timeout_ms, const std::stop_token& token) = 0;
 
-  // Returns whether the agent of a lock is in a start or stop, even one that an earlier runner began.
+  // Returns whether the agent of a lock is in an action, even one that an earlier runner began.
   virtual bool has_running_action(const std::string& lock) = 0;
 
   // Forgets the stop that an agent owes. No driver may have its lock.

@@ -37,10 +37,10 @@ class ScriptDriver final : public Driver, private Agent {
         grace_ms_(ground.grace_ms),
         output_(ground.logs, lock_) {
     if (!keeps_notes) return;
-    notes_ = ground.notes_of(lock_);
-    // The stop that the grant means may have counted after its runner had ended. The owed note is read first, because
-    // the recorder of that stop may still be running.
-    if (grant_.owes_stop && !notes_->owes_stop() && !notes_->are_all_stops_settled()) notes_->set_owes_stop(true);
+    notes_ = ground.notes_of(lock_, grant_.resource_id);
+    // The site may still list a stop as owed that has counted after its runner ended. The owed note is read first,
+    // because the recorder of that stop may still be running.
+    if (grant_.owes_stop && !notes_->owes_stop() && !notes_->are_stops_settled()) notes_->set_owes_stop(true);
     if (grant_.was_found && notes_->state() == AgentNotes::State::Stopped)
       notes_->set_state(AgentNotes::State::Running);
   }
@@ -54,14 +54,14 @@ class ScriptDriver final : public Driver, private Agent {
       const bool is_thorough = check != Check::LooksAlive;
       const Millis interval_ms = is_thorough ? timing_.is_alive_ms : timing_.looks_alive_ms;
       const ocf::Action monitor{"monitor", timing_.deadlock_ms, std::max<Millis>(interval_ms, 1), is_thorough};
-      const Ending ending = run(monitor, token);
+      const Ending ending = run_monitor(monitor, token);
       if (ending.by_signal || (ending.number != ocf::kSuccess && ending.number != ocf::kDegraded))
         throw failure(monitor, ending);
     });
   }
 
   void confirm_stopped() override { rules_.confirm_stopped(); }
-  bool is_blocked() override { return timed_out_ && Enclosure::is_group_blocked(*timed_out_); }
+  bool is_blocked() override { return timed_out_ && Enclosure::is_session_blocked(*timed_out_); }
 
   AgentState find_state(Millis timeout_ms, const std::stop_token& token) {
     const Monitored found = probe(timeout_ms, Patience(timeout_ms, token).token());
@@ -108,7 +108,8 @@ class ScriptDriver final : public Driver, private Agent {
 
   Outcome await_killed_action() override {
     return outcome_of([&] {
-      if (timed_out_) Enclosure::await_group(*timed_out_, token_);
+      if (timed_out_) Enclosure::await_session(*timed_out_, token_);
+      if (!enclosure_ && notes_) notes_->end_cut_start(token_);
     });
   }
 
@@ -136,7 +137,7 @@ class ScriptDriver final : public Driver, private Agent {
     found.failure = outcome_of([&] {
       enclose(token);
       const ocf::Action action{"monitor", timeout_ms};
-      const Ending ending = run(action, token);
+      const Ending ending = run_monitor(action, token);
       found.finding = finding_in(ending);
       if (found.finding == Finding::Error || found.finding == Finding::Unfit) throw failure(action, ending);
     });
@@ -185,14 +186,20 @@ class ScriptDriver final : public Driver, private Agent {
       notes_->end_processes(token);
   }
 
-  Ending run(const ocf::Action& action, const std::stop_token& token, const Recording& recording = {}) {
+  Ending run_monitor(const ocf::Action& action, const std::stop_token& token) {
+    return run(action, token, notes_ ? notes_->recording_of_check() : Recording{});
+  }
+
+  // Nobody needs the result of a check whose runner has ended, and the check must not overlap the next runner's stop.
+  Ending run(const ocf::Action& action, const std::stop_token& token, const Recording& recording) {
     if (!enclosure_) throw Failure(kServiceNotActive, "The OCF resource agent was not started.");
     output_.forget();
     Command command = ocf::prepare(grant_, lock_, action);
-    if (recording.file) command = recorded(std::move(command), recording, action.timeout_ms);
+    const bool is_check = std::string_view(action.name) == "monitor";
+    if (recording.file) command = recorded(std::move(command), recording, is_check ? 0 : action.timeout_ms);
     const auto child = enclosure_->start(std::move(command), token);
     if (const auto ending = enclosure_->await(*child, token)) return *ending;
-    enclosure_->kill_group(*child);
+    enclosure_->kill_session(*child);
     timed_out_ = child;
     const std::string event = title(action) + " timed out";
     output_.note(event);
@@ -236,7 +243,7 @@ AgentState probe_script(const Grant& grant, Millis timeout_ms, const ScriptGroun
                         const std::stop_token& token) {
   AgentState state = ScriptDriver(grant, kDefaultTiming, ground, false).find_state(timeout_ms, token);
   if (!grant.lingers) return state;
-  const AgentNotes notes = ground.notes_of(grant.lock);
+  const AgentNotes notes = ground.notes_of(grant.lock, std::get<ScriptGrant>(grant.what).resource_id);
   state.owes_stop = notes.owes_stop();
   outcome_of([&] { notes.reserve(); });  // a standby stops the agent after a probe that fails
   return state;

@@ -20,7 +20,9 @@ struct ScriptGround {
   std::string boot;
   Millis grace_ms = 0;
 
-  AgentNotes notes_of(const std::string& lock) const { return {notes, boot, lock}; }
+  AgentNotes notes_of(const std::string& lock, const std::string& resource_id = {}) const {
+    return {notes, boot, lock, resource_id};
+  }
 };
 
 std::unique_ptr<Driver> drive_script(const Grant& grant, const Timing& timing, const ScriptGround& ground);

@@ -1,9 +1,11 @@
 #include "runner/processes/shared_mounts.hpp"
 
+#include <sched.h>
 #include <sys/mount.h>
 
 #include <cerrno>
 #include <fstream>
+#include <future>
 #include <optional>
 #include <sstream>
 
@@ -43,13 +45,26 @@ std::optional<RootMount> root_mount_of(const std::string& process) {
 
 RootMount own_root_mount() { return root_mount_of("thread-self").value_or(RootMount{}); }
 
+Failure unshareable(int code) {
+  return {Error::NotSupported, "The runner cannot share mounts: " + errno_text(code) +
+                                   ". An unmount would not reach all processes. Run it as root with CAP_SYS_ADMIN, "
+                                   "outside a chroot; a container needs --privileged."};
+}
+
 }  // namespace
 
 void share_mounts() {
-  if (!own_root_mount().peer_group.empty() || ::mount(nullptr, "/", nullptr, MS_REC | MS_SHARED, nullptr) == 0) return;
-  throw Failure(Error::NotSupported, "The runner cannot share mounts: " + errno_text(errno) +
-                                         ". An unmount would not reach all processes. Run it as root with "
-                                         "CAP_SYS_ADMIN, outside a chroot; a container needs --privileged.");
+  if (own_root_mount().peer_group.empty() && ::mount(nullptr, "/", nullptr, MS_REC | MS_SHARED, nullptr) != 0)
+    throw unshareable(errno);
+}
+
+// A thread of its own enters the namespace of process 1, so that the caller keeps its root and its working directory.
+void share_mounts_of_systemd() {
+  std::async(std::launch::async, [] {
+    const Descriptor first(::open("/proc/1/ns/mnt", O_RDONLY | O_CLOEXEC));
+    if (!first || ::unshare(CLONE_FS) != 0 || ::setns(*first, CLONE_NEWNS) != 0) throw unshareable(errno);
+    share_mounts();
+  }).get();
 }
 
 void require_sandboxes_to_follow_unmounts(Bus& bus, const std::stop_token& token) {

@@ -13,6 +13,9 @@ namespace clus::runner::processes {
 // Does the equivalent of "mount --make-rshared /", unless "/" is shared already.
 void share_mounts();
 
+// Shares the mounts that systemd copies for the next sandbox. The caller may be in a sandbox itself.
+void share_mounts_of_systemd();
+
 // Fails if the daemon or etcd would keep a disk mounted that the runner's agents and units unmount.
 void require_sandboxes_to_follow_unmounts(Bus& bus, const std::stop_token& token);
 

@@ -30,6 +30,7 @@ class LostRunner : public DriverTest {
 
   std::unique_ptr<Driver> agent(ScriptGrant grant = {}) {
     grant.path = path("agent");
+    grant.resource_id = "own";
     return drive({kLock, true, grant});
   }
 
@@ -91,9 +92,10 @@ TEST_F(LostRunner, OnAStandbyOwesNoStopThatHasCountedSince) {
   lose_runner_during(&Driver::stop);
   folder_.write("go", "");
   await_end_of_action();
+  processes::AgentNotes(folder_.path() / "agents", "", "agent/unrelated", "other").set_owes_stop(true);
   EXPECT_EQ(agent({.owes_stop = true})->stop({}), Outcome{});
 
-  processes::AgentNotes(folder_.path() / "agents", "", "agent/with-other-properties").set_owes_stop(true);
+  processes::AgentNotes(folder_.path() / "agents", "", "agent/with-other-properties", "own").set_owes_stop(true);
   EXPECT_TRUE(fails_with(agent({.owes_stop = true})->stop({}), 31, "proves nothing"));
 }
 
@@ -114,6 +116,31 @@ TEST_F(LostRunner, OwesAStopThatTimesOutLater) {
   });
   await_end_of_action();
   EXPECT_TRUE(fails_with(agent()->terminate({}), 31, "proves nothing"));
+}
+
+TEST_F(LostRunner, EndsAStartThatTimesOutLaterButNotItsServer) {
+  script(
+      "agent",
+      "case $1 in start) setsid sleep 600 & echo $! >pid; timeout 600 sh -c 'echo $$ >late; : >waiting; sleep 600';;\n"
+      "stop) grep -q sleep /proc/$(cat pid)/cmdline && ! grep -qs sleep /proc/$(cat late)/cmdline;;\n"
+      "monitor) exit 7;; esac");
+  timing_.pending_ms = 1;
+  lose_runner_during(&Driver::start);
+  await_end_of_action();
+  EXPECT_EQ(agent()->terminate({}), Outcome{});
+}
+
+TEST_F(LostRunner, EndsItsCheckBeforeTheNextRunnersStop) {
+  script("agent",
+         "case $1 in start) : >on;; stop) flock --wait 60 busy true;;\n"
+         "monitor) [ -e on ] || exit 7; flock busy sh -c ': >waiting; sleep 600';; esac");
+  in_lost_runner([&] {
+    Driver* const driver = agent().release();
+    if (driver->start({}) != Outcome{}) return false;
+    std::thread([driver] { driver->check(Check::IsAlive, {}); }).detach();
+    return appears("waiting");
+  });
+  EXPECT_EQ(agent()->terminate({}), Outcome{});
 }
 
 TEST_F(LostRunner, DoesNotBelieveAnOldStopOnceAProbeHasFoundTheResource) {

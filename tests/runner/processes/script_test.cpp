@@ -71,6 +71,7 @@ TEST_F(Script, GetsItsParametersAndTheNameOfItsLock) {
   EXPECT_EQ(driver->start({}), Outcome{});
   EXPECT_EQ(driver->check(Check::IsAlive, {}), Outcome{});
   EXPECT_EQ(text_of(path("seen")), "agent-a_1 $(x) 'y' 0\nagent-a_1 $(x) 'y' 60000\n");
+  EXPECT_EQ(driver->stop({}), Outcome{});
   EXPECT_TRUE(fails_with(agent("", true, {{"a=b", "c"}})->start({}), 87, "a=b"));
 }
 
