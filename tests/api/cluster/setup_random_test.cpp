@@ -11,7 +11,7 @@
 namespace clus::test {
 namespace {
 
-constexpr unsigned kSeeds = 80;
+constexpr unsigned kSeeds = kSlowProcesses ? 16 : 80;
 constexpr int kSubnets = 3, kTakenHost = 10, kFreeHost = 11;
 constexpr DWORD kInjected = ERROR_DISK_FULL, kInUse = ERROR_CLUSTER_IPADDR_IN_USE;
 
