@@ -35,6 +35,12 @@ Describe 'as reported' {
         $failure[0].Exception.Message | Should -BeExactly "There was an error adding node 'M1' to the cluster"
     }
 
+    It 'a distinguished name can also come with a later account' {
+        $null = New-Cluster -Name FIRST -Node M1 -StaticAddress 10.0.0.60 -AdministrativeAccessPoint Dns -NoStorage -ErrorAction Stop
+        New-ClusterNameAccount -Name 'CN=SECOND,OU=Main,DC=example,DC=com' -Cluster FIRST -ErrorAction Stop
+        (Get-Cluster SECOND).Domain | Should -Be 'example.com'
+    }
+
     # https://github.com/hansenms/iac/issues/4
     It 'New-Cluster refuses an address that is in use' {
         $made = New-Cluster -Name OTHER -Node M1 -StaticAddress 10.0.0.50 -NoStorage -ErrorAction SilentlyContinue -ErrorVariable failure
