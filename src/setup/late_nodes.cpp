@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "membership/form.hpp"
 #include "membership/quorum.hpp"
 
 namespace clus::setup {
@@ -18,6 +19,15 @@ std::size_t spare_nodes(const model::Plan& plan, const std::vector<PlannedMember
 
 bool is_asked_to_be_late(const PhaseFaults& injected, const model::Plan& plan, const PlannedMember& member) {
   return member.state == NodeState::Up && injected.predict_return(plan.nodes[member.node]) != 0;
+}
+
+// Returns how long the call may go on after its last commit.
+Millis remaining_time(const config::Config& config, const PhaseFaults& injected, const model::Plan& plan) {
+  Millis time_ms = config.timeouts.create_ms + config.scenario.pace_ms;
+  const auto addresses = static_cast<std::uint32_t>(plan.addresses.size());
+  for (const auto& each : membership::closing_phases(addresses, plan.name_resource != model::NameResource::None))
+    time_ms += injected.predict(each.phase).delay_ms.value_or(0);
+  return time_ms;
 }
 
 }  // namespace
@@ -53,7 +63,7 @@ bool hold_back_late_nodes(const Environment& environment, PhaseFaults& injected,
     member.state = NodeState::Down;
     member.joins_for_ms = (delay_ms + 1) / 2;
     // This time applies only if the caller dies in the remaining phases.
-    member.due_ms = environment.clock.now() + config.timeouts.create_ms + config.scenario.pace_ms + member.joins_for_ms;
+    member.due_ms = environment.clock.now() + remaining_time(config, injected, plan) + member.joins_for_ms;
   }
   return late != 0;
 }

@@ -109,6 +109,22 @@ TEST_F(LateNode, counts_its_delay_from_the_return) {
   expect_third_to_be_late();
 }
 
+// The callback lets the time of the slow phase pass, and then clears its fault, so that the call need not wait.
+TEST_F(LateNode, stays_down_during_a_phase_that_outlasts_the_timeout) {
+  delay({"N3"});
+  fail_phase("create", 203, {{"delay", kHour_ms}});
+  Recorder recorder;
+  recorder.then = [](const Line& line) {
+    if (line.type == ClusterSetupPhaseEnd && line.phase == ClusterSetupPhaseCreateResourceTypes) {
+      advance_minutes(60);
+      request("fault clear", {{"numbers", {2}}});
+    }
+    return TRUE;
+  };
+  cluster_ = create("C1", numbered("N", 3), &recorder);
+  expect_third_to_be_late();
+}
+
 TEST_F(LateNode, never_costs_the_majority) {
   delay(numbered("N", 5));
   fail_phase("create", 105, {{"node", "N5"}, {"times", 1000}});
