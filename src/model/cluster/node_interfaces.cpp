@@ -17,13 +17,19 @@
 namespace clus::model {
 namespace {
 
+// Returns 0 if the value is not a number.
+std::uint32_t node_of_interface(const Record& record) {
+  return static_cast<std::uint32_t>(std::strtoul(record.text("Node").c_str(), nullptr, 10));
+}
+
 // Makes the network go if the addition of this node is rolled back.
 void hand_network_over(Transaction& tx, const std::string& cluster_id, std::uint32_t node, const std::string& id) {
-  Record row = tx.read(keys::run_node(cluster_id, node)).value_or(Record{});
-  std::vector<std::string> ids = row.list(kBroughtNetworks);
+  auto row = tx.read(keys::run_node(cluster_id, node));
+  if (!row) return;
+  std::vector<std::string> ids = row->list(kBroughtNetworks);
   ids.push_back(id);
-  row.set_list(kBroughtNetworks, ids);
-  tx.write(keys::run_node(cluster_id, node), row);
+  row->set_list(kBroughtNetworks, ids);
+  tx.write(keys::run_node(cluster_id, node), *row);
 }
 
 std::string former_node_key(const std::string& cluster_id, const std::string& node) {
@@ -33,9 +39,9 @@ std::string former_node_key(const std::string& cluster_id, const std::string& no
 // Returns the ids of the networks that share no node with one of `own`, or else with one of the first node's.
 std::set<std::string> networks_of_other_sites(Transaction& tx, const std::string& cluster_id,
                                               std::vector<std::string> own) {
-  std::map<unsigned long, std::vector<std::string>> by_node;
+  std::map<std::uint32_t, std::vector<std::string>> by_node;
   for (const auto& [key, each] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface)))
-    by_node[std::strtoul(each.text("Node").c_str(), nullptr, 10)].push_back(each.text("Network"));
+    by_node[node_of_interface(each)].push_back(each.text("Network"));
   std::map<std::string, std::set<std::string>> neighbours;
   for (const auto& [number, networks] : by_node)
     for (const std::string& id : networks) neighbours[id].insert(networks.begin(), networks.end());
@@ -125,7 +131,7 @@ void take_back_networks(Transaction& tx, const std::string& cluster_id, const Re
     const Rows interfaces = tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface));
     const auto other = std::ranges::find(interfaces, id, [](const auto& each) { return each.second.text("Network"); });
     if (other != interfaces.end()) {
-      hand_network_over(tx, cluster_id, static_cast<std::uint32_t>(std::stoul(other->second.text("Node"))), id);
+      hand_network_over(tx, cluster_id, node_of_interface(other->second), id);
     } else if (!AddressResources(tx, cluster_id).is_named_by_any(id)) {
       erase_object(tx, cluster_id, ObjectKind::Network, id);
       StoredFaults(tx, cluster_id).remove([&](const faults::Fault& fault) { return fault.id == id; });
