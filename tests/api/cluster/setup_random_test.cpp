@@ -1,7 +1,6 @@
 // Creates a cluster and adds nodes, with random computers, subnets and faults. After each success, the reports agree
 // with the states. After each failure, all is as it was. CLUS_SEED chooses the first seed.
 #include <algorithm>
-#include <chrono>
 #include <random>
 #include <set>
 
@@ -12,7 +11,7 @@ namespace clus::test {
 namespace {
 
 constexpr unsigned kSeeds = kSlowProcesses ? 16 : 80;
-constexpr int kSubnets = 3, kTakenHost = 10, kFreeHost = 11;
+constexpr int kSubnets = 3, kTakenHost = 10, kFreeHost = 11, kPastRestartDelay_ms = 600;
 constexpr DWORD kInjected = ERROR_DISK_FULL, kInUse = ERROR_CLUSTER_IPADDR_IN_USE;
 
 class RandomSetup : public SetupLab, public testing::WithParamInterface<unsigned> {
@@ -54,6 +53,12 @@ class RandomSetup : public SetupLab, public testing::WithParamInterface<unsigned
     if (!faulty_.empty()) request("fault add", {{"resource", faulty_}, {"error", kInjected}});
   }
 
+  // A resource that cannot be terminated stays Failed, so the states do not depend on when the test reads them.
+  static void hold_back_restarts() {
+    for (const char* type : {"IP Address", "Network Name"})
+      request("fault add", {{"type", type}, {"at", "terminate"}, {"error", ERROR_BUSY}});
+  }
+
   // The computers, with the interfaces of those that are nodes; all names that answer; the accounts; and C1's objects.
   Json everything() const {
     Json all = {request("computer list"), request("computer names"), request("computer account", {{"all", true}})};
@@ -75,14 +80,9 @@ class RandomSetup : public SetupLab, public testing::WithParamInterface<unsigned
     return std::ranges::any_of(adapters, [&](const Json& each) { return each.at("subnet") == subnet; });
   }
 
-  // Outside instant mode, a failed resource is restarted half a second after the call began at the earliest. Later
-  // states say nothing about the reports.
-  void expect_states_as_reported(std::chrono::steady_clock::time_point began) const {
-    std::map<std::string, CLUSTER_RESOURCE_STATE> states;
-    for (const std::string& name : listed(cluster_, CLUSTER_ENUM_RESOURCE))
-      states[name] = state(resource(name.c_str()));
-    if (!is_instant_ && std::chrono::steady_clock::now() - began > std::chrono::milliseconds(450)) return;
-    for (const auto& [name, now] : states) {
+  void expect_states_as_reported() const {
+    for (const std::string& name : listed(cluster_, CLUSTER_ENUM_RESOURCE)) {
+      const CLUSTER_RESOURCE_STATE now = state(resource(name.c_str()));
       const DWORD status = status_of(name);
       if (name == "Cluster Name") {
         EXPECT_EQ(status == kSuccess, now == ClusterResourceOnline) << "the name has status " << status;
@@ -102,8 +102,7 @@ class RandomSetup : public SetupLab, public testing::WithParamInterface<unsigned
       if (is_on_subnet_of(first_node, address)) {
         EXPECT_EQ(line.status, reason) << line;
       } else {
-        EXPECT_TRUE(line.status == reason || line.status == kSuccess || line.status == ERROR_NETWORK_NOT_AVAILABLE)
-            << line;
+        EXPECT_TRUE(line.status == kSuccess || (is_instant_ && line.status == reason)) << line;  // after a failover
       }
       EXPECT_FALSE(owners_.contains(address)) << line.object << " has " << address;
       if (first_error == kSuccess) first_error = line.status;
@@ -124,12 +123,12 @@ class RandomSetup : public SetupLab, public testing::WithParamInterface<unsigned
     const Names addresses = addresses_for(nodes);
     SCOPED_TRACE("creating " + Json(nodes).dump() + Json(addresses).dump());
     const Json before = everything();
-    const auto began = std::chrono::steady_clock::now();
     if (form("C1", nodes, addresses) != kSuccess) {
       EXPECT_EQ(Json::diff(before, everything()), Json::array());
       return false;
     }
-    expect_states_as_reported(began);
+    if (!is_instant_) request("clock advance", {{"ms", kPastRestartDelay_ms}});
+    expect_states_as_reported();
     expect_own_status_of_each_address(nodes.front());
     for (const std::string& node : nodes) expect_node_as_reported(node);
     return true;
@@ -160,6 +159,7 @@ TEST_P(RandomSetup, reports_agree_with_the_states_and_failures_leave_nothing) {
   expect_node_as_reported("X1");
   const Cluster other = std::move(cluster_);
   inject_into_creation(nodes);
+  if (!is_instant_) hold_back_restarts();
   if (!create_cluster(nodes) && !create_cluster(nodes)) return;
   for (const std::string& node : later) add_node(node);
 }
