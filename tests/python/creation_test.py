@@ -106,11 +106,11 @@ class Crashes(Lab):
 
 
 class Clusctl(Lab):
-    def create_with_clusctl(self, on_terminal):
+    def create_with_clusctl(self, on_terminal, name="C1"):
         """Returns the standard output and the standard error."""
         reader, writer = pty.openpty() if on_terminal else os.pipe()
         program = Path(os.environ["CLUS_PREFIX"], "bin/clusctl")
-        command = [program, "cluster", "create", "C1", "--node", "N1,N2,N3", "--ip", "10.1.0.50/24"]
+        command = [program, "cluster", "create", name, "--node", "N1,N2,N3", "--ip", "10.1.0.50/24"]
         with subprocess.Popen(command, stdout=writer, stderr=subprocess.PIPE, text=True) as process:
             os.close(writer)
             output = b""
@@ -131,6 +131,12 @@ class Clusctl(Lab):
         self.assertRegex(output,
                          r"(?s)StartingClusSvc +N3\r\n.*100%  ClusterGroupOnline.*\rCluster C1 was created\.\r\n$")
         self.assertEqual("", warnings)
+
+    def test_a_distinguished_name_is_printed_as_its_label(self):
+        name = "CN=C1,DC=corp,DC=example"
+        self.assertIn("Cluster C1 was created.", self.create_with_clusctl(True, name)[0])
+        self.lab.ctl("--cluster", "C1", "fault", "add", "--call", "create", "--phase", "105", "--node", "N3")
+        self.assertIn("Cluster C1 was created, but", self.create_with_clusctl(False, name)[1])
 
     def test_the_last_line_says_what_an_incomplete_cluster_lacks(self):
         for fault in ["--phase", "StartingClusSvc", "--node", "N3"], ["--phase", "CreateNetworkName", "--at", "create"]:

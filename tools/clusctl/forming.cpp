@@ -115,7 +115,7 @@ FormedCluster form_with_reports(const NewCluster& wanted, PCLUSTER_SETUP_PROGRES
   const Com com;
   const FromAnywhere anywhere;
   const tasks::CreatedCluster created = tasks::create_cluster(reporting_caller(report, argument), request);
-  return {created.cluster, warning_about(created, wanted.name)};
+  return {created.cluster, warning_about(created, clus::model::label_of_cluster(wanted.name))};
 }
 
 void form_on_terminal(const NewCluster& wanted) {
@@ -124,7 +124,7 @@ void form_on_terminal(const NewCluster& wanted) {
   const FormedCluster formed = form_with_reports(wanted, progress_report, &progress);
   bar.reset();
   if (formed.warning.empty())
-    print_safe_line(stdout, "Cluster %s was created.", wanted.name.c_str());
+    print_safe_line(stdout, "Cluster %s was created.", clus::model::label_of_cluster(wanted.name).c_str());
   else
     warn(formed.warning);
 }

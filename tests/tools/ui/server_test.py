@@ -202,6 +202,11 @@ class Following(Case):
         self.served.ctl("group delete Shop --force")
         follower.until(lambda: "Shop" not in follower.places())
 
+    def test_a_cluster_with_a_distinguished_name_is_created_under_its_label(self):
+        self.served.start()
+        wanted = {"cluster": "CN=C1,DC=corp", "nodes": ["N1"], "addresses": ["10.0.0.10/24"], "distributed": False}
+        self.assertEqual(json.loads(list(self.served.ask("/api/create", wanted))[-1]), {"created": "C1"})
+
     def test_a_cluster_is_followed_from_before_its_create_to_after_its_end(self):
         self.served.start()
         follower = Follower(self.served, "")

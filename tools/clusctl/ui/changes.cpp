@@ -9,6 +9,7 @@
 #include "command.hpp"
 #include "failure.hpp"
 #include "forming.hpp"
+#include "model/names.hpp"
 #include "text.hpp"
 extern "C" {
 #include "error_text.h"
@@ -81,7 +82,7 @@ void run_for_page(const std::string& cluster, const std::string& command, std::v
 
 Json create_for_page(const NewCluster& wanted, Reporter reporter) {
   const FormedCluster formed = form_with_reports(wanted, report_phase, &reporter);
-  Json result{{"created", wanted.name}};
+  Json result{{"created", clus::model::label_of_cluster(wanted.name)}};
   if (!formed.warning.empty()) result["warning"] = formed.warning;
   return result;
 }
