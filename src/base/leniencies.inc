@@ -20,7 +20,7 @@
  "`ERROR_CLUSTER_OBJECT_ALREADY_USED`, `ERROR_OBJECT_ALREADY_EXISTS`",
  "Succeeds with an advisory"},
 {"account-outside-domain",
- "`CreateClusterNameAccount` for nodes in a workgroup, or in another [domain](clusters.md#domains) than the name or the cluster; `CreateCluster` with a distinguished name in another domain than its computers",
+ "`CreateClusterNameAccount` for nodes in a workgroup, or in another [domain](clusters.md#domains) than the name or the cluster; `CreateCluster` with a distinguished name in another domain than its computers; `AddClusterNode` outside a domain that only such a name or account has given",
  "`ERROR_NO_SUCH_DOMAIN`",
  "Succeeds with an advisory"},
 {"destroyed-clusters",

@@ -85,10 +85,7 @@ Result<ClusterName> read_cluster_name(std::string_view text, std::string& reason
   std::string qualified = name.label;
   while (!rest.empty())
     if (const Component next = take_component(rest); same_folded(next.type, "DC")) qualified += '.' + std::string(next.value);
-  if (!check_name(qualified, reason)) {
-    reason = "its DC components are not a DNS name: " + reason;
-    return Error::InvalidName;
-  }
+  if (std::string why; !check_name(qualified, why)) return name;  // DC components that are no DNS name give no domain
   name.domain = domain_of(qualified);
   name.is_domain_of_unit = !name.domain.empty();
   return name;

@@ -16,7 +16,8 @@ using Refusals = std::map<std::pair<Phase, membership::NodeIndex>, model::Defect
 
 struct Findings {
   Refusals refusals{};
-  bool has_account = false;  // the domain has one with the name of the cluster
+  bool has_account = false;        // the domain has one with the name of the cluster
+  bool is_domain_assumed = false;  // see model/state/computers/assumed_domain.hpp
 };
 
 std::vector<model::DiskId> configured_disks(const config::Config& config);

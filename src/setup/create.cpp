@@ -41,7 +41,8 @@ bool can_create_at_once(const Environment& environment, const WaitingLink& link,
 // Makes the commits of a call as one. Nobody sees its attempt then, so that needs no owner. Returns nothing when nothing was
 // tried, because the index of addresses has to be made first, or because phases have faults: their uses outlast a
 // create that fails.
-std::optional<Status> create_at_once(const Environment& environment, const model::Plan& plan, model::Attempt& attempt) {
+std::optional<Status> create_at_once(const Environment& environment, const Prepared& prepared, model::Attempt& attempt) {
+  const model::Plan& plan = prepared.plan;
   const auto unseen = store::make_memory_owners();
   bool tried = false;
   const Status made = model::run(environment.model(), {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) -> Status {
@@ -50,7 +51,7 @@ std::optional<Status> create_at_once(const Environment& environment, const model
     const Environment inside{environment.store, *unseen, environment.random, environment.clock, environment.config,
                              environment.simulation, &tx, environment.of_machines};
     const auto link = make_embedded_link();
-    CreateCall call(inside, *link, plan, {});
+    CreateCall call(inside, *link, plan, {}, {}, prepared.findings);
     return carry_out(call, *link, attempt);
   }, {{model::keys::faults_of_create(plan.name)}, {}});
   if (made.error() == Error::OutcomeUnknown) (void)model::undo_create(environment.model(), attempt.id, attempt.cluster_id);
@@ -75,7 +76,7 @@ Result<std::string> create_prepared(const Environment& environment, WaitingLink&
   model::Attempt attempt;
   try {
     std::optional<Status> made;
-    if (can_create_at_once(environment, link, prepared, progress)) made = create_at_once(environment, prepared.plan, attempt);
+    if (can_create_at_once(environment, link, prepared, progress)) made = create_at_once(environment, prepared, attempt);
     if (!made.has_value()) made = create_in_steps(environment, link, std::move(prepared), progress, attempt);
     if (made->error() != Error::None) return made->error();
   } catch (...) {   // memory was short, perhaps after the last commit: nobody will be told of this cluster

@@ -47,6 +47,7 @@ class CreateCall final : public Call {
 
   model::Plan plan_;
   Refusals refusals_;
+  bool is_domain_assumed_;
   std::set<std::size_t> taken_;          // nodes that could not be reserved
   std::vector<faults::Fault> consumed_;  // by the first starts; a rollback restores them
   bool is_reserved_ = false, has_late_nodes_ = false;

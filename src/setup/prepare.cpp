@@ -46,7 +46,9 @@ Result<Prepared> prepare(const Environment& environment, const CreateRequest& re
                                   ? Findings()
                                   : plan_with_computers(environment.model(), environment.config, request, *plan);
   if (!findings) return findings.error();
+  const bool has_domain = !plan->domain.empty();
   take_domain_of_unit(request, environment.config.strict_mode(), *plan);
+  findings->is_domain_assumed = !has_domain && !plan->domain.empty();
   plan->is_refused = refuses_address(*findings);
 
   // The first commit of the call finds out whether another cluster has the name or a node.

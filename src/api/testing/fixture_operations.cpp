@@ -48,9 +48,10 @@ Result<Json> open_cluster_of_test(const TestRequest& request) {
 
 Result<Json> follow_cluster_of_test(const TestRequest& request) {
   if (const Status allowed = request.refuse_on_site("serve a fixture"); !allowed) return allowed.error();
-  if (std::string why; !model::check_name(request.cluster, why))
-    return refuse_argument(quoted_name(request.cluster) + " is not a cluster name: " + why + ".");
-  const auto name = model::follow_cluster(request.engine().model(), request.cluster);
+  std::string why;
+  const auto wanted = model::read_cluster_name(request.cluster, why);
+  if (!wanted) return refuse_argument(quoted_name(request.cluster) + " is not a cluster name: " + why + ".");
+  const auto name = model::follow_cluster(request.engine().model(), wanted->label);
   if (!name) return name.error();
   return Json::object({{"name", *name}});
 }

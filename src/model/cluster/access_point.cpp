@@ -12,6 +12,7 @@
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/cluster.hpp"
+#include "model/state/computers/assumed_domain.hpp"
 #include "model/state/computers/contradictions.hpp"
 #include "model/state/computers/validation.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
@@ -168,13 +169,13 @@ void add_missing_resources(Transaction& tx, const Plan& plan) {
 }
 
 // CreateClusterNameAccount has its own code for an account that is in the way.
-AccountSearch search_name_account(Transaction& tx, const std::string& cluster_id, const std::string& name) {
+AccountSearch search_name_account(Transaction& tx, const std::string& cluster_id, const std::string& name,
+                                  const std::string& domain) {
   AccountSearch found = search_account(tx, name, cluster_id);
   const bool is_simulated = tx.read(keys::cluster(cluster_id)).value_or(Record{}).number(value::kOfMachines) == 0;
   const bool is_own_node =
       tx.read(keys::host(name)).value_or(Record{}).text(value::kCluster) == cluster_id;  // InvalidName
-  const auto violation = violation_of_claim(
-      found.holders, {"CreateClusterNameAccount", name, domain_of_cluster(tx, cluster_id), cluster_id});
+  const auto violation = violation_of_claim(found.holders, {"CreateClusterNameAccount", name, domain, cluster_id});
   if (found.refusal == Error::None && is_simulated && !is_own_node && violation &&
       tx.context().strict.refuse(*violation) != Error::None)
     found = {true, violation->error, violation->cause()};
@@ -217,12 +218,13 @@ Status take_domain(Transaction& tx, const std::string& cluster_id, const AccessP
   Record root = tx.read(keys::reg(cluster_id, "")).value_or(Record{});
   root.set_text(kDnsDomain, *domain);
   tx.write(keys::reg(cluster_id, ""), root);
+  note_assumed_domain(tx, cluster_id, *domain);
   return {};
 }
 
 Status obtain_account(Transaction& tx, const std::string& cluster_id, const std::string& name) {
-  if (const AccountSearch found = search_name_account(tx, cluster_id, name); found.refusal != Error::None)
-    return cause::keep(found.refusal, found.why);
+  const AccountSearch found = search_name_account(tx, cluster_id, name, domain_of_cluster(tx, cluster_id));
+  if (found.refusal != Error::None) return cause::keep(found.refusal, found.why);
   take_account_later(tx, cluster_id, name);
   return {};
 }
@@ -301,8 +303,9 @@ Result<AccountSearch> search_account(Context context, const std::string& cluster
   return look<AccountSearch>(context, cluster_id, [&](Transaction& tx) -> Result<AccountSearch> {
     const bool has_one = has_account(access_point_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{})));
     if (has_one) return AccountSearch{true};
-    if (const auto domain = domain_with(tx, cluster_id, wanted); !domain) return domain.error();
-    return search_name_account(tx, cluster_id, wanted.name);
+    const auto domain = domain_with(tx, cluster_id, wanted);
+    if (!domain) return domain.error();
+    return search_name_account(tx, cluster_id, wanted.name, *domain);
   });
 }
 

@@ -21,9 +21,20 @@ TEST_F(SetupNames, a_distinguished_name_gives_the_name_and_the_domain) {
 }
 
 TEST_F(SetupNames, a_distinguished_name_needs_valid_parts) {
-  for (const char* name : {"CN=,DC=corp", "CN=C 1,DC=corp", "OU=Clusters,DC=corp", "CN=C1,DC=", "CN=C1,DC=a b",
-                           "CN=N1,DC=a", "CN=C1\\", "CN=\"C1"})
+  for (const char* name : {"CN=,DC=corp", "CN=C 1,DC=corp", "OU=Clusters,DC=corp", "CN=N1,DC=a", "CN=C1\\", "CN=\"C1"})
     EXPECT_EQ(form(name, {"N1"}), DWORD{ERROR_INVALID_NAME}) << name;
+}
+
+TEST_F(SetupNames, components_that_are_no_dns_name_give_no_domain) {
+  for (const char* name : {"CN=C1,OU=x,DC=,DC=com", "CN=C1,DC=", "CN=C1,DC=a b"}) {
+    ASSERT_EQ(form(name, {"N1"}), kSuccess) << name;
+    EXPECT_EQ(full_name(), "C1");
+    ASSERT_EQ(destroy(cluster_), kSuccess);
+  }
+}
+
+TEST_F(SetupNames, a_fixture_follows_a_distinguished_name) {
+  EXPECT_EQ(request("test follow", Json::object(), kInCorp).at("name"), "C1");
 }
 
 TEST_F(SetupNames, a_distinguished_name_triggers_the_faults_of_its_cluster) {
@@ -78,6 +89,51 @@ TEST_F(SetupNames, a_later_account_takes_the_domain_of_its_name) {
   ASSERT_EQ(create_account(kInCorp), kSuccess);
   EXPECT_EQ(full_name(), "C1.corp.example");
   EXPECT_EQ(request("computer account", {{"all", true}}).at("accounts").at(0).at("cluster"), "C1");
+}
+
+TEST_F(SetupNames, a_later_account_does_not_collide_with_one_of_another_domain) {
+  set_env("CLUSAPI_STRICT", "1");
+  ASSERT_EQ(form("SQLCLUSTER-PROD-1.lab.example", {"M1"}), kSuccess);
+  ASSERT_EQ(form("C0", {"N1"}, {}), kSuccess);
+  EXPECT_EQ(create_account("SQLCLUSTER-PROD-2.corp.example"), kSuccess);
+}
+
+class AssumedDomain : public SetupLab, public testing::WithParamInterface<std::string> {
+ protected:
+  DWORD add_node_of_another_domain() {
+    describe({"N4"}, {{"domain", "lab.example"}});
+    if (GetParam() == "later_account") {
+      EXPECT_EQ(form("C1", {"N1"}, {}), kSuccess);
+      EXPECT_EQ(create_account("C1.corp.example"), kSuccess);
+    } else if (GetParam() == "without_callback") {
+      Request wanted(kInCorp, {"N1"}, {{"10.1.0.10", 24}});
+      cluster_ = create(wanted);
+    } else {
+      EXPECT_EQ(form(kInCorp, {"N1"}), kSuccess);
+    }
+    EXPECT_EQ(full_name(), "C1.corp.example");
+    request("clock advance", {{"ms", 60'000}});
+    return join("N4");
+  }
+};
+
+TEST_P(AssumedDomain, admits_a_node_of_another_domain_with_an_advisory) {
+  EXPECT_EQ(add_node_of_another_domain(), kSuccess);
+  EXPECT_TRUE(has_text(advisories(), "N4 is in domain lab.example, but the cluster is in domain corp.example."));
+}
+
+TEST_P(AssumedDomain, refuses_that_node_in_strict_mode) {
+  set_env("CLUSAPI_STRICT", "1");
+  EXPECT_EQ(add_node_of_another_domain(), kNoDomain);
+}
+
+INSTANTIATE_TEST_SUITE_P(of, AssumedDomain, testing::Values("distinguished_name", "without_callback", "later_account"),
+                         [](const auto& row) { return row.param; });
+
+TEST_F(SetupNames, the_domain_of_a_dns_name_refuses_a_node_of_another_domain) {
+  describe({"N4"}, {{"domain", "lab.example"}});
+  ASSERT_EQ(form("C1.corp.example", {"N1"}), kSuccess);
+  EXPECT_EQ(join("N4"), kNoDomain);
 }
 
 struct Misplaced {

@@ -8,6 +8,7 @@
 #include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/state/addresses/addresses.hpp"
+#include "model/state/computers/assumed_domain.hpp"
 #include "model/state/computers/directory.hpp"
 #include "model/state/nodes/network_members.hpp"
 #include "model/state/nodes/releases.hpp"
@@ -158,6 +159,8 @@ class ComputerValidator {
     expected_.needs_one_domain =
         root.number("AdminAccessPoint") != static_cast<std::uint32_t>(ManagementPoint::DnsOnly);
     expected_.has_account = has_account(access_point_in(root));
+    tolerates_other_domains_ = is_assumed_domain(tx_, cluster_id_, root.text(kDnsDomain)) &&
+                               !tx_.context().strict.selects(Leniency{"account-outside-domain"});
     for (std::size_t i = 0; i < size(); ++i) {
       const Computer& each = found_.computers[i];
       std::string why = each.release ? why_incompatible(each.name, *each.release, cluster_version_in(root)) : "";
@@ -166,12 +169,13 @@ class ComputerValidator {
   }
 
   void check_domains(const std::string& domain) {
+    const char* advice = expected_.has_account ? nullptr : "Use one domain, or a DNS-only access point.";
+    if (!advice && tolerates_other_domains_) advice = "Put the nodes and the name into one domain.";
     for (std::size_t i = 0; i < size(); ++i) {
       const std::string own = found_.computers[i].domain.value_or(domain);
       if (same_folded(own, domain)) continue;
       add_defect(i, "domain", Error::NoSuchDomain,
-                 "is in " + domain_in_words(own) + ", but the cluster is in " + domain_in_words(domain) + ".",
-                 expected_.has_account ? nullptr : "Use one domain, or a DNS-only access point.",
+                 "is in " + domain_in_words(own) + ", but the cluster is in " + domain_in_words(domain) + ".", advice,
                  "Put all nodes into one domain.");
     }
   }
@@ -234,6 +238,7 @@ class ComputerValidator {
   Expectations expected_;
   Inventory inventory_;
   Validation found_;
+  bool tolerates_other_domains_ = false;
 };
 
 }  // namespace
