@@ -37,6 +37,8 @@ Tally votes_of_members(const ClusterFacts& cluster) {
   return votes_present(cluster, [](const NodeFacts& node) { return node.is_member; });
 }
 
+bool are_votes_counted(const ClusterFacts& cluster) { return !cluster.has_site_votes && !cluster.is_forced; }
+
 class Derivation {
  public:
   Derivation(ClusterFacts facts, Occasion occasion) : result_{std::move(facts)}, occasion_(occasion) {
@@ -52,7 +54,7 @@ class Derivation {
     if (survived && is_force()) force_if_witness_is_needed();
     conclude_nodes();
     if (survived) count_losses();
-    cluster_.is_forced = stays_forced();
+    if (cluster_.is_forced) conclude_force();
     return std::move(result_);
   }
 
@@ -99,23 +101,31 @@ class Derivation {
   Witness proven_witness() const {
     return {cluster_.witness.configured, cluster_.witness.up && cluster_.is_witness_online};
   }
-  bool stays_forced() const {
+  bool has_majority_of_weights() const {
     const Witness witness = proven_witness();
     const bool votes_alone = cluster_.rules.kind == QuorumKind::DiskOnly && witness.configured;
-    return cluster_.is_forced && !(votes_alone ? witness.up : tally(attendance_of(cluster_), witness).majority());
+    return votes_alone ? witness.up : tally(attendance_of(cluster_), witness).majority();
+  }
+
+  void take_votes(const Electorate& votes) {
+    for (std::size_t i = 0; i < cluster_.nodes.size(); ++i) cluster_.nodes[i].vote = votes.nodes[i];
+    cluster_.witness_votes = votes.witness;
   }
 
   // Counts by count() or recount(), and takes the resulting votes. Returns whether the members have quorum.
-  // While it is forced, no absent node gets a vote, because the members would then depend on the witness.
   bool renew_votes(decltype(&count) how, const VoteRules& rules) {
-    if (cluster_.has_site_votes) return members_decide(cluster_);
-    const bool is_forced = stays_forced();
-    const Count counted =
-        how(electorate_of(cluster_), attendance_of(cluster_), is_forced ? proven_witness() : cluster_.witness,
-            is_forced ? VoteRules{.yields = rules.yields} : rules);
-    for (std::size_t i = 0; i < cluster_.nodes.size(); ++i) cluster_.nodes[i].vote = counted.votes.nodes[i];
-    cluster_.witness_votes = counted.votes.witness;
+    if (are_votes_counted(cluster_))
+      take_votes(how(electorate_of(cluster_), attendance_of(cluster_), cluster_.witness, rules).votes);
     return members_decide(cluster_);
+  }
+
+  // Ends a forced quorum at a majority. Until then, the votes only show that the members are the whole cluster.
+  void conclude_force() {
+    cluster_.is_forced = !has_majority_of_weights();
+    if (cluster_.is_forced)
+      take_votes(elect(attendance_of(cluster_), proven_witness(), {.yields = cluster_.rules.yields}));
+    else
+      renew_votes(&recount, cluster_.rules);
   }
 
   bool give_votes_to_members() {
@@ -144,9 +154,7 @@ class Derivation {
   }
 
   void force_if_witness_is_needed() {
-    if (decides(electorate_of(cluster_), attendance_of(cluster_), proven_witness())) return;
-    cluster_.is_forced = true;
-    give_votes_to_members();
+    if (!decides(electorate_of(cluster_), attendance_of(cluster_), proven_witness())) cluster_.is_forced = true;
   }
 
   void form_or_wait() {
@@ -154,7 +162,7 @@ class Derivation {
     for (NodeFacts& node : cluster_.nodes) node.is_member = is_in_chosen(node);
     const Tally present = votes_of_members(cluster_);
     cluster_.is_forced = is_force();
-    cluster_.has_quorum = renew_votes(is_force() ? &recount : &count, cluster_.rules);
+    cluster_.has_quorum = renew_votes(&count, cluster_.rules);
     cluster_.is_forced = cluster_.is_forced && cluster_.has_quorum;
     if (cluster_.has_quorum) {
       result_.quorum_regained = present;
@@ -219,7 +227,8 @@ bool survives(const ClusterFacts& facts, Occasion occasion) {
 }
 
 bool members_decide(const ClusterFacts& cluster) {
-  if (cluster.has_site_votes) return cluster.nodes.empty() || std::ranges::any_of(cluster.nodes, &NodeFacts::is_member);
+  if (!are_votes_counted(cluster))
+    return cluster.nodes.empty() || std::ranges::any_of(cluster.nodes, &NodeFacts::is_member);
   return decides(electorate_of(cluster), attendance_of(cluster), cluster.witness);
 }
 

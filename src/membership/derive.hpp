@@ -11,6 +11,8 @@
 //               or by force, forms the cluster again.
 //   3. Wait     Otherwise the votes are frozen. The largest partition with links is up, without quorum.
 //
+// A forced quorum ignores the votes: one member is enough, until the members have a majority of all weights.
+//
 // If the witness would give several partitions a majority, it prefers one with links, then that of its owner, then the
 // larger one, then that with the lowest node number.
 #include <cstdint>
@@ -44,7 +46,7 @@ struct Derived {
 
 Derived derive(ClusterFacts facts, Occasion occasion = {});
 
-// Returns whether the members have a majority of the present votes.
+// Returns whether the members have quorum: a majority of the present votes, or one member while quorum is forced.
 bool members_decide(const ClusterFacts& cluster);
 
 // Returns whether the same members could have other votes, had they come and gone in another order.

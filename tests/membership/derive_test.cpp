@@ -112,6 +112,17 @@ TEST(Derive, only_a_witness_that_is_online_ends_a_forced_quorum_or_gets_a_vote) 
   }
 }
 
+TEST(Derive, a_forced_quorum_outlasts_the_loss_of_either_of_two_members_but_not_of_both) {
+  for (const char* words : {"Uo U0 Do0 Do0 Do0", "U U0o Do0 Do0 Do0", "Uo U0o Do0 Do0 D0"}) {
+    ClusterFacts facts = cluster_from(words);
+    facts.is_forced = true;
+    const ClusterFacts next = derive(facts).cluster;
+    const bool has_survivor = facts.nodes[4].service == Service::Off;
+    EXPECT_EQ(next.has_quorum, has_survivor) << words;
+    EXPECT_EQ(next.is_forced, has_survivor) << words;
+  }
+}
+
 TEST(Derive, a_site_keeps_its_votes_and_needs_one_member) {
   ClusterFacts facts = cluster_from("Uo Uo U0");
   facts.has_site_votes = true;

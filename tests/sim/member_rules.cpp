@@ -41,7 +41,7 @@ MemberRules::Numbers MemberRules::reached_by(std::uint32_t number) const {
 void MemberRules::judge(const Facts& before, const Facts& now, const Licence& licence) {
   judge_partitions(now);
   const bool is_one_event = !licence.moves_votes && !licence.concerns_witness && !licence.takes_time;
-  if (is_one_event && now.has_quorum)
+  if (is_one_event && now.has_quorum && !before.is_forced)
     world_.check(outvote(members_in(now), true, before), "a minority of the earlier votes has quorum");
   judge_quarantine(before, now, licence, is_one_event && judge_survivors(before, now));
 }
@@ -57,7 +57,10 @@ void MemberRules::judge_force(const Facts& before, const Facts& now, const Licen
   world_.check(!now.is_forced || lead <= 0, "a majority is still forced");
   if (licence.forces && !before.has_quorum && now.has_quorum)
     world_.check(now.is_forced || lead > 0, "a minority is not forced");
-  if (before.is_forced && std::ranges::includes(members, members_in(before)))
+  const auto still_runs = [&](std::uint32_t number) {
+    return nodes.contains(number) && nodes.at(number).service == Service::Started;
+  };
+  if (before.is_forced && std::ranges::any_of(members_in(before), still_runs))
     world_.check(now.has_quorum && (now.is_forced || lead > 0), "a forced quorum ends without a majority");
 }
 

@@ -208,6 +208,11 @@ class MembersRun {
     }
     if (witness_fault_ == 0) switch_witness();
     force(survivor);
+    if (random_.chance(50)) {  // another node joins, and one of the two fails
+      const std::uint32_t other = seen_.nodes[random_.below(seen_.nodes.size())].number;
+      set_service("start", model::bring_nodes_up, other, Service::Started);
+      set_service("lose", model::take_nodes_down, random_.chance(50) ? other : survivor, Service::Off);
+    }
     pass(random_.between(1, 90'000));
   }
 
