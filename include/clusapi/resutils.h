@@ -232,9 +232,9 @@ typedef DWORD(WINAPI* PRESUTIL_GET_SZ_PROPERTY)(LPWSTR* ppszOutValue, PCLUSPROP_
 
 /* ---- values of a key ------------------------------------------------------------------------------------------- */
 
-/* A value of another type is ERROR_INVALID_PARAMETER. An absent number gives its default, and anything else that is
- * absent ERROR_FILE_NOT_FOUND. Set: the optional output points to null or to an earlier copy, which is freed and
- * replaced. */
+/* ResUtilGetBinaryValue reads any type. Otherwise a value of another type is ERROR_INVALID_PARAMETER. An absent number
+ * gives its default, and anything else that is absent ERROR_FILE_NOT_FOUND. Set: the optional output points to null or
+ * to an earlier copy, which is freed and replaced. */
 DWORD WINAPI ResUtilGetBinaryValue(HKEY hkeyClusterKey, LPCWSTR pszValueName, LPBYTE* ppbOutValue,
                                    LPDWORD pcbOutValueSize);
 typedef DWORD(WINAPI* PRESUTIL_GET_BINARY_VALUE)(HKEY hkeyClusterKey, LPCWSTR pszValueName, LPBYTE* ppbOutValue,

@@ -27,9 +27,25 @@ Result<StoredValue> stored_value(const ListedValue& value) {
   return stored;
 }
 
+std::string terminated_data(std::uint32_t type, std::string data) {
+  constexpr std::string_view kTerminator("\0\0", 2);
+  if (data.empty()) return data;
+  if (type == kRegText || type == kRegExpandText) {
+    std::size_t size = 0;
+    while (size + 2 <= data.size() && data.compare(size, 2, kTerminator) != 0) size += 2;
+    if (size + 1 == data.size()) return data;  // half a character, so no string
+    data.resize(size);
+    return data += kTerminator;
+  }
+  if (type != kRegTextList) return data;
+  ListedValue list{syntax::kListValue | format::kTextList, std::move(data)};
+  for (int added = 0; added < 2 && !is_well_formed(list); ++added) list.data += kTerminator;
+  return std::move(list.data);
+}
+
 ListedValue listed_as_stored(std::uint32_t type, std::string data) {
-  ListedValue value{syntax::kListValue | format_of_registry_type(type), std::move(data)};
-  if (!is_well_formed(value)) value.syntax = syntax::kListValue | format::kBinary;
+  ListedValue value{syntax::kListValue | format_of_registry_type(type), terminated_data(type, data)};
+  if (!is_well_formed(value)) value = {syntax::kListValue | format::kBinary, std::move(data)};
   return value;
 }
 

@@ -18,6 +18,10 @@ std::uint32_t format_of_registry_type(std::uint32_t type);
 // InvalidData: its syntax is not that of a property's value.
 Result<StoredValue> stored_value(const ListedValue& value);
 
+// Returns the data of a stored string or multi-string as every reader takes it: a string ends at its first terminator,
+// and missing terminators are added. Other data, and none, stays as it is.
+std::string terminated_data(std::uint32_t type, std::string data);
+
 // Lists a value that no table knows, whatever a program has put there. What is not what its type says is told as bytes.
 ListedValue listed_as_stored(std::uint32_t type, std::string data);
 

@@ -82,13 +82,12 @@ Result<std::string> read_data(HKEY key, const Item& item) {
   auto stored = read_value(key, subkey_of(item), item.Name);
   if (stored.error() == Error::FileNotFound) return std::string();
   if (!stored) return stored.error();
+  stored->data = property_list::terminated_data(stored->type, std::move(stored->data));
   if (is_text(item.Format) && (stored->type == REG_SZ || stored->type == REG_EXPAND_SZ))
     return bytes_of(text_of(stored->data));
   if (stored->type != property_list::registry_type_of(item.Format)) return Error::InvalidParameter;
   if (item.Format == CLUSPROP_FORMAT_WORD && stored->data.size() == sizeof(DWORD)) stored->data.resize(sizeof(WORD));
   ListedValue value = value_of(item, std::move(stored->data));
-  for (int added = 0; item.Format == CLUSPROP_FORMAT_MULTI_SZ && added < 2; ++added)
-    if (!property_list::is_well_formed(value)) value.data += bytes_of(Text());  // programs often count too few
   if (!property_list::is_well_formed(value)) return Error::InvalidParameter;
   return std::move(value.data);
 }

@@ -120,7 +120,10 @@ TEST_F(ResutilsObjects, an_address_and_a_drive_are_counted_with_their_terminator
   letter.DriveLetterMask = 0;
   ASSERT_OK(ClusterResourceControl(disk.get(), nullptr, CLUSCTL_RESOURCE_STORAGE_SET_DRIVELETTER, &letter,
                                    sizeof letter, nullptr, 0, nullptr));
-  EXPECT_CODE(ResUtilFindDependentDiskResourceDriveLetter(cluster(), app(), third, cch + 2), 4316);
+  WCHAR device[32];
+  DWORD cch_device = 32;
+  ASSERT_OK(ResUtilFindDependentDiskResourceDriveLetter(cluster(), app(), device, &cch_device));
+  EXPECT_TRUE(narrow(device).starts_with("Disk") && narrow(device).ends_with("Partition1")) << narrow(device);
 }
 
 TEST_F(ResutilsObjects, are_compared_by_name_type_and_class) {

@@ -95,7 +95,8 @@ TEST_F(ResutilsTables, each_reader_answers_or_tells_the_size_that_it_needs) {
     DWORD got = 1, need = 1;
     for (const DWORD cb : {DWORD{0}, size - 1}) {
       EXPECT_CODE(read(cb == 0 ? nullptr : buffer, cb, &got, &need), 234);
-      EXPECT_EQ(std::pair(got, need), std::pair(DWORD{0}, size));
+      const bool keeps_earlier_list = cb != 0 && &read == &std::rbegin(readers)->second;
+      EXPECT_EQ(std::pair(got, need), std::pair(keeps_earlier_list ? List(defaults()).size() : DWORD{0}, size));
     }
     ASSERT_OK(read(buffer, size, &got, &need));
     EXPECT_EQ(std::string(reinterpret_cast<char*>(buffer), got), expected);
@@ -105,6 +106,35 @@ TEST_F(ResutilsTables, each_reader_answers_or_tells_the_size_that_it_needs) {
   DWORD got = 0, need = 0;
   EXPECT_CODE(ResUtilGetProperties(key(), nullptr, nullptr, 0, &got, &need), 160);
   EXPECT_CODE(ResUtilGetPrivateProperties(nullptr, nullptr, 0, &got, &need), 160);
+}
+
+TEST_F(ResutilsTables, unknown_properties_fit_when_the_call_is_repeated_with_the_required_size) {
+  ASSERT_OK(ResUtilSetDwordValue(key(), W("Extra"), 9, nullptr));
+  ASSERT_OK(ResUtilGetPropertiesToParameterBlock(key(), table_, block(), FALSE, nullptr));
+  for (Properties expected : {Properties(), defaults()}) {
+    std::string buffer = expected.empty() ? "" : List(expected).bytes;
+    DWORD got = static_cast<DWORD>(buffer.size()), need = 0;
+    const auto add = [&] {
+      return ResUtilAddUnknownProperties(key(), table_, buffer.data(), static_cast<DWORD>(buffer.size()), &got, &need);
+    };
+    EXPECT_CODE(add(), 234);
+    buffer.resize(need);
+    ASSERT_OK(add());
+    expected.push_back(number("Extra", 9));
+    EXPECT_EQ(buffer.substr(0, got), List(expected).bytes);
+  }
+}
+
+TEST_F(ResutilsTables, a_stored_string_is_listed_as_one_with_spare_bytes_or_without_its_terminator) {
+  const std::string exact = property_list::text_bytes("hi");
+  for (const std::string& stored : {exact + std::string(10, '\0'), exact + "old", exact.substr(0, 4)}) {
+    ASSERT_OK(ClusterRegSetValue(key(), W("Extra"), REG_SZ, reinterpret_cast<const BYTE*>(stored.data()),
+                                 static_cast<DWORD>(stored.size())));
+    char buffer[512];
+    DWORD got = 0, need = 0;
+    ASSERT_OK(ResUtilGetPrivateProperties(key(), buffer, sizeof buffer, &got, &need));
+    EXPECT_EQ(std::string(buffer, got), List({{"Extra", {{CLUSPROP_SYNTAX_LIST_VALUE_SZ, exact}}}}).bytes);
+  }
 }
 
 TEST_F(ResutilsTables, one_property_is_measured_and_appended) {

@@ -24,6 +24,7 @@
 #include "model/state/resources/property_rules.hpp"
 #include "model/state/resources/virtual_disks.hpp"
 #include "model/state/standing.hpp"
+#include "property_list/registry_values.hpp"
 
 namespace clus::model {
 namespace {
@@ -77,19 +78,18 @@ std::string expanded(std::string text) {
   return text;
 }
 
-// Null: the key has no value for the property, or none of its format.
-const Value* usable_value(const Record& key, const Property& property) {
+// Nothing: the key has no value for the property, or none of its format.
+std::optional<Value> usable_value(const Record& key, const Property& property) {
   const Value* stored = key.find(value_name(property));
-  const bool usable = stored && has_type_of(*stored, property.format) && is_well_formed(listed_value(*stored, property.format));
-  return usable ? stored : nullptr;
+  if (!stored || !has_type_of(*stored, property.format)) return std::nullopt;
+  Value value{stored->name, stored->type, property_list::terminated_data(static_cast<std::uint32_t>(stored->type), stored->data)};
+  return is_well_formed(listed_value(value, property.format)) ? std::optional(std::move(value)) : std::nullopt;
 }
 
 ListedProperty listed(PresentValues& present, const Target& target, const Record& key, const Property& property) {
   auto value = present.find(target, key, property);
-  if (!value) {
-    const Value* stored = usable_value(key, property);
-    value = stored ? *stored : default_value(property);
-  }
+  if (!value) value = usable_value(key, property);
+  if (!value) value = default_value(property);
   ListedProperty told{property.name, {listed_value(*value, property.format)}};
   // A path of a type is told twice: as it is stored, and for a node.
   if (target.kind == ObjectKind::ResourceType && property.format == Format::ExpandText)
@@ -105,7 +105,8 @@ std::vector<ListedProperty> listed_private(Transaction& tx, const std::string& c
   std::vector<ListedProperty> found;
   for (const Property& property : values.properties()) {
     if (!is_in_list(property, read_only)) continue;
-    const Value value = values.value(property, usable_value(parameters, property));
+    const auto stored = usable_value(parameters, property);
+    const Value value = values.value(property, stored ? &*stored : nullptr);
     if (with_defaults || value.data != default_value(property).data)
       found.push_back({property.name, {listed_value(value, property.format)}});
   }

@@ -137,6 +137,6 @@ DWORD WINAPI ResUtilFindDependentDiskResourceDriveLetter(HCLUSTER hCluster, HRES
                                                               CLUSPROP_SYNTAX_PARTITION_INFO);
     if (!partition) return partition.error() == Error::NotFound ? kNotPresent : partition.error();
     const Text device = text_of(bytes_at(partition->szDeviceName, sizeof partition->szDeviceName));
-    return has_drive(device) ? put_text(device, pszDriveLetter, pcchDriveLetter) : kNotPresent;
+    return put_text(device, pszDriveLetter, pcchDriveLetter);
   });
 }

@@ -149,9 +149,13 @@ DWORD WINAPI ResUtilAddUnknownProperties(HKEY hkeyClusterKey, PRESUTIL_PROPERTY_
     if (!present) return Error::InvalidData;
     const auto all = with_unknown(std::move(present), hkeyClusterKey, pPropertyTable);
     if (!all) return all.error();
-    if (size != 0 || *pcbRequired == 0)
-      return Answer{pOutPropertyList, pcbOutPropertyListSize, pcbBytesReturned, pcbRequired}.put(
+    const bool has_list_fitted = size != 0 || *pcbRequired <= (pOutPropertyList ? pcbOutPropertyListSize : 0);
+    if (has_list_fitted) {
+      const Status answered = Answer{pOutPropertyList, pcbOutPropertyListSize, pcbBytesReturned, pcbRequired}.put(
           property_list::write_property_list(*all));
+      if (!answered) *pcbBytesReturned = size;  // the buffer still holds that list
+      return answered;
+    }
     // The list before has not fitted either.
     for (const ListedProperty& property : *all)
       *pcbRequired += static_cast<DWORD>(property_list::write_property(property).size());
