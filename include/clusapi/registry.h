@@ -347,7 +347,7 @@ typedef LONG(WINAPI *PCLUSAPI_CLUSTER_REG_GET_KEY_SECURITY)(HKEY hKey, SECURITY_
  *   SecurityInformation  which parts; at least one.
  *   pSecurityDescriptor  absolute or self-relative, with all that its pointers or offsets name. Not null; stays the
  *                        caller's.
- * Returns ERROR_SUCCESS or an error of the list above, ERROR_INVALID_PARAMETER, ERROR_INVALID_SECURITY_DESCR (1338:
+ * Returns ERROR_SUCCESS or an error of the list above, ERROR_INVALID_PARAMETER (also for a descriptor with
  * another revision, an owner or group that is asked for and not there, a SID or ACL that is none).
  * Source: Microsoft Learn, "ClusterRegSetKeySecurity function". Silent there: the codes. */
 LONG WINAPI ClusterRegSetKeySecurity(HKEY hKey, SECURITY_INFORMATION SecurityInformation,

@@ -1,9 +1,15 @@
 #include "notify/derived_values.hpp"
 
+#include <algorithm>
+#include <cstdlib>
+
 #include "base/text.hpp"
 #include "model/keys.hpp"
 #include "model/properties/present_values.hpp"
+#include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/drain_arrival.hpp"
+#include "model/state/groups/group_rows.hpp"
+#include "model/state/groups/running_groups.hpp"
 #include "model/state/groups/start_order.hpp"
 #include "model/state/nodes/resiliency.hpp"
 #include "model/state/objects/objects.hpp"
@@ -98,6 +104,25 @@ void add_unfinished_drains(const Changes& changes, Mirror& mirror, std::set<Id>&
   }
 }
 
+// A lock fault shows in the status of a resource and of its group.
+void add_concerned_by_faults(const model::Record& stored, Mirror& mirror, std::set<Id>& ids) {
+  const auto locks_among = [](std::vector<faults::Fault> all) {
+    std::erase_if(all, [](const faults::Fault& each) { return each.step != faults::Step::Lock; });
+    return all;
+  };
+  const auto after = locks_among(model::faults_in(stored));
+  const auto before = locks_among(mirror.picture().read(
+      [&](model::Transaction& tx) { return model::StoredFaults(tx, mirror.cluster_id()).all(); }));
+  if (before == after) return;
+  for (const auto& [id, resource] : mirror.all(ObjectType::Resource)) {
+    if (model::is_locked_by(before, resource.id, resource.type_name) ==
+        model::is_locked_by(after, resource.id, resource.type_name))
+      continue;
+    ids.insert({ObjectType::Resource, id});
+    if (const Object* group = mirror.group_of(id)) ids.insert({ObjectType::Group, fold_case(group->id)});
+  }
+}
+
 // The row of the quorum has the backlog, in which a drain may end.
 void add_concerned_by_quorum(Mirror& mirror, std::set<Id>& ids) {
   ids.insert({ObjectType::Cluster, {}});
@@ -127,12 +152,34 @@ std::optional<model::Target> target_of(Mirror& mirror, const Id& id) {
   return model::Target{kind_of(id.first)->stored_as, object->id};
 }
 
+// Until all groups of a drain have arrived, any other group, rule or fault can change the result.
+void DerivedValues::add_drains_with_open_result(Mirror& mirror, std::set<Id>& ids) {
+  const auto has_arrived = [](const auto& group) {
+    return model::read_place(group.second).memory().has_survived_drain;
+  };
+  for (const auto& [id, node] : mirror.all(ObjectType::Node)) {
+    if (ids.contains({ObjectType::Node, id})) {
+      with_final_drain_.erase(id);
+    } else if (node.state != static_cast<std::uint32_t>(NodeState::Up) && !with_final_drain_.contains(id)) {
+      const auto number = static_cast<failover::NodeNumber>(std::strtoul(id.c_str(), nullptr, 10));
+      const auto drained = mirror.picture().read(
+          [&](model::Transaction& tx) { return model::groups_drained_from(tx, mirror.cluster_id(), number); });
+      if (std::ranges::all_of(drained, has_arrived))
+        with_final_drain_.insert(id);
+      else
+        ids.insert({ObjectType::Node, id});
+    }
+  }
+}
+
 void DerivedValues::expect(const Changes& changes, Mirror& mirror) {
   std::set<Id> concerned;
   for (const RowChange& row : changes.rows) add_concerned(row, mirror, concerned);
   for (const KeyChange& key : changes.keys) add_concerned(key, mirror, concerned);
   if (changes.quorum) add_concerned_by_quorum(mirror, concerned);
+  if (changes.faults) add_concerned_by_faults(*changes.faults, mirror, concerned);
   add_unfinished_drains(changes, mirror, concerned);
+  add_drains_with_open_result(mirror, concerned);
 
   // Time alone ends the wait of a group. Asked at a later time, it would seem never to have waited.
   Picture& picture = mirror.picture();

@@ -23,8 +23,10 @@ class DerivedValues {
   DerivedChanges find(const Transition& transition);
 
  private:
+  void add_drains_with_open_result(Mirror& mirror, std::set<Id>& ids);
   void expect_dependents(const Transition& transition);
 
+  std::set<std::string> with_final_drain_;         // the nodes whose drained groups are known to have arrived
   std::map<Id, std::vector<model::Value>> known_;  // of the objects that a change has concerned so far
   std::set<Id> expected_;
   std::optional<Millis> since_ms_;  // all other objects have the values of this time

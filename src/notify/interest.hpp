@@ -7,7 +7,7 @@ namespace clus::notify {
 enum class Detail {
   ChangedNodes,  // the cluster itself, and each node from its first change on
   Nodes,         // all nodes, networks, interfaces and resource types
-  Drains,        // the run-time rows of drained groups, from which properties of nodes are derived
+  Drains,        // the run-time rows of groups, from which properties of nodes are derived
   Groups,        // all objects
 };
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/faults/stored_faults.hpp"
 #include "model/state/nodes/witness.hpp"
 #include "model/state/objects/objects.hpp"
 #include "notify/kinds.hpp"
@@ -34,16 +35,12 @@ std::vector<store::Range> rows_of_objects(const std::string& cluster_id, Detail 
   return ranges;
 }
 
-bool is_drained(const store::Bytes& group_row) {
-  return model::decode(group_row).value_or(model::Record{}).number(model::value::kDrainedFrom) != 0;
-}
-
 }  // namespace
 
 Picture::Picture(store::Store& store, const std::string& cluster_id, Detail detail)
     : store_(store),
       detail_(detail),
-      group_rows_(model::keys::run_groups(cluster_id)),
+      cluster_row_(model::keys::cluster(cluster_id)),
       kept_(rows_of_objects(cluster_id, detail)) {}
 
 Result<std::unique_ptr<Picture>> Picture::load(store::Store& store, const std::string& cluster_id, Detail detail,
@@ -77,11 +74,13 @@ Status Picture::read_past(store::Revision at) {
   return {};
 }
 
+// No watch renews the cluster's row, so its count of faults must not keep a reader from the row of the faults.
 void Picture::put(store::Bytes key, store::Bytes value) {
-  if (detail_ == Detail::Drains && key.starts_with(group_rows_) && !is_drained(value))
-    rows_.erase(key);
-  else
-    rows_.insert_or_assign(std::move(key), std::move(value));
+  if (auto cluster = key == cluster_row_ ? model::decode(value) : std::nullopt) {
+    model::assume_faults(*cluster);
+    value = model::encode(*cluster);
+  }
+  rows_.insert_or_assign(std::move(key), std::move(value));
 }
 
 bool Picture::keeps(const store::Bytes& key, const store::Bytes& end) const {

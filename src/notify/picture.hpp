@@ -14,7 +14,6 @@
 namespace clus::notify {
 
 // Rows that it does not keep are read from the history of the store. It takes no writes. Not shared between threads.
-// With Detail::Drains, groups that are not drained seem to have no run-time row.
 class Picture final : public store::Store {
  public:
   // `at` 0: the newest revision. InvalidData: the store has forgotten that one.
@@ -80,7 +79,7 @@ class Picture final : public store::Store {
 
   store::Store& store_;
   const Detail detail_;
-  const std::string group_rows_;  // their prefix
+  const std::string cluster_row_;  // its key
   const std::vector<store::Range> kept_;
   std::map<store::Bytes, store::Bytes> rows_;
   store::Revision revision_ = 0;

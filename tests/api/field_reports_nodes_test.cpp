@@ -127,6 +127,32 @@ TEST_F(LostNodes, a_port_misses_what_happens_while_its_node_is_down) {
   EXPECT_EQ(next(port, kSoon_ms).name, "Heard");
 }
 
+TEST_F(LostNodes, a_batch_port_delivers_the_batches_of_the_time_when_its_node_was_down) {
+  const Cluster through = open("N3");
+  const HKEY written = GetClusterKey(cluster_.get(), KEY_ALL_ACCESS), watched = GetClusterKey(through.get(), KEY_READ);
+  const auto commit = [&](const char* name) {
+    HREGBATCH batch = nullptr;
+    ASSERT_EQ(ClusterRegCreateBatch(written, &batch), 0);
+    EXPECT_EQ(ClusterRegBatchAddCommand(batch, CLUSREG_CREATE_KEY, wide(name).c_str(), 0, nullptr, 0), 0);
+    EXPECT_EQ(ClusterRegCloseBatch(batch, TRUE, nullptr), 0);
+  };
+  HREGBATCHPORT port = nullptr;
+  ASSERT_EQ(ClusterRegCreateBatchNotifyPort(watched, &port), 0);
+  lose("N3");
+  commit("During");
+  ASSERT_EQ(start_node("N3"), kSuccess);
+  commit("After");
+
+  HREGBATCHNOTIFICATION first = nullptr;
+  CLUSTER_BATCH_COMMAND command = {};
+  ASSERT_EQ(ClusterRegGetBatchNotification(port, &first), 0);
+  ASSERT_EQ(ClusterRegBatchReadCommand(first, &command), 0);
+  EXPECT_EQ(narrow(command.wzName), "During");
+  ClusterRegBatchCloseNotification(first);
+  ClusterRegCloseBatchNotifyPort(port);
+  for (const HKEY each : {written, watched}) ClusterRegCloseKey(each);
+}
+
 // MS-CMRP 3.2.4.6
 TEST_F(LostNodes, a_port_of_the_clusters_name_reconnects_when_the_owner_of_the_name_is_lost) {
   const Cluster by_name = open("C1");

@@ -100,7 +100,6 @@ Result<std::vector<registry::BatchCommand>> next_batch(PortObject& port) {
     if (port.destroyed) break;
     if (port.connection && port.connection->follow(*batch).is_missed) {
       if (const Status reached = port.key->cluster->reach(); !reached) return reached.error();
-      continue;
     }
     auto commands = registry::follow(cluster_id, port.key->key().path, batch->events);
     if (!commands.empty()) return commands;

@@ -183,7 +183,7 @@ class Changer {
     const Group group = any_group(), other_group = any_group();
     const Resource resource = any_resource(), other = any_resource();
     HNODE preferred = node.get();
-    switch (below(32)) {
+    switch (below(36)) {
       case 0:
         return (void)world_.group(name);
       case 1:
@@ -239,9 +239,17 @@ class Changer {
         return cut_second_network(node_name);
       case 28:
       case 29:
-        return repair_second_network();
+        return repair_one_fault();
       case 30:
         return isolate_or_bring_back(node_name);
+      case 31:
+        return lock(any(CLUSTER_ENUM_RESOURCE));
+      case 32:
+        return (void)PauseClusterNodeEx(node.get(), TRUE, CLUSAPI_NODE_PAUSE_REMAIN_ON_PAUSED_NODE_ON_MOVE_ERROR,
+                                        nullptr);
+      case 33:
+      case 34:
+        return keep_apart(name, group.get(), other_group.get());
       default:
         return lose_or_bring_back(node_name);
     }
@@ -256,6 +264,14 @@ class Changer {
   Group any_group() { return Group(OpenClusterGroup(world_.cluster(), wide(any(CLUSTER_ENUM_GROUP)).c_str())); }
   Resource any_resource() {
     return Resource(OpenClusterResource(world_.cluster(), wide(any(CLUSTER_ENUM_RESOURCE)).c_str()));
+  }
+
+  void lock(const std::string& resource) {
+    standing_faults_.push_back(take_down("C1", {.name = resource, .step = faults::Step::Lock}));
+  }
+  void keep_apart(const std::string& rule, HGROUP one, HGROUP other) {
+    ClusterCreateAffinityRule(world_.cluster(), wide(rule).c_str(), CLUS_AFFINITY_RULE_DIFFERENT_NODE);
+    for (const HGROUP group : {one, other}) ClusterAddGroupToAffinityRule(world_.cluster(), wide(rule).c_str(), group);
   }
 
   // At most one node is down, so the quorum stays.
@@ -277,7 +293,7 @@ class Changer {
     const auto nodes = below(2) == 0 ? std::vector{node} : std::vector<std::string>();
     standing_faults_.push_back(cut_network("C1", "Cluster Network 2", nodes));
   }
-  void repair_second_network() {
+  void repair_one_fault() {
     if (standing_faults_.empty()) return;
     const auto fault = standing_faults_.begin() + static_cast<std::ptrdiff_t>(below(standing_faults_.size()));
     repair("C1", {*fault});  // it may have gone with its node
@@ -296,7 +312,7 @@ class Changer {
   std::mt19937 random_;
   int made_ = 0;
   std::string down_;
-  std::vector<std::uint32_t> isolating_, standing_faults_;  // numbers: of one node, and of the second network
+  std::vector<std::uint32_t> isolating_, standing_faults_;  // numbers: of one node; of locks and the second network
 };
 
 class WorldOfTwoNetworks : public World {
@@ -356,6 +372,54 @@ TEST_P(Rebuilt, from_events_alone_is_what_the_enumerations_say) {
   EXPECT_GT(compared, kSteps / 3);
 }
 INSTANTIATE_TEST_SUITE_P(seeds, Rebuilt, testing::Range(0u, lifecycle::variable_or("CLUS_SEEDS", on_site() ? 3 : 9)));
+
+// A port for one kind of object loads less of the cluster. A restart may change a value while it is compared.
+class RebuiltFromOneFlag : public testing::TestWithParam<unsigned> {};
+
+TEST_P(RebuiltFromOneFlag, has_the_common_properties_that_the_control_codes_give) {
+  const unsigned seed = lifecycle::variable_or("CLUS_SEED", 0) + GetParam();
+  SCOPED_TRACE("seed " + std::to_string(seed));
+  WorldOfTwoNetworks world;
+  ASSERT_NE(world.cluster(), nullptr);
+  for (const char* node : {"N1", "N2", "N3"}) {
+    const HGROUP group = world.group(std::string("On ") + node);
+    world.resource(group, std::string("App on ") + node);
+    ASSERT_EQ(OnlineClusterGroup(group, world.node(node)), kSuccess);
+  }
+  world.rule("Apart", CLUS_AFFINITY_RULE_DIFFERENT_NODE,
+             {world.open_group("On N1"), world.open_group("On N2"), world.open_group("On N3")});
+  std::vector<std::pair<DWORD, Port>> ports;
+  for (NOTIFY_FILTER_AND_TYPE filter :
+       {NOTIFY_FILTER_AND_TYPE{CLUSTER_OBJECT_TYPE_NODE, CLUSTER_CHANGE_NODE_COMMON_PROPERTY_V2},
+        {CLUSTER_OBJECT_TYPE_GROUP, CLUSTER_CHANGE_GROUP_COMMON_PROPERTY_V2},
+        {CLUSTER_OBJECT_TYPE_RESOURCE, CLUSTER_CHANGE_RESOURCE_COMMON_PROPERTY_V2}})
+    ports.emplace_back(filter.dwObjectType, CreateClusterNotifyPortV2(kNoPort, world.cluster(), &filter, 1, 0));
+
+  Objects followed = enumerate(world.cluster());
+  Changer changer(world, seed);
+  for (int step = 0; step < (kSlow ? 20 : 60); ++step) {
+    SCOPED_TRACE("step " + std::to_string(step));
+    changer.change();
+    Objects enumerated;
+    const auto agree = [&] {
+      enumerated = enumerate(world.cluster());
+      for (const auto& [type, port] : ports)
+        for (const ToldV2& event : heard_by(port.get()))
+          if (followed.contains(event.id)) note(followed[event.id].properties, event.buffer);
+      std::erase_if(followed, [&](const auto& each) { return !enumerated.contains(each.first); });
+      followed.insert(enumerated.begin(), enumerated.end());          // a program reads a new object once
+      return std::ranges::all_of(enumerated, [&](const auto& each) {  // events also have a key's other values
+        return std::ranges::includes(followed[each.first].properties, each.second.properties);
+      });
+    };
+    if (wait_until(agree)) continue;
+    for (const auto& [id, is] : enumerated)
+      for (const auto& [name, bytes] : is.properties)
+        ASSERT_EQ(followed[id].properties[name], bytes) << name << " of " << is.name;
+  }
+}
+INSTANTIATE_TEST_SUITE_P(seeds, RebuiltFromOneFlag,
+                         testing::Range(0u, lifecycle::variable_or("CLUS_SEEDS", on_site() ? 2 : 9)));
 
 }  // namespace
 }  // namespace clus::test

@@ -109,6 +109,7 @@ bool is_locked_by(const std::vector<faults::Fault>& all, const std::string& reso
 }
 
 bool has_faults(const Record& cluster) { return cluster.number(kFaultCount) != 0; }
+void assume_faults(Record& cluster) { cluster.set_number(kFaultCount, 1); }
 
 std::vector<std::string> faulty_functions(const Record& cluster) {
   std::vector<std::string> names;

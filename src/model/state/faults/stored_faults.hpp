@@ -22,6 +22,7 @@ std::vector<faults::Fault> faults_in(const Record& record);
 
 // Returns whether the cluster of this row in clusters/ has a fault.
 bool has_faults(const Record& cluster);
+void assume_faults(Record& cluster);  // for a copy of that row that is not kept up to date
 
 // Returns the exported functions that have a fault in it. Calls of all others need not read the faults.
 std::vector<std::string> faulty_functions(const Record& cluster);
