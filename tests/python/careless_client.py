@@ -56,6 +56,8 @@ def manage_roles(cluster):
         "resource create Name --group G --type 'Network Name'", "resource set Name --private ADAware=7",
         "group create Slow", "resource create Service --group Slow --type 'Generic Service'",
         "fault add --resource Service --delay 170s", "group online Slow")
+    api.AddClusterResourceDependency(api.OpenClusterResource(cluster, "Name"),
+                                     api.OpenClusterResourceEx(cluster, "IP", constants.GENERIC_READ, None))
     group = api.OpenClusterGroup(cluster, "Slow")
     api.MoveClusterGroupEx(group, None, constants.CLUSAPI_GROUP_MOVE_QUEUE_ENABLED, None, 0)
     api.MoveClusterGroup(group, None)

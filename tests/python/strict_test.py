@@ -22,6 +22,16 @@ def apply(lab, groups):
     lab.ctl("apply", str(lab.folder / "file.json"))
 
 
+class Handles(BothModes):
+    def test_a_dependency_needs_full_access_to_its_provider(self):
+        def act(lab):
+            lab.run(*(f"resource create {name} --group G --type 'Generic Service'" for name in "AB"))
+            provider = lab.api.OpenClusterResourceEx(lab.handle, "B", constants.GENERIC_READ, None)
+            return lab.api.AddClusterResourceDependency(lab.api.OpenClusterResource(lab.handle, "A"), provider)
+
+        self.check(act, errors.ERROR_ACCESS_DENIED)
+
+
 class Properties(BothModes):
     def test_a_resource_starts_only_with_its_required_properties(self):
         def act(lab):

@@ -5,6 +5,7 @@
 #include "model/names.hpp"
 #include "model/properties/property_list.hpp"
 #include "model/resources/leases.hpp"
+#include "model/state/computers/access_names.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/resources/standard_types.hpp"
 
@@ -63,7 +64,7 @@ Bytes network_name(const Request& request) {
   if (!key) return key.error();
   if (!same_name(key->text("Type"), "Network Name")) return Error::InvalidFunction;
   const auto parameters = request.parameters();
-  return parameters ? Bytes(model::text_bytes(parameters->text("Name"))) : parameters.error();
+  return parameters ? Bytes(model::text_bytes(model::names_in_parameters(*parameters).network)) : parameters.error();
 }
 
 Bytes dns_name(const Request& request) {
@@ -71,8 +72,8 @@ Bytes dns_name(const Request& request) {
   if (!name) return name.error();
   const auto view = request.target.cluster.look();
   if (!view) return view.error();
-  const std::string dns = name->text("DnsName"), suffix = name->text("DnsSuffix");
-  return model::text_bytes(model::qualified_name(dns.empty() ? name->text("Name") : dns, suffix.empty() ? (*view)->domain : suffix));
+  const std::string dns = model::names_in_parameters(*name).dns, suffix = name->text("DnsSuffix");
+  return model::text_bytes(model::qualified_name(dns, suffix.empty() ? (*view)->domain : suffix));
 }
 
 Bytes full_name(const Request& request) {

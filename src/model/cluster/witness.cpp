@@ -46,7 +46,7 @@ Status move_to_core_group(Transaction& tx, Hosting& hosting, const std::string& 
   const auto core = hosting.load(group_of_type(tx, cluster_id, kGroupTypeCore));
   if (!core || core->id == chosen.group.id) return {};
   if (core->place.owner() != chosen.group.place.owner()) {
-    if (const Status ended = hosting.withdraw(chosen); !ended) return ended;
+    if (const Status ended = hosting.withdraw(chosen, core->place.owner()); !ended) return ended;
   }
   move_to_group(tx, cluster_id, {chosen.resource().id}, chosen.group.id, core->id);
   hosting.put_on_agenda(chosen.group.id);

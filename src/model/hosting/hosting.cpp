@@ -5,6 +5,7 @@
 
 #include "base/cause.hpp"
 #include "base/contains.hpp"
+#include "failover/candidates.hpp"
 #include "failover/running.hpp"
 #include "model/hosting/group_history.hpp"
 #include "model/hosting/migration.hpp"
@@ -157,7 +158,12 @@ void Hosting::advance(Group& group) {
   react(before, group);
 }
 
-Status Hosting::withdraw(HostedResource hosted) {
+Status Hosting::withdraw(HostedResource hosted, failover::NodeNumber to) {
+  if (!failover::can_run_on(hosted.resource(), to))
+    return cause::keep(Error::HostNodeNotResourceOwner,
+                       "Resource \"" + hosted.resource().name +
+                           "\" must move to a group whose node is not one of its " +
+                           "possible owners. Add that node to them, or move that group first.");
   failover::Running(hosted.group, world_).terminate(hosted.at);
   if (failover::is_active(hosted.resource()))
     return cause::keep(Error::InvalidState,

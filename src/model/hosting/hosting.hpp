@@ -50,8 +50,8 @@ class Hosting {
   void advance(failover::Group& group);
 
   // Terminates a resource that is to go on in a group on another node, and writes that. InvalidState, with its cause: its
-  // end is not confirmed at once, so the transaction has to fail.
-  Status withdraw(HostedResource hosted);
+  // end is not confirmed at once, so the transaction has to fail. HostNodeNotResourceOwner: that node may not own it.
+  Status withdraw(HostedResource hosted, failover::NodeNumber to);
 
   // The next three take up to `limit` groups, and fewer if the transaction is full.
 

@@ -11,6 +11,7 @@
 #include "model/hosting/settle.hpp"
 #include "base/limit.hpp"
 #include "model/keys.hpp"
+#include "model/state/computers/access_names.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/objects/object_names.hpp"
@@ -267,7 +268,7 @@ Result<std::string> network_name(Context context, const std::string& cluster_id,
     });
     if (!provider) return Error::DependencyNotFound;
     const auto parameters = tx.read(keys::reg_parameters(cluster_id, *provider));
-    name = parameters ? parameters->text("Name") : std::string();
+    name = parameters ? names_in_parameters(*parameters).network : std::string();
     return {};
   });
   if (!found) return found.error();

@@ -157,7 +157,7 @@ Status remove_shared_volume(Context context, const std::string& cluster_id, cons
     clear_modes(row);
     tx.write(keys::run_resource(cluster_id, resource_id), row);
     if (source->place.owner() != target->place.owner()) {
-      if (const Status ended = hosting.withdraw({*source, 0}); !ended) return ended;
+      if (const Status ended = hosting.withdraw({*source, 0}, target->place.owner()); !ended) return ended;
     }
     move_to_group(tx, cluster_id, {resource_id}, from, storage);
     erase_group(tx, hosting, cluster_id, from);

@@ -177,6 +177,25 @@ constexpr Statement kDisks[] = {
        ASSERT_EQ(MoveClusterGroup(w.open_group("Available Storage"), nullptr), kSuccess);
        EXPECT_EQ(maintenance(w), dword(FALSE));
      }},
+    {"page Maintaining Physical Disk Resources", "maintenance does not begin again when the disk returns to its group",
+     [](World& w) {
+       const HGROUP storage = w.open_group("Available Storage"), web = w.group();
+       for (const HGROUP each : {storage, web}) ASSERT_EQ(OnlineClusterGroup(each, w.node("N1")), kSuccess);
+       maintain(w, TRUE);
+       for (const HGROUP each : {web, storage}) {
+         ASSERT_EQ(ChangeClusterResourceGroup(w.disk(), each), kSuccess);
+         EXPECT_EQ(maintenance(w), dword(FALSE));
+       }
+     }},
+    {"page SetClusterQuorumResource", "a disk that may not run on the node of the core group is no witness",
+     [](World& w) {
+       ASSERT_EQ(OnlineClusterGroup(w.open_group("Available Storage"), w.node("N2")), kSuccess);
+       ASSERT_EQ(OnlineClusterGroup(w.open_group("Cluster Group"), w.node("N1")), kSuccess);
+       ASSERT_EQ(RemoveClusterResourceNode(w.disk(), w.node("N1")), kSuccess);
+       EXPECT_EQ(SetClusterQuorumResource(w.disk(), nullptr, CLUS_HYBRID_QUORUM),
+                 DWORD{ERROR_HOST_NODE_NOT_RESOURCE_OWNER});
+       EXPECT_EQ(GetClusterResourceState(w.disk(), nullptr, nullptr, nullptr, nullptr), ClusterResourceOnline);
+     }},
 };
 INSTANTIATE_TEST_SUITE_P(disks, Statements, testing::ValuesIn(kDisks));
 

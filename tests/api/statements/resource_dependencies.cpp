@@ -269,6 +269,15 @@ constexpr Statement kResourceDependencies[] = {
        EXPECT_EQ(narrow(name), "SHOP");
        EXPECT_EQ(cch, 4U);
      }},
+    {"page GetClusterResourceNetworkName", "a provider that has only a DNS name has a network name, too",
+     [](World& world) {
+       const Trio trio(world);
+       ASSERT_EQ(World::control(world.resource(trio.group, "Net", "Network Name"),
+                                CLUSCTL_RESOURCE_SET_PRIVATE_PROPERTIES, World::list({World::text("DnsName", "SHOP")})),
+                 kSuccess);
+       ASSERT_EQ(need(trio.app, "[Net]"), kSuccess);
+       EXPECT_EQ(network_name_of(trio.app), "SHOP");
+     }},
     {"3.1.4.2.111", "the network name is found through other resources and through alternatives",
      [](World& world) {
        const Trio trio = with_network_name(world);

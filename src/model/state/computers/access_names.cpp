@@ -48,16 +48,19 @@ AccessPointState read_access_point(Transaction& tx, const std::string& cluster_i
 
 }  // namespace
 
+NamesOfResource names_in_parameters(const Record& parameters) {
+  const std::string network = parameters.text("Name"), dns = parameters.text("DnsName");
+  return {network.empty() ? netbios_name(dns) : network, dns.empty() ? network : dns};
+}
+
 std::vector<AccessName> access_names(Transaction& tx, const std::string& cluster_id) {
   const Record root = row_or_empty(tx, keys::reg(cluster_id, ""));
   const std::string own = root.text("ClusterName"), core = root.text("ClusterNameResource");
   std::vector<AccessName> all{{own, netbios_name(own), core, true}};
   for (const auto& [key, each] : resources_of_types(tx, cluster_id, {"Network Name", "Distributed Network Name"})) {
-    const Record values = row_or_empty(tx, keys::reg_parameters(cluster_id, each.name));
-    const std::string name = values.text(values.text("DnsName").empty() ? "Name" : "DnsName");
-    if (!name.empty())
-      all.push_back(
-          {std::string(first_label(name)), values.text("Name"), each.name, each.name == core, each.text("Name")});
+    const auto [network, dns] = names_in_parameters(row_or_empty(tx, keys::reg_parameters(cluster_id, each.name)));
+    if (!dns.empty())
+      all.push_back({std::string(first_label(dns)), network, each.name, each.name == core, each.text("Name")});
   }
   return all;
 }

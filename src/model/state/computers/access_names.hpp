@@ -9,6 +9,12 @@
 
 namespace clus::model {
 
+// The two names of a Network Name or Distributed Network Name. Either property serves for both if the other is empty.
+struct NamesOfResource {
+  std::string network{}, dns{};
+};
+NamesOfResource names_in_parameters(const Record& parameters);
+
 struct AccessName {
   std::string name{}, netbios_name{};  // of an address: the address, and nothing
   std::string resource_id{};           // empty: the cluster's own name, with its resource if it has one

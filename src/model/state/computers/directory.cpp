@@ -7,6 +7,7 @@
 #include "base/cause.hpp"
 #include "model/keys.hpp"
 #include "model/names.hpp"
+#include "model/state/computers/access_names.hpp"
 #include "model/state/computers/computer.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
@@ -239,7 +240,8 @@ void replace_account(Transaction& tx, const std::string& cluster_id, const std::
 // Source: Microsoft, "Prestage cluster computer objects in Active Directory Domain Services", step 3.
 void advise_of_role_account(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
   if (may_create_accounts(tx) || account_guid(tx, cluster_id).empty()) return;
-  const std::string name = tx.read(keys::reg_parameters(cluster_id, resource_id)).value_or(Record{}).text("Name");
+  const std::string name =
+      names_in_parameters(tx.read(keys::reg_parameters(cluster_id, resource_id)).value_or(Record{})).network;
   if (name.empty() || holders_of_name(tx, name).account != AccountState::Missing) return;
   tx.context().strict.advise("to bring the name of a role online",
                              "The right to create the computer account " + netbios_name(name) + " is denied.",

@@ -11,6 +11,7 @@
 #include "model/state/resources/group_members.hpp"
 #include "model/state/resources/order_rows.hpp"
 #include "model/state/resources/real_rows.hpp"
+#include "model/state/resources/virtual_disks.hpp"
 
 namespace clus::model {
 namespace {
@@ -88,6 +89,7 @@ void move_to_group(Transaction& tx, const std::string& cluster_id, const std::ve
     if (!row) continue;
     row->set_text(value::kGroup, to);
     tx.write(key, *row);
+    end_maintenance(tx, cluster_id, id);
   }
   take_out_of_group(tx, cluster_id, ids, from);
   put_into_group(tx, cluster_id, ids, to);

@@ -175,6 +175,16 @@ void begin_maintenance(Transaction& tx, const std::string& cluster_id, const std
   tx.write(key, *row);
 }
 
+void end_maintenance(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
+  const std::string key = keys::reg_parameters(cluster_id, resource_id);
+  auto parameters = tx.read(key);
+  if (!parameters || parameters->number(kMaintenanceMode) == 0) return;
+  if (!same_name(tx.read(keys::reg_resource(cluster_id, resource_id)).value_or(Record{}).text("Type"), kDiskType))
+    return;
+  parameters->set_number(kMaintenanceMode, 0);
+  tx.write(key, *parameters);
+}
+
 // ---- shared volumes -------------------------------------------------------------------------------------------------
 
 bool is_shared_volume(const Record& resource) { return !resource.text(kSharedVolume).empty(); }

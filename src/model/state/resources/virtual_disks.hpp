@@ -80,6 +80,9 @@ std::string volume_path(const DiskId& id);  // \\?\Volume{...}\ .
 std::uint32_t maintenance_mode(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
 void begin_maintenance(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
 
+// Clears the mode of a disk that leaves its group, to which the disk may return. Other resources stay as they are.
+void end_maintenance(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
+
 // ---- shared volumes -------------------------------------------------------------------------------------------------
 
 // Cluster shared volumes are disks whose volume is on every node at once, as a folder below C:\ClusterStorage. The name of
