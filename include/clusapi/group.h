@@ -248,7 +248,7 @@ typedef CLUSTER_GROUP_STATE(WINAPI *PCLUSAPI_GET_CLUSTER_GROUP_STATE)(HGROUP hGr
 /* Gives a group another name.
  *   lpszGroupName  UTF-16, 1 to 260 characters that can be seen: no control, format or zero-width one; unique among
  *                  groups in any case.
- * Returns ERROR_SUCCESS, ERROR_OBJECT_ALREADY_EXISTS (5010: another group is called so, or has this id), ERROR_INVALID_NAME,
+ * Returns ERROR_SUCCESS, ERROR_ALREADY_EXISTS (183: another group is called so, or has this id), ERROR_INVALID_NAME,
  * ERROR_INVALID_PARAMETER (null), ERROR_GROUP_NOT_AVAILABLE, ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED (a handle for
  * reading), RPC_S_SERVER_UNAVAILABLE, ERROR_INVALID_STATE (5023: the cluster is still being created). Ex: the reason
  * goes to the log.

@@ -116,7 +116,7 @@ typedef HNODE(WINAPI *PCLUSAPI_ADD_CLUSTER_NODE_EX)(HCLUSTER hCluster, PCWSTR lp
                                                     PCLUSTER_SETUP_PROGRESS_CALLBACK pfnProgressCallback,
                                                     PVOID pvCallbackArg);
 
-/* Removes a node from its cluster and cleans it up, so that it can join again. Its groups move away first.
+/* Removes a node from its cluster and cleans it up, so that it can join again. Its groups fail over.
  *   hNode  stays to be closed with CloseClusterNode; its other uses then fail with ERROR_CLUSTER_NODE_NOT_FOUND.
  * Returns ERROR_SUCCESS; ERROR_CLUSTER_EVICT_WITHOUT_CLEANUP (5896): out of the cluster, but not cleaned up;
  * ERROR_CANT_EVICT_ACTIVE_NODE (5009): the last node, or one without which the votes of the rest make no majority;
@@ -201,7 +201,7 @@ typedef DWORD(WINAPI *PCLUSAPI_GET_CLUSTER_NODE_ID)(HNODE hNode, LPWSTR lpszNode
 DWORD WINAPI PauseClusterNode(HNODE hNode);
 typedef DWORD(WINAPI *PCLUSAPI_PAUSE_CLUSTER_NODE)(HNODE hNode);
 
-/* Ends the pause of a node. Groups do not come back by themselves.
+/* Ends the pause of a node. That brings no group back, but one with AutoFailbackType 1 may still fail back.
  * Returns ERROR_SUCCESS; ERROR_CLUSTER_NODE_NOT_PAUSED (5058); ERROR_INVALID_HANDLE, ERROR_CLUSTER_NODE_NOT_FOUND,
  * RPC_S_SERVER_UNAVAILABLE.
  * Source: Microsoft Learn, "ResumeClusterNode function". */

@@ -97,7 +97,10 @@ Error start(Group& group, const World& world, const Destination& to) {
     if (!node) return node.error();
     if (*node != place.owner()) {
       if (group.locked && !to.ignores_locks && world.is_up(place.owner())) return Error::ResourceLocked;
-      place.move(*node, MoveReason::Command);
+      if (to.node != 0)
+        place.send(*node, false);
+      else
+        place.move(*node, MoveReason::Command);
     }
   } else if (!world.takes_groups(place.owner())) {
     return Error::SharingPaused;

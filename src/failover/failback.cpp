@@ -33,12 +33,9 @@ std::int64_t failback_time(const Group& group, std::int64_t now_ms, std::int64_t
 }
 
 std::int64_t go_home(Group& group, const World& world) {
-  if (!group.place.memory().away || !group.goes_back) return 0;
-  const NodeNumber home = way_back(group, world);
-  if (home == 0) {
-    if (!group.preferred.empty() && group.place.owner() == group.preferred.front()) group.place.came_home();
-    return 0;
-  }
+  if (!group.preferred.empty() && group.place.owner() == group.preferred.front()) group.place.came_home();
+  const NodeNumber home = group.place.memory().away && group.goes_back ? way_back(group, world) : 0;
+  if (home == 0) return 0;
   const std::int64_t offset_ms = has_window(group) && world.utc_offset_ms ? world.utc_offset_ms() : 0;
   const std::int64_t when = failback_time(group, world.now_ms, offset_ms);
   if (when > world.now_ms) return when;
@@ -48,11 +45,14 @@ std::int64_t go_home(Group& group, const World& world) {
 
 void follow_recall(Group& group, const World& world) {
   Place& place = group.place;
-  const NodeNumber node = place.take_recall();
-  if (node == 0 || node == place.owner() || place.is_moving()) return;
+  const NodeNumber node = place.memory().recalled_to;
+  if (node == 0 || has_lock(group)) return;
+  const bool is_due_back = place.due_back_on() != 0;
+  place.end_recall();
+  if (node == place.owner() || group.locked || !suits(group, world, node)) return;
   const bool fails_back = place.memory().away && group.goes_back && way_back(group, world) == node;
-  const bool leaves_paused = !world.takes_groups(place.owner()) && !group.locked && suits(group, world, node);
-  if (fails_back || leaves_paused) place.move(node, MoveReason::Resume);
+  const bool leaves_paused = !world.takes_groups(place.owner());
+  if (is_due_back || (!place.is_moving() && (fails_back || leaves_paused))) place.move(node, MoveReason::Resume);
 }
 
 }  // namespace clus::failover

@@ -76,11 +76,12 @@ NodeNumber target_of_drain(const Group& group, const World& world) {
   return other == world.nodes.end() ? 0 : other->number;
 }
 
-// The same for every other move. A group that is to return if its move fails goes to no other node.
+// The same for every other move. A group that is to return if its move fails, or that a resume recalls, goes
+// to no other node.
 NodeNumber target_of_move(const Group& group, const World& world) {
   const NodeNumber target = group.place.target();
   if (world.takes_groups(target) && can_host(group, target)) return target;
-  if (group.place.source() != 0) return 0;
+  if (group.place.source() != 0 || group.place.memory().reason == MoveReason::Resume) return 0;
   const auto others = candidates(group, world, group.place.owner());
   return others.empty() ? 0 : others.front();
 }

@@ -42,7 +42,9 @@ void forget_node(Place& place, NodeNumber node) {
   if (place.owner() == node) place.wait_on(0);
   if (place.source() == node) (void)place.turn_back(false);
   if (place.target() == node) place.redirect(kAnyNode);
+  if (place.memory().recalled_to == node) place.end_recall();
   Place::Memory memory = place.memory();
+  if (memory.drained_from == node) memory.has_survived_drain = false;
   std::erase(memory.failed_on, node);
   for (NodeNumber* const remembered : {&memory.drained_from, &memory.exempt_on, &memory.activated_on})
     if (*remembered == node) *remembered = 0;

@@ -17,12 +17,24 @@ bool Place::has_failed_on(NodeNumber node) const { return contains(memory_.faile
 void Place::head_for(NodeNumber to) {
   target_ = to;
   if (state_ != State::Lost) state_ = State::Moving;
+  end_exemption_elsewhere();
+}
+
+void Place::end_exemption_elsewhere() {
+  if (memory_.exempt_on != owner_ && memory_.exempt_on != target_) memory_.exempt_on = 0;
+}
+
+void Place::set_drained_from(NodeNumber node) {
+  memory_.drained_from = node;
+  memory_.has_survived_drain = false;
+  memory_.recalled_to = 0;
 }
 
 void Place::end_move() {
   target_ = source_ = 0;
   memory_.move = MoveKind::Plain;
   memory_.reason = MoveReason::Unknown;
+  end_exemption_elsewhere();
 }
 
 void Place::move(NodeNumber to, MoveReason reason) {
@@ -36,7 +48,7 @@ void Place::send(NodeNumber to, bool may_return, MoveReason reason) {
   source_ = may_return ? owner_ : 0;
   memory_.away = false;
   memory_.failed_on.clear();
-  memory_.drained_from = 0;
+  set_drained_from(0);
   memory_.activated_on = to;
 }
 
@@ -52,7 +64,7 @@ void Place::arrive() {
   const NodeNumber left = std::exchange(owner_, std::exchange(target_, 0));
   memory_.move = MoveKind::Plain;
   memory_.reason = MoveReason::Unknown;
-  if (memory_.exempt_on != owner_) memory_.exempt_on = 0;
+  end_exemption_elsewhere();
   if (memory_.activated_on == 0) memory_.activated_on = left;
   if (memory_.activated_on == owner_) memory_.activated_on = 0;
   state_ = source_ != 0 ? State::Arriving : State::Settled;
@@ -100,30 +112,42 @@ void Place::wake_on(NodeNumber node) {
   state_ = State::Settled;
 }
 
-void Place::wait_on(NodeNumber node) { owner_ = node; }
+void Place::wait_on(NodeNumber node) {
+  owner_ = node;
+  end_exemption_elsewhere();
+}
 
 // ---- nodes ----------------------------------------------------------------------------------------------------------
 
 void Place::drain(NodeNumber target, bool forced) {
   move(target, MoveReason::Drain);
   memory_.move = forced ? MoveKind::ForcedDrain : MoveKind::Drain;
-  memory_.drained_from = owner_;
+  set_drained_from(owner_);
 }
 
+void Place::survive_drain() { memory_.has_survived_drain = true; }
+
+// A group that is to come back remembers the drain until its recall ends.
 void Place::end_drain(DrainedGroups then) {
-  const NodeNumber node = std::exchange(memory_.drained_from, 0);
+  const NodeNumber node = memory_.drained_from;
+  if (owner_ != node && then == DrainedGroups::ComeBack) return recall(node);
+  set_drained_from(0);
   if (owner_ == node) {  // it has not left yet
     end_move();
     if (state_ == State::Moving) state_ = State::Settled;
-  } else if (then == DrainedGroups::ComeBack) {
-    move(node, MoveReason::Resume);
   } else if (then == DrainedGroups::AsTheyMay) {
     memory_.away = true;
   }
 }
 
-void Place::recall(NodeNumber node) { memory_.recalled_to = node; }
-NodeNumber Place::take_recall() { return std::exchange(memory_.recalled_to, 0); }
+void Place::recall(NodeNumber node) {
+  if (due_back_on() == 0) memory_.recalled_to = node;
+}
+
+void Place::end_recall() {
+  if (due_back_on() != 0) set_drained_from(0);
+  memory_.recalled_to = 0;
+}
 
 void Place::nodes_came(const std::set<NodeNumber>& nodes) {
   std::erase_if(memory_.failed_on, [&](NodeNumber node) { return nodes.contains(node); });

@@ -57,10 +57,11 @@ class Place {
     bool away = false;                  // it left its node for a failure: failback may bring it home
     std::vector<NodeNumber> failed_on;  // nodes it left for a failure and that have not come anew since
     NodeNumber drained_from = 0;        // the paused node that a drain is to empty, or has emptied, of it
+    bool has_survived_drain = false;    // it has been in its wanted state on another node since that drain
     NodeNumber exempt_on = 0;           // it was sent to this node against the rules about other groups
     NodeNumber activated_on = 0;        // where it was last started or sent, if a loss has taken it elsewhere since
     bool held = false;                  // it lost its node and does not start by itself: it waits to be told
-    NodeNumber recalled_to = 0;         // the node has just been resumed, and asks for groups by their policy
+    NodeNumber recalled_to = 0;         // the node has been resumed, and asks for the group; a lock delays that
     MoveKind move = MoveKind::Plain;    // while it is moving
     MoveReason reason = MoveReason::Unknown;  // the same
     bool operator==(const Memory&) const = default;
@@ -78,6 +79,8 @@ class Place {
   bool is_moving() const { return target_ != 0; }
   bool is_queued() const { return state_ == State::Moving && memory_.move == MoveKind::Queued; }
   bool is_drained() const { return memory_.move == MoveKind::Drain || memory_.move == MoveKind::ForcedDrain; }
+  // Returns the resumed node that has asked for its drained groups, whatever their policy; 0: none has.
+  NodeNumber due_back_on() const { return memory_.recalled_to == memory_.drained_from ? memory_.recalled_to : 0; }
   const Memory& memory() const { return memory_; }
   bool has_failed_on(NodeNumber node) const;
   // The last node on which it was started, or to which it was sent: the property DefaultOwner.
@@ -103,9 +106,10 @@ class Place {
 
   // ---- nodes ----
   void drain(NodeNumber target, bool forced = false);  // its node is paused and to be emptied
+  void survive_drain();
   void end_drain(DrainedGroups then);
   void recall(NodeNumber node);
-  NodeNumber take_recall();                            // returns the node that has asked for it, once; 0: none has
+  void end_recall();
   void nodes_came(const std::set<NodeNumber>& nodes);  // it may go there again
   void came_home();                                    // it is on the best node there can be for it
 
@@ -120,6 +124,8 @@ class Place {
  private:
   void head_for(NodeNumber to);
   void end_move();
+  void set_drained_from(NodeNumber node);
+  void end_exemption_elsewhere();
 
   State state_ = State::Settled;
   NodeNumber owner_ = 0, target_ = 0, source_ = 0;

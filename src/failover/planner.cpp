@@ -26,6 +26,7 @@ class Planner {
     while (step()) {
     }
     note_online();
+    if (has_survived_drain()) group_.place.survive_drain();
     group_.due_ms = running_.next_due();
   }
 
@@ -77,6 +78,16 @@ class Planner {
     for (Resource& resource : group_.resources) rest(resource);
     want_substitutes(group_);
     ++moves_;
+  }
+
+  // A drain is over for a group once the group is in its wanted state on another node. Later failures do not count.
+  bool has_survived_drain() const {
+    const Place& place = group_.place;
+    const NodeNumber drained = place.memory().drained_from;
+    if (drained == 0 || drained == place.owner() || place.is_moving()) return false;
+    return group_state(group_) == GroupState::Online || std::ranges::all_of(group_.resources, [](const Resource& each) {
+             return each.state == (each.wanted ? ResourceState::Online : ResourceState::Offline);
+           });
   }
 
   void note_online() {

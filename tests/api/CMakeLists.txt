@@ -116,6 +116,7 @@ clus_test(real_cluster_tests
     statements/control_volumes.cpp
     statements/enumerations.cpp
     statements/group_lives.cpp
+    statements/group_memory.cpp
     statements/group_moves.cpp
     statements/group_sets.cpp
     statements/group_states.cpp

@@ -36,7 +36,7 @@ TEST(AResumedNode, gets_back_what_was_drained_from_it) {
   drained.drain(2);
   drained.arrive();
   EXPECT_TRUE(node_resumed(drained, 1, DrainedGroups::ComeBack, false));
-  EXPECT_EQ(drained.target(), 1u);
+  EXPECT_EQ(drained.due_back_on(), 1u);
   EXPECT_FALSE(node_resumed(other, 1, DrainedGroups::ComeBack, true));
 }
 

@@ -18,7 +18,8 @@ std::string text(const Place& place) {
   };
   const Place::Memory& memory = place.memory();
   std::string told = std::string(kStates[static_cast<int>(place.state())]) + ' ' + std::to_string(place.owner());
-  told += node("to", place.target()) + node("back", place.source()) + (memory.away ? " away" : "");
+  told += node("to", place.target()) + node("back", place.source()) + node("due", place.due_back_on()) +
+          (memory.away ? " away" : "");
   for (const NodeNumber each : memory.failed_on) told += node("failed", each);
   told += node("drained", memory.drained_from) + node("exempt", memory.exempt_on);
   return told + node("activated", memory.activated_on) + (memory.held ? " held" : "");
@@ -79,7 +80,8 @@ const Row kRows[] = {
     {"it_stays_when_its_node_is_resumed_before_it_has_left",
      [](Place& p) { p.drain(2), p.end_drain(DrainedGroups::ComeBack); }, "Settled 1"},
     {"it_comes_back_at_once",
-     [](Place& p) { p.drain(2), p.arrive(), p.activate(), p.end_drain(DrainedGroups::ComeBack); }, "Moving 2 to:1"},
+     [](Place& p) { p.drain(2), p.arrive(), p.activate(), p.end_drain(DrainedGroups::ComeBack); },
+     "Settled 2 due:1 drained:1"},
     {"it_comes_back_as_failback_lets_it",
      [](Place& p) { p.drain(2), p.arrive(), p.activate(), p.end_drain(DrainedGroups::AsTheyMay); }, "Settled 2 away"},
     {"it_forgets_the_node_that_was_drained",

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/contains.hpp"
 #include "model/groups/wake.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/settle.hpp"
@@ -115,7 +116,12 @@ Status set_group_dependency_expression(Context context, const std::string& clust
         over_ids(*parsed, [&](const std::string& name) { return id_of(tx, cluster_id, dependent, name); });
     if (!dependency) return dependent.is_set ? Error::GroupSetNotFound : Error::GroupNotFound;
     Dependency each_once;
-    for (const std::string& id : names_in(*dependency)) each_once.push_back({id});
+    const auto before = graph.dependencies().providers(dependent.id);
+    for (const std::string& id : names_in(*dependency)) {
+      const bool is_new_set = graph.set(id) != nullptr && !contains(before, id);
+      if (is_new_set && is_moving(tx, cluster_id, dependent)) return Error::GroupMoving;
+      each_once.push_back({id});
+    }
     graph.dependencies().set(dependent.id, each_once);
     return objection(graph, dependent);
   });

@@ -156,6 +156,7 @@ Status remove_group_from_set(Context context, const std::string& cluster_id, con
     if (!set) return {};
     wake_for_member(tx, hosting, cluster_id, graph, group_id);
     take_out(tx, cluster_id, *set, group_id);
+    if (set->is_global && GroupGraph(tx, cluster_id).is_in_circle(group_id)) return Error::CircularDependency;
     if (!set->availability) return {};
     group->remove("FaultDomain");
     group->remove("UpdateDomain");

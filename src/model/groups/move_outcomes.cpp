@@ -5,7 +5,7 @@
 #include "model/hosting/journal.hpp"
 #include "model/keys.hpp"
 #include "model/look.hpp"
-#include "model/state/groups/drain_arrival.hpp"
+#include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/running_groups.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
@@ -46,7 +46,6 @@ Prospect verdict_on_groups(Transaction& tx, Context context, const std::string& 
   Prospects prospects(tx, cluster_id, hosting);
   Prospect of_stay, of_arrival;
   for (const auto& [key, row] : rows) {
-    if (row.number(value::kArrivedFrom) == node && row.number(value::kOwner) != node) continue;
     const auto group = hosting.load(key.substr(key.rfind('/') + 1));
     if (!group) continue;
     Prospect settling = prospects.of(*group, std::nullopt, Goal::Settled);
@@ -83,7 +82,9 @@ Prospect verdict_on_drain(Transaction& tx, Context context, const std::string& c
   if (tx.read(keys::run_node(cluster_id, node)).value_or(Record{}).number(value::kDrained) == 0)
     return Prospect{Error::NodeNotPaused, "The node has not been drained, or it has been resumed since."};
   if (is_draining(tx, cluster_id, node)) return Prospect{Error::IoPending};
-  return verdict_on_groups(tx, context, cluster_id, node, groups_drained_from(tx, cluster_id, node));
+  Rows drained = groups_drained_from(tx, cluster_id, node);
+  std::erase_if(drained, [](const auto& group) { return read_place(group.second).memory().has_survived_drain; });
+  return verdict_on_groups(tx, context, cluster_id, node, drained);
 }
 
 Result<Prospect> outcome_of_drain(Context context, const std::string& cluster_id, failover::NodeNumber node) {

@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <iterator>
 
+#include "base/cause.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/network_changes.hpp"
 #include "model/hosting/reconcile.hpp"
@@ -11,6 +12,7 @@
 #include "model/keys.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/groups/group_graph.hpp"
 #include "model/state/groups/group_set.hpp"
 #include "model/state/nodes/quorum.hpp"
 #include "model/state/nodes/site_voters.hpp"
@@ -78,6 +80,7 @@ void Effects::note(std::string_view path, std::string_view value) {
   if (same_name(holder, kResourceDependencies)) weighty_.insert(*resources_.emplace(value).first);
   const bool is_of_set = same_name(holder, holder_name(ObjectKind::GroupSet));
   const bool is_of_rule = same_name(holder, holder_name(ObjectKind::AffinityRule));
+  if (is_of_set && !id.empty() && same_name(value, "IsGlobal")) globals_.emplace(id);
   if (is_of_set && !id.empty() && is_one_of(kReadiness, value))
     sets_.emplace(id);
   else if (is_of_rule && !id.empty() && is_one_of(kDemands, value))
@@ -100,6 +103,11 @@ Status Effects::check(Transaction& tx, const std::string& cluster_id) const {
     const auto number = static_cast<std::uint32_t>(std::strtoul(node.c_str(), nullptr, 10));
     if (const Status is_true = check_weight(tx, cluster_id, number); !is_true) return is_true;
   }
+  for (const std::string& id : globals_)
+    if (const auto set = read_set(tx, cluster_id, id); set && GroupGraph(tx, cluster_id).has_circle_through(set->id))
+      return cause::keep(Error::InvalidParameter,
+                         "With this IsGlobal, a global set would depend on a group or set that is not global, which "
+                         "waits for all global sets. Make the providers global first, or remove the dependency.");
   return quorum_choice_ ? check_quorum_choice(tx, cluster_id) : Status();
 }
 

@@ -15,7 +15,7 @@ class Effects {
   void note(std::string_view path, std::string_view value);
   bool any() const { return votes_ || roles_ || concerns_groups(); }
 
-  // Refuses what would be untrue of the votes of a real cluster. The transaction has to fail then.
+  // Refuses a circle through a global set, and what would be untrue of the votes of a real cluster. The transaction has to fail then.
   Status check(Transaction& tx, const std::string& cluster_id) const;
 
   // To be called after the last change of the transaction. What becomes due by it is for settle_groups().
@@ -32,6 +32,7 @@ class Effects {
   std::set<std::string, std::less<>> groups_;      // ids, here and below
   std::set<std::string, std::less<>> weights_;     // nodes whose NodeWeight it is
   std::set<std::string, std::less<>> sets_;        // that are ready at another time
+  std::set<std::string, std::less<>> globals_;     // sets whose IsGlobal was written
   std::set<std::string, std::less<>> rules_;       // that ask something else of the same groups
   std::set<std::string, std::less<>> resources_;   // of which the groups are looked at
   std::set<std::string, std::less<>> weighty_;     // those of them that matter to their groups even while they rest

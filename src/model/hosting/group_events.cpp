@@ -43,6 +43,27 @@ bool forget_owner(Transaction& tx, const std::string& cluster_id, failover::Node
          remove(ObjectKind::Resource, "PossibleOwners", on_freed) && remove(ObjectKind::Group, "PreferredOwners");
 }
 
+// Keeps a new node from inheriting the past of an evicted one with its number. Returns whether it has come to the end.
+bool forget_past_of(Transaction& tx, const std::string& cluster_id, failover::NodeNumber node) {
+  bool has_begun = false;
+  const auto forget_in = [&](const std::string& prefix, const auto& forget) {
+    for (auto& [key, record] : tx.list(prefix)) {
+      if (!forget(record, node)) continue;
+      if (std::exchange(has_begun, true) && is_full(tx)) return false;
+      tx.write(key, record);
+    }
+    return true;
+  };
+  const auto forget_default_owner = [](Record& group, failover::NodeNumber former) {
+    const bool is_former = group.number("DefaultOwner") == former;
+    if (is_former) group.remove("DefaultOwner");
+    return is_former;
+  };
+  return forget_in(keys::run_groups(cluster_id), forget_history_on) &&
+         forget_in(keys::run_resources(cluster_id), forget_history_on) &&
+         forget_in(keys::reg_objects(cluster_id, ObjectKind::Group), forget_default_owner);
+}
+
 }  // namespace
 
 // ---- applying -------------------------------------------------------------------------------------------------------
@@ -74,6 +95,8 @@ bool Hosting::apply(GroupEvent& event) {
         if (auto row = tx_.read(keys::run_group(cluster_id_, id)); row && row->big(value::kOnlineSince) != 0)
           look_soon(id, *row, event.simulation ? &*event.simulation : nullptr);
       });
+    case EventKind::NumberReused:
+      return forget_past_of(tx_, cluster_id_, event.node()) && for_each_place(event);
     case EventKind::RunnerLeft:
       return apply_loss_of_runner(tx_, *this, cluster_id_, event);
     case EventKind::SupervisorLeft:

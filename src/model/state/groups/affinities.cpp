@@ -42,7 +42,9 @@ std::optional<NodeNumber> Affinities::host_of(const std::string& group_id) {
   const auto row = tx_.read(keys::run_group(cluster_id_, group_id));
   if (!key || !row || has_only_offline(tx_, cluster_id_, *key)) return std::nullopt;
   const failover::Place place = read_place(*row);
-  const NodeNumber host = place.is_moving() ? place.target() : place.owner();
+  const NodeNumber resting =
+      place.due_back_on() != 0 ? place.due_back_on() : place.owner();  // partners return together
+  const NodeNumber host = place.is_moving() ? place.target() : resting;
   const auto node = tx_.read(keys::run_node(cluster_id_, host));
   const bool up = node && node->number(value::kState) == static_cast<std::uint32_t>(NodeState::Up);
   return up ? std::optional(host) : std::nullopt;

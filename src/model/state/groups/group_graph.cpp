@@ -170,6 +170,16 @@ bool GroupGraph::is_in_circle(const std::string& id) {
   return find_nearest("", next, [&](const std::string& at) { return waiting.contains(at); }).has_value();
 }
 
+bool GroupGraph::has_circle_through(const std::string& set_id) {
+  const GroupSet* const own = set(set_id);
+  if (!own || global_sets_.empty()) return false;
+  const auto is_group_in_circle = [&](const std::string& id) {
+    const bool has_own_edges = !dependencies().providers(id).empty() || !dependencies().dependents(id).empty();
+    return has_own_edges && is_in_circle(id);
+  };
+  return is_in_circle(set_id) || std::ranges::any_of(own->groups, is_group_in_circle);
+}
+
 std::optional<FoundElsewhere> find_elsewhere(Transaction& tx, const SetElsewhere& wanted) {
   const auto row = tx.read(keys::name(wanted.cluster));
   if (!row || row->number(value::kPending) != 0) return std::nullopt;

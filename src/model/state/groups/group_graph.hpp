@@ -39,6 +39,9 @@ class GroupGraph {
   // Whether a group would wait for itself, or a set for itself or one of its groups: through sets of other clusters, too.
   bool is_in_circle(const std::string& id);
 
+  // Returns whether the set or one of its groups is in a circle, as can happen when IsGlobal changes.
+  bool has_circle_through(const std::string& set_id);
+
  private:
   bool has_sets();
   const GroupSet* set_at(const std::string& key);

@@ -56,15 +56,6 @@ State state_in(const Record& row) {
   return row.number(value::kReturnTo) != 0 ? State::Arriving : State::Settled;
 }
 
-bool has_arrived_from_drain(const failover::Group& group) {
-  const NodeNumber drained = group.place.memory().drained_from;
-  if (drained == 0 || drained == group.place.owner() || group.place.is_moving()) return false;
-  return failover::group_state(group) == GroupState::Online ||
-         std::ranges::all_of(group.resources, [](const failover::Resource& each) {
-           return each.state == (each.wanted ? ResourceState::Online : ResourceState::Offline);
-         });
-}
-
 }  // namespace
 
 std::int64_t time_in(const Record& row, const char* value) { return static_cast<std::int64_t>(row.big(value)); }
@@ -130,6 +121,7 @@ Place read_place(const Record& row) {
   memory.away = row.number(value::kAway) != 0;
   memory.failed_on = numbers(row.list(value::kFailedOn));
   memory.drained_from = row.number(value::kDrainedFrom);
+  memory.has_survived_drain = memory.drained_from != 0 && row.number(value::kArrivedFrom) == memory.drained_from;
   memory.exempt_on = row.number(value::kExempt);
   memory.activated_on = row.number(value::kActivatedOn);
   memory.held = row.number(value::kHeld) != 0;
@@ -155,7 +147,7 @@ void write_place(Record& row, const Place& place) {
   put_number(row, value::kAway, memory.away ? 1 : 0);
   put_nodes(row, value::kFailedOn, memory.failed_on);
   put_number(row, value::kDrainedFrom, memory.drained_from);
-  if (memory.drained_from == 0 || memory.drained_from == place.owner()) put_number(row, value::kArrivedFrom, 0);
+  put_number(row, value::kArrivedFrom, memory.has_survived_drain ? memory.drained_from : 0);
   put_number(row, value::kExempt, memory.exempt_on);
   put_number(row, value::kActivatedOn, memory.activated_on);
   put_number(row, value::kHeld, memory.held ? 1 : 0);
@@ -189,7 +181,6 @@ void read_running(failover::Group& group, const Record& row) {
 
 void write_running(Record& row, const failover::Group& group) {
   write_place(row, group.place);
-  if (has_arrived_from_drain(group)) row.set_number(value::kArrivedFrom, group.place.memory().drained_from);
   put_tally(row, group.failovers);
   put_time(row, value::kOnlineSince, group.online_since_ms);
   put_number(row, kMovedFrom, group.last_move.from);
@@ -203,6 +194,19 @@ void write_running(Record& row, const failover::Group& group) {
   put_number(row, kMigrationStatus, to_win32(migration.status));
   put_time(row, kMigrationAt, migration.at_ms);
   put_text(row, kMigrationWhy, migration.why);
+}
+
+bool forget_history_on(Record& row, NodeNumber node) {
+  const Record before = row;
+  const auto remove_if_of_node = [&](const char* node_value, std::initializer_list<const char*> others) {
+    if (row.number(node_value) != node) return;
+    row.remove(node_value);
+    for (const char* each : others) row.remove(each);
+  };
+  remove_if_of_node(kMovedFrom, {kMovedFor, kMovedAt, kMovedBy, kMovedWith});
+  remove_if_of_node(kMigrationTo, {kMigrationOf, kMigrationStatus, kMigrationAt, kMigrationWhy});
+  remove_if_of_node(kFailedNode, {kFailedIn, kFailedWith, kFailedAt, kFailedWhy, kRestartedAt});
+  return !(row == before);
 }
 
 GroupState noted_state(const Record& row) {

@@ -38,4 +38,8 @@ void put_text(Record& row, const char* value, const std::string& text);
 // Its status is None unless the last move of the group was a live migration that failed.
 failover::FailedMigration failed_migration_in(const Record& row);
 
+// Removes the last move, failed migration or failure from the row of a group or resource, if that names the node.
+// Returns whether the row has changed.
+bool forget_history_on(Record& row, failover::NodeNumber node);
+
 }  // namespace clus::model
