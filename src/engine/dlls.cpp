@@ -31,6 +31,8 @@ Result<model::DllReply> await_reply(Engine& engine, model::ViewCache& views, sto
         return *std::move(reply);
       continue;
     }
+    if (batch.error() == Error::InvalidData)
+      return cause::keep(Error::InvalidData, "The cluster state was replaced before the resource DLL responded.");
     if (batch.error() != Error::WaitTimeout) return batch.error();
     const auto view = engine.look(views);
     if (!view) return view.error();

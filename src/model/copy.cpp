@@ -115,7 +115,8 @@ Status restart_all_simulated(Context context, const std::string& cluster_id, con
 
 }  // namespace
 
-Status write_rows(store::Store& target, CopiedRows rows, std::vector<store::Guard> claim) {
+Status write_rows(store::Store& target, CopiedRows rows, std::vector<store::Guard> claim,
+                  store::Generation generation) {
   store::Txn txn{.guards = std::move(claim)};
   std::size_t bytes = 0;
   for (std::size_t i = 0; i < rows.size(); ++i) {
@@ -126,6 +127,7 @@ Status write_rows(store::Store& target, CopiedRows rows, std::vector<store::Guar
         bytes + rows[i + 1].key.size() + rows[i + 1].value.size() < store::kMaxTxnBytes / 2)
       continue;
     txn.durable = is_last;
+    txn.generation = generation;
     const auto written = target.txn(std::exchange(txn, {}));
     if (!written) return written.error();
     if (!written->succeeded)

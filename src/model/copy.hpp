@@ -14,7 +14,9 @@ Status copy_cluster(store::Store& source, const std::string& cluster_id, Context
 // Copies every row as it is. ObjectAlreadyExists: the target is not empty.
 Status copy_store(store::Store& source, store::Store& target);
 
-// Writes any number of rows, in several transactions. ObjectAlreadyExists: `claim`, which guards the first, does not hold.
-Status write_rows(store::Store& target, std::vector<store::Kv> rows, std::vector<store::Guard> claim);
+// Writes any number of rows, in several transactions. ObjectAlreadyExists: `claim`, which guards the first, does not hold,
+// or the target has another generation than the given one.
+Status write_rows(store::Store& target, std::vector<store::Kv> rows, std::vector<store::Guard> claim,
+                  store::Generation generation = 0);
 
 }  // namespace clus::model

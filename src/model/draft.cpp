@@ -118,14 +118,14 @@ Status Draft::publish(store::Store& memory, Context folder, store::Owners& owner
       {.key = addresses, .end = store::prefix_end(addresses), .cmp = store::Guard::Cmp::Lt, .number = copied_ + 1});
   found->last.guards.push_back({.key = kOfferedDlls});
   found->last.then.emplace_back(store::Delete{keys::attempt(attempt.id)});
-  const Status written = write_rows(folder.store, std::move(found->ahead), {});
+  const Status written = write_rows(folder.store, std::move(found->ahead), {}, generation_);
   const auto published = written ? folder.store.txn(found->last) : written.error();
   if (published && published->succeeded) return {};
   {
     const cause::Interlude of_the_failure;
     (void)undo_create(folder, attempt.id, attempt.cluster_id);  // or else the next program does
   }
-  return published ? folder_has_changed() : published.error();
+  return published || written.error() == Error::ObjectAlreadyExists ? folder_has_changed() : published.error();
 }
 
 }  // namespace clus::model

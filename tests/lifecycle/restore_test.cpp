@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <functional>
+#include <future>
 #include <thread>
 
 #include "../files.hpp"
@@ -127,8 +128,10 @@ TEST_F(Restore, batch_port_reports_the_loss) {
   restore();
   EXPECT_EQ(set("Later"), kSuccess);
   HREGBATCHNOTIFICATION notification = nullptr;
-  EXPECT_EQ(ClusterRegGetBatchNotification(port, &notification), ERROR_NOTIFY_ENUM_DIR);
-  ClusterRegCloseBatchNotifyPort(port);
+  auto result = std::async(std::launch::async, [&] { return ClusterRegGetBatchNotification(port, &notification); });
+  result.wait_for(std::chrono::milliseconds(kPatience_ms));
+  ClusterRegCloseBatchNotifyPort(port);  // ends a call that still waits
+  EXPECT_EQ(result.get(), ERROR_NOTIFY_ENUM_DIR);
 }
 
 TEST_F(Restore, write_keeps_the_restored_values) {

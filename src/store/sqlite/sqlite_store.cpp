@@ -199,7 +199,7 @@ TxnResult SqliteCore::perform(const Txn& txn) {
   const Revision before = last.revision;
   batch_.clear();
   TxnResult result;
-  result.succeeded = (txn.generation == 0 || txn.generation == writer.generation()) &&
+  result.succeeded = (txn.generation == 0 || (txn.generation == writer.generation() && txn.generation == generation_)) &&
                      std::all_of(txn.guards.begin(), txn.guards.end(), [&](const Guard& guard) { return holds(writer, guard, before); });
   if (!result.succeeded && txn.otherwise.empty()) writing.keep_turn();
   const auto& branch = result.succeeded ? txn.then : txn.otherwise;
@@ -227,7 +227,7 @@ TxnResult SqliteCore::perform(const Txn& txn) {
   const LogMark now = writer.append(last, batch_);
   trim(writer, last, now);
   examine(writer, before, branch);
-  commit(writing.transaction(), result.revision, branch);
+  commit(writing.transaction(), writer.generation(), result.revision, branch);
   return result;
 }
 
@@ -408,7 +408,7 @@ Status SqliteCore::compact(Revision revision) {
   return {};
 }
 
-void SqliteCore::commit(Transaction& transaction, Revision revision, const std::vector<Op>& changes) {
+void SqliteCore::commit(Transaction& transaction, Generation generation, Revision revision, const std::vector<Op>& changes) {
   const std::uint64_t count = page_.count();   // nobody else can change the store meanwhile
   page_.announce(revision);
   try {
@@ -420,7 +420,7 @@ void SqliteCore::commit(Transaction& transaction, Revision revision, const std::
   const RevisionPage::Move moved = page_.committed(revision);
   page_.withdraw(revision);   // or it would seem unfinished beside an older copy of the database
   const std::lock_guard lock(cache_mutex_);
-  cache_.follow(changes, revision, count, moved);
+  if (generation == generation_) cache_.follow(changes, revision, count, moved);   // else the cache has a newer state
 }
 
 // A writer that dies or fails between writing its commit to the write-ahead log and entering it in the log's index leaves

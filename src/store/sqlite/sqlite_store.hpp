@@ -79,7 +79,7 @@ class SqliteCore final : private ForkMember {
   TxnResult perform(const Txn& txn);
   void examine(Writer& writer, Revision before, const std::vector<Op>& changes);
   void make_indexed() noexcept;
-  void commit(Transaction& transaction, Revision revision, const std::vector<Op>& changes);
+  void commit(Transaction& transaction, Generation generation, Revision revision, const std::vector<Op>& changes);
   void discard_abandoned_commit() noexcept;
   void trim(Writer& writer, const LogMark& before, const LogMark& now);
 
