@@ -8,6 +8,7 @@
 
 #include "base/cause.hpp"
 #include "base/error_names.hpp"
+#include "base/sleep.hpp"
 #include "engine/computer_name.hpp"
 #include "engine/engine.hpp"
 #include "engine/program_names.hpp"
@@ -55,7 +56,7 @@ const model::NodeView* node_of_caller(Engine& engine, const model::ClusterView& 
 
 Status suffer(const Result<faults::Effect>& effect, const ExportCall& call) {
   if (!effect) return effect.error();
-  if (effect->delay_ms) std::this_thread::sleep_for(std::chrono::milliseconds(*effect->delay_ms));
+  if (effect->delay_ms) sleep_us(std::int64_t{1'000} * *effect->delay_ms);
   if (effect->status == Error::None) return {};
   if (effect->loses_reply) {
     call.losing_fault = effect->fault;

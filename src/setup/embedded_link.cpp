@@ -5,10 +5,10 @@
 #include <list>
 #include <optional>
 #include <stdexcept>
-#include <thread>
 #include <utility>
 #include <vector>
 
+#include "base/sleep.hpp"
 #include "setup/asio.hpp"
 
 namespace clus::setup {
@@ -32,7 +32,7 @@ class EmbeddedLink final : public WaitingLink {
 
   void pause(Millis duration_ms) override {
     const auto began = Clock::now();
-    std::this_thread::sleep_for(std::chrono::milliseconds(duration_ms));
+    if (duration_ms > 0) sleep_us(1'000 * duration_ms);
     const auto paused = Clock::now() - began;
     last_armed_ += paused;
     for (auto& [expiry, event] : unstarted_) expiry += paused;

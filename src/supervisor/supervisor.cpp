@@ -7,6 +7,7 @@
 #include <thread>
 #include <vector>
 
+#include "base/sleep.hpp"
 #include "model/state/resources/dll_rows.hpp"
 #include "supervisor/cluster_supervisor.hpp"
 #include "supervisor/past_store.hpp"
@@ -58,7 +59,7 @@ class Supervisor::Loop {
       dispatcher_.flush();
       const Millis wait_ms = settle();
       if (dispatcher_.watch() == nullptr)
-        std::this_thread::sleep_for(std::chrono::milliseconds(kRound_ms));
+        sleep_us(std::int64_t{1'000} * kRound_ms);
       else if (posted.empty() && !follow_changes(wait_ms))
         dispatcher_.set_watch(nullptr);
     }

@@ -12,6 +12,7 @@
 /* The slack is what a heap may keep once; less than its smallest block for each cycle, so that what is left behind
  * every time is found. */
 enum { kSlackHeap = 2000, kSlackPages = 4 << 20 };
+enum { kPacedCycles = 20 };
 
 /* Of the 1,088 thread-local slots of a process on Windows the static runtime of mingw-w64 leaves one behind each time
  * it has been used and is unloaded, and ends the process when there is none: so it does with the empty library. */
@@ -306,6 +307,7 @@ static void prepare_cluster(void) {
 static void make_file(const char *path) {
   FILE *file = fopen(path, "wb");
   if (!file) exit(1);
+  fputs("{\"scenario\": {\"pace_ms\": 20}}", file);
   fclose(file);
 }
 
@@ -345,6 +347,8 @@ int main(int argc, char **argv) {
   leaves_nothing("call from a thread", call_from_thread, kOtherCycles, nothing);
   leaves_nothing("thread outlives library", end_thread_after_unload, kOtherCycles, nothing);
   leaves_nothing("follow", follow, kOtherCycles, nothing);
+  set_variable("CLUSAPI_CONFIG", file);
+  leaves_nothing("paced", create_and_leave_open, kPacedCycles, nothing);
   clean_up();
   remove(file);
   remove_folder(state);

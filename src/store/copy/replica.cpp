@@ -11,6 +11,7 @@
 
 #include "base/error_names.hpp"
 #include "base/log.hpp"
+#include "base/sleep.hpp"
 #include "store/copy/writer.hpp"
 #include "store/rules.hpp"
 #include "store/sqlite/failure.hpp"
@@ -85,7 +86,7 @@ class Follower final : public Replica {
     const auto deadline = Clock::now() + milliseconds(timeout_ms);
     while (!page_.await(revision, std::chrono::ceil<milliseconds>(deadline - Clock::now()).count())) {
       if (Clock::now() >= deadline) return Error::WaitTimeout;
-      std::this_thread::sleep_for(kPause);  // programs have stopped waiting for it
+      sleep_us(std::chrono::microseconds(kPause).count());  // programs have stopped waiting for it
     }
     return {};
   }
