@@ -48,12 +48,14 @@ inline bool RemoveTree(const std::filesystem::path& path) {
     return code == ERROR_FILE_NOT_FOUND || code == ERROR_PATH_NOT_FOUND;
   }
   const bool is_folder = (attributes & FILE_ATTRIBUTE_DIRECTORY) != 0;
-  if (is_folder && (attributes & FILE_ATTRIBUTE_REPARSE_POINT) == 0) {
+  const bool is_link = (attributes & FILE_ATTRIBUTE_REPARSE_POINT) != 0;
+  if (is_folder && !is_link) {
     for (std::filesystem::directory_iterator each(path, error), end; each != end; each.increment(error))
       RemoveTree(each->path());
   } else if (IsLinkOfLinux(path)) {
     return false;
   }
+  if (!is_link && (attributes & FILE_ATTRIBUTE_READONLY) != 0) SetFileAttributesW(path.c_str(), FILE_ATTRIBUTE_NORMAL);
   return (is_folder ? RemoveDirectoryW(path.c_str()) : DeleteFileW(path.c_str())) != 0;
 #else
   std::filesystem::remove_all(path, error);

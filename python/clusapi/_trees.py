@@ -1,4 +1,5 @@
 """Deletes a folder without following links."""
+import ctypes
 import os
 import shutil
 import sys
@@ -6,7 +7,7 @@ import sys
 
 def _has_link_of_linux(path: str) -> bool:
     """Wine hides a symbolic link of Linux from shutil, and deletes the link's target in its place."""
-    if sys.platform != "win32" or os.lstat(path).st_reparse_tag:
+    if sys.platform != "win32" or not hasattr(ctypes.windll.ntdll, "wine_get_version") or os.lstat(path).st_reparse_tag:
         return False
     folder, name = os.path.split(os.path.abspath(path))
     if os.path.normcase(os.path.realpath(path)) != os.path.normcase(os.path.join(os.path.realpath(folder), name)):

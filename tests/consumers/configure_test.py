@@ -171,6 +171,12 @@ class Search(Case):
             self.configure(*LIBRARY_ONLY, f"-DCLUSAPI_HEADERS={self.build}/headers")
         self.assertEqual([header for header in headers if not header.is_file()], [])
 
+    def test_own_settings_of_ctest_stay(self):
+        custom = self.write("build/CTestCustom.cmake", "set(CTEST_CUSTOM_PRE_TEST true)\n")
+        for wants_all in "OFF", "ON":
+            self.configure("-DCLUSAPI_TESTS=ON", f"-DCLUSAPI_ALL_TESTS={wants_all}")
+            self.assertEqual("set(CTEST_CUSTOM_PRE_TEST true)\n", custom.read_text())
+
     def test_missing_license_is_a_warning_with_a_remedy(self):
         self.write("prefix/include/CLI/CLI.hpp", "#pragma once\n")
         options = "-DCLUSAPI_TESTS=OFF", "-DCLUSAPI_TLS=OFF", f"-DCMAKE_PREFIX_PATH={self.folder}/prefix"

@@ -151,6 +151,7 @@ keeps() {
 cleanup_spares_what_is_not_its_own() {
   mkdir -p "$temp"/{project/src,tmp/clusctl-run-999996-1/sub,"tmp/clusctl-run-999996 notes"}
   touch "$temp"/{project/src/main.c,file,tmp/clusctl-run-999996-1/sub/left}
+  chmod a-w "$temp/tmp/clusctl-run-999996-1/sub/left"
   ln -s "$temp/project" "$temp/tmp/clusctl-run-999996-1/link"
   ln -s "$temp/file" "$temp/tmp/clusctl-run-999996-1/link-to-file"
   ln -s "$temp/project" "$temp/tmp/clusctl-run-999996-2"
