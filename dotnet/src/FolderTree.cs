@@ -14,7 +14,7 @@ internal static class FolderTree
     internal static void Delete(string folder)
     {
         var isWine = RuntimeInformation.IsOSPlatform(OSPlatform.Windows)
-            && GetProcAddress(GetModuleHandleW("ntdll.dll"), "wine_get_version") != IntPtr.Zero;
+            && GetProcAddress(GetModuleHandleW("ntdll.dll"), Encoding.ASCII.GetBytes("wine_get_version\0")) != IntPtr.Zero;
         if (!isWine || !HasLinkOfLinux(Path.GetFullPath(folder))) Directory.Delete(folder, recursive: true);
     }
 
@@ -30,20 +30,21 @@ internal static class FolderTree
     {
         const int BackupSemantics = 0x0200_0000;
         using var file = CreateFileW(path, 0, FileShare.ReadWrite | FileShare.Delete, IntPtr.Zero, FileMode.Open, BackupSemantics, IntPtr.Zero);
-        var name = new StringBuilder(short.MaxValue);
-        if (file.IsInvalid || GetFinalPathNameByHandleW(file, name, name.Capacity, 0) == 0) throw new IOException($"Cannot open {path}.");
-        return name.ToString();
+        var name = new char[short.MaxValue + 1];
+        var length = file.IsInvalid ? 0 : GetFinalPathNameByHandleW(file, name, name.Length, 0);
+        if (length == 0 || length >= name.Length) throw new IOException($"Cannot open {path}.");
+        return new string(name, 0, length);
     }
 
     [DllImport("kernel32", CharSet = CharSet.Unicode)]
     private static extern IntPtr GetModuleHandleW(string name);
 
-    [DllImport("kernel32", CharSet = CharSet.Ansi)]
-    private static extern IntPtr GetProcAddress(IntPtr module, string name);
+    [DllImport("kernel32")]
+    private static extern IntPtr GetProcAddress(IntPtr module, byte[] name);
 
     [DllImport("kernel32", CharSet = CharSet.Unicode)]
     private static extern SafeFileHandle CreateFileW(string path, int access, FileShare share, IntPtr security, FileMode mode, int flags, IntPtr template);
 
     [DllImport("kernel32", CharSet = CharSet.Unicode)]
-    private static extern int GetFinalPathNameByHandleW(SafeFileHandle file, StringBuilder name, int capacity, int flags);
+    private static extern int GetFinalPathNameByHandleW(SafeFileHandle file, [Out] char[] name, int capacity, int flags);
 }
