@@ -60,6 +60,14 @@ class Restore : public testing::Test {
     fs::rename(state_, folder_ / "old");
     fs::rename(backup_, state_);
   }
+  // The thread of a port can create a file again while the folder is emptied.
+  bool delete_state() const {
+    return happens_soon([this] {
+      std::error_code error;
+      fs::remove_all(state_, error);
+      return !fs::exists(state_);
+    });
+  }
 
   DWORD set(const std::string& name) const {
     const BYTE data = 1;
@@ -163,7 +171,7 @@ TEST_F(Restore, open_key_lists_the_restored_subkeys) {
 
 TEST_F(Restore, cached_reads_fail_after_a_deletion) {
   ASSERT_EQ(query("OfOld"), ERROR_SUCCESS);
-  fs::remove_all(state_);
+  ASSERT_TRUE(delete_state());
   EXPECT_TRUE(happens_soon([&] { return query("OfOld") == RPC_S_SERVER_UNAVAILABLE; }));
   EXPECT_EQ(open(kApi, "k"), nullptr);
 }
@@ -173,7 +181,7 @@ TEST_F(Restore, event_handle_of_a_port_is_signalled_after_a_deletion) {
   HCHANGE port = CreateClusterNotifyPortV2(static_cast<HCHANGE>(INVALID_HANDLE_VALUE), cluster_, &filter, 1, 1);
   HANDLE event = nullptr;
   ASSERT_EQ(GetNotifyEventHandle(port, &event), kSuccess);
-  fs::remove_all(state_);
+  ASSERT_TRUE(delete_state());
   pollfd waited{static_cast<int>(reinterpret_cast<std::intptr_t>(event)), POLLIN, 0};
   EXPECT_EQ(::poll(&waited, 1, kPatience_ms), 1);
   CloseClusterNotifyPort(port);
