@@ -18,7 +18,7 @@ void __cdecl on_abort_signal(int) {
   if (const auto note = abort_note.load()) note();
 }
 
-// Takes the reports of _ASSERT and the debug heap. Source: Microsoft, "_CrtSetReportHook2".
+// Receives the reports of _ASSERT and the debug heap. Source: Microsoft, "_CrtSetReportHook2".
 int __cdecl on_debug_report(int type, char*, int*) {
   if (type != 0) on_abort_signal(SIGABRT);  // 0 is _CRT_WARN
   return FALSE;

@@ -1,10 +1,11 @@
 #pragma once
-// On Windows a failed assertion shows a dialog, and then exits with the status 3 like any error. Elsewhere it is a signal.
-// A process has one note. It runs on the thread that aborts, and must be removed before the library is unloaded.
+// Detects failed assertions on Windows, where they show a dialog and then exit with status 3 like an ordinary error. A
+// process has one callback, which runs on the aborting thread and must be removed before the library is unloaded.
 
 namespace clus::api::trace {
 
-// Turns off the dialogs of the loaded C runtimes, and has them call `note`. Null ends that. The program's handlers stay.
+// Makes the loaded C runtimes call `note` on abort instead of showing a dialog. Pass null to remove the callback. The
+// program's own SIGABRT handler is left in place.
 void watch_for_abort(void (*note)());
 
 }  // namespace clus::api::trace

@@ -25,7 +25,7 @@ Json action_on_computer(const char* action, const std::string& name) {
   return record;
 }
 
-// Returns the name of the role, if the group or resource of the call is online.
+// Returns the name of the group that the call targets, or whose resource it targets. Empty unless the target is online.
 std::string online_role_of(const PlannedCall& call) {
   const cause::Interlude interlude;
   const auto* const handle = reinterpret_cast<const void*>(static_cast<std::uintptr_t>(call.words[0]));

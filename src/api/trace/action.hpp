@@ -1,10 +1,12 @@
 #pragma once
-// What a call of an explored program does to computers and roles. The end of a run may show no trace of that.
+// Records what a program under `clusctl explore` does to computers and roles, which the final cluster state may not
+// show.
 #include "api/trace/disturbance.hpp"
 
 namespace clus::api::trace {
 
-// Returns the line of the journal that holds if the call takes effect, or null. It reads the cluster before the call.
+// Returns the journal record to write if the call takes effect, or null. Reads the cluster, so must run before the
+// call.
 Json action_of(const PlannedCall& call, const Json& arguments);
 
 }  // namespace clus::api::trace

@@ -10,7 +10,7 @@ namespace clus::api::trace {
 namespace {
 
 constexpr std::size_t kMostLoggedBytes = 64 << 20;  // a program that spins must not fill the disk
-constexpr char kRestartsSuffix[] = ".restarts";     // that file has a byte for each full log
+constexpr char kRestartsSuffix[] = ".restarts";     // this file grows by one byte each time a full log is emptied
 
 }  // namespace
 

@@ -1,7 +1,7 @@
 #pragma once
-// The calls that a test verifies: records of the trace, which all processes append to one file in the state folder.
-// They do so if that file exists when they open the folder. A mark is a position in it.
-// An object holds only the path, and opens the file for each call. Any thread may use it.
+// A log of API calls for tests to verify. Every process that finds the file when opening the state folder appends its
+// trace records. A mark is a position in the log.
+// Threads: any. A CallLog holds only the path, and opens the file for each operation.
 #include <filesystem>
 #include <functional>
 #include <string>
@@ -21,10 +21,10 @@ class CallLog {
   bool is_kept() const { return file_exists(file_); }
   void append(const Json& record) const;
 
-  // Starts the log if there is none or it is full, and returns its end.
+  // Returns a mark for the end of the log. Creates a missing log, and empties a full log.
   Result<std::uint64_t> mark() const;
 
-  // Passes on each record since a mark. Fails instead of leaving any out.
+  // Calls `take` for each record after the mark `since`. Fails if the size limit has dropped any of those records.
   Status read(std::uint64_t since, const std::function<void(const Json&)>& take) const;
 
  private:

@@ -19,7 +19,7 @@ using StackFrames = std::array<void*, 62>;
 
 struct CodeModule {
   std::uintptr_t base = 0;
-  std::string file{};  // empty: the address is in none
+  std::string file{};  // empty if no module contains the address
 };
 
 #if defined(_WIN32)
@@ -42,7 +42,7 @@ CodeModule module_at(const void* address) {
 
 void capture_stack(StackFrames& frames) { backtrace(frames.data(), static_cast<int>(frames.size())); }
 
-// dladdr() would also search the symbols.
+// Finds the module that contains `address`. Avoids dladdr(), which would also search the symbols.
 CodeModule module_at(const void* address) {
   struct Search {
     std::uintptr_t address, base;
@@ -75,7 +75,7 @@ Json native_caller() {
   StackFrames frames{};
   capture_stack(frames);
   const std::uintptr_t own = module_at(&kInThisLibrary).base;
-  bool has_entered = false;  // a sanitizer adds a frame of its own at the top
+  bool has_entered = false;  // skips frames above this library, which a sanitizer adds
   for (const void* const frame : frames) {
     const CodeModule code = frame != nullptr ? module_at(frame) : CodeModule{};
     has_entered = has_entered || code.base == own;
@@ -84,7 +84,7 @@ Json native_caller() {
                           {"LIBRESUTILS.", "RESUTILS.", "LIBCLUSAPI-", "CLUSAPI-", "OLE32.", "OLEAUT32.", "COMBASE."}))
       continue;
     if (code.file.empty() || is_one_of_modules(code, {"LIBFFI", "_CTYPES", "VBSCRIPT.", "JSCRIPT."})) break;
-    // The frame has the address after the call, which may be on the next line.
+    // Subtract 1, because a return address may already belong to the next source line.
     return {{"module", code.file}, {"offset", reinterpret_cast<std::uintptr_t>(frame) - code.base - 1}};
   }
   return nullptr;

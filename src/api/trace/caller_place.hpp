@@ -4,8 +4,8 @@
 
 namespace clus::api::trace {
 
-// Returns the `module` and the `offset` of the first frame outside clusapi, resutils and COM. Null: that code has no
-// file, or only makes calls for an interpreter.
+// Returns the `module` and `offset` of the first stack frame outside clusapi, resutils and COM. Returns null if that
+// frame belongs to no file, or to an interpreter.
 Json native_caller();
 
 }  // namespace clus::api::trace

@@ -21,7 +21,7 @@
 namespace clus::api::trace {
 namespace {
 
-// A process that crashes can neither allocate nor lock.
+// The journal's path, in a static buffer because a crashing process can neither allocate nor lock.
 constinit std::filesystem::path::value_type crash_journal[4'096]{};
 constinit unsigned long watched_process = 0;
 
@@ -104,10 +104,12 @@ void on_fatal_signal(int signal, siginfo_t* info, void* context) {
     action.sa_sigaction(signal, info, context);
   else
     action.sa_handler(signal);
-  if (signal != SIGABRT && is_signal_watched(signal)) note_fatal(0);  // abort() goes on after any handler
+  // Withdraw the crash record if the program's handler has recovered. abort() kills the process regardless.
+  if (signal != SIGABRT && is_signal_watched(signal)) note_fatal(0);
 }
 
-// A stack overflow leaves no room for a handler. The memory stays, because the thread may outlive the library.
+// Gives the thread an alternate signal stack, so that handlers can run after a stack overflow. The stack is never
+// freed, because the thread may outlive the library.
 void give_thread_a_signal_stack() {
   constexpr std::size_t kBytes = 256 << 10;
   stack_t stack{};

@@ -15,7 +15,7 @@ namespace clus::api::trace {
 namespace {
 
 constexpr std::size_t kShownCharacters = 512, kShownItems = 64;
-constexpr Word kReadBytes = 1 << 20;  // of a property list
+constexpr Word kReadBytes = 1 << 20;  // larger property or name lists are not shown
 
 template <class T>
 const T* pointer_in(Word word) {
@@ -40,7 +40,7 @@ bool is_address(const Parameter& parameter) {
 
 Json not_shown(Word address) { return address != 0 ? Json::object() : Json(); }
 
-// Half of a surrogate pair becomes U+FFFD.
+// Converts UTF-16 to UTF-8, replacing each unpaired surrogate with U+FFFD.
 std::string as_utf8(std::u16string_view text) {
   std::string utf8;
   while (!text.empty()) {
@@ -51,7 +51,7 @@ std::string as_utf8(std::u16string_view text) {
   return utf8;
 }
 
-// Reads up to the terminator, and no more than `length` characters.
+// Reads a UTF-16 string up to its terminator, but at most `length` characters.
 std::u16string units_at(const void* address, std::size_t length) {
   std::u16string text;
   for (const auto* at = static_cast<const char*>(address); text.size() < length; at += sizeof(char16_t)) {
@@ -71,7 +71,7 @@ Json shown_text(const void* address, std::size_t length = SIZE_MAX) {
   return address ? Json(shortened(units_at(address, std::min(length, kShownCharacters + 1)))) : Json();
 }
 
-// Texts that follow each other within so many bytes, which need have no terminator.
+// Formats a buffer of consecutive strings, whose last terminator may be missing.
 Json shown_texts(const void* address, Word bytes) {
   if (bytes > kReadBytes) return Json::object();
   const auto texts = property_list::texts_in({static_cast<const char*>(address), static_cast<std::size_t>(bytes)});
@@ -94,7 +94,7 @@ Json with_constant(std::int64_t value, std::string_view constant) {
   return constant.empty() ? Json{{"value", value}} : Json{{"value", value}, {"constant", constant}};
 }
 
-// A count that no cluster takes may be larger than its array.
+// Formats an array argument. More than kShownItems items are not read, because such a count may exceed the array.
 template <class Item>
 Json shown_items(const void* items, Word count, const Item& item) {
   if (!items || count > kShownItems) return not_shown(reinterpret_cast<std::uintptr_t>(items));
@@ -103,7 +103,8 @@ Json shown_items(const void* items, Word count, const Item& item) {
   return all;
 }
 
-// All forms of the structure begin with these members. Pointers that the function would not follow may lead nowhere.
+// Formats the members that all versions of CREATE_CLUSTER_CONFIG share. Skips pointers that CreateCluster would not
+// follow, because they may be invalid.
 Json shown_config(const CREATE_CLUSTER_CONFIG& config) {
   Json shown{{"dwVersion", config.dwVersion}};
   if (!is_known_config_version(config.dwVersion)) return shown;
@@ -156,7 +157,7 @@ Json DescribedCall::argument(std::size_t index) {
   return not_shown(word);
 }
 
-// Its count stands before it.
+// Formats the array of strings or handles at `index`. The preceding parameter is the count.
 Json DescribedCall::list(std::size_t index) {
   const auto* items = pointer_in<const void*>(words_[index]);
   const bool has_texts = is_text_type(prototype_.parameters[index].type);
@@ -166,7 +167,7 @@ Json DescribedCall::list(std::size_t index) {
   });
 }
 
-// Its size stands behind it.
+// Lists the property names in a control code's input, and remembers secret values. The next parameter is the size.
 Json DescribedCall::input_buffer(std::size_t index) {
   const Word bytes = words_[index + 1];
   if (bytes == 0 || bytes > kReadBytes) return Json::object();
@@ -183,7 +184,8 @@ Json DescribedCall::input_buffer(std::size_t index) {
   return {{"properties", names}};
 }
 
-// Null: there is nothing to show. What a call that has failed may have left unwritten is not read.
+// Formats an output parameter, or returns null if there is nothing to show. After a failed call only sizes are read,
+// because other outputs may be unwritten.
 Json DescribedCall::output(std::size_t index, bool has_succeeded) {
   const Parameter& parameter = prototype_.parameters[index];
   const Word word = words_[index];
@@ -227,9 +229,9 @@ Json DescribedCall::shown_result(Word result) {
 }
 
 std::string DescribedCall::without_secrets(std::string text) const {
-  constexpr std::size_t kTelling = 4;  // characters; a cause may also quote the beginning of a value
+  constexpr std::size_t kQuotedPrefix = 4;  // an error cause may quote only the first characters of a secret
   for (const std::string& secret : secrets_)
-    if (secret.size() >= kTelling && has_part(text, std::string_view(secret).substr(0, kTelling)))
+    if (secret.size() >= kQuotedPrefix && has_part(text, std::string_view(secret).substr(0, kQuotedPrefix)))
       return "The cause is omitted, because it may contain a secret.";
   return text;
 }
@@ -246,11 +248,11 @@ Json DescribedCall::finish(Word result, std::uint32_t last_error, std::string_vi
     Json shown = output(i, error == 0);
     if (!shown.is_null()) outputs[std::string(prototype_.parameters[i].name)] = std::move(shown);
   }
-  // This function fails without a cause of its own, and what it tells has been shown.
-  const bool tells_cause = prototype_.name == "ClusapiGetErrorCause";
-  if (tells_cause) outputs.erase("lpszCause");
+  // ClusapiGetErrorCause sets no cause of its own, and its output is already in the failed call's record.
+  const bool returns_cause = prototype_.name == "ClusapiGetErrorCause";
+  if (returns_cause) outputs.erase("lpszCause");
   if (!outputs.empty()) record_["outputs"] = std::move(outputs);
-  if (error != 0 && !cause.empty() && !tells_cause) record_["cause"] = without_secrets(std::string(cause));
+  if (error != 0 && !cause.empty() && !returns_cause) record_["cause"] = without_secrets(std::string(cause));
   return std::move(record_);
 }
 

@@ -1,6 +1,6 @@
 #pragma once
-// What the record of a call says of its arguments, its result and its outputs. The types and names of the prototype tell
-// what a word means. No value of a property or of the registry is ever shown, and no password.
+// Builds the trace record of an API call: arguments, result and outputs. The types and names in the prototype decide
+// how each argument is read. Passwords, property values and registry values are never shown.
 #include <span>
 #include <string>
 #include <vector>
@@ -13,12 +13,12 @@ namespace clus::api::trace {
 
 class DescribedCall {
  public:
-  // Before the call, which may overwrite its input.
+  // Records the arguments. Construct before the API call, which may overwrite its input.
   DescribedCall(std::string_view prototype, std::span<const Word> arguments, SeenHandles& handles);
 
   const Json& arguments() const { return record_.at("arguments"); }
 
-  // After it. New handles remember the place of the call.
+  // Completes and returns the record after the API call. `place`, the call site, is stored with newly opened handles.
   Json finish(Word result, std::uint32_t last_error, std::string_view cause, const Json& place);
 
  private:
@@ -34,8 +34,8 @@ class DescribedCall {
   const std::span<const Word> words_;
   SeenHandles& handles_;
   Json record_ = new_record(), place_;
-  std::vector<std::uint32_t> capacities_;  // of the buffers for text, by parameter
-  std::vector<std::string> secrets_;       // that a cause might quote
+  std::vector<std::uint32_t> capacities_;  // size of each output string buffer, by parameter index
+  std::vector<std::string> secrets_;       // secret input values, which an error cause must not quote
 };
 
 }  // namespace clus::api::trace

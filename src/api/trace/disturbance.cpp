@@ -36,9 +36,9 @@ bool starts_with_any(std::string_view name, std::initializer_list<std::string_vi
   return std::any_of(beginnings.begin(), beginnings.end(), [&](auto each) { return name.starts_with(each); });
 }
 
-// ---- what is possible -----------------------------------------------------------------------------------------------
+// ---- which disturbances apply to a call -----------------------------------------------------------------------------
 
-// Lists are snapshots, and ids have one length. Neither can grow.
+// Returns the call's output buffer if the value can grow between calls. Object enumerations (snapshots) and IDs cannot.
 std::optional<GrowingBuffer> growing_buffer_of(const PlannedCall& call) {
   const bool reads_properties =
       call.control_code.find("_GET_") != std::string::npos && call.control_code.ends_with("_PROPERTIES");
@@ -67,9 +67,9 @@ bool asks_cluster(std::string_view function) {
          !starts_with_any(function, {"GetClusterFrom", "ClusterRegCreateBatch", "ClusterRegCreateReadBatch"});
 }
 
-// Returns the errors that the documentation has for a correct call.
+// Returns the documented errors that even a correct call of `function` can return.
 std::vector<std::uint32_t> errors_of(std::string_view function) {
-  // A port reports a lost connection as an event. A batch is closed even by a call that fails.
+  // Inject no error here: a port reports a lost connection as an event, and even a failing close call frees its batch.
   if (starts_with_any(function, {"GetClusterNotify", "ClusterRegGetBatchNotification", "ClusterRegClose"})) return {};
   std::vector<std::uint32_t> errors{RPC_S_SERVER_UNAVAILABLE};
   if (function == "OpenCluster" || function == "OpenClusterEx") errors.push_back(ERROR_ACCESS_DENIED);
@@ -80,7 +80,7 @@ std::vector<std::uint32_t> errors_of(std::string_view function) {
   return errors;
 }
 
-// Returns its name in a stored fault; empty: the function is no setup call.
+// Returns the name that stored faults use for a create, add, evict or destroy function; empty for other functions.
 std::string_view setup_call_of(std::string_view function) {
   if (function == "CreateCluster" || function == "CreateClusterCNOless") return faults::kCreate;
   if (function.starts_with("AddClusterNode")) return faults::kAdd;
@@ -88,9 +88,10 @@ std::string_view setup_call_of(std::string_view function) {
   return function == "DestroyCluster" ? std::string_view(faults::kDestroy) : std::string_view();
 }
 
-// ---- bringing it about ----------------------------------------------------------------------------------------------
+// ---- injecting a disturbance ----------------------------------------------------------------------------------------
 
-// Acts on a cluster as another program would. Its calls pass no entry, so they are neither traced nor counted.
+// Changes a cluster as another program would. Its API calls bypass the export wrappers, so are neither traced nor
+// counted.
 class OtherProgram {
  public:
   OtherProgram(std::shared_ptr<engine::Engine> engine, const PlannedCall& call)
@@ -119,13 +120,13 @@ class OtherProgram {
     record["cut_off"] = !shown.is_null() && (shown.at("quorum") == false || ran_before.contains(serving_node()));
   }
 
-  // Each returns whether it has happened.
+  // This method and the disturbances below return whether they were applied.
   bool lose_own_node() const { return !request("node down", {{"node", serving_node()}}).is_null(); }
 
-  // A locked resource keeps its group on the node.
+  // Makes a drain fail by locking a resource, which keeps its group on the node.
   bool fail_drain() const { return add_resource_fault(true, {{"at", "lock"}}); }
 
-  // No program can wait for its own computer.
+  // Makes another computer's reboot fail. Skips the program's own computer, whose reboot no program can wait for.
   bool fail_reboot(const std::string& accident) const {
     const std::string& node = call_.computer;
     const std::string own = engine_->played_computers().of_this_thread().value_or(engine_->own_name());
@@ -143,7 +144,8 @@ class OtherProgram {
 
   bool cut_quorum() const { return !request("quorum cut", Json::object()).is_null(); }
 
-  // In a creation only the last node fails, so that the others can reach quorum.
+  // Makes a setup phase fail. In CreateCluster, a per-node phase fails only on the last node, so that the others can
+  // reach quorum.
   bool fail_phase(std::string_view phase) const {
     const std::string_view setup_call = setup_call_of(call_.prototype.name);
     Json fault{{"kind", "call"}, {"name", setup_call}, {"phase", phase}};
@@ -157,7 +159,7 @@ class OtherProgram {
     return add_fault({{"kind", "call"}, {"name", faults::kCreate}, {"phase", phase}, {"at", "create"}});
   }
 
-  // The node is the object or its owner, or else the first that is up.
+  // Fails the node that the call targets, or the owner of the target, or else the first node that is up.
   bool lose_node() const {
     std::string node = call_.kind == "node" ? call_.object : subject().value("owner", "");
     for (const Json& each : listed("nodes"))
@@ -171,7 +173,7 @@ class OtherProgram {
     return add_resource_fault(!starts, {{"at", starts ? "start" : "stop"}, {"delayMs", kPending_ms}, {"times", 1}});
   }
 
-  // The delay lets the call return before the start fails.
+  // Makes a resource fail to start, after a delay that lets the API call return first.
   bool fail_start() const {
     return add_resource_fault(!call_.prototype.name.starts_with("Online"),
                               {{"at", "start"}, {"delayMs", 50}, {"error", ERROR_GEN_FAILURE}});
@@ -208,7 +210,7 @@ class OtherProgram {
   }
 
  private:
-  // Returns null for a request that fails.
+  // Sends a test interface request. Returns the reply, or null on failure.
   Json request(const char* operation, const Json& arguments) const {
     const char* reply = nullptr;
     const DWORD result = ClusapiTestRequest(session_, cluster_.c_str(), operation, arguments.dump().c_str(), &reply);
@@ -220,7 +222,7 @@ class OtherProgram {
     return shown.is_null() ? Json::array() : shown.at(list);
   }
 
-  // Returns the entry of the group or resource that the call is about, or an empty one.
+  // Returns the "cluster show" entry of the group or resource that the call targets, or an empty object.
   Json subject() const {
     if (call_.kind != "group" && call_.kind != "resource") return Json::object();
     for (const Json& each : listed(call_.kind + "s"))
@@ -241,7 +243,8 @@ class OtherProgram {
     return !added.is_null();
   }
 
-  // Gives the fault to the object, or to the first resource of it, that is online or is not. Those of a node are its roles.
+  // Adds `fault` to the first resource whose online state matches `is_online`. The candidates are the call's resource,
+  // the resources of its group, or those of the drained node's roles.
   bool add_resource_fault(bool is_online, Json fault) const {
     const Json about = subject();
     if (about.empty() && !call_.drains) return false;
@@ -266,8 +269,8 @@ class OtherProgram {
     return process().handles.find<ClusterObject>(first);
   }
 
-  // Returns the node without which the program has no connection; empty: there is none. A port or a key counts as part
-  // of any connection that the process has.
+  // Returns the node that serves the program's connection, or an empty string. A call on a port or key is attributed to
+  // any open connection of the process.
   std::string serving_node() const {
     if (call_.opens_local_cluster) return engine_->played_computers().of_this_thread().value_or(engine_->own_name());
     if (const auto cluster = cluster_of_handle()) return cluster->connection.server.name;
@@ -278,7 +281,7 @@ class OtherProgram {
     return {};
   }
 
-  // Returns the cluster that the first argument leads to. Empty: the local one.
+  // Returns the name of the cluster that the call's first argument refers to; empty for the local cluster.
   std::string name_of_cluster() const {
     if (call_.words.empty() || call_.words[0] == 0) return {};
     const std::string_view type = call_.prototype.parameters[0].type;
@@ -296,7 +299,7 @@ class OtherProgram {
     return view ? (*view)->name : std::string();
   }
 
-  // The handle has all rights, whichever the program's account has.
+  // Opens the object `name` with full access, regardless of the program's account, and returns the result of `action`.
   template <class Open, class Close, class Action>
   bool with(Open open, Close close, const std::string& name, Action action) const {
     const auto id = engine_->find(cluster_);
@@ -314,15 +317,15 @@ class OtherProgram {
 
   template <class Condition>
   static void wait_while(Condition is_pending) {
-    constexpr int kLooks = 1'000, kPause_us = 2'000;
-    for (int looks = 0; looks < kLooks && is_pending(); ++looks) sleep_us(kPause_us);
+    constexpr int kPolls = 1'000, kPause_us = 2'000;
+    for (int polls = 0; polls < kPolls && is_pending(); ++polls) sleep_us(kPause_us);
   }
 
   const std::shared_ptr<engine::Engine> engine_;
   const PlannedCall& call_;
   HCLUSTEST session_ = nullptr;
   std::string cluster_;
-  mutable Json faults_ = Json::array();  // the numbers of those that it has added
+  mutable Json faults_ = Json::array();  // numbers of the faults added so far
 };
 
 bool is_reboot_accident(std::string_view name) { return std::ranges::count(config::kRebootAccidents, name) != 0; }
@@ -341,7 +344,7 @@ bool change_cluster(const OtherProgram& other, const std::string& name) {
   return name == "moved" ? other.move() : other.erase();
 }
 
-// An id is another one in each run.
+// Returns whether `name` looks like a GUID. IDs differ between runs, so they cannot identify a call.
 bool looks_like_id(std::string_view name) {
   return name.size() >= 36 && name.find_first_not_of("0123456789abcdefABCDEF-{}") == std::string_view::npos;
 }
@@ -419,7 +422,7 @@ std::optional<Interference> disturb(const PlannedCall& call, const std::string& 
   if (!engine || !contains(disturbances_of(call), name)) return std::nullopt;
   const auto& config = (*engine)->config();
   if (config.engine != config::Engine::Embedded) return std::nullopt;
-  std::error_code unknown;  // under Wine, the folder of a Linux clusctl has another spelling
+  std::error_code unknown;  // compare by identity too: Wine spells a Linux clusctl's path differently
   const bool is_of_run =
       config.state_dir == state_folder || equivalent(native_path(config.state_dir), native_path(state_folder), unknown);
   if (!is_of_run && !file_exists(config.state_dir + kFixtureMark)) return std::nullopt;

@@ -1,6 +1,6 @@
 #pragma once
-// What stands in front of each exported function: entries.cmake. It names the call for the faults of its
-// function, and shows it to the trace.
+// The wrapper that entries.cmake generates for each exported function. It records the function's name for fault
+// injection, and passes the call to the trace.
 #include <array>
 #include <cstring>
 #include <type_traits>
@@ -11,24 +11,25 @@
 
 namespace clus::api::trace {
 
-// A structure that is passed whole is shown through its address.
+// Represents a structure argument by its address, for the trace.
 template <class T>
 requires std::is_class_v<T> Word word_of(const T& value)
 noexcept { return reinterpret_cast<std::uintptr_t>(&value); }
 
-// By value, so that the argument is not read back from memory: a caller in C may pass any number as an enumeration.
+// Returns the bits of a scalar argument. Takes it by value, because a C caller may pass an enumeration value that is
+// invalid to load from memory.
 template <class T>
 requires std::is_scalar_v<T> Word word_of(T value)
 noexcept {
   Word word = 0;
-  std::memcpy(&word, &value, sizeof value);  // NOLINT(bugprone-sizeof-expression): of a pointer, too
+  std::memcpy(&word, &value, sizeof value);  // NOLINT(bugprone-sizeof-expression): T may be a pointer
   return word;
 }
 
 template <class T>
 T result_in(Word word) noexcept {
   T result{};
-  std::memcpy(&result, &word, sizeof result);  // NOLINT(bugprone-sizeof-expression): of a pointer, too
+  std::memcpy(&result, &word, sizeof result);  // NOLINT(bugprone-sizeof-expression): T may be a pointer
   return result;
 }
 

@@ -11,8 +11,8 @@
 namespace clus::api::trace {
 namespace {
 
-// Returns the number of this call among those of all processes of the run: the file has a byte for each. 0: it comes
-// after the chosen one, or cannot be counted.
+// Returns this call's number among the matching calls of all processes, using a file with one byte per call. Returns 0
+// after the chosen call, or if counting fails.
 std::size_t count_call(const config::ExplorationSetting& setting) {
   constexpr int kTries = 20'000, kPause_us = 500;
   const std::string path = setting.folder + "/explore.count";
@@ -25,7 +25,7 @@ std::size_t count_call(const config::ExplorationSetting& setting) {
   return file->size();
 }
 
-// Leaves out the sizes of buffers and the numbers of handles.
+// Summarizes the arguments so that a retry can be recognized. Omits buffer sizes and handle numbers.
 std::string request_in(const Json& arguments) {
   std::string request;
   for (const auto& each : arguments.items()) {
@@ -63,7 +63,7 @@ ExploredCall::ExploredCall(ExploredProcess& explored, std::string_view prototype
   explored.note_entry(seen_);
 }
 
-// On Windows a program that opens the local cluster runs on one of its nodes.
+// Makes a call that opens the local cluster run as the local node, as it would on Windows.
 void ExploredCall::run_on_local_node() {
   if (!call_.opens_local_cluster) return;
   const cause::Interlude interlude;
@@ -89,7 +89,7 @@ void ExploredCall::check_handles(const Json& record, std::uint32_t error) const 
   bool is_invalid =
       (error == ERROR_INVALID_HANDLE && !may_be_injected) || (is_null && (has("Close") || has("EnumCount")));
   for (const Json& each : arguments) {
-    if (each.contains("by_fixture")) return;  // a finalizer comes after the end of its test
+    if (each.contains("by_fixture")) return;  // fixture cleanup closed the handle before a finalizer used it
     if (each.contains("closed"))
       return explored_.write_once({{"used_after_close", seen_.function}, {"place", place()}});
     is_invalid = is_invalid || (each.contains("kind") && each.at("kind") == "invalid");
@@ -123,8 +123,8 @@ void ExploredCall::end(Json record) const {
   record["object"] = call_.object;
   record["control_code"] = call_.control_code;
   record["disturbances"] = disturbances_of(call_);
-  const bool tells_size = error == ERROR_SUCCESS || error == ERROR_MORE_DATA;
-  if (call_.buffer && tells_size) {
+  const bool returns_size = error == ERROR_SUCCESS || error == ERROR_MORE_DATA;
+  if (call_.buffer && returns_size) {
     record["capacity"] = call_.buffer->capacity;
     record["size"] = *call_.buffer->size;
   }

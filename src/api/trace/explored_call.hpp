@@ -1,5 +1,5 @@
 #pragma once
-// A call of a program that `clusctl explore` runs. config/exploration.hpp has what the two tell each other.
+// One API call of a program under `clusctl explore`. config/exploration.hpp describes the protocol with clusctl.
 #include <memory>
 #include <optional>
 #include <string_view>
@@ -12,17 +12,18 @@ namespace clus::api::trace {
 
 class ExploredCall {
  public:
-  // Disturbs the call if it is the chosen one. The process, the prototype and the words outlive this object.
+  // Injects the run's disturbance if this is the chosen call. `explored`, `prototype` and `words` must outlive this
+  // object.
   ExploredCall(ExploredProcess& explored, std::string_view prototype, std::span<const Word> words,
                const Json& arguments);
 
-  // Returns what the call returns without being made, and sets its last error. Nothing: it is to be made.
+  // Returns an injected failure that replaces the call, and sets the last error. Returns nothing if the call must run.
   std::optional<Word> answer() const noexcept;
 
-  // Returns what the program gets for the result of the call.
+  // Returns the result that the program sees: `result`, or an error if the disturbance loses the reply.
   Word deliver(Word result, Watch& watch) noexcept;
 
-  // Takes the finished record of the trace.
+  // Checks the call's finished trace record for misused handles, and reports the outcome to the journal.
   void end(Json record) const;
 
   const Json& place() const { return seen_.place; }
@@ -38,7 +39,7 @@ class ExploredCall {
   const ExploredProcess::Call seen_;
   Interference interference_;
   Json action_;
-  std::shared_ptr<engine::Engine> engine_;  // of the role
+  std::shared_ptr<engine::Engine> engine_;  // keeps the engine alive for `role_`
   std::optional<engine::PlayedComputers::Role> role_;
 };
 

@@ -1,6 +1,6 @@
 #pragma once
-// What a process of `clusctl explore` keeps between its calls, and writes to the journal. Threads: any.
-// The Trace of watch.cpp owns it. The child of a fork gets its own.
+// The state that a process under `clusctl explore` keeps between API calls, and reports to the run's journal.
+// Threads: any. The Trace in watch.cpp owns the object; the child of a fork gets its own.
 #include <chrono>
 #include <map>
 #include <set>
@@ -17,28 +17,29 @@ class ExploredProcess {
   struct Call {
     std::string function, object;
     Json place;
-    std::string request;  // what else a retry has in common with it
+    std::string request;  // summary of the arguments, to recognize a retry
   };
 
   explicit ExploredProcess(config::ExplorationSetting its_setting) : setting(std::move(its_setting)) {}
 
-  // The journal notes both, because an exit status alone does not tell a crash.
+  // Record the start and the end of the process in the journal, because an exit status alone does not reveal a crash.
   void begin() const;
   void end(bool is_unloaded) const;
 
   void write(const Json& record) const;
 
-  // Writes a record unless this process has written an equal one.
+  // Writes a record to the journal, unless this process has already written an equal record.
   void write_once(const Json& record);
 
-  // Writes the record of an undisturbed call, up to a limit.
+  // Writes the record of a call in the undisturbed run to the journal, for at most kMostLearnedCalls calls.
   void learn(const Json& record);
 
-  // An interpreter names the place of this thread's next calls. Null: the stack decides.
+  // Sets the source location of this thread's next calls, as an interpreter reports it. With null, the native stack is
+  // used.
   void set_place(Json place);
   Json place();
 
-  // Names what the program has asked for, such as a WMI query, while this thread makes the calls for it. Empty: nothing.
+  // Names the high-level request, such as a WMI query, that this thread's next API calls serve. Empty clears it.
   void set_operation(std::string operation);
 
   void note_entry(const Call& call);
@@ -60,7 +61,7 @@ class ExploredProcess {
   std::map<unsigned long, Thread> threads_;
   std::map<std::string, std::size_t> entries_, spins_;
   std::set<std::string> written_;
-  std::string disturbed_;  // its function, object and request
+  std::string disturbed_;  // function, object and arguments of the disturbed call
   std::size_t learned_ = 0;
 };
 

@@ -1,6 +1,6 @@
 #pragma once
-// Replaces the result of an exported function with an error, the way its prototype reports one.
-// Call these on the thread of that call, because the last error and the cause are per thread.
+// Replaces the result of an exported function with an error, in the form that its return type requires. Call these
+// functions on the API call's thread, because the last error and the error cause are per thread.
 #include <string_view>
 
 #include "api/trace/watch.hpp"
@@ -8,13 +8,14 @@
 
 namespace clus::api::trace {
 
-// Sets the last error and the cause, and returns the result.
+// Returns the failure value for the prototype's return type. Sets the error cause and, where needed, the last error.
 Word failed_result(std::string_view prototype, std::uint32_t error, std::string_view why) noexcept;
 
-// Closes the handles of a reply that the program does not get.
+// Closes the handles that a call has returned, when an injected fault withholds its reply from the program.
 void discard_reply(std::string_view prototype, std::span<const Word> arguments, Word result) noexcept;
 
-// Does both for a call that has triggered a fault with a lost reply. `watch` may be null.
+// Simulates a lost reply: closes the handles that the call returned, and returns the fault's error. `watch` may be
+// null.
 Word lose_reply(const engine::ExportCall& call, Word result, Watch* watch) noexcept;
 
 // Returns whether a call with this result has done its work, or begun it.

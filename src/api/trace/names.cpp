@@ -8,7 +8,8 @@
 namespace clus::api::trace {
 namespace {
 
-// The names stand in one text, each with a blank behind it: a table of pointers would be work for the loader.
+// Returns the name of `wanted`. `names` has one space-terminated name per value, because a table of pointers would need
+// relocations at load time.
 std::string_view name_among(std::span<const std::uint32_t> values, std::string_view names, std::uint32_t wanted) {
   for (const std::uint32_t value : values) {
     const std::size_t blank = names.find(' ');

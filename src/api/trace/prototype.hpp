@@ -1,14 +1,14 @@
 #pragma once
-// The parts of a function's prototype. They point into its text.
+// Parses the prototype of an API function. The resulting views point into the prototype's text.
 #include <string_view>
 #include <vector>
 
 namespace clus::api::trace {
 
 struct Parameter {
-  std::string_view type;  // without the star
+  std::string_view type;  // without the `*` of a pointer
   std::string_view name;
-  bool is_pointer = false;  // by a star or by brackets
+  bool is_pointer = false;  // declared with `*` or `[]`
 };
 
 struct Prototype {
@@ -16,7 +16,7 @@ struct Prototype {
   std::vector<Parameter> parameters;
 };
 
-// "DWORD Name(HNODE hNode, DWORD *pState)"
+// Returns the function name from a prototype such as "DWORD Name(HNODE hNode, DWORD *pState)".
 std::string_view name_in(std::string_view prototype) noexcept;
 Prototype read_prototype(std::string_view text);
 

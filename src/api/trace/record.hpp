@@ -1,5 +1,5 @@
 #pragma once
-// One line of the trace, as docs/reference/test-interface.md describes its JSON. The text form is made from it.
+// Formats trace records. docs/reference/test-interface.md describes their JSON, from which the text form is derived.
 #include <chrono>
 #include <nlohmann/json.hpp>
 #include <string>
@@ -10,13 +10,13 @@ using Json = nlohmann::ordered_json;
 
 unsigned long thread_id();
 
-// Returns a time of the system as the clock of the state folder shows it.
+// Formats a system time as ISO 8601, shifted by the offset of the simulated clock.
 std::string time_in_record(std::chrono::system_clock::time_point moment);
 
-// Returns a record that has the time, the process and the thread.
+// Returns a new trace record with the current time, process ID and thread ID.
 Json new_record();
 
-// Each with its line feed.
+// Format a trace record as one line of JSON or text, including the line feed.
 std::string as_json_line(const Json& record);
 std::string as_text_line(const Json& record);
 

@@ -20,7 +20,7 @@ Json with_name(const char* kind, const Object& object) {
   return {{"kind", kind}, {"name", static_cast<const T&>(object).name}};
 }
 
-// Only reads: it neither applies what is due nor meets a fault.
+// Returns a view from which to read the cluster's name, without applying due changes or triggering faults.
 std::shared_ptr<const model::ClusterView> view_for_name(const ClusterObject& cluster) {
   if (auto view = cluster.views->last()) return view;
   const cause::Interlude interlude;
@@ -72,10 +72,10 @@ Json SeenHandles::describe(Word handle, std::string_view function, const Json& p
   std::unique_lock lock(mutex_);
   const auto object = object_behind(handle);
   const auto seen = seen_.find(handle);
-  // The number of a closed handle is given out again at last.
+  // Return the cached description, unless a closed handle's value has been reused for a new object.
   if (seen != seen_.end() && !(object && seen->second.described.contains("closed"))) return seen->second.described;
   if (!object) return {{"kind", "invalid"}};
-  lock.unlock();  // the name of a cluster may have to come from its store
+  lock.unlock();  // naming a cluster may read the store
   Json described = kind_and_name(*object);
   lock.lock();
   described["handle"] = ++count_;

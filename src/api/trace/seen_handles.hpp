@@ -13,30 +13,30 @@ namespace clus::api::trace {
 
 class SeenHandles {
  public:
-  // Returns what the handle stands for. One that is new counts as opened by `function`.
+  // Returns the handle's kind, name and trace number. A handle seen for the first time counts as opened by `function`.
   Json describe(Word handle, std::string_view function, const Json& place = {});
 
   // Returns an open handle in words, such as: group "Web" from OpenClusterGroup.
   std::string in_words(Word handle);
 
-  // After a call that may have closed it.
+  // Marks the handle as closed if it no longer exists. Call after any API call that may have closed it.
   void look_again(Word handle, bool by_fixture = false);
 
-  // Returns a record for each, the oldest first. It waits only a second for other threads: one that the end of the
-  // process has stopped may hold the lock.
+  // Returns a record for each leaked handle, oldest first. Gives up on the lock after a second, because process exit
+  // may have stopped the thread that holds it.
   std::vector<Json> never_closed();
 
  private:
   struct Seen {
     Json described;
     std::string opened_by;
-    Json place;  // of that call, in an exploration
+    Json place;  // call site that opened the handle, under `clusctl explore`
   };
 
   Mutex mutex_;
   std::uint64_t count_ = 0;
   std::map<Word, Seen> seen_;
-  std::deque<Word> closed_;  // the latest are remembered, for a program that goes on using one
+  std::deque<Word> closed_;  // recently closed handles, to detect use after close
 };
 
 }  // namespace clus::api::trace

@@ -21,11 +21,11 @@ namespace clus::api::trace {
 
 constinit std::atomic<bool> watching{true};
 
-// Where the records of calls go, until the library reads its configuration again.
+// The destinations of trace records, cached until the library rereads its configuration.
 struct Outputs {
-  std::optional<std::string> variable;  // CLUSAPI_TRACE
+  std::optional<std::string> variable;  // the value of CLUSAPI_TRACE
   config::TraceSetting setting;
-  bool is_in_refused_folder = false;  // the file of that setting
+  bool is_in_refused_folder = false;  // the trace file is in a state folder that the library refuses
   std::optional<CallLog> calls;
 };
 
@@ -34,12 +34,13 @@ struct Trace {
   std::optional<ExploredProcess> explored;
   unsigned long process = log::system::process_id();
   SeenHandles handles{};
-  Trace* of_parent = nullptr;  // held so that a leak checker does not take it for lost
+  Trace* of_parent = nullptr;  // keeps the parent's Trace reachable after a fork, for leak checkers
   std::atomic<bool> has_complained{false};
-  Mutex mutex;  // of the following
+  Mutex mutex;  // guards `outputs`
   Outputs outputs;
 
-  // The file is opened for each line, like the log: a program may close all descriptors, and others write it, too.
+  // Writes one trace line. Reopens the file each time, because a program may close all descriptors, and other processes
+  // also append.
   void write(const Outputs& to, const Json& record) {
     const config::TraceSetting& setting = to.setting;
     if (!setting.is_on) return;
@@ -69,7 +70,7 @@ Trace& trace_of_process() {
     if (const std::unique_lock lock(known->mutex, std::try_to_lock); lock) made->outputs = known->outputs;
   }
   made->of_parent = known;
-  process();  // which tells the end of the process from the unloading of the library
+  process();  // creates the Process, whose exit handler distinguishes exit from unloading
   has_old_settings = true;
   if (!the_trace.compare_exchange_strong(known, made.get())) return *known;
   Trace& trace = *made.release();
@@ -77,8 +78,9 @@ Trace& trace_of_process() {
   return trace;
 }
 
-// Without an engine the environment can change before any call, so the settings stay old. A call that sets a test up
-// may precede the choice of its folder, and so must not read the file beside the library.
+// Returns the trace's destinations, rereading stale settings. Without an open engine they stay stale, because the
+// environment may change before any call. A test setup call may precede the choice of its state folder, so must not
+// read the configuration file beside the library.
 Outputs outputs_of(Trace& trace, bool sets_test_up) {
   const std::lock_guard lock(trace.mutex);
   Outputs& outputs = trace.outputs;
@@ -95,7 +97,7 @@ Outputs outputs_of(Trace& trace, bool sets_test_up) {
     const bool is_wanted = !is_trace_off && (engine || !sets_test_up);
     if (is_wanted) configured = process().configured_trace();
     outputs.setting = configured.setting;
-    trace.has_complained = true;  // the log does that
+    trace.has_complained = true;  // suppresses the stderr warning: the log reports a bad configured file
   }
   const std::string& file = outputs.setting.file;
   outputs.is_in_refused_folder = !file.empty() && engine::is_in_refused_folder(file, configured.state_dir);
@@ -106,12 +108,13 @@ Outputs outputs_of(Trace& trace, bool sets_test_up) {
   return outputs;
 }
 
-// Calls that set a test up are neither recorded nor disturbed, and neither are those that Windows lacks.
+// Returns whether a call may be recorded and disturbed. Excludes callers that bypass faults, such as test setup, and
+// the Clusapi* extensions.
 bool is_under_test(const char* prototype) {
   return !engine::bypasses_function_faults() && !name_in(prototype).starts_with("Clusapi");
 }
 
-// Returns the computer of this thread, and brings the clock of records and of the log up to date.
+// Returns the name of the computer that this thread runs as, and refreshes the clock offset for the trace and the log.
 std::string refresh_clock_and_name_computer() {
   const auto opened = process().current_engine();
   if (!opened) return engine::computer_name();
@@ -120,7 +123,8 @@ std::string refresh_clock_and_name_computer() {
   return played.empty() ? opened->own_name() : played;
 }
 
-// In this order nothing is missed that another thread asks for meanwhile.
+// Turns `watching` off if there is no trace, call log or observer. Checks again afterwards, so as not to miss another
+// thread's request.
 void stop_watching_if_nobody_does(Trace& trace) noexcept {
   const std::lock_guard lock(trace.mutex);
   if (trace.outputs.setting.is_on || trace.outputs.calls || the_observer.load() || has_old_settings) return;
@@ -191,19 +195,19 @@ Word Watch::end(Word result) noexcept {
   if (!begun_) return result;
   if (begun_->explored) result = begun_->explored->deliver(result, *this);
   const KeptLastError kept;
-  const DWORD error = last_error();  // first: on Windows, finding the cause clears it
+  const DWORD error = last_error();  // read first: on Windows, looking up the cause clears the last error
   const auto took = std::chrono::steady_clock::now() - begun_->start;
   try {
     Json record = begun_->call.finish(result, error, cause::of_last_failure(),
                                       begun_->explored ? begun_->explored->place() : Json());
-    record["time"] = time_in_record(begun_->began_at);  // the call may have opened the state folder
+    record["time"] = time_in_record(begun_->began_at);  // again: the call may have loaded the clock offset
     record["computer"] = begun_->computer;
     if (has_lost_success_) record["took_effect"] = true;
     record["microseconds"] = std::chrono::duration_cast<std::chrono::microseconds>(took).count();
     begun_->trace.write(begun_->outputs, record);
     if (begun_->outputs.calls) begun_->outputs.calls->append(record);
     if (begun_->explored) begun_->explored->end(std::move(record));
-  } catch (...) {  // no memory for the line
+  } catch (...) {  // out of memory: drop the record
   }
   begun_.reset();
   return result;
@@ -221,13 +225,13 @@ void end_trace(bool is_unloaded) noexcept {
   if (!trace || trace->process != log::system::process_id()) return;
   try {
     if (trace->explored) trace->explored->end(is_unloaded);
-    // The end of the process may have stopped a thread that holds the lock.
+    // Do not wait for the lock: process exit may have stopped the thread that holds it.
     const std::unique_lock lock(trace->mutex, std::try_to_lock);
     for (const Json& record : trace->handles.never_closed()) {
       if (lock) trace->write(trace->outputs, record);
       if (trace->explored) trace->explored->write(record);
     }
-  } catch (...) {  // no memory for the lines
+  } catch (...) {  // out of memory: drop the leak reports
   }
   if (is_unloaded) delete the_trace.exchange(nullptr);
 }
