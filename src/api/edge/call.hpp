@@ -1,28 +1,29 @@
 #pragma once
-// The name of the exported function that a thread is in, from the start of the call until it first reaches a cluster. There
-// it meets the faults of that name: call_faults.hpp. From then on the thread has no name, so a call meets faults once, and
-// the calls that a callback makes have their own names.
+// Tracks which exported function a thread is executing, so that faults injected for that function can trigger.
 //
-// The entry of each export declares the Call: trace/entry.hpp. The first name holds.
+// Each export's wrapper (trace/entry.hpp) declares a Call; a nested Call keeps the outer name. The name is cleared when
+// the call first accesses a cluster (call_faults.hpp). So faults trigger once per call, and API calls made by a
+// callback get their own names.
 #include "engine/export_call.hpp"
 
 namespace clus::api {
 
 #if defined(__MINGW32__)
 
-// As in base/cause_storage_mingw.cpp, a thread-local variable would outlive the library. None of this changes the last error.
+// Holds each thread's current API call in a TLS slot, because MinGW leaks thread_local variables when the library is
+// unloaded. get() and set() preserve the last error.
 class NameOfThread {
  public:
   const engine::ExportCall* get() const noexcept;
   void set(const engine::ExportCall* name) const noexcept;
 
-  // For the library's entry point: it is unloaded.
+  // Frees the TLS slot when the library is unloaded.
   static void end_all() noexcept;
 };
 
 #else
 
-// Finds the variable of the thread once.
+// Accesses this thread's current API call. Each instance looks up the thread_local variable only once.
 class NameOfThread {
  public:
   const engine::ExportCall* get() const noexcept { return *name_; }
@@ -35,7 +36,7 @@ class NameOfThread {
 
 #endif
 
-// Adds the objects and the control code that the arguments of a call name.
+// Adds the object names and the control code in the call's arguments to `facts`, for matching against faults.
 void read_call_arguments(const engine::ExportCall& call, faults::FunctionCall& facts);
 
 class Call {
@@ -52,7 +53,7 @@ class Call {
 
   const engine::ExportCall& get() const noexcept { return call_; }
 
-  // Returns the name with the arguments, and forgets it. Null: the call has reached a cluster before.
+  // Returns and clears this thread's current API call. Returns null if the call has already accessed a cluster.
   static const engine::ExportCall* take_name() noexcept {
     const NameOfThread name{};
     const engine::ExportCall* const function = name.get();
@@ -65,7 +66,7 @@ class Call {
   engine::ExportCall call_;
 };
 
-// Keeps the name from the calls of a callback that runs before the call has reached its cluster.
+// Hides the current API call while a user callback runs, so that the callback's API calls get their own names.
 class NameAside {
  public:
   NameAside() = default;

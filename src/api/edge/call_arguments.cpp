@@ -1,4 +1,4 @@
-// What the arguments of a call name, for the conditions of faults.
+// Extracts object names and control codes from an API call's arguments, so that fault conditions can match them.
 #include "api/edge/call.hpp"
 #include "api/edge/objects.hpp"
 #include "api/edge/text_io.hpp"
@@ -45,7 +45,7 @@ bool is_name_parameter(const trace::Parameter& parameter) {
 }  // namespace
 
 void read_call_arguments(const engine::ExportCall& call, faults::FunctionCall& facts) {
-  const cause::Interlude interlude;  // the call itself refuses a name that cannot be read
+  const cause::Interlude interlude;  // an unreadable name must not set the call's error cause here
   const trace::Prototype prototype = trace::read_prototype(call.prototype);
   for (std::size_t i = 0; i < call.arguments.size(); ++i) {
     const trace::Parameter& parameter = prototype.parameters[i];

@@ -1,6 +1,6 @@
 #pragma once
-// A call meets the faults of its function when it first reaches its cluster, before it has any effect. Most do so in
-// ClusterObject::look(). These serve the others. The caller holds no lock, because a fault may make it wait.
+// Triggers the injected faults of an API call when the call first accesses its cluster, before it has any effect. These
+// helpers serve calls that do not use ClusterObject::look(). Hold no lock, because a fault may delay the call.
 #include "api/edge/call.hpp"
 #include "base/cause.hpp"
 #include "engine/engine.hpp"
@@ -11,7 +11,8 @@ inline Status meet_faults(engine::Engine& engine, const model::ClusterView& view
   return engine.meet_faults(view, Call::take_name(), played);
 }
 
-// For a call that needs no view. A cluster that cannot be read has no faults: the call finds out why by itself.
+// Triggers the current API call's faults, for a caller without a cluster view. Succeeds if the cluster is unreadable,
+// because the call will report that error itself.
 inline Status meet_faults(engine::Engine& engine, model::ViewCache& views, std::string_view played = {}) {
   const engine::ExportCall* const function = Call::take_name();
   const auto view = views.get(engine.model());

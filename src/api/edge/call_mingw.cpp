@@ -28,7 +28,7 @@ const engine::ExportCall* NameOfThread::get() const noexcept {
   return static_cast<const engine::ExportCall*>(TlsGetValue(slot));
 }
 
-// In a process that has no slot left, calls have no names and meet no faults.
+// Stores this thread's current API call. If the process is out of TLS slots, nothing is stored and no fault triggers.
 void NameOfThread::set(const engine::ExportCall* name) const noexcept {
   const KeptLastError kept;
   const DWORD slot = take_slot_of_names();

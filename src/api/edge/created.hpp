@@ -1,5 +1,6 @@
 #pragma once
-// What has been made and cannot be handed out, for want of memory, is taken back: the caller is told that it is not there.
+// Opens a handle to a newly created object. If that fails for lack of memory, the creation is rolled back, because the
+// caller sees a failure.
 #include "api/edge/guard.hpp"
 
 namespace clus::api {

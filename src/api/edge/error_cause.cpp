@@ -1,11 +1,12 @@
-// The cause of the last failing call, in words.
+// Exports ClusapiGetErrorCause, which describes why the thread's last failing API call failed.
 #include "api/edge/guard.hpp"
 #include "api/edge/text_io.hpp"
 
 using namespace clus;
 using namespace clus::api;
 
-// Not within a guard, which would take a failure for the last one.
+// Returns the text that explains the thread's last failure. Avoids guard(), which would replace that text if this call
+// fails.
 DWORD WINAPI ClusapiGetErrorCause(LPWSTR lpszCause, LPDWORD lpcchCause) {
   if (!lpcchCause) return ERROR_INVALID_PARAMETER;
   const KeptLastError kept;

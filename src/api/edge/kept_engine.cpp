@@ -23,7 +23,7 @@ struct KeptEngine {
   std::shared_ptr<engine::Engine> engine;
 };
 
-constinit KeptEngine* kept_engine = nullptr;  // nothing is closed while the process ends
+constinit KeptEngine* kept_engine = nullptr;  // a raw pointer, so that no destructor runs at process exit
 constinit int openings_before_keeping = 100;
 
 bool has_inherited_folder_under_wine() {
@@ -33,7 +33,7 @@ bool has_inherited_folder_under_wine() {
   return ask && reinterpret_cast<BOOL (*)()>(reinterpret_cast<void (*)()>(ask))();
 }
 
-// Returns the number of a file or folder, followed by the contents of a file.
+// Returns the file ID of a path, followed by the contents if the path is a file.
 std::optional<std::string> fingerprint_of(const std::optional<std::string>& path) {
   if (!path) return {};
   const HANDLE opened =
@@ -50,13 +50,13 @@ std::optional<std::string> fingerprint_of(const std::optional<std::string>& path
   return text;
 }
 
-// Returns all that a new engine would depend on, or nothing if the engine must not be kept.
+// Returns the settings that a new engine would depend on, or nothing if the engine must not be cached.
 std::optional<EngineInputs> inputs_of(const config::Environment& environment) {
-  // This names every member, so that a new one cannot be forgotten. With a folder, that of the library is not used.
+  // Binding every member makes a new member a compile error here. `library` is irrelevant when `folder` is set.
   const auto& [file, folder, default_folder, console, machine_root, instant, home, release, strict, library] =
       environment;
   if (!folder || !has_inherited_folder_under_wine()) return {};
-  // Opening the database to identify it would leave a descriptor behind.
+  // Only test that the database exists: opening it would leak a descriptor in wineserver.
   if (GetFileAttributesW(long_path(*folder + "/cluster.db").c_str()) == INVALID_FILE_ATTRIBUTES) return {};
   const auto configuration = fingerprint_of(file);
   if (file && !configuration) return {};

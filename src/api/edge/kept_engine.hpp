@@ -1,15 +1,15 @@
 #pragma once
-// Keeps the engine of a polling program open under Wine, although the program has closed its last handle.
+// Under Wine, keeps the engine (the open state folder) of a polling program after its last handle is closed.
 //
-// Wine's server cannot close a file while another process has a lock on it. So each time that a program opens and
-// closes a state folder which is in use, descriptors stay there, until the server runs out of them.
+// wineserver cannot close a file while another process has a lock on it. So each open and close of a state folder that
+// is in use leaks descriptors, until the server runs out.
 //
-// An open folder cannot be deleted. So only a folder is kept that the process has inherited from `clusctl` or a
-// fixture, and which they delete after it has ended. A program on a node keeps it at once, because clusctl always has
-// it open then. Any other program must first have opened it a hundred times.
+// An open folder cannot be deleted, so a folder is kept only if it was inherited from `clusctl` or a fixture, which
+// delete it after the process ends. A program that runs as a node keeps the folder at once, because clusctl always has
+// it open then. Other programs must first open it 100 times.
 //
-// The configuration still counts as read anew: the engine is dropped if a variable, the configuration file or the
-// folder has changed. Such a process has preloaded the library, and never unloads it.
+// The engine is dropped if a variable, the configuration file or the folder has changed, so the configuration still
+// appears to be reread. A process that keeps an engine has preloaded the library, and never unloads it.
 // Threads: the caller holds the mutex of the Process.
 #include <memory>
 
@@ -17,7 +17,7 @@
 
 namespace clus::api {
 
-// Returns the kept engine if a new one would be the same, and otherwise opens one.
+// Returns the cached engine if its configuration is unchanged, and otherwise opens a new engine.
 Result<std::shared_ptr<engine::Engine>> open_or_reuse_engine(engine::Engine::Storage storage);
 
 void drop_kept_engine();
