@@ -19,12 +19,12 @@ engine::NameMatch match_for_caller(engine::Engine& engine, const std::string& na
   return engine::match_name(engine, name, config::caller_domain());
 }
 
-// Only the cluster's domain is stored, and a node may be of another. So a node needs it only if the caller has a domain.
 Status check_resolves(engine::Engine& engine, const model::ClusterView& view, const std::string& name) {
   const auto own = domain_of_caller();
   if (!own) return own.error();
   if (view.domain.empty() || view.of_machines || name.empty() || parse_ip(name)) return {};
   const bool is_whole = model::name_key(name) == model::name_key(view.name);
+  // A node may be in another domain than its cluster, so a node's domain is checked only if CLUSAPI_DOMAIN is set.
   if (own->empty() && (!is_whole || model::domain_of(name).empty())) return {};
   const std::string asked = model::qualified_name(name, *own);
   const bool is_shortened = !is_whole && model::name_key(name) == model::netbios_name(view.name);

@@ -1,18 +1,20 @@
 #pragma once
-// Which names reach a simulated cluster that has a domain. No DNS server is asked. docs/reference/clusters.md
+// Simulates DNS resolution for the name of a simulated cluster that has a domain, without querying a DNS server.
+// docs/reference/clusters.md
 #include <string>
 
 #include "engine/name_match.hpp"
 
 namespace clus::api {
 
-// Returns CLUSAPI_DOMAIN, or an empty string. BadConfiguration: it is not a DNS name.
+// Returns CLUSAPI_DOMAIN, or an empty string. Fails with BadConfiguration if the value is not a DNS name.
 Result<std::string> domain_of_caller();
 
-// Matches a name with that domain. It leaves an invalid one to check_resolves().
+// Finds the cluster or computer that `name` denotes, with CLUSAPI_DOMAIN as the default domain. Only check_resolves()
+// validates that variable.
 engine::NameMatch match_for_caller(engine::Engine& engine, const std::string& name);
 
-// `name` has found the cluster by its first label. RpcServerUnavailable: DNS would not know it.
+// Fails with RpcServerUnavailable if DNS would not resolve `name`, which has matched the cluster by its first label.
 Status check_resolves(engine::Engine& engine, const model::ClusterView& view, const std::string& name);
 
 }  // namespace clus::api

@@ -1,6 +1,6 @@
 #pragma once
-// Advises of the members of a setup call's structure that the caller has set, and that have no effect. The structure must
-// be valid. Strings are not read, because released libraries accept any pointer there.
+// Records an advisory for each member of a setup structure that the caller has set but that has no effect. The
+// structure must be valid. Its strings are not read, because older library versions accept any pointer there.
 #include "base/strict.hpp"
 #include "clusapi.h"
 #include "model/state/objects/plan.hpp"

@@ -1,4 +1,4 @@
-// The account of a cluster's name.
+// Exports that create, remove and repair the computer account of the cluster name (the CNO).
 #include <chrono>
 #include <string>
 #include <utility>
@@ -29,7 +29,7 @@ namespace {
 
 struct AccountRequest {
   std::string name, domain;
-  model::ManagementPoint kind = model::ManagementPoint::Cno;  // also for NONE, which a cleared structure has
+  model::ManagementPoint kind = model::ManagementPoint::Cno;  // also used if the caller passes NONE (zero)
   std::uint32_t resource = CLUSTER_MGMT_POINT_RESTYPE_AUTO;
 };
 
@@ -52,7 +52,7 @@ Result<AccountRequest> read_account(const CREATE_CLUSTER_NAME_ACCOUNT* config) {
   return request;
 }
 
-// Reports the four phases of the call, one after the other.
+// Reports the four phases of CreateClusterNameAccount to the progress callback.
 class AccountPhases {
  public:
   AccountPhases(const setup::Progress& progress, Millis pace_ms) : progress_(progress), pace_ms_(pace_ms) {}
@@ -61,25 +61,25 @@ class AccountPhases {
     phase_ = phase;
     object_ = std::move(object);
     percent_ += kPercentOfPhase;
-    tell(Mark::Start, Severity::Informational, object_, Error::None);
+    report(Mark::Start, Severity::Informational, object_, Error::None);
     if (pace_ms_ > 0) sleep_us(std::int64_t{1'000} * pace_ms_ * kPercentOfPhase / 100);
   }
 
-  // A status is a warning.
+  // Reports the end of the current phase, as a warning if `status` is an error.
   void end(Error status = Error::None) const {
-    tell(Mark::End, status == Error::None ? Severity::Informational : Severity::Warning, object_, status);
+    report(Mark::End, status == Error::None ? Severity::Informational : Severity::Warning, object_, status);
   }
 
   Error fail(Error status) const {
-    tell(Mark::Report, Severity::Warning, setup::describe_phase(phase_, status), status);
-    tell(Mark::End, Severity::Fatal, object_, status);
+    report(Mark::Report, Severity::Warning, setup::describe_phase(phase_, status), status);
+    report(Mark::End, Severity::Fatal, object_, status);
     return status;
   }
 
  private:
   static constexpr std::uint32_t kPercentOfPhase = 25;
 
-  void tell(Mark mark, Severity severity, const std::string& text, Error status) const {
+  void report(Mark mark, Severity severity, const std::string& text, Error status) const {
     if (mark == Mark::End && status != Error::None)
       log::warning("CreateClusterNameAccount: phase " + setup::phase_in_words(phase_) + " of " + text + ": " +
                    error_in_words(status) + ". " + std::string(cause::kept_for(status)));
@@ -115,7 +115,7 @@ Status create_account(HCLUSTER hCluster, const CREATE_CLUSTER_NAME_ACCOUNT* conf
   const model::AccessPoint wanted{request->name, request->kind,
                                   setup::choose_name_resource(request->resource, engine.config().cloud),
                                   request->domain};
-  engine.recover();  // a creation whose caller has died may hold the name or its account
+  engine.recover();  // a crashed CreateCluster may still hold the name or its account
   AccountPhases phases(progress, engine.config().scenario.pace_ms);
   phases.start(Phase::QueryClusterNameAccount, request->name);
   const auto account = model::has_account(request->kind)
@@ -141,7 +141,7 @@ Status remove_account(HCLUSTER hCluster, bool deletes) {
   return cluster ? model::remove_name_account((*cluster)->engine->model(), (*cluster)->id(), deletes) : cluster.error();
 }
 
-// It would reset the password of the account, and simulated accounts have none.
+// Validates a repair request, then fails: a repair resets the password, and simulated accounts have none.
 Status repair_account(HCLUSTER hCluster, const REPAIR_CLUSTER_NAME_ACCOUNT_CONFIG* config) {
   if (!config) return Error::InvalidParameter;
   const auto cluster = standing(changeable_cluster(hCluster));

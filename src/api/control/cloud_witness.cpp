@@ -1,4 +1,4 @@
-// Control codes of cloud witnesses. No cloud is asked: credentials that are complete count as valid.
+// Control codes of cloud witnesses. No cloud service is contacted: complete credentials count as valid.
 #include <algorithm>
 #include <initializer_list>
 
@@ -8,8 +8,8 @@
 namespace clus::api {
 namespace {
 
-// Returns the input, a property list with these texts. InvalidFunction: the object has nothing to do with a cloud witness.
-// InvalidParameter: a text is missing or empty.
+// Returns the request's input property list. Fails with InvalidFunction if the target is not a Cloud Witness resource
+// or type, and with InvalidParameter if a `needed` string is missing or empty.
 Result<model::Record> credentials_in(const Request& request, std::initializer_list<const char*> needed) {
   const auto key = request.key();
   if (!key) return key.error();
@@ -27,10 +27,11 @@ Result<model::Record> credentials_in(const Request& request, std::initializer_li
 Bytes check_cloud_credentials(const Request& request) {
   const auto list = credentials_in(request, {"PrimaryToken", "AccountName"});
   if (!list) return list.error();
-  return list->find("EndpointInfo") ? Bytes(std::string()) : Error::InvalidParameter;  // empty: the public cloud
+  // May be empty, for the public cloud.
+  return list->find("EndpointInfo") ? Bytes(std::string()) : Error::InvalidParameter;
 }
 
-// Unlike a property that is set, the token takes effect while the witness is online.
+// Stores a new PrimaryToken. Unlike an ordinary property change, the update succeeds at once on an online witness.
 Bytes update_cloud_token(const Request& request) {
   const auto list = credentials_in(request, {"PrimaryToken"});
   if (!list) return list.error();

@@ -1,16 +1,16 @@
-// The control codes that do something, for codes.cpp and for the page docs/reference/control-codes.md:
+// The table of implemented control codes, for the dispatch in codes.cpp and for docs/reference/control-codes.md:
 //
 //   CODE(code, objects, answer, input, output[, object])
 //
-// `code` is a CLCTL_*, without an object. `objects` says which kinds of objects have it; where several rows fit, the first
-// counts. `answer` is the function that answers. `input` and `output` are the page's words, empty for nothing. `object` is
-// what the header puts into the code where that is not the object's own kind.
+// `code` is a CLCTL_* value, without object bits. `objects` lists the object kinds that accept it; the first matching
+// row wins. `answer` is the handler. `input` and `output` are text for the manual, and may be empty. `object` is the
+// CLUS_OBJECT_* value in the SDK's code, if that differs from the object's own kind.
 //
 //   PROTOCOL_CODE(name, number, objects, answer, input, output)
 //
-// is a code that MS-CMRP has and the header of the SDK does not. `number` is the whole code.
+// declares a code that is in MS-CMRP but not in the SDK header. `number` is the complete code.
 
-// ---- what an object is ----------------------------------------------------------------------------------------------
+// ---- identity and characteristics -----------------------------------------------------------------------------------
 CODE(CLCTL_UNKNOWN, kAll & ~kRule, nothing, "", "")
 CODE(CLCTL_GET_NAME, kAll & ~kRule, object_name, "", "the object's name")
 CODE(CLCTL_GET_ID, kAll, object_id, "", "the object's id")
@@ -179,7 +179,7 @@ CODE(CLCTL_SET_ACCOUNT_ACCESS, kCluster, set_account_access,
      "property list: `AccountSID`, `AccountAccessMask`, `AccountAccessType`", "")
 CODE(CLCTL_GET_CLUSTER_SERVICE_ACCOUNT_NAME, kNode, service_account, "", "`LocalSystem`")
 
-// ---- what happened --------------------------------------------------------------------------------------------------
+// ---- failure and move history ---------------------------------------------------------------------------------------
 CODE(CLCTL_GET_FAILURE_INFO, kGroup, failures_of_group, "", "`GROUP_FAILURE_INFO_BUFFER`")
 CODE(CLCTL_GET_FAILURE_INFO, kResource, failures_of_resource, "", "`RESOURCE_FAILURE_INFO_BUFFER`")
 CODE(CLCTL_GROUP_GET_LAST_MOVE_TIME, kGroup, last_move_time, "", "`CLUSCTL_GROUP_GET_LAST_MOVE_TIME_OUTPUT`")
@@ -187,7 +187,7 @@ CODE(CLCTL_GET_STATE_CHANGE_TIME, kResource, state_change_time, "", "`FILETIME`"
 CODE(CLCTL_GET_ARB_TIMEOUT, kType, arbitration_timeout, "",
      "`QuorumArbitrationTimeMax` in seconds, for types that can be the quorum resource")
 
-// ---- codes without a name in the header -----------------------------------------------------------------------------
+// ---- codes that only MS-CMRP defines --------------------------------------------------------------------------------
 PROTOCOL_CODE(CLUSCTL_RESOURCE_NETNAME_CREDS_UPDATED, 0x01C0018AU, kResource, credentials_updated, "",
               "for a Network Name: succeeds")
 PROTOCOL_CODE(CLUSCTL_RESOURCE_GET_RELATED_RESOURCE_NAMES, 0x01001FADU, kResource, related_resources, "",

@@ -12,7 +12,8 @@
 namespace clus::api {
 namespace {
 
-// What the cluster knows better than the DLL. Only the cluster sends internal codes.
+// Returns whether a caller's control code is never forwarded to a resource DLL: the cluster owns the data, or the code
+// is internal.
 bool stays_in_cluster(DWORD code) {
   switch (function_of(code)) {
     case CLCTL_GET_NAME:
@@ -44,7 +45,7 @@ bool stays_in_cluster(DWORD code) {
   }
 }
 
-// What the cluster has stored is better than nothing, for one who only looks.
+// Returns whether the cluster answers this read-only code from stored data when the resource DLL is unreachable.
 bool can_do_without_dll(DWORD code) {
   switch (function_of(code)) {
     case CLCTL_GET_CHARACTERISTICS:
@@ -67,14 +68,14 @@ model::DllReply beyond_limit(std::string_view what) {
   return {false, error, std::string(cause::kept_for(error))};
 }
 
-// Returns nothing if no DLL runs the target.
+// Builds the DLL call for a control code. Returns nothing if no resource DLL handles the target.
 std::optional<model::DllCall> call_for(const ControlTarget& target, const model::ClusterView& view, std::uint32_t node,
                                        DWORD code) {
   const model::Target& object = target.object;
   const DWORD addressed = code >> CLUSCTL_OBJECT_SHIFT;
   if (object.kind == model::ObjectKind::Resource && addressed == CLUS_OBJECT_RESOURCE) {
     const auto has_dll = model::is_run_by_dll(target.cluster.engine->model(), view.id, object.id);
-    if (has_dll && !*has_dll) return std::nullopt;  // after an error, sending the call tells of it
+    if (has_dll && !*has_dll) return std::nullopt;  // if the lookup failed, sending the call reports the error
     return model::DllCall{.resource_id = object.id, .code = code};
   }
   if (object.kind != model::ObjectKind::ResourceType || addressed != CLUS_OBJECT_RESOURCE_TYPE ||
@@ -88,7 +89,8 @@ std::optional<model::DllCall> call_for(const ControlTarget& target, const model:
   return model::DllCall{.type = object.id, .node = node, .code = code};
 }
 
-// MS-CMRP 3.1.4.2.11. The DLL is asked only while a node is down.
+// Refuses (in strict mode) or warns about deleting a resource with CLUS_CHAR_DELETE_REQUIRES_ALL_NODES while a node is
+// down. MS-CMRP 3.1.4.2.11.
 Status check_nodes_for_deletion(const ClusterObject& cluster, const model::ClusterView& view, const std::string& id) {
   const auto down = std::ranges::find_if_not(view.nodes, &model::NodeView::runs);
   if (down == view.nodes.end()) return {};
@@ -140,7 +142,8 @@ Status delete_with_dlls(const ClusterObject& cluster, const std::string& group_i
     if (const Status allowed = check_nodes_for_deletion(cluster, *view, doomed->front()); !allowed) return allowed;
   if (!doomed->empty() && !group_id.empty())
     if (const Status ended = model::terminate_group(context, cluster.id(), group_id); !ended) return ended;
-  for (const std::string& id : *doomed)  // a DLL cannot refuse, and one that is not there has nothing to say
+  // Ignore the replies: a DLL cannot refuse a deletion, and an unreachable DLL does not block one.
+  for (const std::string& id : *doomed)
     engine::call_dll(*cluster.engine, *cluster.views, {.resource_id = id, .code = CLUSCTL_RESOURCE_DELETE});
   return change(context);
 }

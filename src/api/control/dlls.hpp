@@ -1,5 +1,5 @@
 #pragma once
-// What the API asks of resource DLLs. A cluster without one is asked nothing: its view says so.
+// Forwards control codes and deletions to resource DLLs. Nothing is sent if the cluster's view lists no DLL types.
 #include <functional>
 #include <optional>
 
@@ -8,8 +8,8 @@
 
 namespace clus::api {
 
-// Sends a code to the DLL that runs the target, if there is one and the code is its business. `node` is the one that the
-// caller has named; 0: none. Returns nothing if the cluster is to answer.
+// Sends a control code to the target's resource DLL. `node` is the caller's host node, or 0. Returns nothing if the
+// cluster itself must answer the code, as when the target has no DLL.
 std::optional<model::DllReply> ask_dll(const ControlTarget& target, const model::ClusterView& view, std::uint32_t node,
                                        DWORD code, std::string_view input, std::size_t output_cb);
 
@@ -18,8 +18,8 @@ inline bool declines(const model::DllReply& reply) {
   return reply.has_reached_dll && reply.status == Error::InvalidFunction;
 }
 
-// Makes a change that deletes resources. Unless it is going to be refused, their DLLs get CLUSCTL_RESOURCE_DELETE first.
-// If the change deletes a group, `group_id` names it, and its resources are terminated before that.
+// Runs `change`, which deletes resources. Unless a dry run fails, their DLLs first get CLUSCTL_RESOURCE_DELETE.
+// `group_id` names the group being deleted, if any; a group with DLL resources is terminated before they are notified.
 Status delete_with_dlls(const ClusterObject& cluster, const std::string& group_id,
                         const std::function<Status(model::Context)>& change);
 

@@ -1,4 +1,5 @@
-// What will come of a change of a group or a resource, and what has happened to it.
+// Exports ClusapiGetOutcome and ClusapiGetExplanation: whether a group or resource will reach a goal, and why it waits,
+// failed or moved.
 #include "clusapi/outcome.h"
 
 #include "api/edge/guard.hpp"
@@ -25,7 +26,7 @@ struct AskedAbout {
   model::GroupOrResource object;
 };
 
-// What is due in its cluster has happened when this returns.
+// Resolves a group or resource handle, and applies its cluster's due state changes.
 Result<AskedAbout> asked_about(HANDLE hObject) {
   AskedAbout asked;
   if (const auto group = object_of<GroupObject>(hObject))
@@ -104,12 +105,12 @@ DWORD WINAPI ClusapiGetOutcome(HANDLE hObject, DWORD dwGoal) {
 DWORD WINAPI ClusapiGetExplanation(HANDLE hObject, DWORD dwTopic, PFILETIME lpftTime, LPWSTR lpszText,
                                    LPDWORD lpcchText) {
   return guard([&]() -> Status {
-    const auto told = explain_topic(hObject, dwTopic);
-    if (!told) return told.error();
+    const auto explanation = explain_topic(hObject, dwTopic);
+    if (!explanation) return explanation.error();
     if (!lpcchText) return cause::keep(Error::InvalidParameter, "lpcchText is null.");
-    if (told->text.empty()) return Error::NotFound;
-    const Status copied = copy_out(told->text, lpszText, lpcchText);
-    if (copied && lpftTime) *lpftTime = to_filetime(told->at_ms);
+    if (explanation->text.empty()) return Error::NotFound;
+    const Status copied = copy_out(explanation->text, lpszText, lpcchText);
+    if (copied && lpftTime) *lpftTime = to_filetime(explanation->at_ms);
     return copied;
   });
 }

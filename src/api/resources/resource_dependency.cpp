@@ -1,4 +1,4 @@
-// What resources depend on.
+// Exports that read and change the dependencies between resources.
 #include "api/edge/open_object.hpp"
 #include "model/resources/dependencies.hpp"
 

@@ -13,8 +13,8 @@ namespace clus::api {
 namespace {
 
 struct FoundAccount {
-  std::string sid;   // its bytes
-  std::string name;  // empty unless it is of the domain
+  std::string sid;   // in binary form
+  std::string name;  // set only for a domain account that was given by name
 };
 
 Result<FoundAccount> find_account(const model::Security& security, const std::string& account) {
@@ -40,7 +40,7 @@ std::vector<std::string> sids_of_caller(const std::string& account, const std::s
   return sids_of_user(names, domain);
 }
 
-// The first entry that names a right decides on it.
+// Returns the rights that an ACL grants to `sids`. For each right, the first matching entry decides.
 std::uint32_t rights_of(const std::vector<std::string>& sids, const std::vector<AccessEntry>& entries) {
   std::uint32_t allowed = 0, decided = 0;
   for (const AccessEntry& entry : entries) {
@@ -69,8 +69,8 @@ Status set_account_entry(model::Security& security, const std::string& account, 
   return {};
 }
 
-// An account keeps its name when the cluster moves to another domain.
 Status remove_account_entries(model::Security& security, const std::string& account) {
+  // Try the stored account names first, because they remain after the cluster moves to another domain.
   const auto is_it = [&](const std::string& name) { return same_folded(name, account); };
   const bool is_listed = std::any_of(security.accounts.begin(), security.accounts.end(), is_it);
   const auto found = find_account(security, is_listed ? sid_of_account(account) : account);
@@ -96,7 +96,7 @@ std::uint32_t rights_in(const AccessEntry& entry) {
   return (entry.rights & GENERIC_READ) != 0 ? rights | CLUSAPI_READ_ACCESS : rights;
 }
 
-// MS-CMRP 3.1.1.3, 3.1.4.2.1 and 3.1.4.2.116
+// Checks the caller's account against the cluster's descriptor, as in MS-CMRP 3.1.1.3, 3.1.4.2.1 and 3.1.4.2.116.
 Result<Access> grant_access(engine::Engine& engine, const std::string& cluster_id, const Access& asked) {
   const std::string account = config::caller_account();
   if (account.empty()) return asked;

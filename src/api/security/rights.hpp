@@ -1,5 +1,5 @@
 #pragma once
-// What accounts may do with a cluster. This is simulation, not protection: a program chooses its own account.
+// Access checks for cluster accounts. They are a simulation, not protection: a program chooses its own account.
 #include <cstdint>
 #include <string>
 
@@ -9,20 +9,21 @@
 
 namespace clus::api {
 
-// Returns the descriptor that was set, or else the default.
+// Returns the cluster's stored security descriptor, or else the default descriptor.
 std::string descriptor_in(const model::Security& security);
 
-// These take a name or a SID. NoneMapped: the cluster does not know the account.
+// Set or remove the ACL entries of `account`, a name or a SID. Both fail with NoneMapped for an unknown account.
 Status set_account_entry(model::Security& security, const std::string& account, Entry kind, std::uint32_t rights);
 Status remove_account_entries(model::Security& security, const std::string& account);
 
-// Returns the name of a SID, or else the SID.
+// Returns the account name of a SID, or the SID itself if the name is unknown.
 std::string name_of_sid(const model::Security& security, const std::string& sid);
 
 // Returns the CLUSAPI_READ_ACCESS and CLUSAPI_CHANGE_ACCESS that an entry allows or denies.
 std::uint32_t rights_in(const AccessEntry& entry);
 
-// Returns what a new cluster handle gets. AccessDenied: the caller's account lacks what it has asked for.
+// Returns the access granted to a new cluster handle. Fails with AccessDenied if the caller's account lacks the
+// requested rights.
 Result<Access> grant_access(engine::Engine& engine, const std::string& cluster_id, const Access& asked);
 
 // Returns whether the caller's account may administer the computers of this domain.
