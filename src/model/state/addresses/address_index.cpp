@@ -14,11 +14,12 @@
 namespace clus::model {
 namespace {
 
-// A row of a block and a cluster has two lists of entries: "fe N1" is the node N1 with the address whose last byte is 0xfe.
+// An index row covers one block of 256 addresses in one cluster, and has these two lists. The entry "fe N1" in Nodes
+// means that node N1 has the address whose last byte is 0xfe.
 constexpr char kNodes[] = "Nodes", kResources[] = "Resources";
 constexpr std::size_t kIdAt = 3;
 
-constexpr char kBlocks[] = "Blocks";  // of a cluster, in a row of its own
+constexpr char kBlocks[] = "Blocks";  // lists the address blocks that a cluster uses; stored in a separate row
 
 std::string hex(std::uint8_t byte) {
   constexpr char kDigits[] = "0123456789abcdef";
@@ -33,7 +34,7 @@ std::uint8_t byte_in(std::string_view hex) {
 
 std::size_t last_byte(const IpAddress& address) { return address.bits() / 8 - 1; }
 
-// As keys name it.
+// Returns the name of an address's block in store keys: all bytes but the last, in hexadecimal.
 std::string block_name(const IpAddress& address) {
   std::string name;
   for (std::size_t i = 0; i < last_byte(address); ++i) name += hex(address.bytes[i]);
@@ -44,12 +45,12 @@ std::string entry(const IpAddress& address, const std::string& id) {
   return hex(address.bytes[last_byte(address)]) + ' ' + id;
 }
 
-// Everything that stands in the store for these holders.
+// Returns the index rows for the given address holders, by store key.
 std::map<std::string, Record> rows_for(const AddressHolders& holders) {
   struct Entries {
     std::vector<std::string> nodes, resources;
   };
-  std::map<std::string, std::map<std::string, Entries>> clusters;  // by block
+  std::map<std::string, std::map<std::string, Entries>> clusters;  // by cluster id, then by block name
   for (const auto& [address, all] : holders) {
     const std::string block = block_name(address);
     for (const AddressHolder& holder : all) {
@@ -137,7 +138,8 @@ void write_holders(Transaction& tx, const AddressHolders& holders) {
 
 namespace {
 
-// The global scope and those of all clusters. Nothing: one is being created, and some of its addresses stand nowhere else yet.
+// Returns the global transaction scope and the scope of each cluster. Returns nothing while a cluster is being created,
+// because some of its addresses are stored only in the index, and a rebuild would lose them.
 std::optional<std::vector<std::string>> all_scopes(Transaction& tx) {
   std::vector<std::string> scopes{std::string(keys::kSeq)};
   for (const auto& [key, cluster] : tx.list(std::string(keys::kClusters))) {
@@ -151,7 +153,7 @@ std::optional<std::vector<std::string>> all_scopes(Transaction& tx) {
 }  // namespace
 
 void make_address_index(Context context) {
-  constexpr std::size_t kMostScopes = 4'000;  // of one transaction
+  constexpr std::size_t kMostScopes = 4'000;  // limit for one transaction
   constexpr int kTries = 3;
   std::optional<std::vector<std::string>> scopes;
   const Status looked = inspect(context, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {

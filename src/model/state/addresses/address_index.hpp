@@ -1,7 +1,8 @@
 #pragma once
-// An index of IP addresses: the rows of addresses/. It finds who has an address without reading every cluster, and repeats what
-// hosts/ and the registries say. A transaction that changes an address there changes it here, too. Older versions do not.
-// has_address_index() tells when that has happened, and then the other rows are read.
+// The index of IP addresses in addresses/, which finds the node or resource that has an address without reading every
+// cluster. The index duplicates hosts/ and the cluster registries, so a transaction that changes an address must update
+// the index, too. Older library versions do not: has_address_index() then returns false, and readers use the original
+// rows.
 #include <map>
 #include <string>
 #include <string_view>
@@ -14,10 +15,10 @@
 
 namespace clus::model {
 
-// Returns the keys in the registry of the resources that are an address.
+// Returns the registry keys of a cluster's IPv4 and IPv6 address resources.
 Rows address_resources(Transaction& tx, const std::string& cluster_id);
 
-// A node or a resource; the other one is empty.
+// The node or resource that has an IP address. Exactly one of `node` and `resource_id` is set.
 struct AddressHolder {
   std::string cluster_id, node, resource_id;
   bool operator==(const AddressHolder&) const = default;
@@ -26,31 +27,33 @@ using AddressHolders = std::map<IpAddress, std::vector<AddressHolder>>;
 
 inline bool has_address_index(Transaction& tx) { return tx.has_indexes(std::string(keys::kSeq)); }
 
-// Reads the rows that the index repeats.
+// Returns the holders of all addresses from hosts/ and the cluster registries, without using the index.
 AddressHolders read_all_holders(Transaction& tx);
 
-// A block is the 256 addresses that differ in the last byte only. The one that ends with 0 stands for it.
+// Returns the first address of the block that contains `address`. A block is 256 addresses that differ only in the last
+// byte.
 IpAddress block_of(const IpAddress& address);
 AddressHolders read_holders(Transaction& tx, const IpAddress& block);
 
 void foresee_holders(Foreseen& foreseen, const IpAddress& block);
 
-// Writes the first rows of a cluster that has none.
+// Writes the initial index rows for clusters that have none yet.
 void write_holders(Transaction& tx, const AddressHolders& holders);
 
-// Makes the index if it is missing or out of date. Leaves that to a later call while a cluster is being created, while others
-// keep changing clusters, or when the store refuses it; and for good if there are thousands of clusters.
+// Builds the address index if it is missing or out of date. Does nothing, so that a later call can retry, while a
+// cluster is being created, after repeated conflicts, or if the store fails. With thousands of clusters, the index is
+// never built.
 void make_address_index(Context context);
 
-// All addresses of the block are taken. Whoever takes the last one sets it; an address that becomes free clears it. Where both
-// happen at once it may be wrong.
+// Returns whether a block is marked as having no free address. Allocating the last address sets the mark, and freeing
+// an address clears it. The mark can be wrong if both happen concurrently.
 bool is_full(Transaction& tx, const IpAddress& block);
 void set_full(Transaction& tx, const IpAddress& block);
 
-// Replaces the addresses of the holder.
+// Replaces the indexed addresses of a node or resource.
 void set_addresses(Transaction& tx, const AddressHolder& holder, const std::vector<std::string>& addresses);
 
-// Does the same for a resource of any type, by its properties.
+// Updates the address index from a resource's Type and Address properties. The resource may be of any type.
 void follow_address(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
 
 void forget_addresses(Transaction& tx, const std::string& cluster_id);

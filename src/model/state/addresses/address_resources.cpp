@@ -20,7 +20,7 @@ namespace {
 
 bool is_v6(const Record& resource) { return same_name(resource.text("Type"), "IPv6 Address"); }
 
-// The address, if it is of the resource's kind.
+// Returns the Address property, if it is a valid address of the resource's IP version.
 std::optional<IpAddress> address_in(const Record& resource, const Record& parameters) {
   const auto address = parse_ip(parameters.text("Address"));
   return address && address->v6 == is_v6(resource) ? address : std::nullopt;
@@ -31,7 +31,7 @@ bool has_mask(const Record& resource, const Record& parameters) {
                          : prefix_of(parameters.text("SubnetMask")).has_value();
 }
 
-// An address that hosts of the network can have.
+// Returns whether `address` is a valid host address in `subnet`.
 bool fits(const Subnet& subnet, const IpAddress& address) {
   if (!subnet.contains(address) || why_no_host(address, subnet.prefix)) return false;
   return address != subnet.network || host_numbers(subnet.network, subnet.prefix).first == 0;
@@ -68,7 +68,8 @@ const AddressResources::Network* AddressResources::named(const std::string& name
   return nullptr;
 }
 
-// 6cacc0e left the old name in the resources when a network was renamed. Then the address tells which one is meant.
+// Returns the network that the Network property names, or null. If the name is unknown, finds the network by the
+// Address property, because an old library version did not update resources when a network was renamed.
 const AddressResources::Network* AddressResources::network_of(const Record& parameters) {
   const std::string name = parameters.text("Network");
   const Network* const found = named(name);
@@ -112,7 +113,7 @@ void follow_network_name(Transaction& tx, const std::string& cluster_id, const s
 
 // ---- addresses ------------------------------------------------------------------------------------------------------
 
-// Returns another holder that has the address; null: it is free.
+// Returns a node or another online resource that has `address`, or null if there is no such conflict.
 const AddressHolder* AddressResources::rival(const IpAddress& address, const std::string& resource_id,
                                              const IsOnline& is_online) {
   for (const AddressHolder& holder : book_.holders(address)) {
@@ -130,7 +131,8 @@ std::string AddressResources::describe(const AddressHolder& holder) {
   return "resource \"" + resource.value_or(Record{}).text("Name") + "\"" + cluster;
 }
 
-// By DHCP, or from the prefix of an IPv6 network. 6cacc0e left the latter empty when it created a cluster.
+// Returns whether the resource gets its address automatically: by DHCP, or from the prefix of an IPv6 network. An empty
+// IPv6 address of a core resource counts as automatic, because an old library version created clusters that way.
 bool AddressResources::is_leased(const Record& resource, const Record& parameters, const Network& network) {
   if (!is_v6(resource)) return parameters.number("EnableDhcp") != 0;
   const auto address = address_in(resource, parameters);
@@ -139,7 +141,8 @@ bool AddressResources::is_leased(const Record& resource, const Record& parameter
   return parameters.text("Address").empty() && row && row->number(value::kCore) != 0;
 }
 
-// The fixed address, or the lease that there is.
+// Returns whether the resource's current address, static or leased, is a valid host address on `network`. With
+// OverrideAddressMatch, any subnet is accepted.
 bool AddressResources::is_usable(const Record& resource, const Record& parameters, const Network& network) {
   const auto address = address_in(resource, parameters);
   if (!address) return false;
@@ -243,7 +246,7 @@ Error AddressResources::objection_to_change(const Record& resource, const Record
   return !leased && rival(*address, resource.name, {}) ? Error::AddressInUse : Error::None;
 }
 
-// Returns the chosen network if it contains the address, or else the smallest that does.
+// Returns `chosen` if that network contains the address, or else the smallest network that does, or null.
 const AddressResources::Network* AddressResources::home_of(const IpAddress& address, const Network* chosen) {
   const Network* home = nullptr;
   for (const Network& each : networks()) {
@@ -320,8 +323,8 @@ void AddressResources::lease(const std::string& resource_id, const IsOnline& is_
   }
   if (*parameters == before) return;
   tx_.write(at, *parameters);
-  follow_address(tx_, cluster_id_,
-                 resource_id);  // or the next start would find the address free while this one is pending
+  // Index the new address now, or another resource could lease it while this resource is still pending.
+  follow_address(tx_, cluster_id_, resource_id);
 }
 
 }  // namespace clus::model

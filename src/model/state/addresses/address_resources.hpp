@@ -1,5 +1,5 @@
 #pragma once
-// Resources that are an IP address: which addresses work, and the networks that they need.
+// Validates IP address resources against the cluster's networks, and simulates DHCP leases.
 #include <functional>
 #include <optional>
 #include <string>
@@ -12,57 +12,67 @@
 
 namespace clus::model {
 
-// Why a resource cannot work.
+// The reason why a resource cannot work. The status Error::None means that there is no problem.
 struct Objection {
   Error status = Error::None;
-  std::string why{};  // in whole sentences, with the remedy
+  std::string why{};  // explanation and remedy for the user, in whole sentences
 };
 
-// The addresses of one cluster within a transaction. It reads what it needs once.
+// Checks and configures the IP address resources of one cluster within one transaction. Caches the networks and address
+// holders that it reads.
 class AddressResources {
  public:
   AddressResources(Transaction& tx, const std::string& cluster_id)
       : tx_(tx), cluster_id_(cluster_id), book_(tx), members_(tx, cluster_id) {}
 
-  // Returns whether another resource has its address online. By default its row says so.
+  // Callback that returns whether another resource with the same address is online. If the callback is empty, the
+  // stored state of that resource decides.
   using IsOnline = std::function<bool(const AddressHolder&)>;
 
-  // Why a resource cannot come online. InvalidParameter: its address or mask is missing, malformed or of another subnet;
-  // NetworkNotFound: it names no network, or one that has no clients; AddressInUse: a node or an online resource of any cluster has the
-  // address, or there is none left to lease.
+  // Returns why an address resource cannot come online:
+  // - InvalidParameter: the address or mask is missing, malformed or of another subnet.
+  // - NetworkNotFound: the resource names no existing network, or the network allows no client access.
+  // - AddressInUse: a node or an online resource of any cluster has the address, or no address is left to lease.
   Objection objection(const std::string& resource_id, const IsOnline& is_online = {});
 
-  // Why an address resource can neither start nor go on on a node. ERROR_NETWORK_NOT_AVAILABLE: a fault has taken its network
-  // down there.
+  // Returns ERROR_NETWORK_NOT_AVAILABLE if an injected fault has taken down the network of an address resource on
+  // `node`.
   Objection outage(const std::string& resource_id, std::uint32_t node);
 
   // Returns the nodes that have no interface on the network of an address resource.
   std::vector<std::uint32_t> nodes_off_network(const std::string& resource_id);
 
-  // Why an address resource does not work on one of those nodes: ERROR_NETWORK_NOT_AVAILABLE.
+  // Returns ERROR_NETWORK_NOT_AVAILABLE if `node` has no interface on the network of an address resource.
   Objection other_subnet(const std::string& resource_id, std::uint32_t node, const std::string& node_name);
 
-  // Returns the nodes of a real cluster that have no working interface on that network. Nothing: it names no network.
+  // Returns the nodes of a real cluster that have no working interface on the network of an address resource. Returns
+  // nothing if the resource names no existing network.
   std::optional<std::vector<std::uint32_t>> nodes_without_link(const std::string& resource_id);
 
-  // Why a real address does not work on a node whose interface has failed: ERROR_NETWORK_NOT_AVAILABLE.
+  // Returns ERROR_NETWORK_NOT_AVAILABLE if, in a real cluster, all interfaces of `node` on the network of an address
+  // resource have failed.
   Objection failed_link(const std::string& resource_id, std::uint32_t node);
 
-  // Why new private properties of a resource are refused, as far as they are wrong whatever is set later. The same errors.
+  // Validates changed private properties of an address resource. Rejects only values that no later change could make
+  // valid: a malformed address or mask, an unknown network, or an address in use.
   Error objection_to_change(const Record& resource, const Record& before, const Record& after);
 
-  // Sets Network to the one that contains a static address. Windows documents that property as read-only.
+  // Sets the Network property to the network that contains the resource's static address. Windows documents Network as
+  // read-only.
   void choose_network(const Record& resource, Record& parameters);
 
-  // Returns why Windows would refuse them even so: the address does not fit a client network, or lacks its mask.
+  // Returns why Windows would refuse changed private properties of an address resource, for example because the address
+  // is on no client network or has no mask. Only strict mode enforces the result.
   std::optional<Violation> violation_of_change(const Record& resource, const Record& before, const Record& after);
 
-  // Gives an address to a resource that leases one, when it is to come online.
+  // Simulates DHCP or IPv6 autoconfiguration for a resource that is about to start: assigns a free address unless the
+  // current one is still usable. Does nothing for a static address.
   void lease(const std::string& resource_id, const IsOnline& is_online);
 
   bool is_named_by_any(const std::string& network_id);
 
-  // Why a network cannot have a role. NetworkHasDependents: resources need its clients; LastInternalNetwork: the nodes have no other.
+  // Checks a new Role for a network. Returns NetworkHasDependents if address resources need client access on the
+  // network, and LastInternalNetwork if the nodes would have no network left for cluster traffic.
   Error objection_to_role(const Record& network, std::uint32_t role);
 
  private:
@@ -88,11 +98,11 @@ class AddressResources {
   std::optional<Links> links_;
 };
 
-// Resources name their network: they follow when it gets another name.
+// Updates the Network property of address resources after their network was renamed.
 void follow_network_name(Transaction& tx, const std::string& cluster_id, const std::string& old_name,
                          const std::string& new_name);
 
-// Link-local, site-local, IPv4-compatible and IPv4-mapped addresses are not.
+// Returns false for link-local, site-local, multicast, IPv4-compatible and IPv4-mapped addresses.
 bool is_global_v6(const IpAddress& address);
 
 }  // namespace clus::model

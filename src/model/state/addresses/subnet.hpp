@@ -1,5 +1,5 @@
 #pragma once
-// A range of addresses, as a network of a cluster has it.
+// An IPv4 or IPv6 subnet: a network address and a prefix length.
 #include <charconv>
 #include <cstdint>
 #include <optional>
@@ -20,7 +20,7 @@ struct Subnet {
   auto operator<=>(const Subnet&) const = default;
 };
 
-// Reads a text such as "10.0.0.0/24". The bits behind the prefix are dropped.
+// Parses CIDR notation such as "10.0.0.0/24", and clears the host bits.
 inline std::optional<Subnet> parse_subnet(const std::string& text) {
   const std::size_t slash = text.find('/');
   if (slash == std::string::npos) return std::nullopt;
