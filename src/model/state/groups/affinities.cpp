@@ -42,8 +42,8 @@ std::optional<NodeNumber> Affinities::host_of(const std::string& group_id) {
   const auto row = tx_.read(keys::run_group(cluster_id_, group_id));
   if (!key || !row || has_only_offline(tx_, cluster_id_, *key)) return std::nullopt;
   const failover::Place place = read_place(*row);
-  const NodeNumber resting =
-      place.due_back_on() != 0 ? place.due_back_on() : place.owner();  // partners return together
+  // A drained group that is about to return counts on the resumed node, so that groups with affinity return together.
+  const NodeNumber resting = place.due_back_on() != 0 ? place.due_back_on() : place.owner();
   const NodeNumber host = place.is_moving() ? place.target() : resting;
   const auto node = tx_.read(keys::run_node(cluster_id_, host));
   const bool up = node && node->number(value::kState) == static_cast<std::uint32_t>(NodeState::Up);
@@ -57,7 +57,7 @@ std::vector<NodeNumber> Affinities::hosts_of(const std::vector<std::string>& gro
   return hosts;
 }
 
-// FaultDomainId of the nodes, or else the first of the fault domains that they are in.
+// Returns each node's fault domain in folded case: its FaultDomainId, or else the first entry of its FaultDomain list.
 std::map<NodeNumber, std::string> Affinities::domains() {
   std::map<NodeNumber, std::string> found;
   for (const auto& [key, node] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Node))) {

@@ -1,6 +1,7 @@
 #pragma once
-// Affinity rules: groups that run on the same node or in the same fault domain, or apart. A rule is a key below AffinityRules,
-// named by its id, with the values Name, RuleType, Groups (ids), Enabled and, when set, SoftAntiAffinity.
+// Affinity rules, which keep groups together or apart, by node or by fault domain. Each rule is a registry key below
+// AffinityRules, named by its id, with the values Name, RuleType, Groups (ids), Enabled and optionally
+// SoftAntiAffinity.
 #include <map>
 #include <optional>
 #include <string>
@@ -11,20 +12,21 @@
 
 namespace clus::model {
 
-// Returns the rules that name a group, with their keys; those that are not enabled, too.
+// Returns the registry keys of all affinity rules that include a group, whether enabled or not.
 Rows rules_naming(Transaction& tx, const std::string& cluster_id, const std::string& group_id);
 
-// What rules and classes say of the groups of a cluster within one transaction. Each rule is read once, when first
-// needed. Where groups run is read whenever it is asked.
-// Without rules a group that has no anti-affinity class costs two reads.
+// Evaluates a cluster's affinity rules and anti-affinity classes within one transaction. Rules are cached, but the
+// owners of groups are read on every call. In a cluster without rules, a group without an anti-affinity class costs two
+// reads.
 class Affinities {
  public:
   Affinities(Transaction& tx, std::string cluster_id) : tx_(tx), cluster_id_(std::move(cluster_id)) {}
 
-  // A group runs on the node that has it, or that it is on its way to, unless all its resources are offline or that node is down.
+  // Returns a group's affinity constraints, with the nodes on which the related groups run. A moving group counts on
+  // its target node. A group does not count if all its resources are offline or its node is down.
   failover::Affinity of(const std::string& group_id);
 
-  // The groups whose place may depend on where this one runs.
+  // Returns the other groups that share an enabled affinity rule or an anti-affinity class with a group.
   std::vector<std::string> related_to(const std::string& group_id);
 
  private:
@@ -33,8 +35,8 @@ class Affinities {
     bool soft = false;
     std::vector<std::string> groups;
   };
-  std::vector<const Rule*> rules_of(const std::string& group_id);   // that are enabled
-  std::vector<std::string> rivals_of(const std::string& group_id);  // that share a class with it
+  std::vector<const Rule*> rules_of(const std::string& group_id);   // returns only enabled rules
+  std::vector<std::string> rivals_of(const std::string& group_id);  // groups that share an anti-affinity class
   std::optional<failover::NodeNumber> host_of(const std::string& group_id);
   std::vector<failover::NodeNumber> hosts_of(const std::vector<std::string>& groups, const std::string& but);
   std::map<failover::NodeNumber, std::string> domains();
@@ -42,7 +44,7 @@ class Affinities {
   Transaction& tx_;
   const std::string cluster_id_;
   std::optional<bool> has_rules_;
-  std::map<std::string, std::optional<Rule>> rules_;  // by key; nothing: it is not enabled
+  std::map<std::string, std::optional<Rule>> rules_;  // cache by store key; nullopt for a disabled rule
 };
 
 }  // namespace clus::model

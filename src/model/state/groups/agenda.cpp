@@ -15,10 +15,12 @@ namespace clus::model {
 namespace {
 
 constexpr std::uint32_t kHighestPriority = 9'999;
-constexpr std::size_t kLongestName = 3 * kMaxObjectName;  // bytes; only the registry lets a group have a longer one
+// In bytes; only a direct registry write can set a longer name.
+constexpr std::size_t kLongestName = 3 * kMaxObjectName;
 
-// Returns what orders groups of one priority: the core group comes first, and the others follow by name. All versions
-// find the parts of an entry by its last two slashes, so this has none. Its last byte puts "web" before "web 2".
+// Returns the sort key for groups of equal priority: the core group comes first, and the others follow by name. The key
+// has no slash, because all library versions split a timer entry at its last two slashes. The final byte 0x01 sorts
+// "web" before "web 2".
 std::string rank_among_equals(const Record& group) {
   if (group.number("GroupType") == kGroupTypeCore) return "0";
   std::string name = fold_case(group.text("Name"));

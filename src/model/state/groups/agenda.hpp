@@ -1,6 +1,7 @@
 #pragma once
-// The agenda of a cluster: which group is to be looked at, and when. A group stands there once at most, and its run-time
-// row says where. Groups that are due at the same time come by their priority, then the core group, then by name.
+// The agenda is a cluster's stored timer queue: it says when each group must be re-evaluated. A group has at most one
+// entry, whose key is kept in the group's run-time row. Entries with equal times are ordered by descending priority,
+// then with the core group first, then by group name.
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -13,22 +14,25 @@ class Agenda {
  public:
   Agenda(Transaction& tx, std::string cluster_id) : tx_(tx), cluster_id_(std::move(cluster_id)) {}
 
-  // The first entries of those that are due by then: keys, out of which keys::agenda_time() and agenda_group() read.
+  // Returns the keys of up to `limit` earliest entries that are due at `time_ms`. keys::agenda_time() and
+  // keys::agenda_group() parse these keys.
   std::vector<std::string> due_by(std::int64_t time_ms, std::size_t limit) const;
 
   enum class Work { None, Backlog, Due, ClockSetBack };
   struct Next {
     Work work = Work::None;
-    std::int64_t at_ms = 0;  // of what is Due
+    std::int64_t at_ms = 0;  // due time of the first entry, if `work` is Due
   };
-  // Tells of the first entry, unless there is a backlog.
-  // ClockSetBack: it is not due, but was written later than now.
+  // Returns the next work for the cluster: a backlog of group events if there is one, or else the first timer if it is
+  // due. Returns ClockSetBack if that timer is not due, but was written at a time that is now in the future.
   Next next(std::int64_t now_ms) const;
-  // The first entries, those of them that were written later than now.
+  // Returns those of the first `limit` entries that were written at a time after `now_ms`, which means that the clock
+  // was set back.
   std::vector<std::string> ahead_of(std::int64_t now_ms, std::size_t limit) const;
-  void renew(const std::string& entry);  // it counts as written now
+  void renew(const std::string& entry);  // rewrites the entry, so that its write time is now
 
-  // Changes `row`, which the caller writes. 0: never.
+  // Sets a group's timer to `due_ms`, or cancels the timer if `due_ms` is 0. Records the entry's key in `row`, the
+  // group's run-time row, which the caller must write.
   void put(Record& row, const std::string& group_id, std::int64_t due_ms);
 
  private:

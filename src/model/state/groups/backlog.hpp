@@ -1,12 +1,12 @@
 #pragma once
-// The events that have happened, and are not yet applied to all groups because that takes more than one transaction.
+// The backlog is a cluster's queue of events, such as a node loss, that affect more groups than fit in one transaction.
 //
-// The transaction that causes an event applies it to as many groups as it has room for, and stores the rest here. So the
-// event is committed with its cause, however large the cluster is. settle_groups() works the backlog off in its order,
-// before anything on the agenda. Until then, place_of() tells where a group stands.
+// The transaction that causes an event applies it to as many groups as fit, and stores the event in the backlog for the
+// rest. The event is thus committed with its cause, however large the cluster is. settle_groups() processes the backlog
+// in order, before any group timer. Until then, Backlog::place_of() computes a group's up-to-date placement.
 //
-// Released libraries know no backlog. While it has an event that ends what runs, the cluster is hidden from them.
-// A real cluster with quorum is not, because released runners would stop all services.
+// Older library versions do not know the backlog, so the cluster is hidden from them while a queued event stops running
+// resources. A real cluster with quorum stays visible, because older runners would otherwise stop all services.
 #include <string>
 #include <vector>
 
@@ -14,10 +14,12 @@
 
 namespace clus::model {
 
-// Returns the events in their order. They stand in the row run/quorum, which everybody who follows groups reads anyway.
+// Returns the queued group events, oldest first. They are stored in the row run/quorum, which every reader of group
+// states reads anyway.
 std::vector<GroupEvent> backlog_in(const Record& quorum_row);
 
-// The backlog of a cluster as it stands when this is made.
+// Reads and updates a cluster's queue of partly applied group events. The constructor loads the queue, so later changes
+// through other instances are not seen.
 class Backlog {
  public:
   Backlog(Transaction& tx, std::string cluster_id);
@@ -26,12 +28,13 @@ class Backlog {
   const GroupEvent& first() const { return events_.front(); }
   bool has_drain_of(failover::NodeNumber node) const;
 
-  // Returns the place of a group after all events. `row` is its run-time row.
+  // Returns the placement that a group will have once all queued events are applied. `row` is the group's run-time row.
   failover::Place place_of(const std::string& group_id, const Record& row) const;
 
-  // Each of these writes the backlog.
+  // Queues an event and stores the backlog.
   void append(GroupEvent event);
-  void note_applied(const std::string& group_id);  // its row now has what place_of() has returned
+  // Records that a group's row already reflects all queued events, so that they are not applied to the group again.
+  void note_applied(const std::string& group_id);
   void advance_first(const std::string& applied_until);
   void remove_first();
 
@@ -43,18 +46,20 @@ class Backlog {
   std::vector<GroupEvent> events_;
 };
 
-// Returns whether the transaction has written so much that it should begin with no further group.
+// Returns whether the transaction has written so much that it should not start on another group.
 bool is_full(const Transaction& tx);
 
-// Returns whether it has not even room left for the groups that the last one wakes.
+// Returns whether the transaction has written twice the limit of is_full(), and so has no room even to schedule the
+// groups that wait for the last one processed.
 bool is_overfull(const Transaction& tx);
 
-// The groups to which one transaction applies an event, in the order of their ids. It takes one at least.
+// The batch of groups to which one transaction applies an event, in the order of their ids. A batch has at least one
+// group.
 class Portion {
  public:
   Portion(const Transaction& tx, GroupEvent& event) : tx_(tx), event_(event) {}
 
-  // Returns whether there is room for the group. If so, the event has passed it.
+  // Returns whether the transaction has room for the group. If so, marks the event as applied up to this group.
   bool take(const std::string& group_id);
 
  private:

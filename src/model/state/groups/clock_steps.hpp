@@ -1,10 +1,11 @@
 #pragma once
-// Due times stand in the store by the clock of the machine, which may be set back. Every record says when it was written.
+// Detects that the system clock was set back. Stored due times are wall-clock times, and each record has the time at
+// which it was written.
 #include <cstdint>
 
 namespace clus::model {
 
-// It was written later than now, so the clock has been set back since. Small steps count for nothing.
+// Returns whether a record's write time is more than a second in the future, which means that the clock was set back.
 constexpr bool is_ahead_of(std::int64_t now_ms, std::int64_t written_ms) { return written_ms > now_ms + 1'000; }
 
 }  // namespace clus::model

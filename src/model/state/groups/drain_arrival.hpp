@@ -1,10 +1,11 @@
-// A drain is over for a group when the group is in its wanted state on another node. The group's row records that, so
-// that a later restart or failure does not change the result of the drain.
+// Records that a drained group has reached its desired state on another node, so that a later restart or failure does
+// not change the result of the drain.
 #pragma once
 
 namespace clus::model::value {
 
-// The number of the drained node. It counts only while it equals DrainedFrom, since released libraries leave it behind.
+// Value in a group's run-time row: the number of the drained node that the group has successfully left. Valid only
+// while equal to the value DrainedFrom, because older library versions do not clear it.
 inline constexpr char kArrivedFrom[] = "ArrivedFrom";
 
 }  // namespace clus::model::value

@@ -139,13 +139,15 @@ bool PlaceChanges::apply(const GroupEvent& event, const std::string& group_id, c
     case Kind::NodesCame:
       return failover::nodes_came(place, event.nodes, is_up(place.owner()), waits()) ||
              is_back_from_isolation(event, place.owner());
-    case Kind::NodeDrained:  // a released library may have resumed the node since, and has left no event for that
+    case Kind::NodeDrained:
+      // Check that the node is still paused, because an older library version can resume it without queuing an event.
       return is_paused(event.node()) && failover::node_drained(place, event.node(), event.target, event.is_forced);
     case Kind::NodeResumed: {
       const bool is_resumed = failover::node_resumed(place, event.node(), event.then, waits());
       const bool is_recalled = event.then == failover::DrainedGroups::AsTheyMay &&
                                failover::node_recalls(place, event.node(), is_paused(place.owner()));
-      // A real address that has lost its link waits for any node that takes its group.
+      // In a real cluster, also wake groups with a failed resource: an address that lost its network link waits for any
+      // node that can take its group.
       return is_resumed || is_recalled ||
              (is_real(tx_, cluster_id_) && has_failed_resource(tx_, cluster_id_, group_id));
     }

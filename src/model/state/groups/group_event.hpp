@@ -1,5 +1,6 @@
 #pragma once
-// Something that has happened to many groups of a cluster at once, and how far it has been applied to them.
+// Events that affect many groups of a cluster at once, such as the loss of a node. Each event records to which groups
+// it has been applied so far.
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -14,33 +15,35 @@
 namespace clus::model {
 
 struct GroupEvent {
-  // The numbers are stored.
+  // The numeric values are stored, and must not change.
   enum class Kind : std::uint32_t {
-    All = 0,        // any group may have something to do
-    Waiting = 1,    // so may those that are not online
-    NodesLost = 2,  // see failover/node_events.hpp for this and the next four
+    All = 0,        // re-evaluate every group
+    Waiting = 1,    // re-evaluate the groups that wait to start or to fail back
+    NodesLost = 2,  // nodes went down; failover/node_events.hpp handles the node events
     NodesCame = 3,
     NodeDrained = 4,
     NodeResumed = 5,
     NumberReused = 6,
-    OwnerGone = 7,       // the node leaves all lists of preferred and possible owners
-    RunnerLeft = 8,      // see hosting/runners/machine.hpp
-    SupervisorLeft = 9,  // see hosting/dll_types.hpp for this and the next one
+    OwnerGone = 7,       // remove the node from all lists of preferred and possible owners
+    RunnerLeft = 8,      // a node stays up, but lost the process that runs its real resources
+    SupervisorLeft = 9,  // the process that manages the resource DLL hosts has ended
     RunnerChanged = 10,
   };
 
   Kind kind = Kind::All;
   std::set<failover::NodeNumber> nodes{};
-  failover::NodeNumber target = 0;                               // NodeDrained
-  bool is_forced = false;                                        // NodeDrained
-  failover::DrainedGroups then = failover::DrainedGroups::Stay;  // NodeResumed
-  std::vector<std::string> types{};                              // SupervisorLeft, RunnerChanged: resource types
-  std::string runner{};                                          // RunnerChanged
+  failover::NodeNumber target = 0;                               // for NodeDrained: the destination node
+  bool is_forced = false;                                        // for NodeDrained: also move locked groups
+  failover::DrainedGroups then = failover::DrainedGroups::Stay;  // for NodeResumed: the failback type
+  // The affected resource types, for SupervisorLeft and RunnerChanged.
+  std::vector<std::string> types{};
+  std::string runner{};  // for RunnerChanged: the types' new executor
 
   Millis at_ms = 0;
-  std::optional<faults::Simulation> simulation{};  // of the program whose command has caused it
+  std::optional<faults::Simulation> simulation{};  // simulation settings of the program that caused the event
 
-  // It has been applied to all groups up to this id, and to those that somebody has advanced ahead of their turn.
+  // The event has been applied to all groups with ids up to `applied_until`, and out of order to the groups in
+  // `applied_ahead`.
   std::string applied_until{};
   std::set<std::string> applied_ahead{};
 
@@ -51,18 +54,20 @@ struct GroupEvent {
 Record record_of(const GroupEvent& event);
 GroupEvent group_event_in(const Record& record);
 
-// Applies events to the places of groups. The rows of the nodes must not change while it lives.
+// Applies events to the placement of groups. Caches the rows of nodes, which must not change during the object's
+// lifetime.
 class PlaceChanges {
  public:
   PlaceChanges(Transaction& tx, std::string cluster_id);
 
-  // Returns the run-time rows of all groups that the event may concern, ordered by id.
+  // Returns the run-time rows of the groups that the event may affect, ordered by id.
   Rows concerned_by(const GroupEvent& event);
 
-  // Changes `place`, and returns whether the group has to be looked at. `row` is its run-time row.
+  // Applies the event to a group's `place`, and returns whether the group must be re-evaluated. `row` is the group's
+  // run-time row.
   bool apply(const GroupEvent& event, const std::string& group_id, const Record& row, failover::Place& place);
 
-  bool is_up(failover::NodeNumber node);  // in a cluster with quorum
+  bool is_up(failover::NodeNumber node);  // false for all nodes if the cluster has no quorum
 
  private:
   const Record& row_of(failover::NodeNumber node);

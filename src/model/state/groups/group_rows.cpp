@@ -16,7 +16,7 @@ using failover::NodeNumber;
 using failover::Place;
 using State = Place::State;
 
-// Released versions do not know these values, and leave them as they are.
+// Names of row values that older library versions do not know, and leave unchanged.
 constexpr char kMoveKind[] = "MoveKind", kRecalledTo[] = "RecalledTo", kMoveReason[] = "MoveFor";
 constexpr char kMovedFrom[] = "MovedFrom", kMovedFor[] = "MovedFor", kMovedAt[] = "MovedAt";
 constexpr char kFailedIn[] = "FailedIn", kFailedWith[] = "FailedWith", kFailedNode[] = "FailedNode";
@@ -130,7 +130,7 @@ Place read_place(const Record& row) {
     memory.move = static_cast<failover::MoveKind>(row.number(kMoveKind));
     memory.reason = static_cast<failover::MoveReason>(row.number(kMoveReason));
   }
-  // A released library leaves the kind of a drain behind when it ends one.
+  // Ignore a stale drain in MoveKind: older library versions do not clear that value when they end a drain.
   const bool is_drain = memory.move == failover::MoveKind::Drain || memory.move == failover::MoveKind::ForcedDrain;
   if (is_drain && memory.drained_from == 0) memory.move = failover::MoveKind::Plain;
   return {state_in(row), row.number(value::kOwner), row.number(value::kMoveTo), row.number(value::kReturnTo),
@@ -156,9 +156,10 @@ void write_place(Record& row, const Place& place) {
   put_number(row, kMoveReason, static_cast<std::uint32_t>(memory.reason));
 }
 
-// A released library leaves it behind when it moves the group.
 failover::FailedMigration failed_migration_in(const Record& row) {
   const std::int64_t at_ms = time_in(row, kMigrationAt);
+  // Ignore a failure from before the last change of owner: older library versions do not clear it when they move a
+  // group.
   if (at_ms == 0 || at_ms < time_in(row, value::kOwnerSince)) return {};
   return {row.text(kMigrationOf), row.number(kMigrationTo), from_win32(row.number(kMigrationStatus)), at_ms,
           row.text(kMigrationWhy)};
@@ -170,7 +171,8 @@ void read_running(failover::Group& group, const Record& row) {
   group.failovers = tally_in(row);
   group.online_since_ms = time_in(row, value::kOnlineSince);
   const std::int64_t moved_ms = time_in(row, kMovedAt);
-  if (moved_ms != 0 && moved_ms >= time_in(row, value::kOwnerSince))  // or else a released library has moved it since
+  // Ignore a move record from before the last change of owner: older library versions move groups without updating it.
+  if (moved_ms != 0 && moved_ms >= time_in(row, value::kOwnerSince))
     group.last_move = {row.number(kMovedFrom),
                        group.place.owner(),
                        static_cast<failover::MoveReason>(row.number(kMovedFor)),
@@ -215,7 +217,8 @@ GroupState noted_state(const Record& row) {
 
 bool note_state(Record& row, GroupState was, GroupState is, std::int64_t now_ms) {
   if (was == is && noted_state(row) == is) return false;
-  // A row without a state is that of a group which was made online, or which an older library has started.
+  // Do not date the change if the state is merely stored for the first time: the group was created online, or was
+  // started by an older library version.
   if (was != is || row.find(value::kState)) put_time(row, value::kStateSince, now_ms);
   row.set_number(value::kState, static_cast<std::uint32_t>(is));
   return true;

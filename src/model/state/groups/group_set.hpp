@@ -1,7 +1,7 @@
 #pragma once
-// Group sets: groups that others wait for together. A set is a key below GroupSets, named by its id, with the values
-// Name, Contains (ids of its groups, in their order) and whatever of its properties has been set; a group is in at most
-// one. What a group's place in an availability set is stands in the group's own key: FaultDomain and UpdateDomain.
+// Group sets: collections of groups on which other groups and sets can depend. Each set is a registry key below
+// GroupSets, named by its id, with the values Name, Contains (ordered group ids) and any properties that were set. A
+// group is in at most one set. A member of an availability set has FaultDomain and UpdateDomain in the group's own key.
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -13,12 +13,12 @@
 namespace clus::model {
 
 struct AvailabilityDomains {
-  std::uint32_t fault = 0, update = 0;  // how many; of one group which, from 0
+  std::uint32_t fault = 0, update = 0;  // for a set, the numbers of domains; for a group, its zero-based domain indexes
   bool operator==(const AvailabilityDomains&) const = default;
 };
 
-// A set of another cluster that this one depends on, by what both are called: "<cluster>\<set>" in the value
-// CrossClusterProviders of the set's key. No name of a cluster has a backslash.
+// A group set in another cluster on which a set depends. Stored by name as "<cluster>\<set>" in the dependent set's
+// value CrossClusterProviders. Cluster names never contain a backslash.
 struct SetElsewhere {
   std::string cluster, set;
 };
@@ -28,12 +28,12 @@ struct GroupSet {
   std::vector<std::string> groups;
   failover::StartupSetting setting = failover::StartupSetting::Delay;
   std::uint32_t count = 0, delay_s = 0;
-  bool is_global = false;                           // everybody who is in no global set waits for it
-  std::optional<AvailabilityDomains> availability;  // of an availability set
+  bool is_global = false;                           // all groups outside global sets wait for this set
+  std::optional<AvailabilityDomains> availability;  // present only for an availability set
   std::vector<SetElsewhere> elsewhere;
 
   bool contains(const std::string& group_id) const;
 };
-GroupSet group_set(const Record& key);  // as its key says
+GroupSet group_set(const Record& key);  // parses the set's registry key
 
 }  // namespace clus::model

@@ -11,7 +11,7 @@
 namespace clus::model {
 namespace {
 
-constexpr char kPace[] = "Pace";  // the time of a start in the upper half, that of a stop in the lower
+constexpr char kPace[] = "Pace";  // start duration in the upper 32 bits, stop duration in the lower, in ms
 constexpr char kScenario[] = "Scenario";
 constexpr char kInstant[] = "Instant";
 constexpr char kStrict[] = "Strict";
@@ -19,10 +19,10 @@ constexpr int kHalf_bits = 32;
 
 }  // namespace
 
-// Released versions had other names for the IPv6 addresses of a create.
 std::vector<std::string> names_in_scenario(const Record& resource) {
   const std::string name = resource.text("Name");
   if (!name.starts_with(kAddressResource) || !same_name(resource.text("Type"), "IPv6 Address")) return {name};
+  // Also accept the names that older versions gave to the IPv6 address resources of a new cluster.
   const std::string former(kFormerIpv6Resource);
   return {name, former + name.substr(kAddressResource.size()), former};
 }

@@ -1,7 +1,7 @@
 #pragma once
-// The configuration by which the resources of a group are simulated. Orders follow each other long after a command, and
-// whichever program looks then gives them. So the row of the group keeps the times and the scenario of the program that
-// has commanded it last.
+// Stores the settings with which a group's resources are simulated: start and stop times, and the fault scenario.
+// Starts and stops can follow long after a command, and are issued by whichever program then uses the cluster. So the
+// group's row keeps the settings of the last program that gave the group a command.
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,15 +11,16 @@
 
 namespace clus::model {
 
-// Returns the names by which a scenario may mean a resource, the best first.
+// Returns the names under which a fault scenario can refer to a resource, in order of preference.
 std::vector<std::string> names_in_scenario(const Record& resource);
 
 bool has_simulation(const Record& group_row);
 
-// Returns nothing for a group that only released libraries have commanded.
+// Returns the simulation settings in a group's row. Returns nothing if it has none, as when only older library versions
+// have given the group commands.
 std::optional<faults::Simulation> simulation_in(const Record& group_row);
 
-// Returns a program's configuration with those faults of its scenario that concern the group.
+// Returns a program's simulation settings, with the scenario reduced to the faults that apply to the group's resources.
 faults::Simulation simulation_for(Transaction& tx, const std::string& cluster_id, const std::string& group_id,
                                   const faults::Simulation& configured);
 

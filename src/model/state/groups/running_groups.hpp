@@ -1,5 +1,5 @@
 #pragma once
-// Questions about the run-time rows of all groups of a cluster, which indexes answer.
+// Indexed queries over the run-time rows of a cluster's groups.
 #include <cstddef>
 #include <map>
 #include <string>
@@ -16,7 +16,8 @@ std::map<failover::NodeNumber, std::size_t> count_groups_of_nodes(Transaction& t
 Rows groups_of_node(Transaction& tx, const std::string& cluster_id, failover::NodeNumber node);
 Rows groups_drained_from(Transaction& tx, const std::string& cluster_id, failover::NodeNumber node);
 
-// Returns the groups in their order. Of many it leaves out those whose resources are all online.
+// Removes the fully online groups from `group_ids`, keeping the order. This is only an optimization, so a short list is
+// returned unchanged.
 std::vector<std::string> without_most_online(Transaction& tx, const std::string& cluster_id,
                                              std::vector<std::string> group_ids);
 
