@@ -1,9 +1,10 @@
 #pragma once
-// What the OCF resource agents of a machine say about resources whose locks it does not hold. Its runner writes the row.
+// The results of probing OCF resource agents on a machine, for resources whose locks that machine does not hold. The
+// machine's runner, the process that runs real resources, writes the row.
 //
-// The lock of a resource is also the question: a runner that sees a new revision of it probes again, and stores that
-// revision with the result. So whoever has taken the lock can tell a fresh answer from an old one. The row outlasts the
-// shift, because a mount does.
+// A new revision of a resource's lock also requests a probe: each runner probes again, and stores that revision with
+// the result. The lock holder can thus distinguish fresh results from stale ones. The row outlives the runner's lease,
+// because a resource such as a mount does, too.
 #include <cstdint>
 #include <map>
 #include <string>
@@ -14,12 +15,13 @@
 namespace clus::model {
 
 struct AgentProbe {
-  bool runs = false;            // as the agent has last said for certain in this boot
-  std::string trouble{};        // why the last probe has failed, in whole sentences
-  store::Revision answers = 0;  // the revision of the lock that was known before that probe began
-  bool is_unknown = false;      // a probe has failed without ruling out that it runs, and no stop has succeeded since
-  bool is_refused = false;      // the allowlist lacks the agent
-  bool owes_stop = false;       // a stop has begun and not succeeded, so "not running" may be true of only a part
+  bool runs = false;            // the agent's last definite answer in this boot was "running"
+  std::string trouble{};        // why the last probe failed, in whole sentences
+  store::Revision answers = 0;  // revision of the resource's lock when the last probe began
+  bool is_unknown = false;  // a probe failed without ruling out that the resource runs, and no stop has succeeded since
+  bool is_refused = false;  // the machine's allowlist does not permit the agent
+  // A stop began but has not succeeded, so parts of the resource may remain even if the agent reports "not running".
+  bool owes_stop = false;
 
   bool may_run() const { return runs || is_unknown; }
   bool operator==(const AgentProbe&) const = default;
@@ -27,24 +29,28 @@ struct AgentProbe {
 
 struct AgentProbes {
   std::string machine{}, boot{};
-  std::map<std::string, AgentProbe> by_resource{};  // id
+  std::map<std::string, AgentProbe> by_resource{};  // keyed by resource id
   bool operator==(const AgentProbes&) const = default;
 };
 
 std::string encode_agent_probes(const AgentProbes& probes);
 AgentProbes agent_probes_in(const Record& row);
-Result<AgentProbes> read_agent_probes(store::Store& store, const std::string& machine);  // empty without a row
+// Reads a machine's probe results. Returns empty results if none are stored.
+Result<AgentProbes> read_agent_probes(store::Store& store, const std::string& machine);
 
-// Returns those of the cluster's nodes, up or not. A runner of 0.3.0 has none.
+// Returns the probe results of the cluster's nodes, whether up or down. Nodes that run version 0.3.0 publish none.
 std::vector<AgentProbes> agent_probes_of_nodes(Transaction& tx, const std::string& cluster_id);
 
-// Gives the machine a row if it has none. A runner does so before its shift opens, so that starts wait for its answers.
+// Creates an empty row of probe results for a machine that has none. A runner calls this before it opens its lease, so
+// that starts on other nodes wait for its probes.
 Status announce_agent_probes(store::Store& store, const std::string& machine);
 
-// For a machine that is known to be off. The row stays, so that starts wait for its answers as soon as it is back.
+// Clears the probe results of a machine that is known to be off. The empty row stays, so that starts wait for the
+// machine's probes as soon as it returns.
 Status forget_agent_probes(store::Store& store, const std::string& machine);
 
-// Returns the end of a sentence about a resource that may run on that machine, and the remedy.
+// Describes a resource that may be running on `machine` outside the cluster's control, with the remedy. The text
+// continues a sentence whose subject is the resource: "is running on ...".
 std::string describe_stray(Transaction& tx, const std::string& machine, const AgentProbe& probe);
 
 }  // namespace clus::model

@@ -32,7 +32,8 @@ bool is_cut_off(const MachineAddress& own, const std::vector<ProbingAddress>& si
   });
 }
 
-// Two addresses that have never been in contact may be on separate links, such as the bridges of containers.
+// Returns whether two addresses have lost contact in both directions. Addresses that were never in contact do not
+// count, because they may be on separate links, such as container bridges.
 bool are_parted(const MachineAddress& one, const MachineAddress& other) {
   const bool have_met =
       result_for(one, other.address) != ProbeResult::Absent || result_for(other, one.address) != ProbeResult::Absent;

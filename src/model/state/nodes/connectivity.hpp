@@ -1,8 +1,8 @@
 #pragma once
-// Concludes from the probes of all machines which interfaces reach their network. Pure.
+// Derives from the network probes of all machines which interfaces can reach their network.
 //
-// No machine can fail the interface of another. An interface is cut off only if its own machine reaches nobody through
-// it, and a second machine misses it while reaching a third address that the first has tried, too.
+// One machine alone can never fail another machine's interface. An interface of machine A is cut off only if A reaches
+// no host through it, and a machine B gets no answer from A while B reaches a third address that A does not.
 #include <string>
 #include <vector>
 
@@ -11,7 +11,7 @@
 
 namespace clus::model {
 
-// An address of a machine whose daemon is alive.
+// An IP address, with its probe results, of a machine whose daemon is running.
 struct ProbingAddress {
   std::string machine;
   MachineAddress own;
@@ -19,14 +19,16 @@ struct ProbingAddress {
 
 Connectivity connectivity_of(const MachineAddress& own, const std::vector<ProbingAddress>& site);
 
-// Returns whether an interface that was cut off still is, although the evidence has gaps: it reaches nobody, and
-// another machine is there to be reached.
+// Returns whether an interface that was cut off should stay so although the probe results no longer prove it: the
+// interface reaches no host, while another machine has a carrier in the same subnet.
 bool stays_cut_off(const MachineAddress& own, const std::vector<ProbingAddress>& site);
 
-// Returns whether a machine has lost the other machines in the subnet of this address, and no other host answers there.
+// Returns whether `machine` has lost contact with the other machines in the subnet of `address`, and reaches no other
+// host there.
 bool is_isolated(const std::string& machine, const IpAddress& address, const std::vector<ProbingAddress>& site);
 
-// Returns those of all machines, also of the ones that are no nodes.
+// Returns the addresses and probe results of all running machines of the site, including machines that are not cluster
+// nodes.
 std::vector<ProbingAddress> probing_addresses(Transaction& tx);
 
 }  // namespace clus::model

@@ -1,14 +1,16 @@
 #pragma once
-// The mark by which a daemon says in its alive key that it guards real clusters, and publishes interfaces.
+// Capability flags that a clusnode daemon publishes in its heartbeat key.
 #include "model/record.hpp"
 
 namespace clus::model {
 
+// Flag of a daemon that supports real clusters: it checks writes to them, and publishes its machine's network
+// interfaces.
 inline constexpr char kKnowsRealValue[] = "KnowsReal";
 
 inline bool knows_real_clusters(const Record& alive) { return alive.number(kKnowsRealValue) != 0; }
 
-// Another one says that as the keeper it gives real clusters the votes of the site: site_voters.hpp.
+// Flag of a daemon that, when elected as controller, copies etcd's voters to each real cluster. See site_voters.hpp.
 inline constexpr char kKnowsSiteVotesValue[] = "KnowsVotes";
 
 inline bool knows_site_votes(const Record& alive) { return alive.number(kKnowsSiteVotesValue) != 0; }

@@ -6,7 +6,8 @@
 namespace clus::model {
 namespace {
 
-// Calls `visit` with the name and the member of each plain value of the row.
+// Calls `visit(name, member)` for each scalar or string member of `fence`, with the name under which the member is
+// stored.
 void visit_fence_values(auto& fence, const auto& visit) {
   visit("Stage", fence.stage);
   visit("Cause", fence.cause);
@@ -86,11 +87,12 @@ std::optional<Fence> fence_of(Transaction& tx, const std::string& machine) {
   return row ? std::optional(fence_in(*row)) : std::nullopt;
 }
 
-// Nobody begins a request against an earlier shift.
 bool awaits_fence(Transaction& tx, const std::string& machine) {
   const auto fence = fence_of(tx, machine);
   if (!fence || !fence->is_open()) return false;
   tx.rely_on(keys::fence(machine));
+  // A request against an earlier lease of the machine is never executed, so it counts only if fencing has already
+  // begun.
   return fence->stage == Fence::Stage::Begun || shift_of(tx, machine).value_or(Shift{}).id == fence->target_shift;
 }
 

@@ -12,7 +12,7 @@ namespace clus::model {
 std::optional<std::vector<Record>> interfaces_named_after(Transaction& tx, const std::string& cluster_id,
                                                           const std::string& node_name) {
   std::string prefix = indexes::by_name(ObjectKind::Interface)->entries(cluster_id, fold_case(node_name + " - "));
-  prefix.pop_back();  // it marks the end of a whole name
+  prefix.pop_back();  // drop the name terminator, to match all names with this prefix
   std::vector<Record> found;
   std::set<std::string> networks;
   for (const auto& [key, row] : tx.list(prefix)) {

@@ -1,6 +1,6 @@
 #pragma once
-// Finds the interfaces of one node without reading those of the others. They are called "<node> - <adapter>", and a
-// node has one on each network, unless its cluster is real.
+// Finds the network interfaces of one node by their names, "<node> - <adapter>", without reading the interfaces of
+// other nodes.
 #include <optional>
 #include <string>
 #include <vector>
@@ -9,7 +9,8 @@
 
 namespace clus::model {
 
-// Returns their keys, at least one. Nothing: their names do not lead to all of them, so the caller has to search.
+// Returns the registry keys of a node's interfaces, if a lookup by name finds an interface on every network of the
+// cluster. Otherwise returns nothing, and the caller must search all interfaces.
 std::optional<std::vector<Record>> interfaces_named_after(Transaction& tx, const std::string& cluster_id,
                                                           const std::string& node_name);
 

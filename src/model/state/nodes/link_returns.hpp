@@ -1,5 +1,6 @@
 #pragma once
-// When the interfaces of a real cluster last got their link back. Failback waits until a link has lasted.
+// Records when each interface of a real cluster last regained its link. Failback waits until the link has been stable
+// for kLinkTrial_ms.
 #include <cstdint>
 #include <string>
 
@@ -12,7 +13,8 @@ inline constexpr Millis kLinkTrial_ms = 60'000;
 
 void note_link_return(Record& interface, Millis now_ms);
 
-// Returns when the link of a node to the network of an address resource will have lasted; 0: it has.
+// Returns the time from which the link of `node` to the network of an address resource counts as stable, or 0 if it
+// already does.
 Millis end_of_link_trial(Transaction& tx, const std::string& cluster_id, const std::string& resource_id,
                          std::uint32_t node, Millis now_ms);
 

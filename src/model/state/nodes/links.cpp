@@ -26,7 +26,7 @@ std::string outage_in_words(const faults::Fault& fault, const Record& interface,
 Links::Links(Transaction& tx, const std::string& cluster_id) {
   const NetworkFaults down(StoredFaults(tx, cluster_id).all());
   if (down.empty() || is_real(tx, cluster_id)) return;
-  std::map<std::string, std::vector<Record>> interfaces;  // by the ids of their networks
+  std::map<std::string, std::vector<Record>> interfaces;  // by network id
   for (auto& stored : tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface)))
     interfaces[stored.second.text("Network")].push_back(std::move(stored.second));
   const auto number_in = [](const std::string& id) {
@@ -72,7 +72,6 @@ std::string Links::why_down(std::uint32_t node, const std::string& network_id) c
   return {};
 }
 
-// One interface is named, because it is enough to clear the faults of one.
 std::string Links::why_isolated(std::uint32_t node) const {
   const auto found = nodes_.find(node);
   if (found == nodes_.end()) return {};
@@ -83,6 +82,7 @@ std::string Links::why_isolated(std::uint32_t node) const {
     if (!first) first = &link;
   }
   if (!first) return {};
+  // Name only the first failed interface, because repairing one is enough to reconnect the node.
   return "Node " + found->second.name + " has no working network to other nodes. " + first->why_down;
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// Which networks each node of a cluster can use, and in words why it cannot use the others.
+// Determines which networks each node of a simulated cluster can use despite injected faults, and explains the outages.
 #include <cstdint>
 #include <map>
 #include <set>
@@ -12,21 +12,24 @@ namespace clus::model {
 
 inline constexpr std::uint32_t kRoleForNodes = 1, kRoleForClients = 2;  // bits of CLUSTER_NETWORK_ROLE
 
-// As they are when it is made. Of a cluster without faults it reads only the row in clusters/. In a real cluster all
-// work: shifts say which nodes are lost, and runners which addresses fail.
+// A snapshot of the links between nodes and networks, given the injected faults. For a cluster without faults, the
+// constructor reads only one row. In a real cluster all links count as working, because leases detect lost nodes there,
+// and the nodes report failed addresses.
 class Links {
  public:
   Links(Transaction& tx, const std::string& cluster_id);
 
   bool all_work() const { return nodes_.empty(); }
 
-  // Returns the ids of the interfaces that have failed for lack of a route. That isolates no node.
+  // Returns the ids of the interfaces that count as failed only because they reach no other subnet. Such a failure does
+  // not disconnect the node from the cluster.
   const std::set<std::string>& without_route() const { return without_route_; }
 
-  // Returns sentences that name the interface and the fault; empty: the node can use the network.
+  // Explains why `node` cannot use a network, naming the interface and the fault. Returns an empty string if the link
+  // works.
   std::string why_down(std::uint32_t node, const std::string& network_id) const;
 
-  // Does the same for a node that is isolated: none of its networks for the traffic of nodes works.
+  // Explains why `node` has no working network for cluster traffic. Returns an empty string if it has one.
   std::string why_isolated(std::uint32_t node) const;
 
  private:
@@ -38,9 +41,9 @@ class Links {
   };
   struct Node {
     std::string name;
-    std::vector<Link> links;  // by the names of their networks
+    std::vector<Link> links;  // sorted by network name
   };
-  std::map<std::uint32_t, Node> nodes_;  // empty while no fault concerns a network
+  std::map<std::uint32_t, Node> nodes_;  // by node number; empty if no network fault is in effect
   std::set<std::string> without_route_;
 };
 

@@ -9,10 +9,12 @@
 namespace clus::model {
 namespace {
 
-// Lists with one entry for each address.
+// Names of parallel lists in the stored row, with one entry per address.
 constexpr char kOwnAdapters[] = "Adapters", kOwnAddresses[] = "Addresses", kOwnPrefixes[] = "Prefixes";
 constexpr char kOwnCarriers[] = "Carriers";
-constexpr char kOwnProbes[] = "Probes";  // "-", or "+" and a word for each target: "+ A10.0.0.2 M10.0.0.3"
+// Each entry is "-" for no probing, or "+" and a ProbeResult letter with each target address, as in "+ A10.0.0.2
+// M10.0.0.3".
+constexpr char kOwnProbes[] = "Probes";
 
 std::string probes_in_words(const std::optional<ProbeResults>& probes) {
   if (!probes) return "-";

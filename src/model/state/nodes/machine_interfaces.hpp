@@ -1,5 +1,6 @@
 #pragma once
-// What a daemon publishes of the interfaces of its machine. It does so once any machine of the site has a runner.
+// The network interfaces and probe results that each daemon publishes for its machine. Daemons publish them once any
+// machine of the site can run real resources.
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -11,32 +12,33 @@
 
 namespace clus::model {
 
-// What an address has heard of another one in its subnet. The letters are stored.
+// The result of probing another address in the same subnet. The letters are stored, and must not change.
 enum class ProbeResult : char {
   Answers = 'A',
-  Filtered = 'F',  // it answers only ARP or neighbour discovery
+  Filtered = 'F',  // the target answers only ARP or neighbour discovery
   Silent = 'S',
-  Missing = 'M',  // it is silent while others answer
-  Absent = 'N',   // it is silent, and has never been reached
+  Missing = 'M',  // the target is silent while other hosts answer
+  Absent = 'N',   // the target is silent, and has never been reached
 };
 using ProbeResults = std::map<IpAddress, ProbeResult>;
 inline bool is_reached(ProbeResult result) { return result == ProbeResult::Answers || result == ProbeResult::Filtered; }
 
-// An address of the machine's own.
+// An IP address that belongs to the machine itself, rather than to a cluster resource.
 struct MachineAddress {
-  std::string adapter{};  // "eth0"
+  std::string adapter{};  // adapter name, such as "eth0"
   IpAddress address{};
   std::uint32_t prefix = 0;
   bool has_carrier = true;
-  std::optional<ProbeResults> probes{};  // nothing: it sends and answers none, as with an older daemon
+  std::optional<ProbeResults> probes{};  // nullopt if the daemon does not probe, as with an older version
   bool operator==(const MachineAddress&) const = default;
 };
 
-// Equal lists have equal bytes.
+// Serializes a machine's addresses. Equal lists produce identical bytes.
 std::string encode_interfaces(const std::string& machine, const std::vector<MachineAddress>& addresses);
 std::optional<std::vector<MachineAddress>> decode_interfaces(const Record& row);
 
-// Nothing: the machine has published none. The transaction does not rely on the row, because the keeper follows it.
+// Returns the addresses that a machine has published, or nothing if it has published none. The read is not guarded,
+// because the elected daemon applies later changes to the cluster anyway.
 std::optional<std::vector<MachineAddress>> interfaces_of_machine(Transaction& tx, const std::string& machine);
 
 }  // namespace clus::model

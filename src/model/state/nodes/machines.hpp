@@ -1,5 +1,6 @@
 #pragma once
-// What the machines of a site say of themselves in their alive keys and shifts, and what the rows of their nodes keep of it.
+// Determines from a machine's heartbeat key and lease whether the machine is present, and records its boot and lease in
+// the row of its node.
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -9,16 +10,19 @@
 
 namespace clus::model {
 
-// Machines and programs work together while they agree on it. What only adds to the state leaves it as it is.
+// Version of the state format that a site's machines and programs share. They cooperate only if their versions are
+// equal. Purely additive changes to the format keep the version.
 inline constexpr std::uint32_t kSiteFormat = 1;
 
+// The contents of a machine's heartbeat key.
 struct Alive {
   std::string machine_id{};
-  std::string boot{};     // changes when the machine starts, and not when its daemon does
-  std::string version{};  // of its clusnode
+  std::string boot{};     // boot id; changes when the machine restarts, but not when only its daemon does
+  std::string version{};  // version of the machine's clusnode daemon
   std::uint32_t format = kSiteFormat;
 
-  // What the row of its node keeps. Another machine of the same name counts as another boot.
+  // Returns the boot identifier that is stored in the node's row. It includes the machine id, so that replacing a
+  // machine with another of the same name counts as a reboot.
   std::string boot_mark() const { return machine_id + '/' + boot; }
 };
 std::string encode_alive(const std::string& machine, const Alive& alive);
@@ -26,29 +30,35 @@ std::string encode_alive(const std::string& machine, const Alive& alive);
 struct Presence {
   std::optional<Alive> alive{};
 
-  // When it last took its key, so that two absences can be told apart. 0: the site does not know it.
+  // Store revision at which the machine last created its heartbeat key, which distinguishes one absence from the next.
+  // 0 if the machine is unknown to the site.
   store::Revision arrived = 0;
 
-  // These two only for the machine of a node. With a shift, which counts in a real cluster alone, the key decides nothing.
+  // The machine's last lease, set only by presence_of_node() in a real cluster. If set, the lease decides whether the
+  // machine is present, instead of the heartbeat key.
   std::optional<Shift> shift{};
-  std::string boot_mark{};  // with a shift, also that of a key that has gone
+  // Alive::boot_mark() of the machine, set only by presence_of_node(). For a machine with a lease, it is known even
+  // after the heartbeat key has expired.
+  std::string boot_mark{};
 
   bool is_there() const { return shift ? shift->takes_orders() : alive.has_value(); }
 };
 
-// The transaction is committed only while this holds.
+// Reads a machine's heartbeat key. The transaction commits only if the result is still current.
 Presence presence_of(Transaction& tx, const std::string& machine);
 Presence presence_of_node(Transaction& tx, const std::string& machine, bool cluster_is_real);
 Result<Presence> find_presence(Context context, const std::string& machine);
 
-// Returns in words why a machine is not there, with the remedy.
+// Explains to the user why a machine is absent, with the remedy.
 std::string why_absent(const std::string& machine, const Presence& presence);
 
-// The row of a node keeps the boot and the shift with which it is up. An empty id: it has no shift.
+// Records in a node's row the boot and the lease with which the node is up.
 void put_presence(Record& row, const Presence& presence);
+// Returns the lease id in a node's row, or an empty string if the node has no lease.
 std::string shift_id_in(const Record& row);
 
-// Returns the node that is up with this shift, which is still open; 0: none is.
+// Returns the number of the node that is up under the lease `shift`. Returns 0 if there is no such node, or the lease
+// is ending or closed.
 std::uint32_t node_with_shift(Transaction& tx, const std::string& cluster_id, const Shift& shift);
 
 }  // namespace clus::model

@@ -59,7 +59,8 @@ void MembershipRows::read_rules() {
   if (choice && choice->number(quorum_key::kType) == quorum_type::kLegacy)
     rules.kind = membership::QuorumKind::DiskOnly;
   rules.dynamic = root.number(kDynamicQuorum, 1) != 0;
-  rules.keeps_three = cluster_.number(value::kOfMachines) == 0;  // the witness of machines is only simulated
+  // The minimum of three votes does not apply if the nodes are machines, because their witness is only simulated.
+  rules.keeps_three = cluster_.number(value::kOfMachines) == 0;
   if (const Node* const yields = find(root.number(kYieldingNode)))
     rules.yields = static_cast<std::size_t>(yields - facts_.nodes.data());
   facts_.is_forced = root.number(kForcedQuorum) != 0;
@@ -75,8 +76,8 @@ void MembershipRows::read_site_votes() {
   for (Node& node : facts_.nodes) node.weight = node.vote = site->weight_of(node.number);
 }
 
-// A witness that is only offline, as everything is without quorum, is there to be taken. One that a caller has stopped
-// counts as a failed one does.
+// Reads whether the witness is available, and which node owns it. A witness that is merely offline, as all resources
+// are without quorum, counts as available. A witness that has failed or that a caller has stopped does not.
 void MembershipRows::read_witness(const Record& quorum_row) {
   const std::string id = witness_of(tx_, cluster_id_);
   const auto resource = id.empty() ? std::nullopt : tx_.read(keys::run_resource(cluster_id_, id));
@@ -90,7 +91,8 @@ void MembershipRows::read_witness(const Record& quorum_row) {
     facts_.witness_owner = group->number(value::kOwner);
 }
 
-// The keeper notices only the loss of members.
+// Marks started nodes that have not joined as off if their machine is absent. The elected daemon does this only for
+// nodes that are members.
 void MembershipRows::read_waiting_machines() {
   for (Node& node : facts_.nodes)
     if (!node.is_member && node.service == membership::Service::Started && !note_presence(node).is_there())
@@ -193,7 +195,8 @@ void MembershipRows::store_node(const Node& before, const Node& node) {
     tx_.warn_when_done(line("quarantined for " + std::to_string(facts_.quarantine.duration_ms / 1'000) + " s"));
 }
 
-// The serials of evicted nodes stay for as long as the sides do.
+// Updates the set of split-off nodes if the sides of the split have changed. An unchanged split keeps the entries of
+// evicted nodes.
 void MembershipRows::store_sides() {
   if (is_split() && std::ranges::equal(facts_.nodes, stored_.nodes, {}, &Node::is_split_off, &Node::is_split_off))
     return;
@@ -209,7 +212,8 @@ void MembershipRows::store_quorum() {
   put_number(row, value::kWitnessVote, facts_.witness_votes ? 1 : 0);
   put_number(row, value::kNoQuorum, facts_.has_quorum ? 0 : 1);
   if (facts_.has_quorum != stored_.has_quorum) {
-    // Without quorum the witness is offline. Only these values tell that it had failed, and when it is tried again.
+    // All resources go offline without quorum, so record separately whether the witness had failed, and when it is
+    // retried.
     const bool misses_witness = !facts_.has_quorum && facts_.witness.configured && !facts_.witness.up;
     put_number(row, value::kWitnessLost, misses_witness ? 1 : 0);
     put_time(row, value::kDue, misses_witness ? witness_due_ms_ : 0);
@@ -221,7 +225,8 @@ void MembershipRows::store_quorum() {
   tx_.write(keys::reg(cluster_id_, ""), root);
 }
 
-// powershell/readers/EventLog.psm1 turns these lines into the events of the remaining nodes.
+// Logs the unexpected loss of nodes or quorum. powershell/readers/EventLog.psm1 parses these lines into event log
+// entries of the remaining nodes.
 void MembershipRows::log_losses(const membership::Derived& derived) {
   if (derived.gone.empty() && !derived.quorum_lost) return;
   std::string remaining;

@@ -1,7 +1,8 @@
 #pragma once
-// Reads the facts of a cluster's membership, and writes what was derived from them. A command changes facts(), and then
-// calls reconcile() of hosting/reconcile.hpp. In between, nothing else may write the rows of nodes.
-// It lives within one run of a transaction's body. find() points into facts(), which store() overwrites.
+// Loads the inputs of a cluster's membership (node states, links, votes and witness), and stores the derived result. A
+// command changes facts(), and then calls reconcile() in hosting/reconcile.hpp. No other code may write the rows of
+// nodes in between. An instance must not outlive one run of a transaction's body. find() points into facts(), which
+// store() overwrites.
 #include <cstdint>
 #include <set>
 #include <string>
@@ -23,26 +24,30 @@ class MembershipRows {
   const std::string& cluster_id() const { return cluster_id_; }
 
   membership::ClusterFacts& facts() { return facts_; }
-  Node* find(std::uint32_t number);  // null: there is no such node
+  Node* find(std::uint32_t number);  // returns null if there is no such node
 
-  // Fails with a cause, and changes nothing then. NodeUnreachable: its machine is not there. InvalidState: it is cleared.
+  // Marks the node's cluster service as started. Changes nothing and fails with NodeUnreachable if the node's machine
+  // is absent, or with InvalidState if the node's cluster configuration was cleared.
   Status start(Node& node);
   bool has_started_any() const { return has_started_any_; }
 
-  // The node is off until its machine is there again, even with the same boot.
+  // Marks a node as off because its machine is absent. Clears the recorded boot and lease, so that the machine's return
+  // is noticed even without a reboot.
   void lose_machine(Node& node);
 
-  // A split lasts until it is healed, even if all nodes of one side are evicted.
+  // Returns whether the cluster is split into two sides. A split lasts until heal(), even if all nodes of one side are
+  // evicted.
   bool is_split() const { return !cut_off_.empty(); }
   void heal();
 
-  // Has the row written even if nothing changes, so that its deadline counts by the present clock.
+  // Makes store() write the node's row even if it is unchanged. The new write time makes the node's deadline count by
+  // the current clock, in case the clock was set back.
   void touch(const Node& node) { touched_.insert(node.number); }
 
-  // Writes what has changed, and logs it. facts() has the new conclusions afterwards.
+  // Writes and logs the changes of membership and quorum. Afterwards, facts() returns the derived state.
   void store(const membership::Derived& derived);
 
-  // Returns why a started node is no member, with its cause: NodeUnreachable or NodeQuarantined.
+  // Returns why a started node could not join: NodeUnreachable or NodeQuarantined, with a message for the user.
   Error refusal_of(const Node& node) const;
 
  private:
@@ -64,10 +69,10 @@ class MembershipRows {
   const std::string cluster_id_;
   const Record cluster_;
   const Links links_;
-  Rows rows_;  // in the order of the nodes
+  Rows rows_;  // run-time rows of the nodes, parallel to facts_.nodes
   Serials cut_off_;
   membership::ClusterFacts stored_, facts_;
-  Millis witness_due_ms_ = 0;  // when its resource, which has failed, is tried again
+  Millis witness_due_ms_ = 0;  // when the failed witness resource is next retried
   std::set<std::uint32_t> touched_;
   bool has_started_any_ = false;
 };

@@ -68,9 +68,10 @@ NetworkState NetworkFaults::interface_state(const Attachment& attachment, bool n
   return fault->kind == faults::Kind::Interface ? kInterfaceFailed : kInterfaceUnreachable;
 }
 
-// An interface is Up while it reaches all that have not failed, so a failed one does not partition the network.
 NetworkState network_state(const std::vector<NetworkState>& interfaces, bool is_in_parts) {
   if (is_in_parts) return NetworkState::Partitioned;
+  // Only unreachable interfaces partition a network. Failed ones do not, because an interface is Up as long as it
+  // reaches all interfaces that have not failed.
   const bool any_unreachable = contains(interfaces, kInterfaceUnreachable);
   if (contains(interfaces, NetworkState::Up)) return any_unreachable ? NetworkState::Partitioned : NetworkState::Up;
   return any_unreachable || contains(interfaces, kInterfaceFailed) ? NetworkState::Down : NetworkState::Unavailable;

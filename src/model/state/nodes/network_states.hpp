@@ -1,6 +1,6 @@
 #pragma once
-// The states of interfaces and networks, which follow from nodes, carriers and faults (MS-CMRP 3.1.4.2.83 and
-// 3.1.4.2.94). Pure. Calls and ports both go by these rules.
+// Pure functions that derive the states of interfaces and networks from node states, carriers and injected faults
+// (MS-CMRP 3.1.4.2.83 and 3.1.4.2.94). API calls and notification ports both use them.
 #include <set>
 #include <string>
 #include <string_view>
@@ -12,37 +12,41 @@
 
 namespace clus::model {
 
-// Interfaces share the numbers of Unavailable and Up with networks, and have other names for the two between.
+// Interface states are represented as NetworkState. Unavailable and Up have the same numbers for both; these are the
+// two other interface states.
 inline constexpr NetworkState kInterfaceFailed{1}, kInterfaceUnreachable{2};
 
-// What probes show of an interface of a real cluster: see connectivity.hpp. The numbers are stored.
+// The connectivity of a real cluster's interface, derived from network probes in connectivity.hpp. The numeric values
+// are stored.
 enum class Connectivity : std::uint32_t {
   Whole = 0,
-  Partial = 1,  // it reaches some machines, and not others
-  Alone = 2,    // it reaches no machine, and nothing shows whose fault that is
-  CutOff = 3,   // the fault is its own
+  Partial = 1,  // the interface reaches some machines, but not all
+  Alone = 2,    // the interface reaches no other machine, and the location of the fault is unknown
+  CutOff = 3,   // the interface reaches no host, and other machines confirm that the fault is here
 };
 
-// An interface, as faults name it.
+// A network interface: the identifiers by which injected faults select it, and the condition of its link.
 struct Attachment {
   std::string_view interface_id, network_id, node_name;
   bool has_carrier = true;
-  bool has_route = true;  // see NetworkFaults::without_route()
+  bool has_route = true;  // false if NetworkFaults::without_route() lists the interface
   Connectivity connectivity = Connectivity::Whole;
 };
 
-// The key of an interface of a real cluster has this value while its adapter has no carrier, or is cut off.
+// Value in the registry key of a real cluster's interface. Set while the adapter has no carrier, or probes show that it
+// is cut off from its network.
 inline constexpr char kNoCarrierValue[] = "NoCarrier";
 inline bool has_carrier(const Record& interface) { return interface.number(kNoCarrierValue) == 0; }
 void set_carrier(Record& interface, bool has_it);
 
-// Released libraries do not know this value, so it only explains a failure.
+// Value in the registry key of an interface that holds its Connectivity. Older library versions ignore the value, so a
+// failure is stored in kNoCarrierValue as well.
 inline constexpr char kConnectivityValue[] = "Connectivity";
 inline Connectivity connectivity_in(const Record& key) { return Connectivity{key.number(kConnectivityValue)}; }
 
 bool is_of_networks(const faults::Fault& fault);
 
-// Those faults of a cluster that take interfaces and networks down.
+// The injected faults of a cluster that take interfaces or networks down.
 class NetworkFaults {
  public:
   NetworkFaults() = default;
@@ -50,12 +54,14 @@ class NetworkFaults {
 
   bool empty() const { return faults_.empty(); }
 
-  // Returns the first fault of the interface itself, or else of its network on its node; null: it works.
+  // Returns the first fault injected into the interface, or else the first fault of its network that applies to its
+  // node. Returns null if there is none.
   const faults::Fault* of(const Attachment& attachment) const;
 
-  // Returns the ids of the interfaces that fail without a fault of their own, given those of the nodes that are up.
-  // An interface that is alone in its subnet can only be tested against the subnets that its node is not on. Windows
-  // marks it as failed when all of those are down, because it cannot tell which end is at fault.
+  // Returns the ids of the interfaces that fail without a fault of their own. `running` lists the interfaces of the
+  // nodes that are up. Windows can test an interface that is alone in its subnet only against subnets that its node is
+  // not on. If all those subnets are down, Windows marks the interface as failed, because it cannot tell which end is
+  // at fault.
   std::set<std::string> without_route(const std::vector<Attachment>& running) const;
 
   NetworkState interface_state(const Attachment& attachment, bool node_is_up) const;
@@ -66,7 +72,8 @@ class NetworkFaults {
   std::vector<faults::Fault> faults_;
 };
 
-// Returns the state of a network whose interfaces have these. `is_in_parts`: an unreachable one reaches some others.
+// Returns the state of a network, given the states of its interfaces. `is_in_parts` means that an unreachable interface
+// still reaches some of the others.
 NetworkState network_state(const std::vector<NetworkState>& interfaces, bool is_in_parts = false);
 
 }  // namespace clus::model

@@ -48,7 +48,8 @@ membership::NodeFacts facts_in(const Record& row, std::uint32_t number) {
                              .losses_ms = decimals_in<std::vector<Millis>>(row, kLosses),
                              .vote = vote_in(row),
                              .due_ms = time_in(row, value::kDue)};
-  if (state_of(row) == NodeState::Up) return node;  // a released library may have left the other values
+  // Ignore the remaining values if the node is up, because older library versions do not clear them.
+  if (state_of(row) == NodeState::Up) return node;
   node.is_member = false;
   node.service = service_in(row);
   node.is_cleared = row.number(kNodeCleared) != 0;
@@ -62,7 +63,8 @@ void put_facts(Record& row, const membership::NodeFacts& node) {
   using membership::Service;
   if (node.service == Service::Off && service_in(row) != Service::Off)
     row.set_number(kShutdowns, row.number(kShutdowns) + 1);
-  if (!node.is_member && state_of(row) == NodeState::Up) end_isolation(row);  // of an earlier loss
+  // When the node goes down, clear the isolation times left over from an earlier failure.
+  if (!node.is_member && state_of(row) == NodeState::Up) end_isolation(row);
   const NodeState absent = node.service == Service::Joining ? NodeState::Joining : NodeState::Down;
   const bool is_kept_out = node.service == Service::Started && node.due_ms != 0;
   set_state(row, node.is_member ? NodeState::Up : absent, node.due_ms);

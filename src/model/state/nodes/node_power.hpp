@@ -1,6 +1,6 @@
 #pragma once
-// The values in the row of a simulated node that tell of its computer's shutdown and start. cluster/shutdown.hpp has
-// the transitions. Released libraries ignore these values: to them, a node that reboots is one that retries to join.
+// Values in a simulated node's row that track the shutdown and boot of its computer. cluster/shutdown.hpp has the
+// transitions. Older library versions ignore these values, and treat a rebooting node as one that is retrying to join.
 #include "base/clock.hpp"
 #include "model/record.hpp"
 #include "model/state/nodes/node_facts.hpp"
@@ -8,33 +8,36 @@
 
 namespace clus::model::power {
 
-// While the node drains before a shutdown. That is called off if the power fails first, which changes kShutdowns.
+// Set while a node drains before a shutdown: the time of the next progress check, the deadline, and the shutdown count
+// (kShutdowns) at the start. A power failure raises that count, and so cancels the shutdown.
 inline constexpr char kDrainCheckAt[] = "DrainCheckAt", kDrainUntil[] = "DrainUntil", kDrainInBoot[] = "DrainInBoot";
 inline constexpr char kRestarts[] = "Restarts";
 
-// While the service is Joining or Retrying, because somebody has started it or rebooted the computer.
+// Flag that is set while the cluster service is Joining or Retrying because it was started or the computer was
+// rebooted.
 inline constexpr char kStarting[] = "Starting";
 
-// While the service of a new cluster's late node is Retrying: how long it is going to be Joining after that.
+// For a node that is made to join a new cluster late: how many ms the node stays Joining after it has been Down.
 inline constexpr char kJoinsFor[] = "JoinsFor";
 
-// These two are also values in the row of a computer. During a reboot, it is off until kOffUntil.
+// The time until which a rebooting computer is off, and the time of its boot. The rows of simulated computers have
+// these values, too.
 inline constexpr char kOffUntil[] = "OffUntil", kBootedAt[] = "BootedAt";
 
-// The value that kShutdowns got in the last graceful shutdown.
+// The shutdown count (kShutdowns) after the last graceful shutdown.
 inline constexpr char kLastGraceful[] = "LastGraceful";
 
-// 0: none is due.
+// Returns when to check the progress of the drain that precedes a shutdown, or 0 if no check is scheduled.
 inline Millis drain_check_at(const Record& row) { return static_cast<Millis>(row.big(kDrainCheckAt)); }
 
 inline bool is_shutting_down(const Record& row) {
   return drain_check_at(row) != 0 && row.number(kDrainInBoot) == row.number(kShutdowns);
 }
 
-// To groups, a node that is shutting down is a paused one.
+// Returns whether group placement treats the node as paused, which includes a node that drains before a shutdown.
 inline bool acts_paused(const Record& row) { return row.number(value::kPaused) != 0 || is_shutting_down(row); }
 
-// Returns the earlier of that time and the node's other deadline, where 0 means none.
+// Returns the earlier of `due_ms` and the node's next drain check. A time of 0 means that there is no such timer.
 inline Millis first_timer(const Record& row, Millis due_ms) {
   const Millis check_ms = drain_check_at(row);
   return check_ms != 0 && (due_ms == 0 || check_ms < due_ms) ? check_ms : due_ms;

@@ -1,5 +1,6 @@
 #pragma once
-// What the runner of a machine has found by looking ahead. It only informs: no placement depends on it.
+// The readiness report that each machine publishes: which resources it could not start, and which machines it can
+// fence. Group placement never depends on the report.
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -12,24 +13,28 @@ namespace clus::model {
 
 struct Readiness {
   struct Warning {
-    std::string kind{}, object{}, text{};  // as in a HealthFinding; none is empty
+    std::string kind{}, object{}, text{};  // same meaning as in HealthFinding; all three are non-empty
   };
 
   std::string machine{};
-  std::string shift{};                             // the id of the one that has looked
-  std::uint64_t allowlist_time = 0;                // of the file that was judged
-  std::map<std::string, std::string> obstacles{};  // why a resource could not start there, by its id
+  std::string shift{};                             // id of the lease under which the report was made
+  std::uint64_t allowlist_time = 0;                // modification time of the allowlist file that was checked
+  std::map<std::string, std::string> obstacles{};  // by resource id: why the machine could not start the resource
   std::vector<Warning> warnings{};
-  std::vector<std::string> lingering{};          // sorted ids of resources that need fencing, if it has no watchdog
-  std::vector<std::string> fences{};             // the machines for which it has a fence agent
-  std::vector<std::string> fences_after_stop{};  // those that it fences after a failed stop, by a working device
-  bool shares_fencing = false;                   // it makes and executes stored requests, unlike a runner of 0.3.0
-  std::uint32_t leases = 0, late_renewals = 0, lapsed_addresses = 0;  // over all its shifts
+  // Sorted ids of the resources that require fencing. Filled only if this machine has no watchdog.
+  std::vector<std::string> lingering{};
+  std::vector<std::string> fences{};  // machines for which this machine has a fence device configured
+  // The machines that this machine is configured to fence after a failed stop, and for which it has a working device.
+  std::vector<std::string> fences_after_stop{};
+  // Whether the machine creates and executes stored fence requests. Version 0.3.0 does not.
+  bool shares_fencing = false;
+  std::uint32_t leases = 0, late_renewals = 0, lapsed_addresses = 0;  // totals over all leases of the machine
 };
 
 std::string encode_readiness(const Readiness& readiness);
 
-// Nothing: the machine has no runner, or an older one.
+// Returns a machine's readiness report. Returns nothing if the machine runs no real resources, or its version publishes
+// no report.
 std::optional<Readiness> readiness_of(Transaction& tx, const std::string& machine);
 Result<std::optional<Readiness>> read_readiness(store::Store& store, const std::string& machine);
 

@@ -21,7 +21,7 @@
 namespace clus::model {
 namespace {
 
-// An interface as its machine has it.
+// A network interface as published by its machine: the addresses of one adapter in one subnet.
 struct RealInterface {
   const NodeRow* node;
   std::string adapter;
@@ -29,10 +29,11 @@ struct RealInterface {
   std::vector<std::string> addresses{};
   bool has_carrier = true;
   Connectivity connectivity = Connectivity::Whole;
-  bool stays_cut_off = false;  // if it was
+  bool stays_cut_off = false;  // if the interface is stored as cut off, it should remain so
 };
 
-// Those of IPv4 come first, so that they get the plain names.
+// Groups a machine's published addresses into interfaces, one per adapter and subnet. IPv4 interfaces come first, so
+// that they get the names without a numeric suffix.
 std::vector<RealInterface> by_adapter_and_subnet(const NodeRow& node, const std::vector<MachineAddress>& published,
                                                  const std::vector<ProbingAddress>& site) {
   const bool is_alive = std::ranges::any_of(site, [&](const auto& each) { return same_name(each.machine, node.name); });
@@ -77,7 +78,8 @@ std::string facts_in_words(const Record& interface) {
   return "Interface \"" + interface.text("Name") + "\" has " + addresses + trouble_in_words(interface);
 }
 
-// What differs between some nodes of a cluster and their machines. Making it only reads.
+// The differences between the stored networks and interfaces of some nodes, and what their machines have published. The
+// constructor only reads; apply() writes.
 class NetworkDifferences {
  public:
   NetworkDifferences(Transaction& tx, const std::string& cluster_id, std::vector<NodeRow> nodes, Millis now_ms)
@@ -87,7 +89,7 @@ class NetworkDifferences {
       network_names_.insert(fold_case(network.text("Name")));
       if (const auto subnet = subnet_of(network)) networks_.emplace(*subnet, std::move(network));
     }
-    std::map<std::string, std::vector<Record>> stored;  // by the ids of their nodes
+    std::map<std::string, std::vector<Record>> stored;  // interface keys by node id
     for (auto& [key, interface] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface))) {
       interface_names_.insert(fold_case(interface.text("Name")));
       ++uses_[interface.text("Network")];
@@ -103,18 +105,18 @@ class NetworkDifferences {
   bool concerns_addresses() const { return has_come_or_gone() || has_failed_or_returned_; }
   bool has_come_or_gone() const { return !gone_.empty() || !come_.empty(); }
 
-  // Returns what it has done, in sentences.
+  // Writes the differences to the store, and returns log messages that describe the changes.
   std::vector<std::string> apply(const Context& context) {
     for (const Record& interface : gone_) erase(ObjectKind::Interface, interface, "Interface");
     for (const Record& interface : changed_) {
       tx_.write(keys::reg_object(cluster_id_, ObjectKind::Interface, interface.name), interface);
-      told_.push_back(facts_in_words(interface));
+      log_lines_.push_back(facts_in_words(interface));
     }
     for (const RealInterface& real : come_) add(context, real);
     for (const Record& network : deserted_) erase(ObjectKind::Network, network, "Network");
     for (const auto& [node, addresses] : new_addresses_) write_host(node, addresses);
     if (has_come_or_gone()) touch_holder(tx_, cluster_id_, ObjectKind::Interface);
-    return std::move(told_);
+    return std::move(log_lines_);
   }
 
  private:
@@ -158,7 +160,7 @@ class NetworkDifferences {
       touch_holder(tx_, cluster_id_, kind);
     else
       interface_names_.erase(fold_case(object.text("Name")));
-    told_.push_back(word + " \"" + object.text("Name") + "\" is gone.");
+    log_lines_.push_back(word + " \"" + object.text("Name") + "\" is gone.");
   }
 
   const std::string& network_for(const Context& context, const Subnet& subnet) {
@@ -170,8 +172,8 @@ class NetworkDifferences {
     while (!network_names_.insert(fold_case(network_name(network, index))).second) ++index;
     write_network(tx_, cluster_id_, network, index);
     touch_holder(tx_, cluster_id_, ObjectKind::Network);
-    told_.push_back("Network \"" + network_name(network, index) + "\" is " + network.address + '/' +
-                    std::to_string(network.prefix) + ".");
+    log_lines_.push_back("Network \"" + network_name(network, index) + "\" is " + network.address + '/' +
+                         std::to_string(network.prefix) + ".");
     return found->second.name = network.id;
   }
 
@@ -184,7 +186,7 @@ class NetworkDifferences {
     for (int number = 2; !interface_names_.insert(fold_case(key.text("Name"))).second; ++number)
       key.set_text("Name", plain + " (" + std::to_string(number) + ")");
     write_object(tx_, cluster_id_, ObjectKind::Interface, key);
-    told_.push_back(facts_in_words(key));
+    log_lines_.push_back(facts_in_words(key));
   }
 
   void write_host(const std::string& node, const std::vector<std::string>& addresses) {
@@ -198,18 +200,19 @@ class NetworkDifferences {
   Transaction& tx_;
   const std::string& cluster_id_;
   const std::vector<NodeRow> nodes_;
-  const Millis now_ms_;  // 0: the nodes are new, so no link returns
+  const Millis now_ms_;  // 0 for new nodes, whose links do not count as just recovered
   std::vector<ProbingAddress> site_;
   std::map<Subnet, Record> networks_;
-  std::map<std::string, int> uses_;                        // of networks by interfaces, as they are going to be
-  std::set<std::string> network_names_, interface_names_;  // folded
+  std::map<std::string, int> uses_;                        // number of interfaces per network id, after apply()
+  std::set<std::string> network_names_, interface_names_;  // names in use, case-folded
 
   std::vector<RealInterface> come_;
-  std::vector<Record> changed_, gone_;                             // interfaces
-  std::vector<Record> deserted_;                                   // networks
-  std::map<std::string, std::vector<std::string>> new_addresses_;  // of each node for which anything differs
+  std::vector<Record> changed_, gone_;  // registry keys of interfaces to update and to delete
+  std::vector<Record> deserted_;        // registry keys of unused networks to delete
+  // The current addresses of each node whose interfaces differ, by node name.
+  std::map<std::string, std::vector<std::string>> new_addresses_;
   bool has_failed_or_returned_ = false;
-  std::vector<std::string> told_;
+  std::vector<std::string> log_lines_;
 };
 
 std::vector<NodeRow> nodes_in_registry(Transaction& tx, const std::string& cluster_id) {

@@ -1,7 +1,7 @@
 #pragma once
-// The networks of a real cluster are the subnets that its machines have. A node has one interface for each subnet of each
-// of its adapters. A network without interfaces stays for as long as an address resource names it. The interfaces of a
-// machine that has published none stay as they are.
+// Keeps the networks and interfaces of a real cluster in sync with its machines. Each subnet of a machine is a network,
+// and a node has one interface per adapter and subnet. A network without interfaces remains while an address resource
+// names it. If a machine has published no interfaces, its stored interfaces stay unchanged.
 #include <functional>
 #include <string>
 #include <vector>
@@ -11,13 +11,14 @@
 
 namespace clus::model {
 
-// Gives new nodes their interfaces, with the networks that these need. Their rows in hosts/ must be there.
+// Creates the interfaces of new nodes, and any networks that these interfaces need. The nodes' rows in hosts/ must
+// already exist.
 void add_real_interfaces(Transaction& tx, Context context, const std::string& cluster_id,
                          const std::vector<NodeRow>& nodes);
 
-// Makes networks and interfaces what the machines have published. While nothing differs it only reads, and asks no other
-// machine. It does nothing to a cluster that is not real, or not complete. `then` runs in the same transaction if an
-// interface has come, gone, failed or returned.
+// Updates a cluster's networks and interfaces to match what its machines have published. If nothing differs, only reads
+// the local replica. Does nothing unless the cluster is real and fully created. Calls `then` in the same transaction if
+// an interface was added, was removed, failed or recovered.
 Status follow_interfaces(Context context, const std::string& cluster_id,
                          const std::function<void(Transaction&)>& then = {});
 

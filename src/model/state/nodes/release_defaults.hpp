@@ -1,14 +1,14 @@
 #pragma once
-// The defaults in which a release of Windows differs from the documentation. A simulated cluster gets them if it is
-// created in strict mode. They are stored with each object, so released libraries see the same values.
-// Source: the property lists that windows_exporter has recorded on Windows Server 2022 in Azure.
+// Property defaults in which a Windows Server release differs from its documentation. A simulated cluster gets them if
+// it is created in strict mode. They are stored with each object, so that older library versions see the same values.
+// Source: the property lists that windows_exporter recorded on Windows Server 2022 in Azure.
 #include "base/strict.hpp"
 #include "base/windows_release.hpp"
 #include "model/record.hpp"
 
 namespace clus::model {
 
-// Value of the row of such a cluster.
+// Flag in a cluster's row: new resources get the property defaults observed on Windows instead of the documented ones.
 inline constexpr char kHasReleaseDefaults[] = "ReleaseDefaults";
 
 inline bool gets_release_defaults(const StrictMode& strict, bool is_real) {

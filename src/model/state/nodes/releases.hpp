@@ -1,6 +1,6 @@
 #pragma once
-// The release of Windows Server that a cluster or a node reports. All of it is in their keys of the registry, where a
-// value that is missing has the default of its property.
+// The Windows Server release that a cluster or node reports. The version numbers are stored in the registry key of the
+// cluster or node, and a missing value has the default of its property.
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -11,30 +11,31 @@
 
 namespace clus::model {
 
-// Return whether a user chose a release for the cluster, by the configuration or a cluster file. Behaviour that would
-// surprise the tests of other clusters applies only then.
+// Returns whether a user chose a Windows Server release for the cluster, in the configuration or a cluster file.
+// Release-specific behaviour that could break existing tests applies only then.
 bool has_chosen_release(const Record& root);
 bool has_chosen_release(Transaction& tx, const std::string& cluster_id);
 
-// Value of the row of a cluster: the configuration of the program that created it named a release.
+// Flag in a cluster's row: the program that created the cluster had a Windows Server release configured.
 inline constexpr char kCreatedWithRelease[] = "WithRelease";
 
-// The version at which the cluster operates. Setting it counts as choosing a release.
+// Returns the version at which the cluster operates, made of its functional level and upgrade version.
 std::uint32_t cluster_version_in(const Record& root);
+// Stores the cluster's functional level and upgrade version. Afterwards, has_chosen_release() is true.
 void set_cluster_version(Record& root, std::uint32_t version);
 
 OsVersion os_version_in(const Record& node);
 std::uint32_t highest_version_in(const Record& node);
 void set_release(Record& node, const WindowsRelease& release);
 
-// Tells which common properties an object lacks: those of a cluster or a node that are newer than its chosen release.
-// A cluster file can have stored one even so, and then the object has it.
+// Hides the common properties of a cluster or node that were introduced after its chosen Windows Server release. A
+// property that is stored in the object's key, for example by a cluster file, is never hidden.
 class ReleaseFilter {
  public:
   ReleaseFilter(Transaction& tx, const std::string& cluster_id, ObjectKind kind, const Record& key);
 
   bool lacks(std::string_view property) const;
-  const WindowsRelease* release() const { return release_; }  // null: it lacks none
+  const WindowsRelease* release() const { return release_; }  // null if no properties are hidden
 
  private:
   const Record& key_;

@@ -17,16 +17,19 @@
 namespace clus::model {
 namespace {
 
-// Values of the row of a node. The row run/quorum has the latest kIsolatedUntil, too.
+// Values in a node's row: the start and end of its isolation. The row run/quorum holds the latest kIsolatedUntil of all
+// nodes.
 constexpr char kIsolatedAt[] = "IsolatedAt", kIsolatedUntil[] = "IsolatedUntil";
-constexpr char kIsolatedStrictly[] = "IsolatedStrictly";  // so that every reader finds the same periods
+// Whether strict mode was on when the node was isolated. Stored so that all programs compute the same isolation
+// periods.
+constexpr char kIsolatedStrictly[] = "IsolatedStrictly";
 
 constexpr char kMachineType[] = "Virtual Machine";
 constexpr std::uint32_t kAlwaysIsolate = 2, kPeriodOfCluster = 0xFFFF'FFFF;
 
 Millis seconds_to_ms(std::uint32_t seconds) { return Millis{seconds} * 1'000; }
 
-// The settings of one cluster.
+// The quarantine and isolation settings of one cluster.
 class Resiliency {
  public:
   Resiliency(Record cluster_row, Record root_key, StrictMode strict)
@@ -35,8 +38,9 @@ class Resiliency {
       : Resiliency(tx.read(keys::cluster(cluster_id)).value_or(Record{}),
                    tx.read(keys::reg(cluster_id, "")).value_or(Record{}), strict) {}
 
-  // Programs that take a node down again and again rely on a cluster without these rules, so a user has to ask for them.
-  // A node's version in a cluster file does not, because files had that key before. A real cluster needs all its machines.
+  // Returns whether quarantine and default isolation are enabled. They are opt-in, because tests that take a node down
+  // repeatedly rely on their absence. A node's version in a cluster file does not opt in, because existing files have
+  // that key. A real cluster never enables them, because it needs all its machines.
   bool is_asked_for() const {
     const auto is_set = [&](const char* name) { return root_.find(name) != nullptr; };
     const bool is_chosen =
@@ -47,7 +51,8 @@ class Resiliency {
 
   std::uint32_t setting(const char* property) const { return number_of(root_, ObjectKind::Cluster, property); }
 
-  // Returns how long a virtual machine stays on a lost node. No machine of a real cluster runs one.
+  // Returns how long a virtual machine's group stays on a lost node before it fails over. Returns 0 in a real cluster,
+  // which runs no virtual machines.
   Millis period_of(const Record& group_key) const {
     if (is_real(cluster_) || setting("ResiliencyLevel") != kAlwaysIsolate) return 0;
     const std::uint32_t own = group_key.number("ResiliencyPeriod", kPeriodOfCluster);
@@ -60,7 +65,7 @@ class Resiliency {
   const StrictMode strict_;
 };
 
-// All its resources are online, and it is not about to move.
+// Returns whether a group is online and settled on its owner, with no move in progress.
 bool runs_steadily(const Record& group_row, const failover::Place& place) {
   return place.state() == failover::Place::State::Settled && group_row.big(value::kOnlineSince) != 0;
 }
@@ -71,7 +76,7 @@ bool has_virtual_machine(Transaction& tx, const std::string& cluster_id, const R
   });
 }
 
-// Returns the longest period among the running virtual machines of a node.
+// Returns the longest isolation period among the virtual machines that run on a node, or 0 if there are none.
 Millis period_of_host(Transaction& tx, const std::string& cluster_id, const Resiliency& resiliency,
                       std::uint32_t number) {
   Millis longest_ms = 0;

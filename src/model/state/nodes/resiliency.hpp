@@ -1,8 +1,9 @@
 #pragma once
-// The settings for lost nodes, and their isolation.
+// Node quarantine settings, and the isolation of lost nodes.
 //
-// A node is isolated if it had running virtual machines when it was lost. They stay there for a while, unmonitored, and
-// go on if it returns in time. Its row holds the times. Nothing is written when they pass.
+// A node is isolated if it was running virtual machines when it was lost. The virtual machines stay on the node,
+// unmonitored, and continue if the node returns in time. The node's row holds the start and end of the isolation. The
+// row is not updated when the isolation expires.
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -15,18 +16,20 @@ namespace clus::model {
 
 membership::QuarantineRules quarantine_rules(const Record& cluster_row, const Record& root_key, StrictMode strict);
 
-// Belongs in the transaction that has lost these nodes, before their groups are told.
+// Isolates those of the lost nodes `numbers` that were running virtual machines. Call it in the transaction that takes
+// the nodes down, before their groups are notified.
 void isolate_hosts(Transaction& tx, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers);
 
-Millis isolated_until(const Record& node_row);  // 0: it is up, or was not isolated
-bool was_isolated(const Record& node_row);      // when it last went down
+Millis isolated_until(const Record& node_row);  // end of the isolation; 0 unless the node is down and was isolated
+bool was_isolated(const Record& node_row);      // whether the node was isolated when it last went down
 void end_isolation(Record& node_row);
 void end_all_isolation(Transaction& tx, const std::string& cluster_id);
 
-// Returns false for most clusters, from one row.
+// Quick check that reads one row. Returns false if no node of the cluster can be isolated at `now_ms`.
 bool may_have_isolated_nodes(Transaction& tx, const std::string& cluster_id, Millis now_ms);
 
-// Returns until when a group in this place stays on its isolated node; 0: it does not, or no longer.
+// Returns the time until which a group stays unmonitored on its isolated owner. Returns 0 if the group is not
+// unmonitored at `now_ms`.
 Millis unmonitored_until(Transaction& tx, const std::string& cluster_id, const std::string& group_id,
                          const failover::Place& place, Millis now_ms);
 

@@ -106,8 +106,9 @@ std::string SiteVotes::voter_of_witness() const {
   return witness.empty() ? witness : voter_of(witness);
 }
 
-// On Windows, too, the witness has no vote beside an odd number of them.
 Objection SiteVotes::objection_to_choice(const std::string& resource_id) const {
+  // With an odd number of voters, accept a witness that represents no voter. On Windows, too, the witness then has no
+  // vote.
   if (!voter_of(resource_id).empty() || voters_.all.size() % 2 != 0) return {};
   return {Error::NotQuorumCapable,
           std::string("The witness of a real cluster represents a voter that is not a node, and the site has none. ") +

@@ -1,8 +1,9 @@
 #pragma once
-// The votes of a real cluster are those of its site: the members of etcd. The cluster reports them and never changes
-// them. It can only be changed while they have a majority, so it has quorum while one of its nodes is up.
+// The votes of a real cluster are those of its site's etcd members. The cluster reports these votes, and never changes
+// them. The cluster's state can change only while etcd has a majority, so the cluster has quorum whenever one of its
+// nodes is up.
 //
-// The keeper's daemon stores the voters in site/voters, and the keeper copies them to each cluster's run/quorum.
+// The elected daemon (the keeper) stores the voters in site/voters, and copies them to each cluster's row run/quorum.
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -15,8 +16,8 @@
 namespace clus::model {
 
 struct SiteVoters {
-  std::vector<std::string> all{};   // names of machines, in the order in which they joined
-  std::vector<std::string> down{};  // those of them whose member of etcd does not answer
+  std::vector<std::string> all{};   // machine names of all voters, in the order in which they joined
+  std::vector<std::string> down{};  // voters whose etcd member does not answer
 
   bool has(const std::string& machine) const;
   bool is_up(const std::string& machine) const;
@@ -28,44 +29,53 @@ struct SiteVoters {
 void put_voters(Record& row, const SiteVoters& voters);
 SiteVoters voters_in(const Record& row);
 
-// Nothing: the site has no runner, or had an older daemon until now.
+// Returns the site's voters. Returns nothing if none are published: no machine runs real resources, or the daemon was
+// an older version until now.
 std::optional<SiteVoters> read_site_voters(Transaction& tx);
 
-// The row of a real cluster gets this value once, when all daemons know it. Until then the cluster counts its own votes.
+// Flag in a real cluster's row: the cluster uses etcd's votes instead of counting its own. Set once, when all daemons
+// support it.
 inline constexpr char kSiteVotesValue[] = "SiteVotes";
 inline bool has_site_votes(const Record& cluster) { return cluster.number(kSiteVotesValue) != 0; }
 bool has_site_votes(Transaction& tx, const std::string& cluster_id);
 
-// Gives a cluster these voters. reconcile() has to follow.
+// Stores the site's voters in a cluster, and switches the cluster to these votes. The caller must then call
+// reconcile().
 void take_site_voters(Transaction& tx, const std::string& cluster_id, const SiteVoters& voters);
 
 inline constexpr char kShareWitnessType[] = "File Share Witness";
 
-// The voters as one cluster sees them.
+// Relates the site's etcd voters to the nodes and the witness of one real cluster.
 class SiteVotes {
  public:
-  static std::optional<SiteVotes> read(Transaction& tx, const std::string& cluster_id);  // nothing: it counts its own
+  // Returns nothing if the cluster counts its own votes instead of using etcd's.
+  static std::optional<SiteVotes> read(Transaction& tx, const std::string& cluster_id);
 
   const SiteVoters& voters() const { return voters_; }
   bool is_node(const std::string& machine) const;
   std::vector<std::string> voters_beside_nodes() const;
-  std::uint32_t weight_of(std::uint32_t node) const;  // 1 for a voter, also while it is down
+  // 1 if the node's machine is a voter, even while down; otherwise 0
+  std::uint32_t weight_of(std::uint32_t node) const;
 
-  // Returns the voter that a resource represents as the witness: the host of its SharePath, or else the first that is
-  // no node. Empty: there is none.
+  // Returns the voter that a resource would represent as the witness. Among the voters that are not nodes, that is the
+  // host in the resource's SharePath, or else the first. Returns an empty string if all voters are nodes.
   std::string voter_of(const std::string& resource_id) const;
   std::string voter_of_witness() const;
 
-  // Why the resource cannot be the witness, and why it cannot be online as such.
+  // Returns why the resource cannot be chosen as the witness: the number of voters is even, and all of them are nodes.
   Objection objection_to_choice(const std::string& resource_id) const;
+  // Returns why the resource cannot be online as the witness, for example because the voter that it represents is down.
   Objection objection_to_online(const std::string& resource_id) const;
 
-  // Whether the cluster goes on without a node or a voter. An evicted machine keeps its vote.
+  // Returns whether the cluster keeps running if `machine` fails: another node is up, and the voters keep their
+  // majority.
   bool outlives_loss_of(const std::string& machine) const;
+  // Returns whether another node is up. Eviction cannot cost the majority, because an evicted machine keeps its etcd
+  // vote.
   bool outlives_eviction_of(const std::string& machine) const;
-  std::string machine_of(std::uint32_t node) const;  // empty: there is no such node
+  std::string machine_of(std::uint32_t node) const;  // returns an empty string for an unknown node number
 
-  // What threatens the cluster, each with its remedy.
+  // Returns warnings that the cluster has too few voters to tolerate failures, each with its remedy.
   std::vector<std::string> warnings() const;
 
  private:
@@ -83,14 +93,15 @@ class SiteVotes {
   std::vector<Node> nodes_;
 };
 
-// Returns whether the resource is the witness, and represents a voter.
+// Returns whether the resource is the cluster's witness, and stands for an etcd voter that is not a node.
 bool represents_voter(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
 
 // Returns the host in the SharePath of a File Share Witness; empty for any other resource.
 std::string share_host_of(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
 
-// Refuses, with the remedy, what the registry now says if it is untrue: a node's NodeWeight, or the quorum type and witness.
+// Fails, with the remedy, if a node's NodeWeight in the registry contradicts whether its machine is an etcd voter.
 Status check_weight(Transaction& tx, const std::string& cluster_id, std::uint32_t node);
+// Fails, with the remedy, if the quorum type or witness in the registry does not fit the site's etcd voters.
 Status check_quorum_choice(Transaction& tx, const std::string& cluster_id);
 
 }  // namespace clus::model

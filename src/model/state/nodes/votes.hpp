@@ -1,5 +1,5 @@
 #pragma once
-// The nodes of a cluster as voters.
+// Reads the quorum weights and current votes of a cluster's nodes.
 #include <cstdint>
 #include <set>
 #include <string>
@@ -11,15 +11,15 @@ namespace clus::model {
 
 struct Voter {
   std::uint32_t number = 0;
-  std::uint32_t weight = 1;  // as configured
-  std::uint32_t vote = 1;    // what it counts now
+  std::uint32_t weight = 1;  // the configured NodeWeight
+  std::uint32_t vote = 1;    // the current vote, as adjusted by dynamic quorum
   bool up = false;
   bool operator==(const Voter&) const = default;
 };
 
 std::set<std::uint32_t> weightless_nodes(Transaction& tx, const std::string& cluster_id);
 
-// Returns all nodes by number.
+// Returns the weight, vote and state of every node, ordered by node number.
 std::vector<Voter> read_voters(Transaction& tx, const std::string& cluster_id);
 
 }  // namespace clus::model

@@ -1,6 +1,7 @@
 #pragma once
-// The quorum resource, which has the vote of the witness and is online unless stopped. The registry key Quorum names it, with the
-// values Resource (id), Path and Type (CLUS_*_QUORUM). Writing there chooses another one, too.
+// The witness, or quorum resource, which is kept online unless a caller stops it. The registry key Quorum selects the
+// witness with the values Resource (id), Path and Type (CLUS_*_QUORUM). A direct write to that key also changes the
+// witness.
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -10,29 +11,34 @@
 namespace clus::model {
 
 namespace quorum_type {
-inline constexpr std::uint32_t kNodeMajority = 0, kHybrid = 0x400, kLegacy = 0x40'0000;  // CLUS_*_QUORUM
-}
+// The quorum types CLUS_NODE_MAJORITY_QUORUM, CLUS_HYBRID_QUORUM and CLUS_LEGACY_QUORUM (disk only).
+inline constexpr std::uint32_t kNodeMajority = 0, kHybrid = 0x400, kLegacy = 0x40'0000;
+}  // namespace quorum_type
 
+// The path of the registry key that selects the witness, and the names of its values.
 namespace quorum_key {
-inline constexpr char kPath[] = "Quorum";                                                  // of the key
-inline constexpr char kResource[] = "Resource", kDevicePath[] = "Path", kType[] = "Type";  // its values
+inline constexpr char kPath[] = "Quorum";
+inline constexpr char kResource[] = "Resource", kDevicePath[] = "Path", kType[] = "Type";
 }  // namespace quorum_key
 
-bool can_be_witness(std::string_view type_name);  // type of a resource
-bool has_drive(std::string_view path);            // begins with a drive letter
+bool can_be_witness(std::string_view type_name);  // whether resources of this type are quorum-capable
+bool has_drive(std::string_view path);            // whether the path begins with a drive letter
 
-// Returns the id of the quorum resource; empty if the key names none, or something that cannot be one.
+// Returns the id of the quorum resource. Returns an empty string if the cluster has no witness, or the configured
+// resource cannot be one.
 std::string witness_of(Transaction& tx, const std::string& cluster_id);
 bool is_witness(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
 
-// Returns whether a caller has taken the witness offline, by its run-time row. A library up to 0.5.0 wants it again.
+// Returns whether a caller has taken the witness offline, given the witness's run-time row. Library versions up to
+// 0.5.0 set the desired state back to online, which overrides the stop.
 bool is_stopped_witness(const Record& row);
 void put_stopped_witness(Record& row, bool is_stopped);
 
-// Stores that the witness is to be online. Its group needs a look then.
+// Sets the desired and persistent state of the witness to online. The caller must then re-evaluate the witness's group.
 void want_witness(Transaction& tx, const std::string& cluster_id, const std::string& witness_id);
 
-// Changes the path of a disk witness when the disk gets another drive letter; 0: none.
+// Updates the quorum path after a disk got a new drive letter, if that disk is the witness. `letter` is 0 if the letter
+// was removed.
 void follow_drive_letter(Transaction& tx, const std::string& cluster_id, const std::string& disk_id, char letter);
 
 }  // namespace clus::model
