@@ -1,5 +1,5 @@
 #pragma once
-// Reads the objects of one kind a few at a time, for a caller that seldom needs them all.
+// Reads the objects of one kind in pages, for callers that can usually stop early.
 #include <cstddef>
 #include <string>
 
@@ -8,8 +8,8 @@
 
 namespace clus::model {
 
-// Gives `is_enough` their records in the order of the store, until it returns true. It meets no object that this
-// transaction has made.
+// Passes each object's registry key to `is_enough`, in store order, until the callback returns true. Objects that this
+// transaction has created are not visited.
 template <class IsEnough>
 void read_objects_until(Transaction& tx, const std::string& cluster_id, ObjectKind kind, IsEnough&& is_enough) {
   std::string from = keys::reg_objects(cluster_id, kind);

@@ -18,13 +18,14 @@ bool is_resource_online(Transaction& tx, const std::string& cluster_id, const st
   return static_cast<ResourceState>(row.number(value::kState)) == ResourceState::Online;
 }
 
-// A network name is registered while it is online, and then its status is 0.
+// Returns the registration status of a network name: 0 (success) while the resource is online, and otherwise
+// 0xFFFFFFFF.
 std::uint32_t registration_status(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
   return is_resource_online(tx, cluster_id, resource_id) ? 0 : 0xFFFF'FFFF;
 }
 
-// As Hyper-V numbers the states of a virtual machine. One that has run is saved when it goes offline, unless its
-// OfflineAction says otherwise. Source: Microsoft, "VmState" and "OfflineAction".
+// Returns the VmState property, in Hyper-V's numbering. An offline virtual machine that has ever changed state is
+// Saved, unless its OfflineAction says otherwise. Source: Microsoft, "VmState" and "OfflineAction".
 std::uint32_t virtual_machine_state(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
   constexpr std::uint32_t kRunning = 2, kOff = 3, kSaved = 32'769, kSave = 1;
   const Record row = tx.read(keys::run_resource(cluster_id, resource_id)).value_or(Record{});
@@ -40,7 +41,8 @@ std::uint32_t migration_failure(Transaction& tx, const std::string& cluster_id, 
   return to_win32(failed_migration_in(tx.read(keys::run_group(cluster_id, group)).value_or(Record{})).status);
 }
 
-// The runner of a real name tells what the DNS server has answered.
+// Returns the StatusDNS property. For an online name in a real cluster, this is the stored result of its DNS
+// registration.
 std::uint32_t dns_status(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
   const std::uint32_t status = registration_status(tx, cluster_id, resource_id);
   return status != 0 ? status : dns_status_in(tx.read(keys::run_resource(cluster_id, resource_id)).value_or(Record{}));
@@ -48,7 +50,7 @@ std::uint32_t dns_status(Transaction& tx, const std::string& cluster_id, const s
 
 struct StateProperty {
   const char* name;
-  std::uint32_t (*tell)(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
+  std::uint32_t (*compute)(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
 };
 
 constexpr StateProperty kStateProperties[] = {
@@ -76,9 +78,9 @@ PrivateValues::PrivateValues(Transaction& tx, const std::string& cluster_id, Obj
 
 Value PrivateValues::value(const Property& property, const Value* stored) const {
   if (const StateProperty* state = find_state_property(property.name)) {
-    Record told;
-    told.set_number(property.name, state->tell(tx_, cluster_id_, id_));
-    return std::move(told.values.front());
+    Record computed;
+    computed.set_number(property.name, state->compute(tx_, cluster_id_, id_));
+    return std::move(computed.values.front());
   }
   if (stored) return *stored;
   auto of_type = inherited(property);
@@ -87,17 +89,17 @@ Value PrivateValues::value(const Property& property, const Value* stored) const 
 
 std::optional<Value> PrivateValues::inherited(const Property& property) const {
   if (same_name(property.name, "DnsSuffix")) {
-    Record told;
-    told.set_text(property.name, tx_.read(keys::reg(cluster_id_, "")).value_or(Record{}).text(kDnsDomain));
-    return std::move(told.values.front());
+    Record computed;
+    computed.set_text(property.name, tx_.read(keys::reg(cluster_id_, "")).value_or(Record{}).text(kDnsDomain));
+    return std::move(computed.values.front());
   }
   if (const bool is_guid = same_name(property.name, "ObjectGUID"); is_guid || same_name(property.name, "CreatingDC")) {
     const Record root = tx_.read(keys::reg(cluster_id_, "")).value_or(Record{});
     const std::string guid = root.text("ClusterNameResource") == id_ ? account_guid(tx_, cluster_id_) : std::string();
     if (guid.empty()) return std::nullopt;
-    Record told;
-    told.set_text(property.name, is_guid ? guid : "\\\\" + qualified_name("DC1", root.text(kDnsDomain)));
-    return std::move(told.values.front());
+    Record computed;
+    computed.set_text(property.name, is_guid ? guid : "\\\\" + qualified_name("DC1", root.text(kDnsDomain)));
+    return std::move(computed.values.front());
   }
   if (!find_property(private_properties_of_type(type_), property.name)) return std::nullopt;
   const auto of_type = tx_.read(keys::reg(cluster_id_, parameters_path(ObjectKind::ResourceType, type_)));

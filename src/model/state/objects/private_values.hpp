@@ -1,5 +1,6 @@
 #pragma once
-// What the private properties of one object are. Control codes and the registry both tell these values.
+// Computes the effective values of an object's private properties. Control codes and registry functions both report
+// these values.
 #include <span>
 #include <string>
 #include <string_view>
@@ -10,19 +11,21 @@
 
 namespace clus::model {
 
-// Returns whether a private property of this name tells how its resource runs, whatever is stored for it.
+// Returns whether a private property, such as StatusDNS, is computed from the resource's current state instead of being
+// read from the registry.
 bool tells_state(std::string_view property);
 
 class PrivateValues {
  public:
-  // `key` is the object's key in the registry.
+  // `key` is the registry key of the object whose private properties are read.
   PrivateValues(Transaction& tx, const std::string& cluster_id, ObjectKind kind, const Record& key);
 
-  // Only resources and resource types have any.
+  // Returns the definitions of the object's private properties. Empty unless the object is a resource or resource type.
   std::span<const Property> properties() const { return properties_; }
 
-  // Returns the value of one of them: the state that it tells, or else `stored`, or else what was set on the type of
-  // the resource, or else its default (MS-CMRP 3.1.1.9.1). `stored` is null if the object has no value of its own.
+  // Returns the effective value of a private property: the computed state, or else `stored`, or else the value set on
+  // the resource's type, or else the default (MS-CMRP 3.1.1.9.1). `stored` is null if the object has no value of its
+  // own.
   Value value(const Property& property, const Value* stored) const;
 
  private:
@@ -31,7 +34,7 @@ class PrivateValues {
   Transaction& tx_;
   const std::string& cluster_id_;
   const std::string id_;
-  const std::string type_;  // empty unless the object is a resource
+  const std::string type_;  // resource type name; empty unless the object is a resource
   const std::span<const Property> properties_;
 };
 

@@ -1,5 +1,5 @@
 #pragma once
-// The keys and names that every cluster has unless somebody chooses others.
+// The standard registry keys, value names and default object names of a cluster.
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -8,17 +8,18 @@
 
 namespace clus::model {
 
-// Values of the root key, which has them only if a user chose a release; and values of a node's key.
+// Version values in the cluster's root registry key, present only if a user chose a Windows Server release.
 inline constexpr char kFunctionalLevel[] = "ClusterFunctionalLevel", kUpgradeVersion[] = "ClusterUpgradeVersion";
+// Version values in a node's registry key.
 inline constexpr char kNodeHighestVersion[] = "NodeHighestVersion", kNodeLowestVersion[] = "NodeLowestVersion";
 
-// A value of the root key, which a cluster in a workgroup lacks.
+// Value in the root registry key: the cluster's DNS domain. Missing if the cluster is in a workgroup.
 inline constexpr char kDnsDomain[] = "DnsDomain";
 
-// Stands for the domain of a computer that has none.
+// The domain name reported for a computer that is not in a domain.
 inline constexpr char kWorkgroup[] = "WORKGROUP";
 
-// The keys right below the root.
+// The registry keys directly below the cluster's root key.
 inline constexpr const char* kHolderKeys[] = {holder_name(ObjectKind::AffinityRule),
                                               "Checkpoints",
                                               "Dependencies",
@@ -32,23 +33,23 @@ inline constexpr const char* kHolderKeys[] = {holder_name(ObjectKind::AffinityRu
                                               holder_name(ObjectKind::Resource),
                                               holder_name(ObjectKind::ResourceType)};
 
-// A value of the root key. 0 gives every node its vote permanently.
+// Value in the root registry key. 0 turns dynamic quorum off, so that votes are never adjusted.
 inline constexpr char kDynamicQuorum[] = "DynamicQuorum";
 
-// Values of the root key. Setting one, even to its default, turns on quarantine and isolation.
+// Cluster properties that turn on node quarantine and isolation when any of them is set, even to its default.
 inline constexpr const char* kResiliencyProperties[] = {"QuarantineDuration", "QuarantineThreshold",
                                                         "ResiliencyDefaultPeriod", "ResiliencyLevel"};
 
-// The one partition of a virtual disk: its number, and its offset in bytes.
+// The number and byte offset of the single partition on each simulated disk.
 inline constexpr std::uint32_t kPartition = 1;
 inline constexpr std::uint64_t kPartitionOffset = std::uint64_t{1} << 20;
 
-// Returns "Name", "Name 2" and so on.
+// Returns `name` for index 0, "<name> 2" for index 1, and so on.
 inline std::string numbered(const std::string& name, std::size_t index) {
   return index == 0 ? name : name + " " + std::to_string(index + 1);
 }
 
-// Returns the name that a node's adapter has on the network of this index.
+// Returns the default name of a node's adapter on the network with this index: "Ethernet", "Ethernet 2" and so on.
 inline std::string adapter_name(std::size_t network) { return numbered("Ethernet", network); }
 
 inline std::string default_network_name(std::size_t index) { return "Cluster Network " + std::to_string(index + 1); }

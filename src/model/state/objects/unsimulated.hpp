@@ -1,12 +1,13 @@
 #pragma once
-// The common properties that steer placement, starts or votes on Windows, and are only stored here.
+// Warns about common properties that affect placement, starts or votes on Windows, but that this library only stores.
 #include "base/strict.hpp"
 #include "model/object_kind.hpp"
 #include "model/record.hpp"
 
 namespace clus::model {
 
-// Gives an advisory for each that a change of the object's key has set to a value that would make a difference.
+// Records an advisory for each unsimulated property that has changed to a value that would have an effect on Windows.
+// `before` and `after` are the object's registry key.
 void advise_of_unsimulated(const StrictMode& strict, ObjectKind kind, const Record& before, const Record& after);
 
 }  // namespace clus::model
