@@ -9,9 +9,10 @@
 namespace clus::model {
 namespace {
 
-constexpr char kBackupOf[] = "BackupOf", kBackupUntil[] = "BackupUntil";  // values of the group's row
+// Values in a group's row: the id of the disk that is in backup mode, and when the mode expires.
+constexpr char kBackupOf[] = "BackupOf", kBackupUntil[] = "BackupUntil";
 
-// Changes the row of the disk in the store, and that of the group for the caller to write.
+// Writes the backup mode to the disk's row, and updates `group_row`, which the caller must write.
 void put_backup(Transaction& tx, const std::string& cluster_id, const std::string& disk_id, Record& group_row,
                 Backup backup, std::int64_t until_ms) {
   const std::string key = keys::run_resource(cluster_id, disk_id);

@@ -1,8 +1,8 @@
 #pragma once
-// The backup mode of shared volumes, and how it ends by itself (MS-CMRP 3.1.4.3.1.54 and 3.1.5.1).
+// The backup mode of Cluster Shared Volumes, and its automatic end (MS-CMRP 3.1.4.3.1.54 and 3.1.5.1).
 //
-// The run-time row of the disk has the mode. That of its group names the disk and has the timer, so that whoever advances
-// a group learns of both without a further read.
+// The disk's run-time row holds the mode. The row of the disk's group holds the disk id and the timer, so that
+// evaluating a group needs no extra read to find them.
 #include <cstdint>
 #include <string>
 
@@ -11,16 +11,17 @@
 
 namespace clus::model {
 
-// The value Backup of the disk's row. Readers need only know that all but None are the backup mode.
+// The backup state of a Cluster Shared Volume, stored in the disk's row. Every state but None counts as backup mode.
 enum class Backup : std::uint32_t { None = 0, Announced = 1, Running = 2 };
 
-// Stores the mode of a volume, and when it ends by itself; 0: never. Announcing a backup that runs changes nothing.
-// Returns whether the timer has changed: then the caller puts the group on the agenda.
+// Stores a volume's backup mode, which expires at `until_ms` (0 for never). Announcing a backup while one is running
+// changes nothing. Returns whether the expiry time changed, in which case the caller must schedule the volume's group.
 bool write_backup(Transaction& tx, const std::string& cluster_id, const std::string& disk_id, Backup backup,
                   std::int64_t until_ms);
 
-// Ends the mode if its time is over, or if the disk has left its node or is not online. `group` has just been advanced, and
-// `group_row` still has its former owner; the caller writes that row. Returns when to look at the group again, for this or any other reason; 0: never.
+// Ends a volume's backup mode if the mode has expired, or the disk has moved or is not online. Call it after `group`
+// was re-evaluated, while `group_row` still has the previous owner; the caller writes that row. Returns when the group
+// must next be re-evaluated for any reason, or 0 for never.
 std::int64_t follow_backup(Transaction& tx, const std::string& cluster_id, Record& group_row,
                            const failover::Group& group, std::int64_t now_ms);
 

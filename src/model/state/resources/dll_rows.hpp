@@ -1,5 +1,6 @@
 #pragma once
-// What the store says of resource types that a resource DLL runs. It names no file. docs/guides/resource-dlls.md
+// The stored state of resource types that a resource DLL implements. Nothing in the store selects which DLL file is
+// loaded. See docs/guides/resource-dlls.md.
 #include <algorithm>
 #include <string>
 #include <string_view>
@@ -12,20 +13,25 @@
 
 namespace clus::model {
 
-// The kind of runner that their resources have in a state folder. In a real cluster they have kMachineRunner.
+// The executor name of resources that a resource DLL runs in a simulated cluster. Real clusters use kMachineRunner
+// instead.
 inline constexpr char kDllRunner[] = "dll";
 
-// Values of the row of a cluster, which every call reads anyway.
+// Lists the resource types that resource DLLs implement. Stored in the cluster's row, which every call reads anyway.
 inline constexpr char kDllTypes[] = "DllTypes";
-inline constexpr char kSupervisor[] = "Supervisor";          // the id that the process holds which runs the hosts
-inline constexpr char kUnclaimedTypes[] = "UnclaimedTypes";  // registered by a supervisor, and by no program yet
+// Value in a cluster's row, holding the id of the supervisor, the process that manages the resource DLL hosts.
+inline constexpr char kSupervisor[] = "Supervisor";
+// Value in a cluster's row, listing the types that were registered automatically for a DLL, and not yet by any program.
+inline constexpr char kUnclaimedTypes[] = "UnclaimedTypes";
 
-// The row that gives kDllTypes and kSupervisor to clusters which get such a type later.
+// Key of the global row that lists the types whose DLLs are being hosted, and their supervisor process. A cluster that
+// registers one of these types later takes the DLL from this row.
 inline constexpr char kOfferedDlls[] = "dlls";
 
 inline constexpr Error kNoDll = from_win32(5079);  // ERROR_CLUSTER_RESTYPE_NOT_SUPPORTED
 
-// A host has the timers of its resources, and can say why one has run out. So stored deadlines come this much later.
+// Extra time added to the stored deadlines of DLL resources, so that the resource host's own timer expires first and
+// the host can report the reason.
 inline constexpr Millis kHostLead_ms = 10'000;
 
 inline bool is_among(const std::vector<std::string>& types, std::string_view type) {

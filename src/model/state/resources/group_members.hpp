@@ -1,6 +1,6 @@
 #pragma once
-// Adds resources to the registry key of a group that the caller has read, and will write. The list may have thousands of
-// ids, so those that are there are not decoded.
+// Appends resource ids to the list Contains in a group's registry key, which the caller reads and writes. The list can
+// have thousands of ids, so the existing entries are not decoded.
 #include <string>
 #include <vector>
 

@@ -48,7 +48,8 @@ Errand read_order(failover::Resource& resource, const Record& row) {
                               row.number(kOrderNode), time_in(row, kDeadline)};
   resource.order = {order.number};
   const bool has_failed = resource.state == ResourceState::Failed;
-  // If the state is younger than the failure, a released library has started the resource since.
+  // Ignore the Stuck flag if the state changed after the failure: an older library version has then restarted the
+  // resource.
   resource.is_stuck =
       has_failed && row.number(kStuck) != 0 && time_in(row, value::kStateSince) <= resource.last_failure.at_ms;
   const bool is_timely = !errand.runner.empty() || resource.due_ms == end_of(order, errand.pledge);

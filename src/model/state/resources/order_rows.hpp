@@ -1,9 +1,10 @@
 #pragma once
-// The order of a resource, and the report that is on its way, in its run-time row.
+// Stores a resource's current operation (its "order": start, stop or terminate) and scheduled result in its run-time
+// row.
 //
-// Released libraries know no orders. They end a pending state when the value `Due` has come, by their own
-// configuration, and leave the values of the order behind. So the row of a simulated order has a `Due`, and the order
-// counts only while state and `Due` still fit it. A row with a named runner has none.
+// Older library versions do not know operations. They end a pending state at the time `Due`, according to their own
+// configuration, and leave the operation's values behind. So a simulated operation also sets `Due`, and is valid only
+// while the state and `Due` still match it. An operation with a named executor sets no `Due`.
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -13,46 +14,48 @@
 
 namespace clus::model {
 
-// What a runner that has no process of its own leaves in the row, for whoever looks next.
+// A scheduled result or health check of a simulated resource. The simulation has no process of its own, so it stores
+// the event for the next program that uses the cluster.
 struct Pledge {
-  std::int64_t at_ms = 0;                    // 0: nothing
-  std::optional<failover::Report> report{};  // that arrives then; without one, the runner checks the resource then
+  std::int64_t at_ms = 0;                    // due time; 0 if nothing is scheduled
+  std::optional<failover::Report> report{};  // result delivered at `at_ms`; if empty, a health check is due instead
   bool operator==(const Pledge&) const = default;
 };
 
-// What the row of a resource holds for its runner.
+// The executor of a resource's operations, and the executor's state in the resource's row.
 struct Errand {
-  std::string runner{};  // its name; empty: the resource is simulated
+  std::string runner{};  // executor name; empty if the resource is simulated
   Pledge pledge{};
-  bool is_adopted = false;  // a released library has made the resource pending: no runner has seen the order
+  bool is_adopted = false;  // an older library version made the resource pending, so no executor has seen the operation
   bool operator==(const Errand&) const = default;
 };
 
 inline constexpr char kRunnerValue[] = "Runner";
 
-// Completes a resource that read_running() has read.
+// Reads a resource's current operation from its row into `resource`, and returns the executor's state. Call it after
+// read_running().
 Errand read_order(failover::Resource& resource, const Record& row);
-// Returns a resource as both functions read it, without its settings.
+// Returns a resource's state and current operation from its run-time row. The settings keep their defaults.
 failover::Resource running_in(const Record& row);
-// Completes a row that write_running() has written.
+// Stores a resource's current operation and the executor's state in its row. Call it after write_running().
 void write_order(Record& row, const failover::Resource& resource, const Errand& errand);
 
-// Returns whether the states and orders of a group's resources hold on this node. A lost group keeps them until it is
-// advanced, though its node may be back by then.
+// Returns whether the stored states and operations of a group's resources are valid on `node`. They are stale for a
+// group that has lost its node and has not been re-evaluated yet, even if the node is back.
 inline bool runs_on(const failover::Place& place, failover::NodeNumber node) {
   return place.owner() == node && place.state() != failover::Place::State::Lost;
 }
 
-// Returns whether a report may still name the last order. If none can, its number need not be stored: so a simulated move
-// that takes no time writes no row of a resource.
+// Returns whether the number of the resource's last operation must be stored, because a result may still refer to it.
+// Omitting the number lets an instant simulated move leave the rows of resources unchanged.
 inline bool needs_order_number(const failover::Resource& resource, const Errand& errand) {
   return resource.order.is_open() || !errand.runner.empty() || errand.pledge.report.has_value();
 }
 
-// Returns whether the resource of the row is on its way online, and its report will say that it has arrived.
+// Returns whether a simulated resource is OnlinePending, and its start is scheduled to succeed.
 bool is_pledged_online(const Record& row);
 
-// Makes all that the row waits for come earlier. Returns whether it waits for anything.
+// Moves all timers in a resource's row earlier by `by_ms`. Returns whether the row has any timer.
 bool bring_forward(Record& row, std::int64_t by_ms);
 
 }  // namespace clus::model

@@ -1,5 +1,5 @@
 #pragma once
-// How often a resource that is online is checked.
+// The LooksAlive and IsAlive health check intervals of a resource.
 #include <string>
 
 #include "model/transaction.hpp"
@@ -7,10 +7,11 @@
 namespace clus::model {
 
 struct PollIntervals {
-  std::uint32_t looks_alive_ms = 0, is_alive_ms = 0;  // 0: there is no such check
+  std::uint32_t looks_alive_ms = 0, is_alive_ms = 0;  // 0 disables the check
 };
 
-// `key` is that of the resource in the registry. One that sets no interval has that of its type.
+// Returns the health check intervals of the resource with the registry key `key`. An interval that the resource does
+// not set comes from its type.
 PollIntervals poll_intervals(Transaction& tx, const std::string& cluster_id, const Record& key);
 
 }  // namespace clus::model

@@ -19,14 +19,16 @@ namespace {
 
 constexpr char kCodeIsOurs[] = " (Windows' own code is unpublished.)";
 
-// A POSIX path counts, because real clusters and programs on Linux have no others.
+// Returns whether `path` is "." or an absolute folder path, on Windows without environment variables. POSIX paths are
+// accepted for real clusters and programs on Linux.
 bool is_folder_path(const std::string& path) {
   const bool has_drive = path.size() > 2 && path[1] == ':' && (path[2] == '\\' || path[2] == '/');
   const bool has_variable = std::ranges::count(path, '%') > 1;
   return path == "." || path.starts_with('/') || ((has_drive || path.starts_with("\\\\")) && !has_variable);
 }
 
-// Returns what the property takes; null: its value is that, or is empty.
+// Returns a description of the required format if the property's value violates `rule`. Returns null if the value is
+// valid or empty.
 const char* unmet_form(const PropertyRule& rule, const Record& values) {
   using Form = PropertyRule::Form;
   constexpr std::uint32_t kUnknownIdType = 5000;
@@ -58,7 +60,7 @@ const char* unmet_form(const PropertyRule& rule, const Record& values) {
   return nullptr;
 }
 
-// The private properties of one resource, against what its type requires.
+// Checks the private properties of one resource against the requirements of its type.
 struct RequiredProperties {
   Transaction& tx;
   const std::string& cluster_id;
@@ -72,7 +74,8 @@ struct RequiredProperties {
 
   std::string subject() const { return "Resource \"" + key_of(id).text("Name") + "\""; }
 
-  // A default counts, and so does a value of the resource type.
+  // Returns whether a property has a non-empty, nonzero value. A default or a value inherited from the resource type
+  // counts.
   bool has(const char* name) const {
     if (name == nullptr) return false;
     const auto is_in = [&](const Record& record) { return !record.text(name).empty() || record.number(name) != 0; };
@@ -103,7 +106,8 @@ struct RequiredProperties {
     return "Set " + names + (type.is_checked_as_set ? " in one call" : "") + " for each " + type.name + " resource.";
   }
 
-  // No source shows the code for a missing property. This is the one with which resutils tells it to a resource DLL.
+  // Returns a violation if a required property or Network Name dependency is missing. No source documents Windows'
+  // error for a missing property, so this uses the code that resutils returns to a resource DLL in that case.
   std::optional<Violation> violation(const char* call) const {
     for (const AnyOf& names : type.required) {
       if (std::ranges::any_of(names, [&](const char* name) { return has(name); })) continue;

@@ -1,5 +1,6 @@
 #pragma once
-// Applies what standard_types.cpp says about private properties. AddressResources judges the address types.
+// Validates private properties against the per-type rules in standard_types.cpp. AddressResources validates the IP
+// address types.
 #include <optional>
 #include <string>
 
@@ -8,10 +9,11 @@
 
 namespace clus::model {
 
-inline constexpr char kSettingPrivateProperties[] = "a change of private properties";  // as Violation::call
+// Names the call in strict mode messages, after the words "Windows would fail".
+inline constexpr char kSettingPrivateProperties[] = "a change of private properties";
 
-// Returns why Windows would not store these private properties. `resource` is the resource's key. Values that stay as
-// they were need not be well-formed.
+// Returns why Windows would refuse a change of a resource's private properties, if it would. `resource` is the
+// resource's registry key. Unchanged values need not be well-formed.
 std::optional<Violation> violation_of_change(Transaction& tx, const std::string& cluster_id, const Record& resource,
                                              const Record& before, const Record& after);
 

@@ -1,5 +1,6 @@
 #pragma once
-// What the run-time row of a real resource holds beside its order. docs/design/multi-machine.md
+// Additional values in the run-time row of a real resource, which runs on a machine instead of being simulated. See
+// docs/design/multi-machine.md.
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -10,37 +11,42 @@
 
 namespace clus::model {
 
-// The kind of runner that real resources have, from their making to their end.
+// The executor name of resources that really run on a machine. A resource of a built-in type keeps it from creation to
+// deletion.
 inline constexpr char kMachineRunner[] = "machine";
 
-// Returns whether resources of this type are real in a real cluster.
+// Returns whether a real cluster actually runs resources of this built-in type, rather than simulating them.
 bool is_real_type(std::string_view type);
 bool is_real_resource(const Record& row);
 
-// Flags of resources that were created since 0.4.0, so that older ones keep their waits. The first is for an agent, until
-// a runner has read its metadata. The second is for a service or an application: see Assignment::first_check_ms.
+// Flags in the rows of new resources, so that resources created before version 0.4.0 keep their timeouts.
+// kLacksTimeouts marks an OCF agent whose timeouts have not yet been read from its metadata. kLimitsFirstCheck limits
+// how long a service or application may take to pass its first health check (Assignment::first_check_ms).
 inline constexpr char kLacksTimeouts[] = "LacksTimeouts", kLimitsFirstCheck[] = "LimitsFirstCheck";
-inline constexpr char kNeverStarted[] = "NeverStarted";  // likewise for an agent, until a start has succeeded
+// Flags a new OCF agent resource until its first successful start.
+inline constexpr char kNeverStarted[] = "NeverStarted";
 
-// Why the open start waits; empty: it does not. A start that waits has no deadline.
+// Returns why the resource's pending start is waiting, or an empty string if it is not. A waiting start has no
+// deadline.
 std::string wait_in(const Record& row);
 void put_wait(Record& row, const std::string& why);
 
-// What a resource came online with. It keeps that while it moves, until it is offline by wish or a start fails. Its
-// properties may say something else by then.
+// The address or name with which a resource came online, even if its properties have changed since. Kept during moves,
+// and cleared when the resource is taken offline on request or a start fails.
 struct Taken {
-  std::string address{}, label{};  // of an address, and of a name
-  failover::NodeNumber node = 0;   // 0: it has nothing
+  std::string address{}, label{};  // IP address of an address resource; DNS label of a name resource
+  failover::NodeNumber node = 0;   // node on which the resource came online; 0 if nothing is recorded
 };
 Taken taken_in(const Record& row);
 void put_taken(Record& row, const Taken& taken);
 
-// What the runner has said of the registration of a name that is online.
+// Value in the row of an online network name: the result of its DNS registration.
 inline constexpr char kStatusDns[] = "StatusDNS";
 std::uint32_t dns_status_in(const Record& row);
 void put_dns_status(Record& row, std::uint32_t status);
 
-// Removes those of these values that have ended with the state or the order of the resource.
+// Clears the wait reason, the DNS status and the address or name in use from a resource's row, once they no longer
+// apply to its state or operation.
 void forget_what_has_ended(Record& row, const failover::Resource& resource);
 
 }  // namespace clus::model

@@ -15,7 +15,8 @@
 namespace clus::model {
 namespace {
 
-// Where a disk is: another text in another group, and after each change of the owner of its group.
+// Returns a token for a disk's current location. The token changes when the disk changes group, and each time its group
+// changes owner.
 std::string place_of(Transaction& tx, const std::string& cluster_id, const Record& row) {
   const std::string group = row.text(value::kGroup);
   const Record of_group = tx.read(keys::run_group(cluster_id, group)).value_or(Record{});
@@ -26,7 +27,8 @@ std::string place_of(Transaction& tx, const std::string& cluster_id, const Recor
 constexpr char kSimulatedSize[] = "SimulatedSize", kSimulatedFree[] = "SimulatedFreeSpace",
                kSimulatedLabel[] = "SimulatedLabel";
 
-// A program that creates a property gives it the type of its value. Digits are what clusctl makes of a large number.
+// Reads a byte count from a private property, stored as a 32-bit number, a 64-bit number or a decimal string. The type
+// depends on the program that set the property, and clusctl stores large numbers as strings.
 std::optional<std::uint64_t> byte_count_in(const Record& parameters, const char* name) {
   const Value* const value = parameters.find(name);
   if (!value) return std::nullopt;
@@ -38,7 +40,8 @@ std::optional<std::uint64_t> byte_count_in(const Record& parameters, const char*
   return error == std::errc() && end == text.data() + text.size() ? std::optional(count) : std::nullopt;
 }
 
-// Leaves out what is not valid, because the registry takes any value.
+// Reads a disk's simulated size, free space and label. Ignores invalid values, because direct registry writes are not
+// validated.
 DiskSpace disk_space_in(const Record& parameters) {
   DiskSpace space{byte_count_in(parameters, kSimulatedSize), byte_count_in(parameters, kSimulatedFree)};
   if (space.size < DiskSpace::kSmallestSize || space.size > DiskSpace::kLargestSize) space.size.reset();
@@ -69,7 +72,8 @@ VirtualDisk read_disk(Transaction& tx, const std::string& cluster_id, const Reco
   return disk;
 }
 
-// A path as places are told: what Windows takes for the same. Behind \\?\ a slash is part of a name.
+// Normalizes a path for comparison with mount points: converts slashes to backslashes, and removes \\?\ before a drive
+// letter. After \\?\, Windows treats a slash as part of a name, so slashes are kept there.
 std::string plain_path(std::string_view path) {
   constexpr std::string_view kVerbatim = "\\\\?\\";
   const bool is_verbatim = path.substr(0, kVerbatim.size()) == kVerbatim;
@@ -143,9 +147,9 @@ const VirtualDisk* Disks::of_resource(const std::string& resource_id) const {
   return found == by_resource_.end() ? nullptr : &disks_[found->second];
 }
 
-// Every place ends with a backslash. Of several that have the path, the disk with the lowest number counts.
 const VirtualDisk* Disks::of_path(std::string_view any_path) const {
   const std::string path = fold_case(plain_path(any_path)) + '\\';
+  // Look up each prefix of the path that ends with a backslash. If several disks match, the lowest disk number wins.
   std::size_t first = disks_.size();
   for (auto cut = path.find('\\'); cut != std::string::npos; cut = path.find('\\', cut + 1))
     if (const auto found = by_place_.find(std::string_view(path).substr(0, cut + 1)); found != by_place_.end())
