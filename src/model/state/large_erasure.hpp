@@ -1,7 +1,7 @@
 #pragma once
-// etcd answers nobody while it applies a transaction, not even the renewal of a lease, and takes about a second for
-// 75,000 deleted rows. So very many rows on a site are erased in several transactions. That is not atomic, and
-// therefore only for rows that nobody can read any more, such as those of a condemned cluster.
+// Erases a very large number of rows from etcd in several transactions. etcd answers no request, not even a lease
+// renewal, while it applies a transaction, and takes about a second to delete 75,000 rows. The erasure is not atomic,
+// so use it only for rows that no program can read any more, such as the rows of a cluster marked for deletion.
 #include <cstddef>
 #include <string>
 
@@ -11,8 +11,8 @@ namespace clus::model {
 
 inline constexpr std::size_t kMostRowsErasedAtOnce = 20'000;
 
-// Returns whether there are too many rows below the prefix to erase them all. It has then erased some of them, and the
-// caller has to commit that, and ask again in a new transaction. Always false in a state folder.
+// Erases one batch of rows and returns true if there are too many rows below `prefix` for one transaction. The caller
+// must then commit, and call again in a new transaction. Always returns false for a local, unreplicated store.
 bool erase_surplus(Transaction& tx, const std::string& prefix);
 
 }  // namespace clus::model

@@ -11,7 +11,7 @@ namespace {
 
 constexpr char kHasRunners[] = "HasRunners", kHidden[] = "Hidden";
 
-// Gives a complete cluster the stage that released libraries are to see.
+// Stores the stage that older library versions should see for a complete cluster, according to the flags in its row.
 void put_released_stage(Record& cluster) {
   Stage stage = Stage::Complete;
   if (cluster.number(kHasRunners) != 0) stage = Stage::Formed;
@@ -19,7 +19,8 @@ void put_released_stage(Record& cluster) {
   cluster.set_number(value::kStage, static_cast<std::uint32_t>(stage));
 }
 
-// Returns whether the row has changed.
+// Sets or clears a flag in the row of a complete cluster, and updates the stored stage. Returns whether the row
+// changed.
 bool put_mark(Record& cluster, const char* mark, bool is_set) {
   if ((cluster.number(mark) != 0) == is_set || stage_of(cluster) != Stage::Complete) return false;
   if (is_set)

@@ -1,5 +1,6 @@
 #pragma once
-// How far a cluster has come, and who may see or change it. Its row in clusters/ and its quorum decide.
+// The lifecycle stage of a cluster, which is stored in the cluster's row in clusters/. The stage and the quorum decide
+// whether programs may see or change the cluster.
 #include <cstdint>
 #include <string>
 
@@ -7,33 +8,34 @@
 
 namespace clus::model {
 
-// How far a cluster has come; the value of `Stage`.
+// The lifecycle stage of a cluster, stored as the value `Stage`. Condemned means marked for deletion.
 enum class Stage : std::uint32_t { Reserved = 1, Formed = 2, Complete = 3, Condemned = 4 };
 
 Stage stage_of(const Record& cluster);
 
-// Released libraries declare a pending resource online when its time has come, and start what is wanted. They must not do
-// that to a resource that really runs. They read a cluster whose `Stage` is Formed, but neither change nor advance it. So
-// this changes the row of a complete cluster to that stage, with a mark that only later libraries know. Returns whether
-// the row has changed.
+// Makes a complete cluster read-only for older library versions, which would simulate the starts of resources that
+// really run. Stores the stage Formed, in which older versions neither change a cluster nor run its timers, and a flag
+// from which stage_of() restores Complete. Returns whether `cluster` changed.
 bool close_to_released_libraries(Record& cluster);
-void open_to_released_libraries(Record& cluster);  // once all of it is simulated again
+// Undoes close_to_released_libraries(). Call it when all resources of the cluster are simulated again.
+void open_to_released_libraries(Record& cluster);
 
-// Released libraries neither find nor read a cluster whose `Stage` is Reserved. This gives a complete cluster that stage
-// with another mark, or ends that. Returns whether the row has changed.
+// Hides a complete cluster from older library versions, or reveals it again. Stores the stage Reserved, in which older
+// versions do not find a cluster, and a flag from which stage_of() restores Complete. Returns whether `cluster`
+// changed.
 bool hide_from_released_libraries(Record& cluster, bool hides);
 
-// What a row of attempts/ is about; the value of `Kind`.
+// The kind of setup call in progress, stored as the value `Kind` of a row in attempts/.
 enum class AttemptKind : std::uint32_t { Create = 1, Add = 2, Destroy = 3 };
 
-// Returns whether programs see the cluster of this row: it has formed, and is not condemned.
+// Returns whether a cluster is visible to programs: it has formed, and is not marked for deletion.
 bool is_seen(const Record& cluster);
 
-// Returns the row of a cluster that programs may change. InvalidState: its create is still under way. RpcServerUnavailable: the
-// cluster does not exist, or has no quorum.
+// Returns the row of a cluster that programs may change. Fails with InvalidState while the formed cluster is still
+// being created, and with RpcServerUnavailable if the cluster does not exist or has no quorum.
 Result<Record> complete_cluster(Transaction& tx, const std::string& cluster_id);
 
-// Does the same for changes that happen by themselves: they need no quorum.
+// Returns the row of a fully created cluster, even without quorum. Meant for automatic changes, which need no quorum.
 Result<Record> standing_cluster(Transaction& tx, const std::string& cluster_id);
 
 }  // namespace clus::model
