@@ -35,6 +35,7 @@ struct GroupEvent {
   failover::NodeNumber target = 0;                               // for NodeDrained: the destination node
   bool is_forced = false;                                        // for NodeDrained: also move locked groups
   failover::DrainedGroups then = failover::DrainedGroups::Stay;  // for NodeResumed: the failback type
+
   // The affected resource types, for SupervisorLeft and RunnerChanged.
   std::vector<std::string> types{};
   std::string runner{};  // for RunnerChanged: the types' new executor

@@ -20,6 +20,7 @@ struct AgentProbe {
   store::Revision answers = 0;  // revision of the resource's lock when the last probe began
   bool is_unknown = false;  // a probe failed without ruling out that the resource runs, and no stop has succeeded since
   bool is_refused = false;  // the machine's allowlist does not permit the agent
+
   // A stop began but has not succeeded, so parts of the resource may remain even if the agent reports "not running".
   bool owes_stop = false;
 

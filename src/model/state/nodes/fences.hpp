@@ -28,6 +28,7 @@ struct Fence {
 
   std::string requester_shift{}, target_shift{};  // lease ids of requester and target when the request was made
   std::string executor{}, executor_shift{};       // machine that made the last attempt, and its lease id
+
   // Error messages by executing machine: why it could not fence the target, or not power the target on afterwards.
   std::map<std::string, std::string> troubles{};
   // An unconfirmed power-off command may still take effect, even after the request has ended.

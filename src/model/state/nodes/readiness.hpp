@@ -24,6 +24,7 @@ struct Readiness {
   // Sorted ids of the resources that require fencing. Filled only if this machine has no watchdog.
   std::vector<std::string> lingering{};
   std::vector<std::string> fences{};  // machines for which this machine has a fence device configured
+
   // The machines that this machine is configured to fence after a failed stop, and for which it has a working device.
   std::vector<std::string> fences_after_stop{};
   // Whether the machine creates and executes stored fence requests. Version 0.3.0 does not.

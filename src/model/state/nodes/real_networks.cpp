@@ -209,6 +209,7 @@ class NetworkDifferences {
   std::vector<RealInterface> come_;
   std::vector<Record> changed_, gone_;  // registry keys of interfaces to update and to delete
   std::vector<Record> deserted_;        // registry keys of unused networks to delete
+
   // The current addresses of each node whose interfaces differ, by node name.
   std::map<std::string, std::vector<std::string>> new_addresses_;
   bool has_failed_or_returned_ = false;
