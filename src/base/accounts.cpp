@@ -82,13 +82,13 @@ std::string well_known_name(const std::string& sid) {
   return sid;
 }
 
-// An account of another domain has no SID here, because nobody can grant it anything.
 std::vector<std::string> sids_of_user(const std::vector<std::string>& user_and_groups, std::string_view domain) {
   std::vector<std::string> sids = {sid_of_account("Everyone"), sid_of_account("Authenticated Users"),
                                    sid_of_account("Users")};
   for (const std::string& written : user_and_groups) {
     const auto name = account_name(written, domain);
     if (looks_like_sid(written)) sids.push_back(fold_case(written));
+    // Accounts of other domains have no `name` and get no SID, because no access can be granted to them.
     if (name) sids.push_back(sid_of_account(*name));
     if (name && !find_well_known(*name)) sids.push_back(sid_of_account(*account_name("Domain Users", domain)));
     const bool administers = (name || domain.empty()) && administers_domain(parts_of_account(written).user);

@@ -1,6 +1,6 @@
 #pragma once
-// The names and SIDs of simulated accounts. There is no directory: a domain has every account that is named.
-// docs/reference/clusters.md
+// Names and SIDs of simulated Windows accounts. There is no Active Directory: every valid user name exists in the
+// domain. See docs/reference/clusters.md.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -8,22 +8,24 @@
 
 namespace clus {
 
-// Returns the usual name of an account: "BUILTIN\Users" for "users", and "CORP\ann" for "corp\ann", "ann@corp.example"
-// or "ann" in the DNS domain corp.example. Nothing: it is neither well known nor of that domain, which may be empty.
+// Returns the canonical name of an account: "BUILTIN\Users" for "users", and "CORP\ann" for "corp\ann",
+// "ann@corp.example" or "ann" in the DNS domain corp.example. Returns nullopt unless the account is well known or a
+// valid user of `domain`, which may be empty.
 std::optional<std::string> account_name(std::string_view written, std::string_view domain);
 
-// Returns the SID for a usual name, as S-1-.... That of a domain account is derived from its name.
+// Returns the SID, as "S-1-...", for a canonical account name. The SID of a domain account is a hash of its name.
 std::string sid_of_account(std::string_view name);
 
-// Returns the name of a well-known SID, or else the SID.
+// Returns the account name of a well-known SID. Returns any other SID unchanged.
 std::string well_known_name(const std::string& sid);
 
-// Returns the SIDs of a user and its groups: those that are written, and those that follow from them.
+// Returns the SIDs that a user's token would have: those of the listed user and groups, plus implied groups such as
+// Everyone and Domain Users.
 std::vector<std::string> sids_of_user(const std::vector<std::string>& user_and_groups, std::string_view domain);
 
 inline constexpr char kAdministratorsSid[] = "S-1-5-32-544";
 
-// The entries of a cluster's descriptor until somebody changes it.
+// An entry of the ACL that a cluster's security descriptor has by default.
 struct DefaultAccess {
   const char* sid;
   bool may_change;

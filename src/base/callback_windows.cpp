@@ -1,4 +1,5 @@
-// g++ has no __try, so its frames are written in assembly. See Microsoft's "x64 exception handling" and "RtlUnwind".
+// Implements call_with_seh_frame(). g++ has no __try, so for that compiler the SEH frame is written in assembly. See
+// Microsoft's "x64 exception handling" and "RtlUnwind".
 #include <windows.h>
 
 #include <cstdint>
@@ -12,11 +13,11 @@ bool is_dotnet_loaded() {
   return GetModuleHandleW(L"coreclr.dll") || GetModuleHandleW(L"clr.dll") || GetModuleHandleW(L"mscorwks.dll");
 }
 
-// Tells the exceptions of a programming language from crashes and from messages to the debugger.
+// Returns whether a C++ or .NET program threw the exception, as opposed to a crash or a message to the debugger.
 bool is_language_exception(DWORD code) {
   constexpr DWORD kApplicationError = 0xE0000000;  // severity "error" and the customer bit
   if ((code & kApplicationError) == kApplicationError) return true;
-  // NullReferenceException, DivideByZeroException and OverflowException keep the code of the hardware fault.
+  // In .NET, NullReferenceException, DivideByZeroException and OverflowException keep the hardware fault's code.
   return (code == EXCEPTION_ACCESS_VIOLATION || code == EXCEPTION_INT_DIVIDE_BY_ZERO ||
           code == EXCEPTION_INT_OVERFLOW) &&
          is_dotnet_loaded();
@@ -41,7 +42,7 @@ extern "C" bool clus_seh_call(void (*function)(const void*), const void* context
 
 namespace {
 
-// Whoever catches an exception of Visual C++ destroys its object. The parameters of the record are a version, the
+// Destroys the object of a Visual C++ exception, as the catcher must. The record's parameters are a version, the
 // object, a description of its type, and on x64 the image base to which that description is relative.
 void destroy_thrown_object(const EXCEPTION_RECORD& record, const void* frame) {
   constexpr DWORD kVisualCppException = 0xE06D7363;
@@ -53,7 +54,8 @@ void destroy_thrown_object(const EXCEPTION_RECORD& record, const void* frame) {
   const ULONG_PTR object = record.ExceptionInformation[1];
   const auto* const type = reinterpret_cast<const ThrowInfo*>(record.ExceptionInformation[2]);
   if (!object || !type || !type->destructor) return;
-  if (object > reinterpret_cast<ULONG_PTR>(frame)) return;  // rethrown: a catch block of the caller still owns it
+  // The object was rethrown: a catch block further up the stack still owns it.
+  if (object > reinterpret_cast<ULONG_PTR>(frame)) return;
   const ULONG_PTR base = record.NumberParameters > 3 ? record.ExceptionInformation[3] : 0;
   // fastcall passes its first argument in the register in which a member function expects `this`.
   reinterpret_cast<void(__fastcall*)(ULONG_PTR)>(base + type->destructor)(object);
@@ -109,7 +111,8 @@ void unwind_to(void* frame, EXCEPTION_RECORD* record) {
 
 extern "C" void clus_seh_unwind(void* frame, EXCEPTION_RECORD* record);
 
-// The frame is an entry in the thread's list of handlers at fs:0. RtlUnwind may change every register but ebp and esp.
+// 32-bit x86: clus_seh_call adds its frame to the thread's list of exception handlers at fs:0. RtlUnwind may change
+// every register except ebp and esp.
 __asm__(R"(
   .text
 _clus_seh_call:

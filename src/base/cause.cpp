@@ -20,7 +20,8 @@ void copy(const Cause& from, Cause& to) {
   std::memcpy(to.text, from.text, from.size);
 }
 
-// The beginning says what it is about, and the end what to do: what is too long loses its middle.
+// Stores `text` in `cause`. A text that is too long loses its middle, because the beginning names the subject and the
+// end has the remedy.
 void write(Cause& cause, std::string_view text) {
   constexpr std::string_view kGap = "...";
   constexpr std::size_t kEnd = 600, kBegin = kMost - kEnd - kGap.size();
@@ -29,7 +30,8 @@ void write(Cause& cause, std::string_view text) {
     begin = text.substr(0, valid_utf8(text.substr(0, kBegin)));
     gap = kGap;
     end = text.substr(text.size() - kEnd);
-    while ((static_cast<unsigned char>(end.front()) & 0xC0) == 0x80) end.remove_prefix(1);  // part of a character
+    // Skip UTF-8 continuation bytes, so that no character is split.
+    while ((static_cast<unsigned char>(end.front()) & 0xC0) == 0x80) end.remove_prefix(1);
   }
   char* at = std::copy(begin.begin(), begin.end(), cause.text);
   at = std::copy(gap.begin(), gap.end(), at);
@@ -47,7 +49,7 @@ Error keep(Error error, std::string_view text) noexcept {
     write(causes->told, printable(text));
     causes->told.error = error;
     any_told.store(true, std::memory_order_relaxed);
-  } catch (...) {  // no memory for the words: the error has to say enough
+  } catch (...) {  // out of memory: the caller gets the error without a cause
   }
   return error;
 }

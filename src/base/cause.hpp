@@ -1,6 +1,7 @@
 #pragma once
-// The cause of an error in words, for whoever has to put it right. The layer that knows the cause tells it and returns the
-// error as always. When an exported function ends with that error, its thread keeps the text until its next failing call.
+// A "cause" is a text that explains an error to the user. The layer that knows the cause records it for the thread, and
+// returns the error code as usual. If the exported function then fails with that error, the thread keeps the text until
+// its next failing call.
 #include <atomic>
 #include <cstddef>
 #include <string_view>
@@ -9,44 +10,50 @@
 
 namespace clus::cause {
 
-// Keeps one or two whole sentences, with the path, name or key in question and the remedy, for a call of this thread that
-// fails with `error`. A later text replaces an earlier one. Returns the error. What exceeds kMost bytes loses its middle.
+// Records `text` as this thread's explanation of `error` (the pending cause), replacing any earlier one, and returns
+// `error`. Write one or two whole sentences, with the path, name or key in question and the remedy. A text longer than
+// kMost bytes is shortened in the middle.
 Error keep(Error error, std::string_view text) noexcept;
 
-// The same where nothing was told of this error yet.
+// Records `text` as the explanation of `error`, unless this thread has already recorded one. Returns `error`.
 Error keep_default(Error error, std::string_view text) noexcept;
 
-// As keep(), and writes the text to the log as an error.
+// Logs `text` as an error, and records it as the cause with keep(). Returns `error`.
 Error tell(Error error, std::string_view text) noexcept;
 
-// The call is to end with another error than the one for which the text was told. Returns that error.
+// Moves this thread's recorded explanation to `error`, for a caller that translates the error code. Returns `error`.
 Error restate(Error error) noexcept;
 
-// Returns the text that this thread has kept for `error`, to pass it on; empty: none. Valid until it keeps another.
+// Returns the explanation that this thread has recorded for `error`, or an empty text. Valid until the next keep().
 std::string_view kept_for(Error error) noexcept;
 
-// Drops what this thread has told since its last call ended: the error was dealt with.
+// Discards the explanation that this thread has recorded during the current call. Call it after handling an error.
 void forget() noexcept;
 
-// Ends an exported function. One that fails takes the text that was told for its error, or none; one that succeeds leaves
-// the cause of the last failing call.
-extern constinit std::atomic<bool> any_told;  // by any thread, ever
+// Whether any thread has ever recorded a cause. Until then, successful calls skip settle().
+extern constinit std::atomic<bool> any_told;
+
+// Ends an API call for this thread, and clears the pending cause. If the call failed, of_last_failure() then returns
+// the text that was recorded for `error`, or an empty one.
 void settle(Error error) noexcept;
+
+// Must be called at the end of each exported function, with its result.
 inline void end_call(Error error) noexcept {
   if (error != Error::None || any_told.load(std::memory_order_relaxed)) settle(error);
 }
 
-// Of the last failing call of this thread; empty: not known. Valid until the thread calls again.
+// Returns the cause of this thread's last failing API call, or an empty text. Valid until the thread's next API call.
 std::string_view of_last_failure() noexcept;
 
 inline constexpr std::size_t kMost = 1000;
 struct Cause {
-  Error error;  // None: there is none
+  Error error;  // Error::None if no cause is recorded
   std::size_t size;
   char text[kMost];
 };
 
-// Lets a function of the caller run in the middle of a call: what that calls has causes of its own.
+// Saves this thread's pending cause, and restores it at the end of the scope. Use it around a callback or a side
+// operation, whose errors must not replace the cause of the current call.
 class Interlude {
  public:
   Interlude() noexcept;

@@ -3,7 +3,7 @@
 namespace clus::cause {
 
 namespace {
-// Plain bytes: nothing to run at the end of a thread, so nothing that keeps the library loaded.
+// This variable must be trivially destructible: a thread-exit destructor would keep the library from being unloaded.
 constinit thread_local Causes of_this_thread{};
 }  // namespace
 

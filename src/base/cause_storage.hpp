@@ -1,22 +1,24 @@
 #pragma once
-// Where the causes of each thread are. Nothing of it outlives the library: cause_storage.cpp, cause_storage_mingw.cpp.
+// Per-thread storage for the texts that explain errors (cause.hpp). None of the storage outlives the library.
+// Implemented by cause_storage.cpp, or for MinGW by cause_storage_mingw.cpp.
 #include "base/cause.hpp"
 
 namespace clus::cause {
 
 struct Causes {
-  Cause told;   // in the call that runs
-  Cause known;  // of the last failing call
+  Cause told;   // the pending cause, recorded during the current API call
+  Cause known;  // the cause of the last failing API call
 };
 
-// Null: nothing has been told on this thread.
+// Returns this thread's storage. May return null if the thread has never recorded a cause.
 Causes* causes_of_thread() noexcept;
 
-// Null: there is no memory for it.
+// Returns this thread's storage, allocating it if necessary. Returns null if out of memory.
 Causes* make_causes_of_thread() noexcept;
 
-// For the library's entry point: a thread ends; the library is unloaded, and no thread uses it any more.
+// Frees the calling thread's storage. The library's entry point calls this when a thread exits.
 void end_thread() noexcept;
+// Frees the storage of all threads. Call it only while the library is unloaded, when no thread uses it any more.
 void end_all() noexcept;
 
 }  // namespace clus::cause

@@ -1,5 +1,5 @@
-// A thread-local variable of the mingw runtime leaves its slot and its memory behind when the library is unloaded. So this
-// has a slot of its own, and a list of what the threads have.
+// With MinGW, a thread_local variable leaks its TLS slot and its memory when the library is unloaded. This file
+// therefore allocates its own slot, and keeps a list of all threads' blocks in order to free them.
 #include <windows.h>
 
 #include <atomic>
@@ -17,7 +17,7 @@ struct Block {
 };
 
 constinit SRWLOCK lock = SRWLOCK_INIT;
-constinit Block* blocks = nullptr;  // guarded by lock
+constinit Block* blocks = nullptr;  // head of the list of all threads' blocks; guarded by `lock`
 constinit std::atomic<DWORD> slot{TLS_OUT_OF_INDEXES};
 
 bool take_slot() {

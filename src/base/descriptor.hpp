@@ -1,5 +1,5 @@
 #pragma once
-// A POSIX file descriptor that is closed with this object. Closing leaves errno as it is.
+// Owns a POSIX file descriptor, and closes it on destruction without changing errno.
 #include <unistd.h>
 
 #include <cerrno>
@@ -10,7 +10,7 @@ namespace clus {
 class Descriptor {
  public:
   Descriptor() = default;
-  explicit Descriptor(long number) : number_(static_cast<int>(number)) {}  // -1: none
+  explicit Descriptor(long number) : number_(static_cast<int>(number)) {}  // -1 means no descriptor
   Descriptor(Descriptor&& other) noexcept : number_(other.release()) {}
   Descriptor& operator=(Descriptor&& other) noexcept {
     std::swap(number_, other.number_);

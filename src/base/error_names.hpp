@@ -10,14 +10,14 @@
 
 namespace clus {
 
-// Both return an empty string for a number without a name.
+// Return the symbolic name of an error code or setup phase, or an empty string if the number has no name.
 std::string_view name_of_error(std::uint32_t code);
 std::string_view phase_name(Phase phase);
 
 // Returns "ERROR_TIMEOUT (1460)", or "error 1234" for a code without a name.
 std::string error_in_words(Error error);
 
-// Takes a name in any case, with or without ERROR_.
+// Returns the Win32 error code with this name, which is case-insensitive and may omit the prefix ERROR_.
 std::optional<std::uint32_t> code_called(std::string_view name);
 
 }  // namespace clus

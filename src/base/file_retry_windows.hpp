@@ -1,6 +1,7 @@
 #pragma once
-// Virus scanners, indexers and backups keep files open for a moment. Meanwhile other programs get a sharing violation
-// or, if the file has been deleted, ERROR_ACCESS_DENIED (DeleteFileW, Remarks).
+// Retries file operations that another program blocks. Virus scanners, indexers and backups keep files open for a
+// moment. Meanwhile other programs get a sharing violation or, if the file has been deleted, ERROR_ACCESS_DENIED
+// (DeleteFileW, Remarks).
 #include <string>
 
 #include "base/process_identity.hpp"
@@ -9,8 +10,8 @@ namespace clus {
 
 class FileRetry {
  public:
-  // Call after a failed attempt. Returns false if waiting cannot help or has taken two seconds; otherwise pauses.
-  // Reads and preserves the last error.
+  // Call after a failed attempt. Sleeps briefly and returns true if the last error may be transient. Returns false if
+  // the error is permanent, or after two seconds of pauses. Preserves the last error.
   bool pause(const std::wstring& path) noexcept;
 
   // Pauses after a failure that the caller knows to be transient. Returns false if waiting has taken two seconds.

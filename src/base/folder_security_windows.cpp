@@ -7,7 +7,8 @@
 namespace clus {
 namespace {
 
-// Default ACLs, such as those of ProgramData and of a drive's root, name these groups without anybody's decision.
+// Returns whether the SID is a broad group, such as Everyone or Users. Default ACLs, such as those of ProgramData and
+// of a drive's root, admit these groups without an administrator's decision.
 bool is_group_of_all_users(PSID sid) {
   constexpr WELL_KNOWN_SID_TYPE kGroups[] = {WinWorldSid,       WinAuthenticatedUserSid, WinBuiltinUsersSid,
                                              WinInteractiveSid, WinBuiltinGuestsSid,     WinAnonymousSid,

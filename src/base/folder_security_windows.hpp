@@ -1,5 +1,5 @@
 #pragma once
-// Who owns a folder, and who may use it.
+// Reads and evaluates the owner and the ACL of a folder.
 #include <windows.h>
 
 #include <optional>
@@ -18,14 +18,18 @@ class FolderSecurity {
   ~FolderSecurity() { LocalFree(descriptor_); }
 
   DWORD open_error() const { return open_error_; }
-  PSID owner() const { return owner_; }  // null after an error, or if there is none. FAT reports Everyone
+  // Returns null after an error, or if the folder has no owner. FAT reports Everyone.
+  PSID owner() const { return owner_; }
 
   // Returns whether the ACL admits only the owner, SYSTEM and Administrators.
   bool is_owner_only() const;
 
-  // Returns whether an administrator has chosen who shares the folder, so that its contents should inherit its ACL:
-  // SYSTEM or Administrators own it, all other accounts were granted access on this very folder, it admits no group of
-  // all users, and whoever it admits may use its contents, too.
+  // Returns whether an administrator has deliberately shared the folder, so that its contents should inherit its ACL.
+  // That requires all of:
+  //   - SYSTEM or Administrators own the folder.
+  //   - The grants to all other accounts are explicit, not inherited.
+  //   - No grant is to a group of all users, such as Everyone.
+  //   - Each admitted account has a grant that the contents inherit.
   bool is_managed() const;
 
  private:
@@ -35,7 +39,7 @@ class FolderSecurity {
     bool is_inheritable;
   };
 
-  // Returns nothing if the folder has no ACL, or one with conditional entries.
+  // Returns the ACL's allow entries. Returns nullopt if the folder has no ACL, or the ACL has conditional entries.
   std::optional<std::vector<Grant>> grants() const;
 
   DWORD open_error_ = ERROR_SUCCESS;

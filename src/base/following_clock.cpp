@@ -12,8 +12,8 @@ namespace {
 
 constexpr Millis kAskEvery_ms = 1'000;
 
-// An answer may be so old when it arrives. Smaller differences are not followed, so the clock does not jitter, and it agrees
-// with a system's clock that is in step.
+// An answer can be this old on arrival. Smaller differences are ignored, so that the clock does not jitter, and agrees
+// exactly with a synchronized system clock.
 constexpr Millis kPrecision_ms = 20;
 
 }  // namespace
@@ -44,7 +44,8 @@ bool FollowingClock::follow() const {
   const bool is_first = ask_at_ms_ == 0;
   const Millis believed = is_first ? SystemClock().now() - steady_ms() : ahead_ms_.load();
   Millis ahead = time_by_answer(setting->ahead_of_steady_ms, setting->age_ms, believed);
-  if (is_first && ahead + kPrecision_ms < believed) ahead = setting->ahead_of_steady_ms;  // the system is not in step
+  // If the system clock is clearly ahead of the answer, it is not synchronized, so use the answer as it is.
+  if (is_first && ahead + kPrecision_ms < believed) ahead = setting->ahead_of_steady_ms;
   if (std::abs(ahead - ahead_ms_) > kPrecision_ms) ahead_ms_ = ahead;
   utc_offset_ms_ = setting->utc_offset_ms;
   ask_at_ms_ = steady_ms() + kAskEvery_ms;

@@ -1,6 +1,6 @@
 #pragma once
-// Paths as the system understands them, in UTF-8. Resolve none with std::filesystem in code for Windows: MinGW's takes
-// a UNC or device path for a relative one, and prepends a drive. Threads: any.
+// Resolves and examines UTF-8 file paths by the rules of the operating system. Thread-safe. Do not resolve paths with
+// std::filesystem in code for Windows: MinGW's takes a UNC or device path for a relative one, and prepends a drive.
 #include <string>
 #include <string_view>
 
@@ -8,26 +8,26 @@
 
 namespace clus {
 
-// Returns whether the path depends on no current folder or drive.
+// Returns whether the path is absolute: independent of the current folder and the current drive.
 bool is_full_path(std::string_view path);
 
-// Returns the path in its one spelling: absolute, without . and .., and with a final separator only in a root. Links
-// stay. The full path `base` takes the place of the current folder, unless it is empty.
+// Returns the normalized path: absolute, without . and .., and with a trailing separator only in a root. Symbolic links
+// are not resolved. A relative path starts at the absolute path `base`, or at the current folder if `base` is empty.
 //
-// On Windows, drives and shares lose the prefixes \\?\ and \\.\, and other devices have the latter. So a name can be
-// appended with either separator.
+// On Windows, paths on drives and shares lose the prefixes \\?\ and \\.\, and other devices get the latter. So a name
+// can be appended with either separator.
 //
-// PathNotFound: the current folder is needed, and was deleted. InvalidName: Windows rejects the path, or could reach
+// PathNotFound: the current folder is needed, but was deleted. InvalidName: Windows rejects the path, or could reach
 // the file only without normalization, which neither SQLite nor the C runtime can skip.
 Result<std::string> full_path(const std::string& path, const std::string& base = {});
 
-// Both take results of full_path().
+// The arguments of parent_folder() and lies_below() must be normalized by full_path().
 std::string parent_folder(const std::string& path);
 bool lies_below(const std::string& folder, const std::string& path);
 
-enum class FileKind { Missing, File, Folder, Device, Denied };  // a pipe is a device
+enum class FileKind { Missing, File, Folder, Device, Denied };  // a pipe counts as a Device
 
-// Follows links, and opens nothing.
+// Returns what exists at the path, without opening it. Follows symbolic links.
 FileKind kind_of_file(const std::string& path);
 
 }  // namespace clus

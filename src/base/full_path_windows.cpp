@@ -1,4 +1,5 @@
-// Source: Microsoft, "File path formats on Windows systems". Win32 does the normalization, in long_path().
+// Implements full_path.hpp for Windows, following Microsoft's "File path formats on Windows systems". Win32 does the
+// normalization, in long_path().
 #include <windows.h>
 
 #include <algorithm>
@@ -19,7 +20,7 @@ bool has_separator_at(std::string_view path, std::size_t at) {
 
 bool begins_with_drive(std::string_view path) { return path.size() >= 2 && path[1] == ':'; }
 
-// `path` begins with one of the two prefixes.
+// Converts a path that begins with \\?\ or \\.\ to a plain drive or UNC path. Other devices get the \\.\ prefix.
 std::string in_plain_spelling(std::string_view path) {
   const std::string rest(path.substr(kDevicePrefix.size()));
   if (same_folded(rest.substr(0, 4), "UNC\\")) return '\\' + rest.substr(3);
@@ -27,24 +28,24 @@ std::string in_plain_spelling(std::string_view path) {
   return begins_with_drive(rest) && rest[2] == '\\' ? rest : std::string(kDevicePrefix) + rest;
 }
 
-// Empty: Windows rejects it.
+// Returns the absolute path as GetFullPathNameW normalizes it, or an empty string if Windows rejects the path.
 std::string normalized_by_windows(const std::string& path) {
   const std::wstring wide = long_path(path);
   const std::string text = to_utf8(std::u16string(wide.begin(), wide.end())).value_or("");
   return text.size() > kDevicePrefix.size() ? in_plain_spelling(text) : std::string();
 }
 
-// Returns C:, \\server\share or \\.\Volume{...}.
+// Returns the volume part of an absolute path: C:, \\server\share or \\.\Volume{...}.
 std::string volume_of(const std::string& folder) {
   return folder.substr(0, begins_with_drive(folder) ? 2 : folder.find('\\', folder.find('\\', 2) + 1));
 }
 
-// Such as \\.\NUL, which is no file of a volume.
+// Returns whether the path names a device itself, such as \\.\NUL, rather than a file on a volume.
 bool is_whole_device(const std::string& path) {
   return path.starts_with(kDevicePrefix) && path.find('\\', kDevicePrefix.size()) == std::string::npos;
 }
 
-// Win32 applies only the current folder of the process.
+// Prepends `base` to a relative path, because Win32 resolves paths only against the process's current folder.
 std::string with_base_applied(const std::string& path, const std::string& base) {
   if (base.empty() || is_full_path(path) || is_whole_device(normalized_by_windows(path))) return path;
   const std::string folder = normalized_by_windows(base + '\\');

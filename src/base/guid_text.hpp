@@ -1,5 +1,5 @@
 #pragma once
-// A GUID as users write it.
+// Parses GUIDs that users type.
 #include <cctype>
 #include <optional>
 #include <string>
@@ -7,7 +7,7 @@
 
 namespace clus {
 
-// Returns it in lower case, without the braces that it may have. Nothing: the text is not a GUID.
+// Returns the GUID in lower case and without braces, or nullopt if the text is not a GUID.
 inline std::optional<std::string> plain_guid(std::string_view text) {
   if (text.starts_with('{') && text.ends_with('}')) text = text.substr(1, text.size() - 2);
   std::string guid = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";

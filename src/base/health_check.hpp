@@ -1,5 +1,6 @@
 #pragma once
-// The health check of a Generic Service or Application in a real cluster. docs/operations/resources.md
+// Parses the health check URL of a Generic Service or Generic Application in a real cluster. See
+// docs/operations/resources.md.
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -8,15 +9,17 @@
 
 namespace clus {
 
-// A private property that no type defines, so that simulated clusters have those of Windows.
+// The private property that holds the URL. No resource type declares it, so that simulated resources have the same
+// properties as on Windows.
 inline constexpr char kHealthCheckProperty[] = "HealthCheckUrl";
 
-// It has no host name: whoever could change what a name resolves to could send the check elsewhere.
+// A parsed health check URL. Host names other than localhost are not allowed, because whoever controls name resolution
+// could redirect the check.
 struct HealthCheck {
   std::string url{};
   IpAddress address{};
   std::uint16_t port = 0;
-  std::string host{}, path{};  // of the HTTP request; no path: it only connects
+  std::string host{}, path{};  // Host header and path of the HTTP request; `path` is empty for a TCP check
 
   static constexpr char kExpected[] =
       "tcp://ADDRESS:PORT or http://ADDRESS[:PORT][/PATH], with localhost or a numeric address";

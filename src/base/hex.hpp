@@ -1,5 +1,5 @@
 #pragma once
-// Bytes as text, with two hexadecimal digits for each.
+// Converts bytes to and from hexadecimal text.
 #include <charconv>
 #include <optional>
 #include <string>

@@ -79,7 +79,8 @@ const char* why_no_host(const IpAddress& address, std::uint32_t prefix) {
 HostNumbers host_numbers(const IpAddress& network, std::uint32_t prefix) {
   const std::uint32_t host_bits = std::min(network.bits() - prefix, 32U);
   const std::uint32_t last = host_bits == 32 ? 0xFFFF'FFFF : (1U << host_bits) - 1;
-  return host_bits < 2 ? HostNumbers{0, last} : HostNumbers{1, last - 1};  // the first and the last mean all of them
+  // Leave out the network and broadcast addresses, unless the subnet has only one or two addresses.
+  return host_bits < 2 ? HostNumbers{0, last} : HostNumbers{1, last - 1};
 }
 
 IpAddress host_at(IpAddress network, std::uint32_t number) {

@@ -1,5 +1,5 @@
 #pragma once
-// Numeric IP addresses and their networks. Nothing here looks up a name or contacts anybody.
+// Parses numeric IP addresses, and computes with their subnets. Does no name resolution or network I/O.
 #include <array>
 #include <compare>
 #include <cstdint>
@@ -10,35 +10,36 @@ namespace clus {
 
 struct IpAddress {
   bool v6 = false;
-  std::array<std::uint8_t, 16> bytes{};  // of an IPv4 address the first four
+  std::array<std::uint8_t, 16> bytes{};  // an IPv4 address uses the first four
   auto operator<=>(const IpAddress&) const = default;
   std::uint32_t bits() const { return v6 ? 128 : 32; }
 };
 
-// Nothing: the text is no numeric address.
+// Parses an IPv4 or IPv6 address. Returns nullopt for any other text, including a host name.
 std::optional<IpAddress> parse_ip(const std::string& text);
-std::string ip_text(const IpAddress& address);  // as the system spells it
+std::string ip_text(const IpAddress& address);  // formats the address with inet_ntop()
 
-// The address of its network: the bits behind the prefix are 0.
+// Returns the network address: `address` with all bits after the prefix cleared.
 IpAddress network_of(IpAddress address, std::uint32_t prefix);
 
-// "255.255.255.0" and 24. Nothing: its bits are not ones followed by zeros, or all are zeros.
+// netmask() converts the prefix length 24 to "255.255.255.0", and prefix_of() converts back. prefix_of() returns
+// nullopt unless the mask is one or more ones followed by zeros.
 std::string netmask(std::uint32_t prefix);
 std::optional<std::uint32_t> prefix_of(const std::string& netmask);
 
 bool is_loopback(const IpAddress& address);
 
-// Returns why no computer or cluster of such a network can have the address; null: it can.
+// Returns why no computer or cluster can have this address, such as a multicast address, or null if it is usable.
 const char* why_no_host(const IpAddress& address, std::uint32_t prefix);
 
-// The numbers that hosts of a network can have, behind its prefix. Those beyond 32 bits are left out.
+// The range of usable host numbers in a subnet: the part of an address after the prefix, limited to its low 32 bits.
 struct HostNumbers {
   std::uint32_t first = 0, last = 0;
 };
 HostNumbers host_numbers(const IpAddress& network, std::uint32_t prefix);
 IpAddress host_at(IpAddress network, std::uint32_t number);
 
-// Returns whether it has only letters, digits, dots, hyphens and underscores, as host names do.
+// Returns whether the text has 1 to 253 characters, and only letters, digits, dots, hyphens and underscores.
 bool is_host_name(const std::string& text);
 
 }  // namespace clus

@@ -3,8 +3,8 @@
 
 namespace clus {
 
-// Restores errno at the end of its scope. Outside Windows, errno is a caller's view of the last error, so a call that
-// succeeds must not leave that of its system calls.
+// Restores errno at the end of its scope. Outside Windows, callers read the API's last error from errno, so a
+// successful call must not expose the errno of its own system calls.
 #if defined(_WIN32)
 struct KeptErrno {};
 #else

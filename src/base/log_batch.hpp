@@ -1,9 +1,9 @@
 #pragma once
-// Lets many lines share one opening of the log file.
+// Batches log lines, so that the log file need not be opened for each line.
 namespace clus::log {
 
-// While one lives, lines for the file are collected, and written a few thousand bytes at a time. Hold it only for as long
-// as it takes to log them: it delays the lines of other threads, too.
+// While a Batch exists, lines for the log file are buffered and written a few thousand bytes at a time. Keep its scope
+// short, because it also delays the lines of other threads.
 class Batch {
  public:
   Batch() noexcept;

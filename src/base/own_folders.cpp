@@ -26,7 +26,7 @@ constexpr char kInThisModule = 0;
 std::string folder_of_module(HMODULE module) {
   std::u16string path(32'768, 0);
   path.resize(GetModuleFileNameW(module, reinterpret_cast<wchar_t*>(path.data()), static_cast<DWORD>(path.size())));
-  if (path.starts_with(u"UNC\\")) path.replace(0, 3, u"\\");  // as Wine 8 spells a share
+  if (path.starts_with(u"UNC\\")) path.replace(0, 3, u"\\");  // Wine 8 spells a share UNC\server\share
   return to_utf8(path.erase(path.find_last_of(u"\\/") + 1)).value_or("");
 }
 
@@ -34,7 +34,7 @@ std::string folder_of_module(HMODULE module) {
 
 std::string folder_of_file(std::string path) { return path.erase(path.rfind('/') + 1); }
 
-// Returns the file that is mapped at this address; empty: unknown.
+// Returns the path of the file that is mapped at address `start`, or an empty string if none is found.
 std::string mapped_file(const void* start) {
   const auto close = [](std::FILE* file) { (void)std::fclose(file); };
   const std::unique_ptr<std::FILE, decltype(close)> maps(std::fopen("/proc/self/maps", "re"), close);
@@ -71,11 +71,12 @@ std::string program_folder() {
 std::string library_folder() {
   Dl_info own{};
   if (dladdr(&kInThisModule, &own) == 0) return "";
-  if (own.dli_fname[0] != '/') {  // the current folder may have changed since, or it is argv[0]
+  if (own.dli_fname[0] != '/') {  // a relative path or argv[0], and the current folder may have changed
     const std::string file = mapped_file(own.dli_fbase);
     return folder_of_file(file.empty() ? own.dli_fname : file);
   }
-  char path[PATH_MAX] = {};  // `clusctl run` gives its command a link to the library
+  char path[PATH_MAX] = {};
+  // Resolve symbolic links, because `clusctl run` gives its command a link to the library.
   return folder_of_file(realpath(own.dli_fname, path) ? path : own.dli_fname);
 }
 

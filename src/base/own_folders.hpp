@@ -1,11 +1,12 @@
 #pragma once
-// Where the running code lies, for finding the files that are installed beside it.
+// Locates the running program and library, to find the files that are installed beside them.
 #include <string>
 
 namespace clus {
 
-// Each returns a path in UTF-8 that ends with a separator, or an empty one if the system does not tell.
+// Returns the executable's folder, in UTF-8 and with a trailing separator, or an empty string if it is unknown.
 std::string program_folder();
-std::string library_folder();  // of the shared library that contains this function, or else of the program
+// Returns the folder of the shared library or executable that contains this code, in the format of program_folder().
+std::string library_folder();
 
 }  // namespace clus

@@ -6,9 +6,10 @@
 
 namespace clus {
 
-// The token may admit only the process or only the client. One that admits neither could not be restored, so it stays in place.
 ProcessIdentity::ProcessIdentity() noexcept {
   const DWORD error = GetLastError();
+  // The impersonation token's ACL may admit only the process or only the client, so try to open it as each. A token
+  // that neither can open could not be restored, so the thread then keeps impersonating.
   HANDLE token = nullptr;
   if (OpenThreadToken(GetCurrentThread(), TOKEN_IMPERSONATE, /*OpenAsSelf=*/TRUE, &token) ||
       (GetLastError() != ERROR_NO_TOKEN && OpenThreadToken(GetCurrentThread(), TOKEN_IMPERSONATE, FALSE, &token))) {

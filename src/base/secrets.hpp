@@ -1,5 +1,6 @@
 #pragma once
-// The names under which programs keep secrets. Neither a trace nor a cluster file has their values.
+// Recognizes the names of properties and options that hold secrets, whose values traces and exported cluster files
+// omit.
 #include <string>
 #include <string_view>
 
@@ -7,7 +8,8 @@
 
 namespace clus {
 
-// True of the B in "NoBypass" and "no_bypass", but not of the b in "StandbyPass".
+// Returns whether a word of the identifier begins at `at`: true for the B in "NoBypass" and "no_bypass", but not for
+// the b in "StandbyPass".
 inline bool begins_word(std::string_view name, std::size_t at) {
   const auto is_upper = [](char each) { return each >= 'A' && each <= 'Z'; };
   const auto is_lower = [](char each) { return each >= 'a' && each <= 'z'; };
@@ -15,7 +17,7 @@ inline bool begins_word(std::string_view name, std::size_t at) {
 }
 
 inline bool names_a_secret(std::string_view name) {
-  std::string folded(name);  // as long as the name, so that positions agree
+  std::string folded(name);  // only ASCII letters are folded, so that positions match those in `name`
   for (char& each : folded)
     if (each >= 'a' && each <= 'z') each = static_cast<char>(each - 'a' + 'A');
   if (folded.find("PASSW") != std::string::npos || folded.find("PASSPHRASE") != std::string::npos) return true;

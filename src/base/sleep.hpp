@@ -1,6 +1,6 @@
 #pragma once
-// A sleep of less than the 16 ms that Sleep() and the standard library take on Windows for any short time.
-// MinGW's std::this_thread::sleep_for() also leaks memory each time that the library is unloaded.
+// A precise sleep. On Windows, Sleep() and the standard library round short times up to 16 ms. MinGW's
+// std::this_thread::sleep_for() also leaks memory each time the library is unloaded.
 #include <cstdint>
 
 namespace clus {

@@ -6,7 +6,8 @@
 
 namespace clus {
 
-// timeBeginPeriod() would make Sleep() precise, and the timer of the whole system faster, which takes power.
+// Sleeps on a high-resolution timer. timeBeginPeriod() would make Sleep() precise, too, but it speeds up the timer of
+// the whole system, which costs power.
 void sleep_us(std::int64_t us) noexcept {
   constexpr DWORD kHighResolution = 2;  // CREATE_WAITABLE_TIMER_HIGH_RESOLUTION, since Windows 10 1803
   const HANDLE timer = CreateWaitableTimerExW(nullptr, nullptr, kHighResolution, TIMER_MODIFY_STATE | SYNCHRONIZE);

@@ -18,12 +18,12 @@ using Leads = SpawnOptions::Leads;
 
 constexpr int kStreamCount = 3, kReportFile = 3;
 
-// What the child needs, so that it allocates nothing.
+// Everything that the child needs, prepared beforehand because it must not allocate after fork().
 struct Launch {
   const SpawnOptions& options;
   char* const* arguments;
   char* const* environment;
-  std::array<Descriptor, kStreamCount> streams{};  // none: it stays as it is
+  std::array<Descriptor, kStreamCount> streams{};  // the child inherits each stream that has no descriptor here
 };
 
 std::vector<char*> pointers_to(const std::vector<std::string>& texts) {
@@ -36,7 +36,7 @@ std::vector<char*> pointers_to(const std::vector<std::string>& texts) {
 
 Spawned no_process() { return {0, {SpawnFailure::kProcess, errno}}; }
 
-// Returns a copy with a number that the child does not overwrite.
+// Duplicates `file`, or /dev/null for kNullDevice, to a number above the descriptors that the child overwrites.
 Descriptor set_aside(int file) {
   const Descriptor null(file == SpawnOptions::kNullDevice ? ::open("/dev/null", O_RDWR | O_CLOEXEC) : -1);
   return Descriptor(::fcntl(null ? *null : file, F_DUPFD_CLOEXEC, kReportFile + 1));
@@ -69,7 +69,9 @@ Spawned spawn_without_fork(const Launch& launch) {
 }
 
 void set_signals(const std::optional<sigset_t>& mask) {
-  const std::array<std::uint64_t, 8> by_default{};  // sigaction() refuses the signals that the C library uses itself
+  // A zeroed kernel sigaction means SIG_DFL. The raw system call is needed, because sigaction() refuses the signals
+  // that the C library reserves.
+  const std::array<std::uint64_t, 8> by_default{};
   for (int number = 1; !mask && number < NSIG; ++number)
     ::syscall(SYS_rt_sigaction, number, by_default.data(), nullptr, NSIG / 8);
   sigset_t none;
@@ -81,12 +83,13 @@ bool close_all_but(int& report) {
   if (::dup3(report, kReportFile, O_CLOEXEC) < 0) return false;
   report = kReportFile;
   if (::syscall(SYS_close_range, kReportFile + 1, ~0U, 0) == 0) return true;
-  for (int file = kReportFile + 1; file < 65'536; ++file) ::close(file);  // Linux before 5.9
+  for (int file = kReportFile + 1; file < 65'536; ++file) ::close(file);  // Linux before 5.9 lacks close_range
   return true;
 }
 
-// Returns only the step that has failed. `prepare` may hang, so the files are closed before it. It may change the user,
-// which clears the signal of death.
+// Sets up the forked child and executes the program. Returns only on failure, with the step that failed. Descriptors
+// are closed before `prepare`, which may hang. The parent-death signal is set after `prepare`, because a change of user
+// clears it.
 int become_program(const Launch& launch, pid_t parent, int& report) {
   const SpawnOptions& options = launch.options;
   if (options.leads == Leads::Group) ::setpgid(0, 0);

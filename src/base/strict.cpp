@@ -1,5 +1,5 @@
-// A line of the file has the code, a checksum of the rule and the text, with tabs between them. Processes append without
-// a lock, so readers drop duplicates.
+// Each line of the warnings file has the error code, a checksum of the rule and the text, separated by tabs. Processes
+// append without a lock, so readers drop duplicates.
 #include "base/strict.hpp"
 
 #include <array>
@@ -23,7 +23,8 @@ namespace {
 
 constexpr std::size_t kMostWarningBytes = std::size_t{256} << 10;
 
-// Released libraries fail a test for every line of their file, so advisories have their own.
+// Returns the file for this kind of warning. Advisories have their own, because older library versions fail a test for
+// every line in "warnings".
 std::string warnings_path(std::string_view state_dir, WarningKind kind) {
   return std::string(state_dir) + (kind == WarningKind::Advisory ? "/advisories" : "/warnings");
 }
@@ -49,7 +50,7 @@ std::string key_of_rule(const Violation& violation) {
 }
 
 std::string text_of_warning(const Violation& violation) {
-  if (violation.call.empty()) return printable(violation.remedy);  // of advise_of_no_effect()
+  if (violation.call.empty()) return printable(violation.remedy);  // advise_of_no_effect() passes only a text
   const std::string verdict = violation.kind == WarningKind::Advisory
                                   ? "Windows may fail " + violation.call
                                   : "Windows would fail " + violation.call + " with " + error_in_words(violation.error);

@@ -1,6 +1,7 @@
 #pragma once
-// Values as users write them. Options, the configuration and cluster files all read them here, so each has one syntax.
-// Each function returns nothing for another text. windows_release.hpp and ip_address.hpp have the other readers.
+// Parses values that users type. Command-line options, the configuration and cluster files all use these functions, so
+// each kind of value has one syntax. Each returns nullopt for invalid text. windows_release.hpp and ip_address.hpp have
+// further parsers.
 #include <charconv>
 #include <cstdint>
 #include <optional>
@@ -32,7 +33,8 @@ inline std::optional<std::int64_t> read_duration(std::string_view text) {
 
 inline constexpr char kPriorities[] = "High, Medium, Low, NoAutoStart or a number from 0 to 4999";
 
-// Reads the other spellings of a numeric property: the name of a priority, or a signature in hexadecimal.
+// Parses the non-decimal forms of a numeric property: a name such as "High" for Priority, or hexadecimal for
+// DiskSignature.
 inline std::optional<std::uint32_t> read_named_number(std::string_view property, std::string_view text) {
   if (same_folded(property, "DiskSignature")) return read_dword(text);
   for (std::uint32_t number = 0; const std::string_view each : {"NoAutoStart", "Low", "Medium", "High"}) {

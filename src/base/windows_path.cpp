@@ -18,7 +18,7 @@ std::wstring long_path(const std::string& utf8) {
   if (length >= full.size()) {
     full.resize(length);
     length = GetFullPathNameW(given.c_str(), static_cast<DWORD>(full.size()), full.data(), nullptr);
-    if (length >= full.size()) return {};  // another thread has changed the current folder
+    if (length >= full.size()) return {};  // the path grew: another thread has changed the current folder
   }
   full.resize(length);
   while (full.size() > 3 && full.back() == L'\\') full.pop_back();
@@ -27,8 +27,9 @@ std::wstring long_path(const std::string& utf8) {
   return L"\\\\?\\" + full;
 }
 
-// https://learn.microsoft.com/windows/win32/api/winnt/nf-winnt-isreparsetagnamesurrogate
 bool is_link(std::uint32_t attributes, std::uint32_t reparse_tag) noexcept {
+  // A "name surrogate" is a reparse point that stands for another file or folder:
+  // https://learn.microsoft.com/windows/win32/api/winnt/nf-winnt-isreparsetagnamesurrogate
   return (attributes & FILE_ATTRIBUTE_REPARSE_POINT) != 0 && IsReparseTagNameSurrogate(reparse_tag) != 0;
 }
 

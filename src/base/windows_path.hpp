@@ -1,5 +1,5 @@
 #pragma once
-// Names of files as the functions of Windows take them.
+// Converts UTF-8 file paths to the form that Win32 functions take.
 #include <cstdint>
 #include <string>
 
@@ -7,11 +7,12 @@ namespace clus {
 
 std::wstring to_wide(const std::string& utf8);
 
-// The path made absolute, in the \\?\ form, which lifts the limit of 260 characters. Empty when Windows finds none in it.
+// Returns the absolute path with the \\?\ prefix, which lifts the limit of 260 characters. Returns an empty string if
+// Windows cannot resolve the path.
 std::wstring long_path(const std::string& utf8);
 
-// Returns whether a file with these attributes and this reparse tag is a link, which may lead anywhere. Other reparse points
-// are the file itself, whose contents a part of Windows keeps elsewhere: in the cloud, or once for many equal files.
+// Returns whether a file with these attributes and this reparse tag is a link, which may lead anywhere. Other reparse
+// points, such as cloud placeholders and deduplicated files, stand for the file itself.
 bool is_link(std::uint32_t attributes, std::uint32_t reparse_tag) noexcept;
 
 }  // namespace clus

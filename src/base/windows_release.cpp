@@ -38,8 +38,9 @@ const WindowsRelease& release_of(const OsVersion& version) {
   return newest_release_that([&](const WindowsRelease& each) { return each.os <= version; });
 }
 
-// Updates raise the upgrade version, so a level that has a release counts as that one, whatever the upgrade version.
 const WindowsRelease& release_of_cluster_version(std::uint32_t version) {
+  // Windows updates raise the upgrade version. So a version below the first known one of its functional level still
+  // counts as that level's release.
   const std::uint32_t first = first_version_at(functional_level_of(version));
   return newest_release_that(
       [&](const WindowsRelease& each) { return each.highest_version <= std::max(version, first); });

@@ -13,7 +13,7 @@ struct OsVersion {
   auto operator<=>(const OsVersion&) const = default;
 };
 
-// Returns "10.0.20348".
+// Formats the version as major.minor.build, such as "10.0.20348".
 std::string version_text(const OsVersion& version);
 
 // A cluster version has the functional level in its upper half, and the upgrade version in its lower (MS-CMRP 2.2.3.3).
@@ -23,13 +23,16 @@ constexpr std::uint32_t cluster_version_of(std::uint32_t level, std::uint32_t up
 
 struct WindowsRelease {
   std::string_view name;
-  bool is_offered = false;  // users choose it by name; the others are only recognized in a node's version
+  bool is_offered = false;  // users can select the release by name; others are only recognized by version
   OsVersion os;
-  std::uint32_t highest_version = 0, lowest_version = 0;  // the cluster versions of a node
-  std::string_view new_properties;  // common properties of clusters and nodes that it introduced, separated by spaces
+  std::uint32_t highest_version = 0, lowest_version = 0;  // the cluster versions that a node of this release supports
+
+  // The cluster and node common properties that this release introduced, separated by spaces.
+  std::string_view new_properties;
 };
 
-// Oldest first. The lowest version is that of the previous release, unless a listing of a node shows another.
+// The known releases, oldest first. `lowest_version` is the previous release's highest, unless a listing from a real
+// node shows another value.
 inline constexpr WindowsRelease kWindowsReleases[] = {
     {"2012", false, {6, 2, 9200}, 0x0007'23F0, 0x0007'23F0, ""},
     {"2012 R2", false, {6, 3, 9600}, 0x0008'2580, 0x0007'23F0, ""},
@@ -55,20 +58,21 @@ inline constexpr WindowsRelease kWindowsReleases[] = {
 inline constexpr const WindowsRelease& kDefaultRelease = kWindowsReleases[4];
 static_assert(kDefaultRelease.name == "2022");
 
-// Returns null unless a release of this name is offered.
+// Returns the release with this name, such as "2022", or null if there is none or users cannot select it.
 const WindowsRelease* find_release(std::string_view name);
 
-// Returns "2016, 2019, 2022 or 2025".
+// Lists the releases that users can select, for messages: "2016, 2019, 2022 or 2025".
 std::string offered_releases();
 
-// These return the newest release that is not newer than the version, or else the oldest.
+// Return the newest known release that is not newer than `version`. If all are newer, return the oldest.
 const WindowsRelease& release_of(const OsVersion& version);
 const WindowsRelease& release_of_cluster_version(std::uint32_t version);
 
-// Returns the cluster version of the first release that has at least this functional level, or else of the newest.
+// Returns the cluster version of the oldest release that has at least this functional level, or else that of the newest
+// release.
 std::uint32_t first_version_at(std::uint32_t level);
 
-// Returns null for a property that all releases have.
+// Returns the release that introduced a common property, or null if all releases have the property.
 const WindowsRelease* release_that_introduced(std::string_view property);
 
 }  // namespace clus

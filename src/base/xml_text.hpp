@@ -1,5 +1,5 @@
 #pragma once
-// Text inside XML. A character that XML forbids becomes U+FFFD.
+// Escapes text for XML. A character that XML forbids becomes U+FFFD.
 #include <string>
 #include <string_view>
 
