@@ -1,9 +1,10 @@
 #pragma once
-// The programs that run on simulated computers, so that cutting the power can wait until they are dead.
+// Tracks the programs that run on simulated computers, so that a simulated power loss can wait until they are dead.
 //
-// A supervisor, such as `clusctl exec`, attaches to a computer before it starts its program. It watches for a shutdown,
-// kills the program, and only then drops its hold. The row "programs/<id>" names the computer and its boot, and counts
-// while somebody holds <id> in store::Owners. So a supervisor that is killed keeps nobody waiting. Any thread may call.
+// A supervising process, such as `clusctl exec`, attaches to a computer before it starts its program. It watches for a
+// shutdown, kills the program, and only then releases its hold. The row "programs/<id>" names the computer and its
+// boot, and is valid only while a process holds <id> in store::Owners. So a supervising process that is killed blocks
+// nobody. Thread-safe.
 #include <memory>
 #include <string>
 
@@ -11,13 +12,14 @@
 
 namespace clus::engine {
 
-// The hold must not outlive the engine. It is null on a site, where nobody waits. `has_grace`: the program may finish
-// its work after a graceful shutdown, so only a power loss waits for it.
+// Registers a program as running on `computer`, for as long as the returned hold exists. The hold must not outlive the
+// engine, and is null on a multi-machine site. With `has_grace`, the program may finish its work after a graceful
+// shutdown, so only a power loss waits for it.
 Result<std::unique_ptr<store::Owners::Hold>> attach_program(Engine& engine, const std::string& computer,
                                                             bool has_grace);
 
-// Waits until no program of a past boot is left. A caller that is such a program is killed meanwhile. Timeout: a
-// supervisor has not reacted for 30 seconds.
+// Waits until the registered programs of computers that have shut down are dead. If the caller is one of those
+// programs, it is killed while it waits. Fails with Timeout if a program is left after 30 seconds.
 Status await_killed_programs(Engine& engine);
 
 }  // namespace clus::engine

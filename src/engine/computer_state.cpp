@@ -12,20 +12,22 @@ ComputerState state_of(const model::NodeView* node) {
   return node->runs() ? ComputerState::Running : ComputerState::NotRunning;
 }
 
-// Of the node that `choose` finds in a cluster.
+// Returns the state of the node that `choose` picks from the cluster's view, or NotRunning if the cluster has no
+// quorum.
 template <class Choose>
 Result<ComputerState> state_in(Engine& engine, const std::string& cluster_id, const ReachedCluster& reached,
                                const Choose& choose) {
   const auto views = engine.views(cluster_id);
   (void)engine.look(*views);
-  const auto view = views->get(engine.model());  // also of one that has no quorum
+  const auto view = views->get(engine.model());  // unlike look(), get() succeeds without quorum
   if (!view) return view.error();
   if (!(*view)->exists) return ComputerState::NotConfigured;
   if (const Status told = reached ? reached(**view) : Status(); !told) return told.error();
   return (*view)->quorum ? state_of(choose(**view)) : ComputerState::NotRunning;
 }
 
-// A name that strict mode would not open is as good as unknown.
+// Returns the state of a running node, for a query by the name or address of a cluster or role. In strict mode, a name
+// that OpenCluster would refuse yields NotConfigured, like an unknown name.
 Result<ComputerState> state_behind_access_point(Engine& engine, const NameMatch& match, const ReachedCluster& reached) {
   return state_in(engine, *match.cluster, reached, [&](const model::ClusterView& view) {
     const bool is_judged =
@@ -35,7 +37,8 @@ Result<ComputerState> state_behind_access_point(Engine& engine, const NameMatch&
   });
 }
 
-// Nothing: the computer has no description. RpcServerUnavailable: it is another one, and off.
+// Returns the status of a computer that a test has described, or nullopt for any other name. Fails with
+// RpcServerUnavailable if the computer is off, unless it is the caller's own (`is_here`).
 Result<std::optional<model::ComputerStatus>> ask_described(Engine& engine, const std::string& name, bool is_here) {
   std::optional<model::ComputerStatus> status;
   const auto is_described = engine.setup().of_machines ? false : model::is_described(engine.model(), name);
@@ -62,7 +65,6 @@ Status check_described_computer(Engine& engine, const NameMatch& match) {
   return cause::keep(Error::EndpointNotRegistered, "Computer " + computer + " is not a node of a cluster.");
 }
 
-// A computer that no cluster knows has none. One that was evicted and not cleaned up still believes it has.
 Result<ComputerState> computer_state(Engine& engine, const NameMatch& match, const ReachedCluster& reached) {
   const Result<std::string>& id = match.cluster;
   if (!id && id.error() != Error::RpcServerUnavailable && id.error() != Error::EndpointNotRegistered)
@@ -76,6 +78,7 @@ Result<ComputerState> computer_state(Engine& engine, const NameMatch& match, con
   if (!described) return described.error();
   if (*described && !*host)
     return (*described)->computer.has_feature ? ComputerState::NotConfigured : ComputerState::NotInstalled;
+  // A node that was evicted without cleanup still has its cluster configuration.
   if (*host && (*host)->evicted) return ComputerState::NotRunning;
   if (*host)
     return state_in(engine, (*host)->cluster_id, reached,

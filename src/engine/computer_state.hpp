@@ -1,5 +1,5 @@
 #pragma once
-// What a computer is to clusters, as others see it.
+// Computes the cluster state of a computer, as GetNodeClusterState reports it.
 #include <functional>
 #include <string>
 
@@ -9,13 +9,14 @@ namespace clus::engine {
 
 enum class ComputerState { NotInstalled, NotConfigured, NotRunning, Running };
 
-// By its name or an address, or one of a cluster: then it is the computer that answers there.
-// `reached` is told of the cluster that answers, if one does. Its error is returned.
+// Called with the cluster that answers a query, if there is one. An error from this callback fails the query.
 using ReachedCluster = std::function<Status(const model::ClusterView&)>;
+// Returns the state of the computer with the matched name or address. For the name or address of a cluster, returns the
+// state of the node that answers.
 Result<ComputerState> computer_state(Engine& engine, const NameMatch& match, const ReachedCluster& reached = {});
 
-// Returns why OpenCluster fails for a described computer that is not a node, with a cause.
-// RpcServerUnavailable: it is off. EndpointNotRegistered: it runs, but its cluster service does not.
+// Returns the error of OpenCluster for a simulated computer that a test has described, but that is not a node:
+// RpcServerUnavailable if the computer is off, otherwise EndpointNotRegistered. Succeeds for any other name.
 Status check_described_computer(Engine& engine, const NameMatch& match);
 
 }  // namespace clus::engine

@@ -16,7 +16,8 @@ Connection::Node end_at(const NodeView* node) {
   return node != nullptr ? Connection::Node{node->number, node->serial, node->name} : Connection::Node{};
 }
 
-// Returns nothing for a thread that connects through no node.
+// Returns the node on which the calling thread runs, with number 0 if its computer is not a node. Returns nullopt if
+// the thread is set to connect through no node at all.
 std::optional<Connection::Node> host_in(Engine& engine, const ClusterView& view) {
   const auto played = engine.played_computers().of_this_thread();
   if (!played) return end_at(view.find(engine.own_name()));
@@ -25,7 +26,8 @@ std::optional<Connection::Node> host_in(Engine& engine, const ClusterView& view)
   return end_at(node != nullptr ? node : view.find_by_netbios_name(*played));
 }
 
-// A computer that is no node opens its local cluster through none.
+// Returns the connection that results from opening the cluster by `name`. If the caller's computer is not a node, its
+// connection to the local cluster depends on no node.
 Connection connection_by(Engine& engine, const ClusterView& view, const std::string& name) {
   const auto host = host_in(engine, view);
   if (!host) return {};
@@ -48,7 +50,8 @@ std::string why_refused(const Connection& connection, const ClusterView& view) {
   return subject + " is down. Open the cluster by its name, or run \"clusctl node up " + end.name + "\".";
 }
 
-// Returns whether the program reaches the computer of its server, whatever the cluster service does there.
+// Returns whether the program can reach the computer of the connection's server node, even if the cluster service is
+// stopped there.
 bool reaches_server(const Connection& connection, const ClusterView& view) {
   const NodeView* const server = view.find(connection.server.number);
   if (server == nullptr) return false;
@@ -66,7 +69,7 @@ bool reaches_server(const Connection& connection, const ClusterView& view) {
 Result<Connected> connect_to(Engine& engine, const std::string& cluster_id, const std::string& name) {
   const auto views = engine.views(cluster_id);
   auto view = engine.look(*views);
-  if (view.error() == Error::RpcServerUnavailable) {  // it is no more, or has no quorum
+  if (view.error() == Error::RpcServerUnavailable) {  // the cluster is destroyed, or has no quorum
     const auto last = views->last();
     const bool answers = name.empty() || (last && reaches_server(connection_by(engine, *last, name), *last));
     return answers ? cause::restate(Error::EndpointNotRegistered) : view.error();

@@ -1,5 +1,6 @@
 #pragma once
-// Connects a program to a node of a cluster, and says why it cannot. docs/reference/clusters.md#connections
+// Decides through which node a program connects to a cluster, and explains why a connection fails. See
+// docs/reference/clusters.md#connections.
 #include <memory>
 #include <string>
 
@@ -13,17 +14,19 @@ struct Connected {
   model::Connection connection;
 };
 
-// Opens a connection by the name with which the cluster was found; empty: the local one.
-// EndpointNotRegistered: the computer answers, but its cluster service does not run. RpcServerUnavailable: nobody answers.
+// Connects to the cluster through `name`, by which the caller found it; an empty name means the local cluster.
+// EndpointNotRegistered: the computer answers, but its cluster service does not run.
+// RpcServerUnavailable: no computer answers.
 Result<Connected> connect_to(Engine& engine, const std::string& cluster_id, const std::string& name);
 
-// Returns the connection of a program that has created the cluster.
+// Returns the connection for the handle that CreateCluster returns. It depends at most on the caller's own node.
 model::Connection connection_of_creator(Engine& engine, const std::string& cluster_id);
 
-// For a call without a handle. EndpointNotRegistered: this computer is a node that is down.
+// For API calls without a cluster handle: fails with EndpointNotRegistered if the caller's computer is a node that is
+// down.
 Status check_local_node(Engine& engine, const model::ClusterView& view);
 
-// For a connection that is open. RpcServerUnavailable.
+// Fails with RpcServerUnavailable if the connection's server node is down, or the caller's node is cut off.
 Status check_connection(const model::Connection& connection, const model::ClusterView& view);
 
 }  // namespace clus::engine

@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::size_t kMostNames = 5;
 
-// "A, B and 3 more"
+// Joins up to kMostNames names for a message, and counts the rest: "A, B, C, D, E and 3 more".
 std::string listed(const std::vector<std::string>& names) {
   std::string text;
   for (std::size_t i = 0; i < std::min(names.size(), kMostNames); ++i) text += (i == 0 ? "" : ", ") + names[i];

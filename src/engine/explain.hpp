@@ -1,5 +1,6 @@
 #pragma once
-// Tells why there is no cluster to work with, by what the state folder holds. Each returns the error of its case.
+// Explains why a cluster cannot be opened, based on what the store contains. Each function that returns an Error also
+// records the explanation as that error's cause.
 #include <string>
 
 #include "base/error.hpp"
@@ -9,19 +10,20 @@
 
 namespace clus::engine {
 
-// "the state folder /x" or "the site".
+// Returns where the clusters are stored, for messages: "the state folder /x" or "the site".
 std::string place_of(const config::Config& config);
 
-// Nothing is called `name`.
+// Reports that no cluster, node or address is called `name`, and lists the existing clusters. Returns
+// RpcServerUnavailable.
 Error no_such_cluster(model::Context context, const config::Config& config, const std::string& name);
 
-// None is named, and this computer says not which one is meant.
+// Reports that the caller named no cluster, and that `computer` is not a node of any. Returns EndpointNotRegistered.
 Error no_local_cluster(model::Context context, const config::Config& config, const std::string& computer);
 
-// A record of the database is not what was written; unless the store has told it of the database itself.
+// Reports a damaged record, unless the store has already recorded a more specific cause. Returns DatabaseCorrupt.
 Error database_is_damaged(const config::Config& config);
 
-// It has been destroyed, or has no quorum.
+// Reports that the cluster was destroyed or has no quorum. Returns RpcServerUnavailable.
 Error cluster_is_down(const model::ClusterView& view);
 
 }  // namespace clus::engine

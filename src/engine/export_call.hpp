@@ -1,5 +1,5 @@
 #pragma once
-// A call of an exported function on its way to the faults of that function.
+// Describes a call of an exported function, so that injected faults can be matched against the call.
 #include <cstdint>
 #include <span>
 
@@ -9,22 +9,26 @@ struct FunctionCall;
 
 namespace clus::engine {
 
-// Every call makes one, so the arguments are read only when the function has a fault.
+// Every API call creates an ExportCall. To keep that cheap, the arguments are decoded only if the function has an
+// injected fault.
 struct ExportCall {
   const char* function = nullptr;
   const char* prototype = nullptr;
   std::span<const std::uint64_t> arguments{};
-  void (*read_arguments)(const ExportCall&, faults::FunctionCall&) = nullptr;  // may be null
+  // Decodes `arguments` for matching against faults. May be null.
+  void (*read_arguments)(const ExportCall&, faults::FunctionCall&) = nullptr;
 
-  // Set by a fault that lets the call take effect: its number, and the code that replaces the reply.
+  // Set by an injected fault that lets the call take effect but loses its reply: the fault's number, and the error code
+  // to return instead.
   mutable std::uint32_t losing_fault = 0, lost_reply_code = 0;
 };
 
-// The calls of this process that neither trigger nor consume a fault of their function.
+// Selects which calls neither trigger nor consume the faults injected into their function.
 enum class Bypass { None, Reads, All };
 void bypass_function_faults(Bypass calls);
 
-// Returns whether any do. The process then acts for the test, and is not the program under test.
+// Returns whether any calls of the calling thread bypass injected faults. If so, the caller is a test tool, and not the
+// program under test.
 bool bypasses_function_faults();
 
 }  // namespace clus::engine

@@ -10,7 +10,7 @@ namespace clus::engine {
 namespace {
 
 struct ExportedFunction {
-  char name[64];  // no pointer, which every program would have to relocate when it loads the library
+  char name[64];  // an array, because a pointer would need a relocation whenever the library is loaded
   bool is_implemented;
 };
 
@@ -30,8 +30,8 @@ const ExportedFunction* find_exported(std::string_view name) {
   return nullptr;
 }
 
-// Returns the rest of a sentence that begins with the name; empty: the function reaches a cluster. The names of the API tell
-// what kind a function is of. A test calls every function that passes here.
+// Returns why the function accepts no fault, as a sentence without its subject, or an empty string if it contacts a
+// cluster. Decides by the API's naming conventions. A test calls every function that is accepted here.
 std::string_view why_no_fault(const ExportedFunction& function) {
   std::string_view name = function.name;
   if (name.ends_with("Ex")) name.remove_suffix(2);

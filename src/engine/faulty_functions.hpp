@@ -1,5 +1,5 @@
 #pragma once
-// Which exported functions can have a fault: those that reach a cluster.
+// Decides which exported functions accept an injected fault: only those that contact a cluster.
 #include <string>
 #include <string_view>
 
@@ -7,10 +7,12 @@
 
 namespace clus::engine {
 
-// Returns the name as the library exports it, for a name in any case. Empty: it exports no such function.
+// Returns the exact spelling of a function name, which is matched case-insensitively against the exports and
+// faults::kSystemFunctions. Returns an empty string for an unknown name.
 std::string_view exported_name(std::string_view name);
 
-// Returns why no call would ever meet this fault of a function, in whole sentences; empty: calls will.
+// Returns why no call could trigger a fault of the named function, in whole sentences. Returns an empty string if the
+// function accepts faults.
 std::string objection_to_function(const faults::Fault& fault);
 
 }  // namespace clus::engine

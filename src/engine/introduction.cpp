@@ -41,7 +41,7 @@ void log_introduction(const config::Config* config, const std::vector<config::Ig
   if (config->trace.file.empty()) return;
   if (const auto trace = log::system::File::open_log(config->trace.file); !trace)
     log::warning("The trace " + config->trace.file + " cannot be written: " + error_in_words(trace.error()));
-} catch (...) {  // a log is no reason for anything to fail
+} catch (...) {  // a failure to log must not fail the call
 }
 
 void advise_of_ignored(const config::Config& config, const std::vector<config::Ignored>& replaced) noexcept try {
@@ -53,7 +53,7 @@ void advise_of_ignored(const config::Config& config, const std::vector<config::I
     if (std::ranges::none_of(read_strict_warnings(config.state_dir, WarningKind::Advisory), is_about_it))
       config.strict_mode().advise_of_no_effect(each.what, each.why);
   }
-} catch (...) {  // neither is an advisory
+} catch (...) {  // a failure to record an advisory must not fail the call
 }
 
 }  // namespace clus::engine

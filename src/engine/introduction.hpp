@@ -1,5 +1,5 @@
 #pragma once
-// The lines with which a process introduces itself in the log: the library, the program and the configuration.
+// Writes the log lines with which a process identifies its library version, program and configuration.
 #include <vector>
 
 #include "config/config.hpp"
@@ -7,15 +7,16 @@
 
 namespace clus::engine {
 
-// Also warns of settings that have no effect. `config` is null if it is invalid. Repeats nothing: see log::is_news().
+// Logs the library version, the program and the configuration, and warns of settings that have no effect. `config` is
+// null if the configuration is invalid. Repeats are suppressed by log::is_news().
 void log_introduction(const config::Config* config, const std::vector<config::Ignored>& replaced) noexcept;
 
-// Records an advisory in the state folder for each clusapi.json that is not read, and each replaced path. `clusctl run`
-// and the fixtures delete the log, and show these.
+// Records an advisory in the state folder for each ignored clusapi.json and each replaced path. Logging would not do:
+// `clusctl run` and the fixtures delete the log, but show advisories.
 void advise_of_ignored(const config::Config& config, const std::vector<config::Ignored>& replaced) noexcept;
 
-// Returns whether the log describes this program and its failed opens. clusctl prints its own errors, and its many
-// processes would hide the lines of the program under test.
+// Returns whether this program's startup and failed opens should be logged. False for tools such as clusctl, which
+// prints its own errors, and whose many processes would bury the lines of the program under test.
 bool is_logged_program();
 
 }  // namespace clus::engine

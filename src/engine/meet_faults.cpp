@@ -1,4 +1,4 @@
-// What the faults of an exported function do to a call of it. docs/guides/fault-injection.md
+// Triggers the faults that a test has injected into an exported function. See docs/guides/fault-injection.md.
 #include <algorithm>
 #include <atomic>
 #include <chrono>
@@ -20,21 +20,23 @@ namespace clus::engine {
 namespace {
 
 constinit std::atomic<Bypass> bypassed_calls{Bypass::None}, bypassed_calls_of_thread{Bypass::None};
-std::atomic<std::thread::id> bypassing_thread;  // with MinGW, a thread-local variable would outlive the library
+// Not thread_local, because with MinGW such a variable would outlive the library.
+std::atomic<std::thread::id> bypassing_thread;
 
 Bypass bypass_of_caller() {
   const Bypass of_process = bypassed_calls.load(), of_thread = bypassed_calls_of_thread.load();
   return of_thread > of_process && bypassing_thread.load() == std::this_thread::get_id() ? of_thread : of_process;
 }
 
-// Another form of the function counts, so that its call is noted as a near miss.
+// Returns whether the cluster has an injected fault for the called function or a variant of it, such as its Ex form.
+// Variants count so that their calls are recorded as near misses.
 bool has_fault_of(const model::ClusterView& view, const ExportCall* call) {
   return call && std::ranges::any_of(view.faulty_functions, [&](const std::string& each) {
            return faults::family_of(each) == faults::family_of(call->function);
          });
 }
 
-// Empty: the call bypasses faults.
+// Returns the description of the call against which faults are matched, or nullopt if the call bypasses faults.
 std::optional<faults::FunctionCall> facts_of_call(const ExportCall& call, const std::string& node) {
   const Bypass bypass = bypass_of_caller();
   if (bypass == Bypass::All) return std::nullopt;
@@ -44,7 +46,8 @@ std::optional<faults::FunctionCall> facts_of_call(const ExportCall& call, const 
   return facts;
 }
 
-// A program that has not chosen a computer runs on the local node of a simulated cluster.
+// Returns the node on which the caller runs, or null. In a simulated cluster, a program that has not chosen a computer
+// name counts as running on the local node.
 const model::NodeView* node_of_caller(Engine& engine, const model::ClusterView& view, std::string_view played) {
   const std::string name =
       played.empty() ? engine.played_computers().of_this_thread().value_or("") : std::string(played);
@@ -54,7 +57,7 @@ const model::NodeView* node_of_caller(Engine& engine, const model::ClusterView& 
   return node != nullptr ? node : view.find_by_netbios_name(name);
 }
 
-Status suffer(const Result<faults::Effect>& effect, const ExportCall& call) {
+Status apply_fault_effect(const Result<faults::Effect>& effect, const ExportCall& call) {
   if (!effect) return effect.error();
   if (effect->delay_ms) sleep_us(std::int64_t{1'000} * *effect->delay_ms);
   if (effect->status == Error::None) return {};
@@ -82,7 +85,7 @@ Status Engine::meet_faults(const model::ClusterView& view, const ExportCall* cal
   if (!has_fault_of(view, call)) return {};
   const model::NodeView* const node = node_of_caller(*this, view, played);
   const auto facts = facts_of_call(*call, node ? node->name : std::string());
-  return facts ? suffer(model::meet_function_faults(model(), view.id, *facts), *call) : Status();
+  return facts ? apply_fault_effect(model::meet_function_faults(model(), view.id, *facts), *call) : Status();
 }
 
 Status Engine::meet_faults_of_create(const std::string& cluster_name, const ExportCall* call) {
@@ -91,15 +94,16 @@ Status Engine::meet_faults_of_create(const std::string& cluster_name, const Expo
   auto facts = call ? facts_of_call(*call, played.empty() ? own_name() : played) : std::nullopt;
   if (!facts) return {};
   facts->objects.push_back(cluster_name);
-  return suffer(model::meet_function_faults_of_create(model(), cluster_name, *facts), *call);
+  return apply_fault_effect(model::meet_function_faults_of_create(model(), cluster_name, *facts), *call);
 }
 
-// After a delay the view is old.
+// Applies the cluster's due timers, triggers the call's injected faults, and returns the resulting view.
 Engine::Viewed Engine::settle_and_meet_faults(model::ViewCache& views, Viewed view, const ExportCall* call,
                                               std::string_view played) {
   view = settle_and_view(views, std::move(view));
   if (!view || !has_fault_of(**view, call)) return view;
   const Status met = meet_faults(**view, call, played);
+  // Read the view again, because a fault may have delayed the call.
   return met ? look(views) : met.error();
 }
 

@@ -48,7 +48,8 @@ class NameMatcher {
   }
 
  private:
-  // A cluster that cannot be read does not keep the others from answering.
+  // Returns whether a read succeeded. An error is only recorded, so that one unreadable cluster does not prevent a
+  // match in the others.
   template <class Read>
   bool was_read(const Read& read) {
     if (!read) match_.unreadable = read.error();
@@ -63,7 +64,8 @@ class NameMatcher {
       match_.name = *named;
   }
 
-  // Engine::find() has the cluster. This tells what has the name there.
+  // If Engine::find() has found a cluster, determines what has the name: a node, an address or the cluster itself.
+  // Returns whether anything matched.
   bool by_index() {
     if (!match_.cluster) return false;
     const std::string& name = match_.name;
@@ -100,7 +102,8 @@ class NameMatcher {
     return true;
   }
 
-  // Keeps a name resource that does not answer in the match, in case that nothing else has its name.
+  // Searches all clusters for an online role with the name. A name resource that is offline is kept in the match as a
+  // fallback.
   bool by_online_role() {
     const std::string key = model::name_key(match_.name);
     if (key.empty() || parse_ip(match_.name)) return false;
@@ -116,7 +119,8 @@ class NameMatcher {
     return false;
   }
 
-  // Returns whether it is the best possible match. A cluster's name that is ambiguous or not yet in effect opens nothing.
+  // Records a network name resource as the match. Returns true, ending the search, if it is an online role in the right
+  // domain. A core name that gets here is ambiguous or not yet in effect, and opens no cluster.
   bool take_role(const std::string& cluster_id, const model::AccessName& named) {
     auto views = engine_.views(cluster_id);
     const auto view = settled_view(engine_, *views);
@@ -128,7 +132,7 @@ class NameMatcher {
     match_.is_in_other_domain = is_foreign;
     match_.views = std::move(views);
     if (named.is_core) return false;
-    if (!engine_.played_computers().is_direct()) {  // our tools use only the stored names
+    if (!engine_.played_computers().is_direct()) {  // the project's own tools never open a cluster by a role's name
       match_.cluster = state->is_online ? Result<std::string>(cluster_id) : Error::RpcServerUnavailable;
       if (view->quorum)
         match_.cause =
@@ -151,12 +155,14 @@ class NameMatcher {
     return true;
   }
 
-  // An online role in another domain stays beside the computer, because only the API follows it.
+  // Discards the fallback access point, unless it opens a cluster. So an online role in another domain stays beside the
+  // matched computer: the API opens that role, while the front ends use the computer.
   void drop_silent_access_point() {
     if (!match_.cluster) match_.access_point.reset();
   }
 
-  // The names of a real cluster are in a real DNS.
+  // Returns whether the requested name has a DNS domain other than the cluster's. Always false for a cluster of real
+  // machines, whose names a real DNS resolves.
   bool names_other_domain(const model::ClusterView& view) const {
     const std::string_view domain = model::domain_of(match_.name);
     return !view.of_machines && !domain.empty() &&
@@ -178,7 +184,7 @@ Status check_access_point(Engine& engine, const NameMatch& match, const std::str
   if (!match.access_point) return {};
   const StrictMode strict = engine.config().strict_mode();
   const auto view = match.views->last();
-  if (match.is_in_other_domain && view && !view->domain.empty()) {  // without one, any may be the right one
+  if (match.is_in_other_domain && view && !view->domain.empty()) {  // a cluster without a domain accepts any
     const Status refused =
         strict.refuse({Leniency{"name-in-other-domain"}, Error::RpcServerUnavailable, call,
                        printable(match.name) + " is not in the domain of its cluster.",

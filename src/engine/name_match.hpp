@@ -1,14 +1,14 @@
 #pragma once
-// The one place that decides what a name or an address means. OpenCluster and GetNodeClusterState ask here, and the front
-// ends through computer_lookup.hpp. docs/reference/computers.md#names
+// Resolves a name or address to a cluster, role or computer. OpenCluster and GetNodeClusterState use this directly, and
+// the front ends through computer_lookup.hpp. See docs/reference/computers.md#names.
 //
-// The address to which a simulated name resolves stands for that name. Then the first match counts:
+// The loopback address of a simulated name is first replaced by that name. Then the first match wins:
 //   1. a cluster or a node, by name, unambiguous NetBIOS name or address; the address of a role
 //   2. a name of the caller's own computer: an empty one, its host name, localhost
 //   3. the name of a role that is online
-//   4. a described computer or a former node
-//   5. any other name of a name resource
-// Any thread may call. A match applies what is due in the cluster of a role.
+//   4. a computer that a test has described, or a former node
+//   5. the name of any other network name resource
+// Thread-safe. Matching a role's name applies the due timers of that role's cluster.
 #include <optional>
 #include <string>
 #include <vector>
@@ -19,33 +19,33 @@
 namespace clus::engine {
 
 struct NameMatch {
-  std::string name;             // as asked; for a resolved address, its name
+  std::string name;             // the requested name, or the simulated name behind a loopback address
   Result<std::string> cluster;  // the ID of the cluster that the name opens, or the error of Engine::find()
-  std::string cause{};          // of that error
+  std::string cause{};          // the explanation of the error in `cluster`
 
-  std::string computer{};  // the name of a stored computer, or of the caller's own
+  std::string computer{};  // the matched computer's name: a stored one, or the caller's own
   bool is_own = false, is_stored = false;
-  std::optional<model::AccessName> access_point{};  // instead of a computer
-  bool is_in_other_domain = false;                  // only the first label is that of the access point
-  std::shared_ptr<model::ViewCache> views{};        // of the access point's cluster, or else of `cluster`
+  std::optional<model::AccessName> access_point{};  // set if the name or address is a cluster's or role's
+  bool is_in_other_domain = false;                  // the name matches the access point, but its DNS domain does not
+  std::shared_ptr<model::ViewCache> views{};        // views of the access point's cluster, or else of `cluster`
 
-  Error unreadable = Error::None;  // a part of the state that may have the name
+  Error unreadable = Error::None;  // set if part of the state could not be read, so the name may exist
 };
 
-// `default_domain` is that of a cluster that names none.
+// Resolves a name or address to a cluster, role or computer. `default_domain` applies to clusters without a domain.
 NameMatch match_name(Engine& engine, const std::string& name, const std::string& default_domain);
 
-// Judges by the leniencies whether the name of an access point leads anywhere: RpcServerUnavailable, with a cause.
-// `call` is that of a Violation.
+// In strict mode, fails with RpcServerUnavailable if the matched access point is offline, or was named with another
+// domain. Otherwise only warns. `call` names the API call in the message.
 Status check_access_point(Engine& engine, const NameMatch& match, const std::string& call);
 
-// Returns the first labels of all simulated names.
+// Returns the names, without domain, of all simulated computers, clusters and roles.
 Result<std::vector<std::string>> simulated_names(Engine& engine);
 
 // Returns the address in 127/8 to which a simulated name resolves, so that no packet for it leaves the host.
 std::string loopback_address_of(const std::string& host_name);
 
-// Applies what is due first. It also returns the view of a cluster without quorum. Null: it cannot be read.
+// Applies the cluster's due timers, and returns its view, even without quorum. Returns null if no view could be read.
 std::shared_ptr<const model::ClusterView> settled_view(Engine& engine, model::ViewCache& views);
 
 }  // namespace clus::engine

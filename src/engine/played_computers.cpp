@@ -12,7 +12,8 @@
 namespace clus::engine {
 namespace {
 
-// With MinGW, a thread-local variable would outlive the library.
+// Returns the calling thread's ID. Entries are keyed by ID, because with MinGW a thread_local variable would outlive
+// the library.
 std::uintptr_t calling_thread() {
 #if defined(_WIN32)
   return GetCurrentThreadId();

@@ -1,5 +1,5 @@
 #pragma once
-// The computers that threads pretend to run on, so that tools can connect from anywhere.
+// Lets a thread pretend to run on another simulated computer, so that tools can connect to a cluster from any node.
 #include <cstdint>
 #include <list>
 #include <optional>
@@ -9,7 +9,7 @@
 
 namespace clus::engine {
 
-// For any number of threads.
+// Records which computer each thread pretends to run on. Thread-safe.
 class PlayedComputers {
   struct Entry {
     std::uintptr_t thread = 0;
@@ -17,8 +17,8 @@ class PlayedComputers {
   };
 
  public:
-  // While it lives, the thread that made it connects as this computer. An empty name: it connects through no node.
-  // Nothing: it stays on its computer, and only becomes direct.
+  // While a Role exists, the thread that created it connects as `computer`. With an empty name, the thread connects
+  // through no node. With nullopt, it keeps its computer. Both of these make is_direct() true.
   class Role {
    public:
     Role(PlayedComputers& all, std::optional<std::string> computer);
@@ -31,16 +31,16 @@ class PlayedComputers {
     std::list<Entry>::iterator entry_;
   };
 
-  // Returns the computer of the newest role of this thread.
+  // Returns the computer that this thread pretends to run on, from its newest Role that sets one, or nullopt.
   std::optional<std::string> of_this_thread();
 
-  // Returns whether this thread has a role without a computer. It is then one of our tools, which addresses clusters by
-  // their stored names, and which strict mode does not keep from opening, extending or destroying them.
+  // Returns whether this thread has a Role without a computer name, which marks it as one of the project's tools. Tools
+  // address clusters by their stored names, and may open, extend or destroy them even in strict mode.
   bool is_direct();
 
  private:
   Mutex mutex_;
-  std::list<Entry> entries_;  // the newest first
+  std::list<Entry> entries_;  // the active Roles of all threads, newest first
 };
 
 }  // namespace clus::engine

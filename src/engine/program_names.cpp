@@ -16,7 +16,7 @@ namespace clus::engine {
 #if defined(_WIN32)
 
 std::vector<std::string> program_names() {
-  std::wstring path(32'768, L'\0');  // the longest
+  std::wstring path(32'768, L'\0');  // the maximum path length on Windows
   const DWORD length = GetModuleFileNameW(nullptr, path.data(), static_cast<DWORD>(path.size()));
   const std::string file = to_utf8({reinterpret_cast<const char16_t*>(path.data()), length}).value_or("");
   return {file.substr(file.find_last_of("\\/") + 1)};

@@ -26,7 +26,7 @@ store::Opened open_site(const config::Site& site) {
   if (!daemons.empty()) return store::open_remote(std::move(daemons), site.certificate);
 #if defined(__linux__)
   store::Opened opened = store::open_remote({{.socket = site.folder + '/' + config::kDaemonSocket}}, {});
-#if !defined(CLUS_SYSTEM_SQLITE)  // readers of the copy rely on how SQLite works inside, which an update may change
+#if !defined(CLUS_SYSTEM_SQLITE)  // reading the replica relies on SQLite internals, which an update may change
   opened.store = store::make_copy_store(site.folder + '/' + config::kCopyFolder, std::move(opened.store));
 #endif
   opened.clock = std::make_unique<FollowingClock>(

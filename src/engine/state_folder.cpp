@@ -15,7 +15,7 @@
 namespace clus::engine {
 namespace {
 
-// The log on standard error, from before the folder is looked at until the rest of the log is open.
+// Keeps logging to standard error enabled while the state folder is checked and the log file is opened.
 class Console {
  public:
   explicit Console(log::Level level) {
@@ -29,16 +29,17 @@ class Console {
   Console& operator=(const Console&) = delete;
 };
 
-// Makes the file the log that is already open. Returns whether it can be written.
+// Directs the already open log to `file`. Returns an error if the file cannot be written.
 Status add_log_file(log::Settings settings, std::string file) {
   settings.file = std::move(file);
   const Status opened = log::open(settings);
-  log::close();  // an open() counts also when it has failed
+  log::close();  // balances the open(), which is counted even if it fails
   return opened;
 }
 
-// A folder belongs to whoever creates it. A program that is set up by variables often has another account than the
-// default folder's user, as a service does, or one under "sudo -E". So it must not create that one.
+// Returns whether the log may fall back to the default state folder. A program configured by environment variables must
+// not create that folder: it often runs under another account, as a service or under "sudo -E", which would then own
+// the folder.
 bool may_log_in_default_folder(const config::Environment& environment) {
   const std::string& folder = environment.default_state_dir;
   if (folder.empty() || !is_logged_program()) return false;
@@ -47,8 +48,8 @@ bool may_log_in_default_folder(const config::Environment& environment) {
   return (may_create || kind_of_file(folder) == FileKind::Folder) && !is_refused_folder(folder);
 }
 
-// Makes the state folder, and opens the first log that can be written: the configured one, that of the state folder, or
-// that of the default folder. Only a log elsewhere can tell why a folder is refused.
+// Creates the state folder, and opens the first writable log: the configured file, the one in the state folder, or the
+// one in the default folder. If the state folder is refused, the reason must be logged elsewhere.
 Status open_log(const config::Environment& environment, const std::string& folder, const log::Settings& settings) {
   const Console console(settings.console);
   const bool inside = lies_below(folder, settings.file);
@@ -71,11 +72,11 @@ Status open_log(const config::Environment& environment, const std::string& folde
   return usable;
 }
 
-// Returns the state folder that applies if no file is read. Empty: there is none.
+// Returns the state folder that applies without a configuration file, or an empty string if there is none.
 std::string folder_without_file(const config::Environment& environment) {
   try {
     if (environment.state_dir) return config::configured_path(*environment.state_dir, environment);
-  } catch (const config::RefusedPath&) {  // then that is the problem to log
+  } catch (const config::RefusedPath&) {  // fall back to the default folder, where the refusal can be logged
     if (!may_log_in_default_folder(environment)) return {};
   }
   const auto folder = full_path(environment.default_state_dir);
@@ -94,7 +95,8 @@ Status open_folder_and_log(const config::Environment& environment, config::Confi
   store::folder_setting = config::setting_of_state_folder(environment, config);
   const Status usable = open_log(environment, config.state_dir, config.log);
   if (!usable && lies_below(config.state_dir, config.trace.file)) config.trace = {};
-  if (!usable && config.engine == config::Engine::Clusnode) config.state_dir.clear();  // which would get its warnings
+  // A site works without the folder. Clear the path, so that no warnings are written into the refused folder.
+  if (!usable && config.engine == config::Engine::Clusnode) config.state_dir.clear();
   log_introduction(&config, replaced);
   if (usable && environment.state_dir) advise_of_ignored(config, replaced);
   return usable;
@@ -127,7 +129,7 @@ bool is_in_refused_folder(const std::string& file, const std::string& its_folder
   config::Problem problem;
   const auto config = config::load(environment, problem);
   const std::string folder = config ? config->state_dir : folder_without_file(environment);
-  // The folder of a test that has ended must not come back.
+  // Check `its_folder` only if it still exists, because the check would recreate the folder of a test that has ended.
   return is_refused(folder) ||
          (its_folder != folder && kind_of_file(its_folder) == FileKind::Folder && is_refused(its_folder));
 }

@@ -1,6 +1,6 @@
 #pragma once
-// Makes the state folder, and finds a place for the log. Nothing is written into a folder that is refused.
-// Threads: any.
+// Creates the state folder, and chooses a location for the log. Writes nothing into a folder that the store refuses,
+// for example because other users can write to it. Thread-safe.
 #include <string>
 #include <vector>
 
@@ -9,21 +9,25 @@
 
 namespace clus::engine {
 
-// Returns why the folder is refused, with a remedy that names the right setting.
+// Creates the state folder if it is missing. If the folder is refused, the error's cause names the setting to change.
 Status make_state_folder(const config::Environment& environment, const config::Config& config);
 
-// Also opens the log, and introduces the program there. If the folder is refused, `config` loses what would write into
-// it. `replaced` is from config::load(). A log::close() must follow in any case.
+// Creates the state folder, opens the log, and logs the program's startup lines. If the folder is refused, clears the
+// settings in `config` that would write into it. `replaced` comes from config::load(). Call log::close() afterwards,
+// even after a failure.
 Status open_folder_and_log(const config::Environment& environment, config::Config& config,
                            const std::vector<config::Ignored>& replaced);
 
-// Logs the problem where the configuration's own log settings cannot be known, and keeps it as the cause.
+// Logs a configuration error to the default location, since the configured log settings are unknown. Also records the
+// problem as the error's cause.
 void log_invalid_configuration(const config::Environment& environment, Error error, const config::Problem& problem);
 
-// For those who write before the engine is open. Both create the configured folder if it is missing, and keep no cause.
+// Returns whether the store refuses `folder` as a state folder, for code that writes there before the engine is open.
+// Creates the folder if it is missing. Leaves the thread's error cause unchanged.
 bool is_refused_folder(const std::string& folder);
 
-// Checks the state folder that is configured now, and `its_folder`: the one that was when the file was chosen, if any.
+// Returns whether `file` lies in a state folder that the store refuses. Checks the currently configured folder,
+// creating it if necessary, and `its_folder`, the one that was configured when the file was chosen.
 bool is_in_refused_folder(const std::string& file, const std::string& its_folder);
 
 }  // namespace clus::engine

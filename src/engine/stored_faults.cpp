@@ -11,7 +11,8 @@
 namespace clus::engine {
 namespace {
 
-// What is due by now has happened before faults come or go, also in a cluster without quorum.
+// Resolves the cluster whose faults are addressed. Applies its due timers first, even without quorum, so that a new
+// fault does not affect earlier events. Unless `must_exist`, also accepts a cluster that is yet to be created.
 Result<model::FaultTarget> find_target(Engine& engine, const std::string& cluster, bool must_exist) {
   const auto id = engine.find(cluster);
   if (id.error() == Error::EndpointNotRegistered && !must_exist) {

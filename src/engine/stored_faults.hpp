@@ -1,5 +1,6 @@
 #pragma once
-// The faults that a cluster keeps for all programs, for whoever asks for them. docs/guides/fault-injection.md
+// Adds, lists and clears the injected faults that are stored with a cluster and affect all programs. See
+// docs/guides/fault-injection.md.
 #include <memory>
 #include <string>
 #include <vector>
@@ -9,19 +10,22 @@
 
 namespace clus::engine {
 
-// The cluster is named as for OpenCluster; an empty name means the local one. One that does not exist can have no lock and no
-// network fault. Errors are those of Engine::open, Engine::find and model/faults/faults.hpp, each with its cause.
+// In these functions, `cluster` is a name as for OpenCluster; an empty name means the local cluster. The cluster need
+// not exist yet, except for lock and network faults. Errors come from Engine::open, Engine::find and
+// model/faults/faults.hpp, each with a cause.
 
-// InvalidParameter: the fault makes no sense.
+// Stores a fault, and returns its number. Fails with InvalidParameter if the fault is invalid.
 Result<std::uint32_t> add_fault(Engine& engine, const std::string& cluster, const faults::Fault& fault);
 
-// Neither fails for a valid name without a cluster: it has no faults then, or those of its create.
+// List or clear a cluster's faults. Both also accept the name of a cluster that does not exist yet, and then apply to
+// the faults stored for its creation.
 Result<std::vector<faults::Fault>> list_faults(Engine& engine, const std::string& cluster);
 Status clear_faults(Engine& engine, const std::string& cluster, const std::vector<std::uint32_t>& numbers);
 
+// Ends the pending start or stop of a simulated resource with `status`. Here the cluster must exist.
 Status release_operation(Engine& engine, const std::string& cluster, const std::string& resource, Error status);
 
-// The same with an engine that is opened for the call.
+// These overloads open an engine for the duration of the call.
 Result<std::uint32_t> add_fault(const config::Environment& environment, const std::string& cluster,
                                 const faults::Fault& fault);
 Result<std::vector<faults::Fault>> list_faults(const config::Environment& environment, const std::string& cluster);

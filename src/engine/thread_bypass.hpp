@@ -1,11 +1,12 @@
 #pragma once
-// Lets one thread act for the test, while the other threads of its process stay under test. The PowerShell module uses
-// it to refresh an object. Only one thread can do so at a time, so callers take turns. meet_faults.cpp implements it.
+// Lets one thread bypass injected faults, while the other threads of its process still trigger them. The PowerShell
+// module uses this to refresh an object. Only one thread at a time can do so. Implemented in meet_faults.cpp.
 #include "engine/export_call.hpp"
 
 namespace clus::engine {
 
-// Adds to what the process bypasses, until the next call from any thread.
+// Makes the calling thread bypass injected faults in `calls`, in addition to the process-wide setting. The next call of
+// this function, from any thread, replaces this setting.
 void bypass_function_faults_of_thread(Bypass calls);
 
 }  // namespace clus::engine
