@@ -1,5 +1,5 @@
 #pragma once
-// No exception leaves the store: who calls it is not prepared for one.
+// Converts exceptions to errors at the store's interface, because its callers do not expect exceptions.
 #include <exception>
 #include <utility>
 
@@ -7,7 +7,8 @@
 
 namespace clus::store {
 
-// Runs a body that returns a Result. `error` stands for whatever it throws, which is want of memory or of file handles.
+// Runs `body`, which returns a Result. Returns `error` if the body throws, which happens when memory or file handles
+// run out.
 template <class Body>
 auto contain(Error error, Body&& body) noexcept -> decltype(body()) {
   try {

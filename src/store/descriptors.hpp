@@ -1,10 +1,10 @@
 #pragma once
-// What a program is told that cannot open another file. The error is NotEnoughMemory.
+// The messages for a program that has run out of file descriptors. They accompany the error NotEnoughMemory.
 #include <cerrno>
 
 namespace clus::store {
 
-// Returns the cause and its remedy if that is what this errno says, else null.
+// Returns an explanation and a remedy if the errno `code` is EMFILE or ENFILE, otherwise null.
 inline const char* lack_of_descriptors(int code) noexcept {
   if (code == EMFILE)
     return "This program has too many open files. Close some, or raise its limit: \"ulimit -n\" in a shell, "

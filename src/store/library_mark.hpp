@@ -1,16 +1,17 @@
 #pragma once
-// How a daemon tells what the library knows that sends a change. One release would simulate a real cluster, and the next
-// would count its votes by itself.
+// Marks a transaction with the capabilities of the library that sends it, so that a daemon can keep older libraries
+// from changing a real cluster. The oldest would only simulate its resources, and later ones would apply their own vote
+// count.
 //
-// Every change of the model has a guard on a revision. Such a guard does not use its `value`, which travels to the daemon
-// all the same. The mark stands there, so daemons of e3a016d and all stores ignore it. It is no permission.
+// Every write of the model has a guard on a revision. That guard's `value` is unused but still transmitted, so it
+// carries the mark, and all stores and the daemons of 0.1.0 (e3a016d) ignore it. The mark grants no permission.
 #include <string_view>
 
 #include "store/store.hpp"
 
 namespace clus::store {
 
-// Each begins with the one before.
+// The capability marks, oldest first. Each extends the previous one, so a prefix test also accepts newer libraries.
 inline constexpr std::string_view kKnowsRealClusters = "R", kKnowsSiteVotes = "RV";
 
 inline void add_library_mark(Txn& txn, std::string_view mark = kKnowsSiteVotes) {

@@ -1,4 +1,4 @@
-// A state folder that cannot be written is opened as a snapshot.
+// Opens the store in a state folder. A folder that is not writable is opened as a read-only snapshot.
 #include "store/folder_setting.hpp"
 #include "store/memory/memory_owners.hpp"
 #include "store/open.hpp"

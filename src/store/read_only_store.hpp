@@ -1,5 +1,5 @@
 #pragma once
-// A store that can be read and refuses to change.
+// A wrapper that makes a store read-only.
 #include <memory>
 #include <string>
 
@@ -7,7 +7,7 @@
 
 namespace clus::store {
 
-// The rows of another one. A transaction that may change something is AccessDenied, for the cause that `why` tells.
+// Returns a store that reads from `rows`. Writes fail with AccessDenied, with `why` as the explanation.
 std::unique_ptr<Store> make_read_only(std::unique_ptr<Store> rows, std::string why);
 
 }  // namespace clus::store

@@ -20,7 +20,7 @@ Status ReadSession::rewind(const Range& query, RangeResult& found) {
     found.revision = revision_;
     return {};
   }
-  if (found.more || query.count_only) {  // which rows are within the limit depends on those that it has left out
+  if (found.more || query.count_only) {  // A truncated or count-only result cannot be rewound, so read the whole range.
     auto all = store_.range({.key = query.key, .end = query.end, .keys_only = query.keys_only || query.count_only});
     if (const Status followed = all ? follow(all->revision) : all.error(); !followed) return followed;
     found = *std::move(all);
@@ -29,7 +29,8 @@ Status ReadSession::rewind(const Range& query, RangeResult& found) {
   return {};
 }
 
-// It stops at `newest`, so a writer cannot keep it busy. A replica has no log entry for the keys that it leaves out.
+// Reads the change log into `earlier_`. Stops at `newest`, so that a busy writer cannot prolong the call. The log may
+// end before `newest`, because a replica omits some keys.
 Status ReadSession::follow(Revision newest) {
   if (newest > followed_ && !changes_) {
     auto watch = store_.watch(Bytes(1, '\0'), Bytes(kNoEnd), revision_ + 1);
@@ -52,7 +53,7 @@ bool ReadSession::has_changed(const Range& query) const {
   return first != earlier_.end() && Span{query.key, query.end}.contains(first->first);
 }
 
-// `rows` has every key of the range, in order.
+// Returns the result of `query` at the session's revision. `rows` must be all current rows of the range, sorted by key.
 RangeResult ReadSession::undo(const Range& query, std::vector<Kv> rows) const {
   const Span span{query.key, query.end};
   Selection selection(query);

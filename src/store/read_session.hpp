@@ -1,9 +1,10 @@
 #pragma once
 // Keeps a series of reads at one revision while others write.
 //
-// Each read goes to the newest state, and the session undoes what has changed since its revision. It takes each entry
-// of the change log once, and keeps the earlier image of every changed key. It holds no lock and no database
-// transaction, so it delays neither writers nor checkpoints. A store without a local log is asked for the revision.
+// Each read fetches the newest state, and the session undoes the changes made since its revision. The session reads
+// each entry of the change log once, and keeps the earlier value of every changed key. It holds no lock and no database
+// transaction, so it delays neither writers nor checkpoints. A store without a local change log is read directly at the
+// old revision.
 #include <map>
 #include <memory>
 #include <optional>
@@ -12,13 +13,13 @@
 
 namespace clus::store {
 
-// Not shared between threads.
+// Provides reads at one fixed revision of a store. Not thread-safe.
 class ReadSession {
  public:
   ReadSession(Store& store, Revision revision) : store_(store), revision_(revision), followed_(revision) {}
 
-  // Turns `found`, a later answer of the store to `query`, into the answer at the session's revision.
-  // InvalidData: the store has gone back, or has compacted changes that the session has not seen yet.
+  // Converts `found`, a newer result of `query`, into the result at the session's revision. Fails with InvalidData if
+  // the store's revision has gone back, or it has compacted changes that the session has not seen yet.
   Status rewind(const Range& query, RangeResult& found);
 
  private:
@@ -28,9 +29,10 @@ class ReadSession {
 
   Store& store_;
   const Revision revision_;
-  Revision followed_;  // earlier_ has all changes up to this one
+  Revision followed_;  // `earlier_` covers all changes up to this revision
   std::unique_ptr<Watch> changes_;
-  std::map<Bytes, std::optional<Kv>> earlier_;  // none: the key did not exist
+  // Each changed key's row as of `revision_`, or nullopt if the key did not exist then.
+  std::map<Bytes, std::optional<Kv>> earlier_;
 };
 
 }  // namespace clus::store

@@ -37,24 +37,25 @@ class CopyWatch final : public Watch {
 
  private:
   Result<Batch> find(milliseconds timeout) {
-    constexpr std::chrono::years kForever{1};  // what no clock could add to the present is cut off
+    constexpr std::chrono::years kForever{1};  // caps the timeout, so that the deadline cannot overflow
     const auto deadline = Clock::now() + std::min<milliseconds>(timeout, kForever);
     for (;;) {
-      const std::uint32_t ticket = copy_->page().ticket();  // before looking: what comes after wakes us
+      // Take the ticket before reading, so that any later change ends the sleep.
+      const std::uint32_t ticket = copy_->page().ticket();
       const bool is_current = copy_->await(0, &cancelled_);
       if (cancelled_) return Error::Aborted;
       if (!is_current) return copy_->why_not_current();
       const Revision before = position_.revision;
       auto found = copy_->look({key_, end_}, position_);
       if (!found || !found->events.empty()) return found;
-      if (position_.revision != before) continue;  // there may be more
+      if (position_.revision != before) continue;  // the bounded scan advanced, so more revisions may follow
       const auto left = std::chrono::ceil<milliseconds>(deadline - Clock::now());
       if (left.count() <= 0 || interrupted_.exchange(false)) return Error::WaitTimeout;
       sleep(ticket, left);
     }
   }
 
-  // Wakes up now and then to see whether the copy is still current.
+  // Sleeps until the replica changes, but at most for a second, so that the caller notices when the replica expires.
   void sleep(std::uint32_t ticket, milliseconds limit) {
     const auto is_over = [&] { return cancelled_ || interrupted_ || copy_->page().ticket() != ticket; };
     const auto on_page = [&](std::int64_t left_ms) { copy_->page().wait(ticket, left_ms); };
@@ -62,7 +63,8 @@ class CopyWatch final : public Watch {
                            std::cref(on_page));
   }
 
-  // A program cannot move what sleepers compare before they fall asleep: it wakes them until one has noticed.
+  // Wakes this watch's thread after `reason` was set. Readers cannot change the futex word in the read-only page, so a
+  // single wake could be lost. Therefore repeats until the thread has woken.
   void wake(const std::atomic<bool>& reason) {
     constexpr std::int64_t kAgain_us = 50;
     while (reason && copy_->sleepers().nudge(place_)) {
@@ -89,7 +91,7 @@ class CopyStore final : public Store {
     return contain([&]() -> Result<TxnResult> {
       if (const Status valid = check(txn); !valid) return valid.error();
       if (!writes(txn)) return copy_->read(txn);
-      copy_->require_current();  // else nobody would learn what became of the change
+      copy_->require_current();  // without a current replica, the write's outcome could not be confirmed
       auto result = writes_->txn(txn);
       if (!result || copy_->await(result->revision)) return result;
       const bool may_have_changed = writes({.then = result->succeeded ? txn.then : txn.otherwise});

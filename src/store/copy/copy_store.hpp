@@ -1,17 +1,18 @@
 #pragma once
-// The program's side of a copy that the daemon of this machine keeps, see replica.hpp.
+// The Store through which a program reads the local replica ("copy") that this machine's daemon keeps; see replica.hpp.
+// The origin is the store that is replicated.
 //
-//   - Reads and watches use the files of the copy, at the speed of a state folder. They take no lock and write nothing.
-//   - A read may miss what other machines have changed a moment ago. After catch_up() it does not.
-//   - A transaction that may change something goes to `writes`. It returns once the copy has its revision, also when its guards
-//     have failed, so that the next read finds what has made them fail. When the copy does not get there in time, a change is
-//     OutcomeUnknown, and one that was refused Unavailable.
-//   - Keys that the copy leaves out are missing in reads and watches, and in guards of a transaction that only reads. Reads and
-//     catch_up() tell the revision of the last change to the others.
-//   - While the copy is not current, every function but change_count() waits. It ends with Unavailable once the daemon has not
-//     heard its origin for kPatience_ms, so several reads of one call wait no longer than one. The daemon has died then, or
-//     reaches no majority. Nothing has to be opened again when it is back: stores and watches go on where they were.
-//   - When the daemon had to begin anew, watches end with InvalidData, like those of compacted revisions.
+// - Reads and watches use the replica's files directly. They take no lock and write nothing.
+// - A read may miss recent changes from other machines, unless catch_up() precedes it.
+// - A transaction that may write goes to `writes`. It returns once the replica has its revision, even if its guards
+//   failed, so that the next read sees the conflicting change. If the replica does not catch up in time, a write fails
+//   with OutcomeUnknown, and a rejected transaction with Unavailable.
+// - Keys that the replica omits are missing in reads, watches and the guards of read-only transactions. Reads and
+//   catch_up() report the revision of the last change to any other key.
+// - While the replica is not current, every function except change_count() waits. It fails with Unavailable once the
+//   daemon has had no contact with the origin for kPatience_ms, so several reads of one call wait no longer than one.
+//   The daemon has then died, or reaches no majority. When it is back, stores and watches resume without reopening.
+// - After the daemon has reloaded the replica, watches fail with InvalidData, as after a compaction.
 #include <memory>
 #include <string>
 
@@ -19,7 +20,8 @@
 
 namespace clus::store {
 
-// Needs neither the daemon nor the folder yet. `writes` leads to the origin, best through Replica::origin().
+// Returns a store that reads the replica in `folder` and sends changes to `writes`. Neither the daemon nor the folder
+// need exist yet. `writes` should lead to Replica::origin(), which updates the replica at once.
 std::unique_ptr<Store> make_copy_store(const std::string& folder, std::shared_ptr<Store> writes);
 
 }  // namespace clus::store

@@ -30,7 +30,8 @@ bool is_whole(const std::string& path) {
          file->read_at_start(sizeof CopyPage::magic) == CopyPage::kMagic;
 }
 
-// Whoever has mapped an earlier file sees that the numbers have moved.
+// Returns the contents of a new status page. Its counters start at the current time, so that a reader of an earlier
+// file sees them change.
 std::string fresh_page() {
   using namespace std::chrono;
   std::string bytes(CopyPage::kSize, '\0');
@@ -44,7 +45,7 @@ std::string fresh_page() {
   return bytes;
 }
 
-// Stays the same as long as the file is open or mapped somewhere.
+// Returns an ID made of the file's device and inode, which is not reused while the file is open or mapped.
 std::uint64_t file_id(const struct stat& status) noexcept { return status.st_ino ^ std::uint64_t{status.st_dev} << 40; }
 
 File whole_page(const std::string& path) {
@@ -66,7 +67,8 @@ void sleep_on(const std::atomic<std::uint32_t>& word, std::uint32_t seen, std::i
   constexpr std::int64_t kPoll_us = 10'000;
   const timespec limit{static_cast<std::time_t>(limit_ms / 1'000), static_cast<long>(limit_ms % 1'000 * 1'000'000)};
   const long slept = ::syscall(SYS_futex, &word, FUTEX_WAIT, seen, &limit, nullptr, 0);
-  if (slept != 0 && errno == EFAULT) sleep_us(std::min(limit_ms * 1'000, kPoll_us));  // there is no file yet
+  // Fall back to polling if the futex fails, as it does while no file is mapped yet.
+  if (slept != 0 && errno == EFAULT) sleep_us(std::min(limit_ms * 1'000, kPoll_us));
 }
 
 }  // namespace
@@ -115,7 +117,8 @@ void CopyPageWriter::wake() noexcept {
 }
 
 void CopyPageWriter::move_to(Revision logged, Revision revision) noexcept {
-  page_->logged.store(logged);  // first: a later revision must never seem to follow an earlier entry
+  // Store `logged` first: a reader must never pair the new revision with the old log position.
+  page_->logged.store(logged);
   page_->revision.store(revision);
   page_->moves.fetch_add(1);
   wake_all(page_->moves);
@@ -174,7 +177,7 @@ bool CopyPageReader::await(Revision revision, std::int64_t limit_ms, const std::
     if (left_ms <= 0 || (given_up != nullptr && given_up->load())) return false;
     follow();
     if (!is_expected()) return false;
-    if (was_current && moves != 0)  // a daemon of e3a016d does not count them
+    if (was_current && moves != 0)  // daemons of 0.1.0 (e3a016d) leave `moves` at 0
       sleep_on(page_->moves, moves, std::min(left_ms, kLook_ms));
     else
       wait(ticket, std::min(left_ms, kLook_ms));

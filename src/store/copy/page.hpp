@@ -1,6 +1,7 @@
 #pragma once
-// <folder>/copy: one page in the memory of the daemon, which writes it, and of every reader of the copy, which cannot. So a
-// reader learns without a system call whether the copy is current and whether it has changed.
+// The status page of the local replica, <folder>/copy. The daemon maps it for writing, and every reader of the replica
+// maps it read-only. A reader thus learns without a system call whether the replica is current and whether it has
+// changed.
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
@@ -16,25 +17,31 @@ struct CopyPage {
   static constexpr char kMagic[9] = "CLUSCPY1";
 
   char magic[8];
-  char origin[kOriginSize];                              // what the database is a copy of; zeros: not known
-  alignas(64) std::atomic<std::uint64_t> current_until;  // see CopyClock
-  std::atomic<std::uint64_t> count;                      // moves with every change
-  std::atomic<Revision> revision;                        // up to which the database has all; 0: there is none
-  std::atomic<std::uint32_t> history;     // moves when the database goes on from another state than it had
-  std::atomic<std::uint32_t> opened;      // moves when the files are to be opened anew
-  std::atomic<std::uint32_t> overwrites;  // moves before something is overwritten that readers may need, see CopyVfs
-  std::atomic<std::uint32_t> wakes;       // readers sleep on it
-  std::atomic<std::uint64_t> expected_until;  // so long readers wait for it to become current
-  std::atomic<std::uint64_t> running_until;   // the daemon's own sign of life, with or without its origin
-  std::atomic<Error> fault;                   // why the daemon cannot write the copy; it counts as long as that sign
-  std::atomic<std::uint32_t> moves;           // with `revision`; those who wait for one sleep on it
-  std::atomic<Revision> logged;  // the newest in the database's log: those after it have changed nothing of the copy
+  char origin[kOriginSize];                              // ID of the replicated store; all zeros if unknown
+  alignas(64) std::atomic<std::uint64_t> current_until;  // CopyClock time at which the replica expires
+  std::atomic<std::uint64_t> count;                      // incremented with every change of the database
+  std::atomic<Revision> revision;                        // the replica is complete up to this revision; 0 if no replica
+  std::atomic<std::uint32_t> history;                    // incremented when the database is reloaded from scratch
+  std::atomic<std::uint32_t> opened;                     // incremented when readers must reopen the database files
+
+  // Incremented before the daemon overwrites pages that readers may need; see CopyVfs.
+  std::atomic<std::uint32_t> overwrites;
+  std::atomic<std::uint32_t> wakes;  // futex word on which readers wait for a change
+
+  // CopyClock time until which readers wait for an expired replica to become current.
+  std::atomic<std::uint64_t> expected_until;
+  // The daemon's heartbeat: it counts as running until this CopyClock time, even if it cannot reach etcd.
+  std::atomic<std::uint64_t> running_until;
+  std::atomic<Error> fault;          // why the daemon cannot write the replica; valid until `running_until`
+  std::atomic<std::uint32_t> moves;  // futex word that is incremented whenever `revision` is set
+  std::atomic<Revision> logged;      // newest revision in the change log; later ones changed only omitted keys
 };
 static_assert(sizeof(CopyPage) <= CopyPage::kSize);
 static_assert(std::atomic<std::uint64_t>::is_always_lock_free && std::atomic<std::uint32_t>::is_always_lock_free);
 
-// Until when a copy counts as current. Time alone says so: a daemon that has died, is stopped, or has lost its origin cannot
-// tell its readers. The value also names the boot of the machine, since the clock begins anew with each.
+// Computes and checks the expiry times in the replica's status page. Expiry is by time alone, because a daemon that is
+// dead, frozen or disconnected cannot notify its readers. Each value also identifies the machine's boot, because the
+// monotonic clock restarts with each boot.
 class CopyClock {
  public:
   static constexpr std::int32_t kValid_ms = 3'000;
@@ -42,31 +49,33 @@ class CopyClock {
   CopyClock();
   std::uint64_t until(std::uint32_t from_ms, std::int32_t time_ms) const noexcept;
   bool is_before(std::uint64_t until) const noexcept;
-  static std::uint32_t now_ms() noexcept;  // goes round
+  static std::uint32_t now_ms() noexcept;  // monotonic time; wraps around
 
  private:
   std::uint64_t boot_;
 };
 
-// Permits reading the file to all who may enter its folder.
+// Makes the file readable for every user who can enter its folder.
 void let_all_read(const std::string& path);
 
 class CopyPageWriter {
  public:
-  explicit CopyPageWriter(const std::string& path);  // goes on with the file that is there, if it is whole
+  explicit CopyPageWriter(const std::string& path);  // reuses the existing file if it is intact
   CopyPageWriter(const CopyPageWriter&) = delete;
   CopyPageWriter& operator=(const CopyPageWriter&) = delete;
   ~CopyPageWriter();
 
   CopyPage* operator->() const noexcept { return page_; }
-  bool is_in_place() const noexcept;  // false: somebody has deleted or replaced the file
+  bool is_in_place() const noexcept;  // returns false if the file was deleted or replaced
   void wake() noexcept;
-  void move_to(Revision logged, Revision revision) noexcept;  // wakes only those who wait for a revision
+  // Publishes the replica's revision. Wakes the readers that wait for a revision, but no watches.
+  void move_to(Revision logged, Revision revision) noexcept;
 
   std::string origin() const;
   void set_origin(const std::string& origin) noexcept;
 
-  // The copy has all that the origin had at this time of the CopyClock.
+  // Marks the replica as current for kValid_ms from `confirmed_ms`, a CopyClock time at which it was known to be up to
+  // date.
   void confirm(std::uint32_t confirmed_ms) noexcept;
   void expect(std::uint32_t heard_ms) noexcept { page_->expected_until.store(clock_.until(heard_ms, kPatience_ms)); }
   void beat(Error fault) noexcept {
@@ -84,7 +93,7 @@ class CopyPageWriter {
 
 class CopyPageReader {
  public:
-  explicit CopyPageReader(std::string path);  // all zeros while there is no such file
+  explicit CopyPageReader(std::string path);  // the page reads as all zeros while the file is missing
   CopyPageReader(const CopyPageReader&) = delete;
   CopyPageReader& operator=(const CopyPageReader&) = delete;
   ~CopyPageReader();
@@ -94,24 +103,26 @@ class CopyPageReader {
 
   bool is_expected() const noexcept { return clock_.is_before(page_->expected_until.load()); }
   bool has_daemon() const noexcept { return clock_.is_before(page_->running_until.load()); }
-  bool may_read() const noexcept;  // as far as the system's permissions go
+  bool may_read() const noexcept;  // returns false if file permissions deny reading the page
 
-  // Goes on with the file that is there now. Others may use the page meanwhile.
+  // Remaps the page if its file was created or replaced. The address stays the same, so other threads may read
+  // meanwhile.
   void follow() noexcept;
 
-  // Waits until the copy is current and has this revision. False: not in time, it is no longer expected, or the caller
-  // has given up.
+  // Waits until the replica is current and has reached `revision`. Returns false after `limit_ms`, when the daemon no
+  // longer expects to catch up, or when `*given_up` is set.
   bool await(Revision revision, std::int64_t limit_ms, const std::atomic<bool>* given_up = nullptr) noexcept;
 
-  // Sleeps until something has happened since the ticket was taken, at most for the time given, and perhaps shorter.
+  // Returns a ticket for wait(), which sleeps until a wake after the ticket was taken, or for at most `limit_ms`.
+  // wait() may return early.
   std::uint32_t ticket() const noexcept { return page_->wakes.load(std::memory_order_acquire); }
   void wait(std::uint32_t ticket, std::int64_t limit_ms) const noexcept;
-  void wake() const noexcept;  // all who wait here and in other processes: they look again
+  void wake() const noexcept;  // wakes the threads in wait(), in all processes
 
  private:
   const std::string path_;
   const CopyPage* page_;
-  std::atomic<std::uint64_t> file_{0};  // which one it is, as file_id() says
+  std::atomic<std::uint64_t> file_{0};  // file_id() of the mapped file; 0 if none is mapped
   const CopyClock clock_;
 };
 

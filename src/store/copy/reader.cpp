@@ -17,16 +17,17 @@
 namespace clus::store {
 namespace {
 
-constexpr std::int64_t kLongestWait_ms = 30'000;  // for a daemon that hears its origin and is behind
+constexpr std::int64_t kLongestWait_ms = 30'000;  // limit on waiting for a daemon that is connected but lags
 
 constexpr char kNoDaemon[] =
     "The clusnode daemon of this machine is not running or not responding. \"clusnode status\" shows how to start it.";
 
 constexpr char kBehind[] = "The clusnode daemon of this machine does not keep up with the other machines of the site.";
 
-constexpr int kBusy_ms = 1'000;  // for a reader whose pages are overwritten again and again
+constexpr int kBusy_ms = 1'000;  // SQLite's busy timeout, for a reader whose pages keep being overwritten
 
-// Without a descriptor the page cannot be mapped, which looks as if no daemon had made it.
+// Returns an explanation if the process is out of file descriptors, otherwise null. Without a descriptor the status
+// page cannot be mapped, which would look like a missing daemon.
 const char* why_no_file_opens() noexcept {
   const int probe = ::open("/", O_PATH | O_CLOEXEC);
   if (probe < 0) return lack_of_descriptors(errno);
@@ -81,12 +82,13 @@ Reader& CopyReader::reader() {
   return reader_ ? *reader_ : reader_.emplace(database_, CopyVfs::reader(), kBusy_ms);
 }
 
-// Calls the body with a Reader inside a transaction, and again when what it was to read has been overwritten meanwhile or the
-// daemon has opened the files anew.
+// Calls `body` with a Reader inside a read transaction. Retries if the daemon has meanwhile overwritten the pages being
+// read, or reopened the files.
 template <class Body>
 auto CopyReader::in_snapshot(Body&& body) {
   constexpr std::int64_t kPause_us = 200;
-  constexpr int kFailures = 20;  // when the daemon opens its files a few may come, and more are none of its making
+  // A few reads can fail while the daemon reopens its files. More failures than this indicate a real error.
+  constexpr int kFailures = 20;
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kLongestWait_ms);
   for (int failures = 0;;) {
     require_current();
@@ -141,7 +143,7 @@ bool CopyReader::known(const Txn& txn, TxnResult& result) {
 Result<RangeResult> CopyReader::range(const Range& query, Revision at) {
   if (at == 0) return std::get<RangeResult>(std::move(read({.then = {query}}).responses.front()));
   return in_snapshot([&](Reader& reader) -> Result<RangeResult> {
-    const Revision reached = page_->revision.load();  // before the snapshot begins, which then has all up to it
+    const Revision reached = page_->revision.load();  // read before the snapshot begins, so the snapshot covers it
     const Revision newest = reader.newest();
     if (at >= newest && at <= std::max(newest, reached)) return reader.select(query, at);
     if (at > newest || at < reader.oldest()) return Error::InvalidData;
@@ -149,13 +151,14 @@ Result<RangeResult> CopyReader::range(const Range& query, Revision at) {
   });
 }
 
-// While the copy is not current, every call moves the number: whoever compares it has to look.
+// While the replica is not current, each call returns a new number, so that callers do not trust their caches.
 std::uint64_t CopyReader::change_count() const noexcept {
   const std::uint64_t unknown = page_.is_current() ? unknown_.load(std::memory_order_relaxed) : ++unknown_;
   return page_->count.load(std::memory_order_acquire) + unknown;
 }
 
-// A revision of before the origin went back is in the future now.
+// Returns the start position of a watch. If `from` lies in the future and the replica has been reloaded, the store has
+// probably gone back, so the position is made invalid.
 CopyReader::Position CopyReader::watch_from(Revision from) {
   require_current();
   const std::uint32_t history = page_->history.load();
@@ -175,8 +178,8 @@ Result<Batch> CopyReader::look(Span span, Position& position) {
   });
 }
 
-// Between two reads; a thread in the middle of one is waited for. The files stay open, in the child as well: they have neither
-// locks nor a position.
+// Waits until no thread is reading, so that the fork happens between two reads. The child can keep the open files,
+// because they have neither locks nor a file position.
 void CopyReader::before_fork() noexcept {
   read_mutex_.lock();
   cache_mutex_.lock();
@@ -187,7 +190,7 @@ void CopyReader::after_fork_in_parent() noexcept {
   read_mutex_.unlock();
 }
 
-// Made anew: its one thread has another id than the one that has locked them, and unlocking would leave them locked.
+// Recreates the mutexes. The child's thread has another ID than the thread that locked them, so it cannot unlock them.
 void CopyReader::after_fork_in_child() noexcept {
   new (&read_mutex_) Mutex;
   new (&cache_mutex_) Mutex;

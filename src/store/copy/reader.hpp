@@ -1,5 +1,5 @@
 #pragma once
-// The files of a copy as a program has them, which may only read. Failures are thrown, see failure.hpp.
+// A program's read-only access to the files of the local replica. Errors are thrown as Failure; see failure.hpp.
 #include <atomic>
 #include <memory>
 #include <optional>
@@ -15,31 +15,34 @@
 
 namespace clus::store {
 
-// What a store and its watches share.
+// The connection to the local replica, with its cache. A store and its watches share one CopyReader.
 class CopyReader final : private ForkMember {
  public:
   explicit CopyReader(const std::string& folder);
   ~CopyReader() override;
 
-  TxnResult read(const Txn& txn);  // of Range operations alone
+  TxnResult read(const Txn& txn);  // `txn` may contain only guards and Range operations
   Result<RangeResult> range(const Range& query, Revision at);
   std::uint64_t change_count() const noexcept;
 
-  // Waits until the copy is current. Fails with Unavailable when that takes too long.
+  // Waits until the replica is current. Throws the error of why_not_current(), usually Unavailable, if the wait fails.
   void require_current();
-  Error why_not_current() const;  // keeps the cause
+  Error why_not_current() const;  // returns the error for an expired replica, and records its explanation
 
-  // Waits until the copy is current and has this revision. False: not in time, or given up.
+  // Waits until the replica is current and has reached `revision`. Returns false on timeout, or when `*given_up` is
+  // set.
   bool await(Revision revision, const std::atomic<bool>* given_up = nullptr) noexcept;
 
-  // Where a watch stands. Its positions mean nothing in another history.
+  // The next revision that a watch will read. A position becomes invalid when the daemon reloads the replica, which
+  // changes `history`.
   struct Position {
     Revision revision = 0;
     std::uint32_t history = 0;
   };
-  Position watch_from(Revision from);  // 0: the next one
+  Position watch_from(Revision from);  // 0 starts at the next revision
 
-  // One look for a watch: a batch, none so far (an empty one), or InvalidData. Moves the position.
+  // Returns a watch's next batch without waiting for one, and advances `position`. The batch is empty if none was
+  // found. Fails with InvalidData if the position was compacted or the replica was reloaded.
   Result<Batch> look(Span span, Position& position);
 
   const CopyPageReader& page() const noexcept { return page_; }
@@ -62,10 +65,10 @@ class CopyReader final : private ForkMember {
   const std::uint32_t first_history_;
   mutable std::atomic<std::uint64_t> unknown_{0};
   Mutex read_mutex_;
-  std::optional<Reader> reader_;  // under read_mutex_, like what it was opened as
+  std::optional<Reader> reader_;  // guarded by read_mutex_, as is opened_
   std::uint32_t opened_ = 0;
   Mutex cache_mutex_;
-  ReadCache cache_;  // under cache_mutex_
+  ReadCache cache_;  // guarded by cache_mutex_
 };
 
 }  // namespace clus::store

@@ -24,10 +24,12 @@ using std::chrono::milliseconds;
 using Clock = std::chrono::steady_clock;
 
 constexpr milliseconds kQuestionEvery = 500ms;
-constexpr milliseconds kSilence = 3'000ms;                      // a watch that owes a revision for so long is given up
-constexpr milliseconds kPause = 50ms, kLongestPause = 1'000ms;  // between two sessions
-constexpr milliseconds kEarlier = 20ms;  // readers give up before the origin does, in spite of their coarse clock
-constexpr std::size_t kRows = 1'000;     // that are asked for at once
+constexpr milliseconds kSilence = 3'000ms;  // a watch that lags and delivers nothing for this long is restarted
+constexpr milliseconds kPause = 50ms, kLongestPause = 1'000ms;  // backoff between two replication attempts
+
+// Margin by which readers time out before the origin, despite their coarse clock.
+constexpr milliseconds kEarlier = 20ms;
+constexpr std::size_t kRows = 1'000;  // rows per request while the replica is reloaded
 
 template <class T>
 T value_of(Result<T> result) {
@@ -54,7 +56,7 @@ class Follower final : public Replica {
         page_(folder + "/copy"),
         changes_(*this),
         thread_([this] { run(); }),
-        heart_([this](const std::stop_token& stop) { beat(stop); }) {}
+        heartbeat_([this](const std::stop_token& stop) { beat(stop); }) {}
   Follower(const Follower&) = delete;
   Follower& operator=(const Follower&) = delete;
 
@@ -86,14 +88,14 @@ class Follower final : public Replica {
     const auto deadline = Clock::now() + milliseconds(timeout_ms);
     while (!page_.await(revision, std::chrono::ceil<milliseconds>(deadline - Clock::now()).count())) {
       if (Clock::now() >= deadline) return Error::WaitTimeout;
-      sleep_us(std::chrono::microseconds(kPause).count());  // programs have stopped waiting for it
+      sleep_us(std::chrono::microseconds(kPause).count());  // await() returns at once while the origin is lost
     }
     return {};
   }
   Store& origin() noexcept override { return changes_; }
 
  private:
-  // The origin, whose changes come into the copy without waiting for the watch to tell them.
+  // Forwards to the replicated store, and applies each successful write to the replica without waiting for the watch.
   class Changes final : public Store {
    public:
     explicit Changes(Follower& follower) : follower_(follower) {}
@@ -118,7 +120,8 @@ class Follower final : public Replica {
     Follower& follower_;
   };
 
-  // From the beginning to the end of it the copy follows the watch, and changes are taken from others, too.
+  // Registers the active watch for a scope. During that scope, other threads may also apply their writes to the
+  // replica. At its end, the replica is marked as not current.
   class Session {
    public:
     Session(Follower& follower, Watch& watch) : follower_(follower) {
@@ -140,12 +143,13 @@ class Follower final : public Replica {
     Follower& follower_;
   };
 
-  // What fails here is made up for by the watch.
+  // Applies a local write to the replica if it has the next revision. Errors are ignored, because the watch delivers
+  // the same change.
   void take(Revision before, const TxnResult& result, const std::vector<Op>& changes) noexcept {
     (void)contain([&]() -> Status {
       const std::lock_guard lock(mutex_);
       if (watch_ == nullptr) return {};
-      if (result.revision <= before) watch_->cancel();  // the origin went back
+      if (result.revision <= before) watch_->cancel();  // the origin's revision went back, so resynchronize
       if (result.revision == copy_.revision() + 1) copy_.apply(result.revision, changes);
       return {};
     });
@@ -167,12 +171,13 @@ class Follower final : public Replica {
     });
   }
 
-  // Lets readers tell a daemon that waits for its origin from one that is gone.
+  // The heartbeat thread. Updates the status page, so that readers can distinguish a daemon that waits for etcd from a
+  // dead one.
   void beat(const std::stop_token& stop) {
     std::unique_lock lock(page_mutex_);
     while (!beats_.wait_for(lock, stop, kQuestionEvery, [&] { return stop.stop_requested(); })) {
       copy_.beat(fault_);
-      if (!last_contact_ || !is_open_) continue;  // nobody is to wait for files that fail
+      if (!last_contact_ || !is_open_) continue;  // readers should not wait while the replica's files fail
       lock.unlock();
       const auto contact = contain([this] { return Result(last_contact_()); });
       lock.lock();
@@ -194,18 +199,20 @@ class Follower final : public Replica {
       if (error == Error::DatabaseCorrupt) copy_.discard();
       is_open_ = is_open_ && (error == Error::InvalidData || error == Error::Aborted || error == Error::Unavailable);
       note_fault(is_open_ ? Error::None : error);
-      if (fault_ == Error::DiskFull && copy_.is_oversized()) copy_.discard();  // the state may have become small
+      // Start over with an empty database: the state may have shrunk enough to fit.
+      if (fault_ == Error::DiskFull && copy_.is_oversized()) copy_.discard();
 
       std::unique_lock lock(mutex_);
       if (stops_) return;
-      if (error != Error::Aborted && error != std::exchange(told_, error))
+      if (error != Error::Aborted && error != std::exchange(logged_error_, error))
         log::warning("store: the local replica in " + copy_.folder() + " cannot follow: " + error_in_words(error));
       pause = copy_.revision() != before ? 0ms : std::clamp(2 * pause, kPause, kLongestPause);
       stopped_.wait_for(lock, pause, [this] { return stops_.load(); });
     }
   }
 
-  // A full file system may also show as a failure to write or to map.
+  // Publishes why the replica cannot be written, or Error::None. Reports DiskFull if almost no space is left, because a
+  // full file system can also appear as a write or mmap error.
   void note_fault(Error error) noexcept {
     constexpr std::uintmax_t kNextToNothing = 64 << 10;
     std::error_code unknown;
@@ -216,7 +223,8 @@ class Follower final : public Replica {
     copy_.beat(error);
   }
 
-  // Ends with an error. InvalidData: the copy does not fit to the origin. Aborted: the next session finds out whether it does.
+  // Opens the replica, and follows the origin until an error occurs. InvalidData means that the replica must be
+  // reloaded. After Aborted, the next session checks whether it must.
   Status session() {
     if (!is_open_) {
       const std::lock_guard lock(page_mutex_);
@@ -238,7 +246,8 @@ class Follower final : public Replica {
   }
   std::unique_ptr<Watch> watch_from(Revision revision) { return value_of(origin_.follow(revision)); }
 
-  // A watch of what comes after the copy; none when the origin does not have the copy's revision, or not any more.
+  // Returns a watch that continues after the replica's revision. Returns null if the origin's history does not contain
+  // that revision, so that the replica must be reloaded.
   std::unique_ptr<Watch> resume() {
     const Revision mine = copy_.revision(), newest = this->newest();
     if (is_stale_ || copy_.page().origin() != name_ || newest < mine) return nullptr;
@@ -289,13 +298,14 @@ class Follower final : public Replica {
       if (copy_.revision() >= owed) {
         if (fault_ != Error::None) note_fault(Error::None);
         copy_.page().confirm(asked_ms);
-        if (std::exchange(told_, Error::None) != Error::None)
+        if (std::exchange(logged_error_, Error::None) != Error::None)
           log::info("store: the local replica in " + copy_.folder() + " is current");
         moved = now;
       }
       const auto left = std::chrono::ceil<milliseconds>(question - Clock::now());
       const auto batch = watch.next(std::max(left, 0ms).count());
-      if (batch.error() == Error::InvalidData) return Error::Aborted;  // also when only the watch was behind
+      // The watch was compacted or reset. The replica may still be valid, so let the next session check.
+      if (batch.error() == Error::InvalidData) return Error::Aborted;
       if (!batch && batch.error() != Error::WaitTimeout) return batch.error();
       if (!batch && copy_.revision() < owed && Clock::now() - moved > kSilence) return Error::Unavailable;
       if (!batch) continue;
@@ -310,21 +320,21 @@ class Follower final : public Replica {
   const std::function<void(const Batch&)> overhear_;
   const std::function<Clock::time_point()> last_contact_;
   const std::function<void()> before_current_;
-  CopyWriter copy_;  // used by the thread, and under mutex_ by others while there is a watch
+  CopyWriter copy_;  // used by thread_, and by other threads under mutex_ while watch_ is set
   CopyPageReader page_;
   Changes changes_;
   std::mutex mutex_;
   std::condition_variable stopped_;
-  Watch* watch_ = nullptr;          // of the session, under mutex_
-  Revision to_forget_ = 0;          // a compaction between two sessions: it ends a watch that lags
-  std::atomic<bool> stops_{false};  // changes under mutex_
-  std::mutex page_mutex_;           // for who may replace the page, and for the heart
+  Watch* watch_ = nullptr;          // the current session's watch, or null; guarded by mutex_
+  Revision to_forget_ = 0;          // compaction deferred to the next session, where it ends lagging watches
+  std::atomic<bool> stops_{false};  // written under mutex_
+  std::mutex page_mutex_;           // keeps the heartbeat off the status page while it is replaced
   std::condition_variable_any beats_;
-  std::atomic<bool> is_open_{false};       // changed by the thread
-  std::atomic<Error> fault_{Error::None};  // likewise
-  bool is_stale_ = false;                  // the thread's
-  Error told_ = Error::None;               // in the log, the thread's, too
-  std::jthread thread_, heart_;            // last: they use all of them
+  std::atomic<bool> is_open_{false};       // whether the replica's files are open; written only by thread_
+  std::atomic<Error> fault_{Error::None};  // why the replica cannot be written; written only by thread_
+  bool is_stale_ = false;                  // the replica must be reloaded; used only by thread_
+  Error logged_error_ = Error::None;       // the last error that was logged; used only by thread_
+  std::jthread thread_, heartbeat_;        // declared last, because the threads use all other members
 };
 
 }  // namespace

@@ -1,13 +1,14 @@
 #pragma once
-// The daemon's side of a copy: keeps the state of another store, the origin, in a folder of this machine, where every program
-// reads it by make_copy_store().
+// The daemon's side of the local replica ("copy"): mirrors another store, the origin, into a folder on this machine,
+// where programs read it through make_copy_store().
 //
-//   - The copy has the keys, revisions and versions of the origin, and its changes from the revision on that the copy began
-//     with. It begins with the state that the origin has at that moment.
-//   - It goes on from where it stands, also after a restart or a crash, unless the origin has forgotten what follows. It begins
-//     anew then, and when its newest revision is not one of the origin: that is another one, or was restored from a backup.
-//   - Twice a second the origin is asked for its newest revision. The copy is current for 3 seconds after a question, once it
-//     has that revision. So it is no longer when the daemon dies or is cut off, and programs wait, see make_copy_store().
+// - The replica has the origin's keys, revisions and versions. It starts from a snapshot of the origin, and logs the
+//   changes from that revision on.
+// - It resumes from its last revision, even after a restart or a crash. It is reloaded if the origin has compacted the
+//   following revisions, or lacks the replica's newest one, because it is another store or was restored from a backup.
+// - Twice a second, the daemon asks the origin for its newest revision. Once the replica has that revision, it counts
+// as
+//   current for 3 seconds from the request. So it expires when the daemon dies or is cut off, and programs then wait.
 #include <chrono>
 #include <functional>
 #include <memory>
@@ -19,52 +20,57 @@
 namespace clus::store {
 
 struct ReplicaOptions {
-  // Names the origin, like the id of an etcd cluster, in up to 64 bytes: a copy of another one is replaced. Without a name, an
-  // origin that was restored is not told from what it was when it makes the same change again at the copy's newest revision.
+  // Identifies the replicated store in up to 64 bytes, such as an etcd cluster ID. A replica of another store is
+  // reloaded. Without an ID, a restore from backup goes unnoticed if the store then repeats the replica's newest change
+  // at the same revision.
   std::string origin{};
-  Kept kept{};  // of the copy, whatever the origin keeps; but no more than a sixteenth of its file system
+  Kept kept{};  // how much history the replica keeps; capped at a sixteenth of its file system
 
-  // Keys that begin so stay out of the copy and of its history; empty: none. A revision that changes nothing else is passed: the
-  // copy has it, but no reader is disturbed, and it does not count for `kept`.
+  // Keys with this prefix are omitted from the replica and its history; empty omits none. A revision that changes only
+  // such keys advances the replica's revision, but wakes no watch and does not count against `kept`.
   Bytes left_out{};
 
-  // Is told of each batch that the watch brings, with the keys that are left out. It must not wait.
+  // Called with each batch of changes from the origin's watch, including the omitted keys. Must not block.
   std::function<void(const Batch&)> overhear{};
 
-  // Returns when the origin was last known to be there. With it, programs also wait for an origin that is too busy to answer.
+  // Returns the time of the last contact with the replicated store. If set, programs keep waiting for a store that is
+  // alive but too busy to answer.
   std::function<std::chrono::steady_clock::time_point()> last_contact{};
 
-  // Is called whenever the origin has been reached anew, before readers are let in.
+  // Called after each reconnection to the replicated store, before the replica is marked current.
   std::function<void()> before_current{};
 };
 
 class Replica {
  public:
-  virtual ~Replica() = default;  // stops; the copy stays
+  virtual ~Replica() = default;  // stops replicating, and leaves the files in place
 
-  // How far the copy is; 0: there is none yet. It may not be current.
+  // Returns the revision that the replica has reached, or 0 if there is no replica yet. The replica may not be current.
   virtual Revision revision() const noexcept = 0;
 
-  virtual Usage usage() const = 0;  // at that revision
+  virtual Usage usage() const = 0;  // the replica's size at revision()
 
-  // The revision that reads tell: those after it have changed only keys that are left out.
+  // Returns the last revision that changed the replica, which is the one that reads report. Later revisions changed
+  // only omitted keys.
   virtual Revision last_change() const noexcept = 0;
-  virtual void await_change(Revision last, std::int64_t timeout_ms) = 0;  // until that is another one
+  // Waits until last_change() differs from `last`, or the timeout expires.
+  virtual void await_change(Revision last, std::int64_t timeout_ms) = 0;
 
-  // Why the files of the copy cannot be written, such as DiskFull; None: they can.
+  // Returns why the replica's files cannot be written, such as DiskFull, or Error::None.
   virtual Error fault() const noexcept = 0;
 
-  // Waits until the copy is current and has this revision. WaitTimeout.
+  // Waits until the replica is current and has reached `revision`. Fails with WaitTimeout otherwise.
   virtual Status wait(Revision revision, std::int64_t timeout_ms) = 0;
 
-  // The origin, for those who change it through this daemon: their change is in the copy at once when it is the next one, and
-  // else soon after. What compact() forgets, the copy forgets, too. May be used from several threads, as long as the replica.
+  // Returns a wrapper of the replicated store, for writes through this daemon. A write that gets the replica's next
+  // revision is applied to the replica at once; others arrive through the watch. compact() also compacts the replica.
+  // Thread-safe, and valid as long as the replica.
   virtual Store& origin() noexcept = 0;
 };
 
-// Follows `origin`, which outlives the replica, in a thread of its own. Makes the folder when it is missing. Who may enter it
-// may read the copy: one that is made here is open to all users. Below /run no change waits for a disk. Busy: another daemon
-// follows there. What fails later is logged and tried again.
+// Starts a thread that replicates `origin`, which must outlive the replica, into `folder`. Anyone who can enter the
+// folder can read the replica; a missing folder is created open to all users. In a folder below /run, no change waits
+// for a disk. Fails with Busy if another daemon uses the folder. Later errors are logged and retried.
 Result<std::unique_ptr<Replica>> start_replica(Store& origin, const std::string& folder,
                                                const ReplicaOptions& options = {});
 

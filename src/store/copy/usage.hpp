@@ -1,12 +1,12 @@
 #pragma once
-// How much room a state takes.
+// Estimates how much space the store's contents take.
 #include <cstddef>
 #include <cstdint>
 
 namespace clus::store {
 
-// Returns what one key counts for: its bytes, and what the databases add. SQLite gives a long row pages of its own, and
-// may leave the last one nearly empty.
+// Returns the estimated space of one row: its bytes plus the databases' overhead. SQLite gives a long row its own
+// pages, and may leave the last one nearly empty.
 constexpr std::int64_t weight_of(std::size_t key_bytes, std::size_t value_bytes) noexcept {
   constexpr std::int64_t kRow = 128, kLongRow = 960, kPage = 4'096;
   const auto bytes = static_cast<std::int64_t>(key_bytes + value_bytes);
@@ -14,7 +14,7 @@ constexpr std::int64_t weight_of(std::size_t key_bytes, std::size_t value_bytes)
 }
 
 struct Size {
-  std::int64_t bytes = 0;  // as weight_of() counts them
+  std::int64_t bytes = 0;  // the sum of weight_of() over all rows
   std::int64_t keys = 0;
 
   void add(std::size_t key_bytes, std::size_t value_bytes) noexcept {
@@ -30,7 +30,7 @@ struct Size {
 
 struct Usage {
   Size state{};
-  std::int64_t written = 0;  // the bytes of all changes, as Kept counts them; only differences mean something
+  std::int64_t written = 0;  // running total of bytes written to the change log; only differences are meaningful
 };
 
 }  // namespace clus::store

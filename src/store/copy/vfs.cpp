@@ -26,13 +26,13 @@ struct Vfs : sqlite3_vfs {
   char name[48];
 };
 Vfs g_daemon, g_reader;
-int g_users = 0;  // under g_open_files
+int g_users = 0;  // number of CopyVfs objects; guarded by g_open_files
 
 sqlite3_vfs* platform() { return sqlite3_vfs_find(platform_vfs()); }
 
-// ---- what a reader has of an open database ---------------------------------------------------------------------------
+// ---- a reader's state for an open database ------------------------------------------------------------------------
 
-// The index of the log of changes, mapped for reading.
+// A read-only mapping of SQLite's WAL index, the -shm file.
 class Index {
  public:
   explicit Index(std::string path) : path_(std::move(path)) {}
@@ -53,20 +53,21 @@ class Index {
       const std::size_t begin = views_.size() * step_;
       struct stat status {};
       if (::fstat(file_, &status) != 0) return SQLITE_IOERR_SHMSIZE;
-      if (static_cast<std::size_t>(status.st_size) < begin + step_) return SQLITE_READONLY;  // not yet
+      // The daemon has not yet extended the file to this region.
+      if (static_cast<std::size_t>(status.st_size) < begin + step_) return SQLITE_READONLY;
       views_.reserve(views_.size() + 1);
       void* const view = ::mmap(nullptr, step_, PROT_READ, MAP_SHARED, file_, static_cast<off_t>(begin));
       if (view == MAP_FAILED) return SQLITE_IOERR_SHMMAP;
       views_.push_back(view);
     }
     *mapped = static_cast<char*>(views_[start / step_]) + start % step_;
-    return SQLITE_READONLY;  // which is success
+    return SQLITE_READONLY;  // from xShmMap, this code means success with a read-only mapping
   }
 
  private:
   const std::string path_;
   int file_ = -1;
-  std::size_t step_ = 0;  // bytes of each view
+  std::size_t step_ = 0;  // size of each mapping, in bytes
   std::vector<void*> views_;
 };
 
@@ -86,7 +87,7 @@ class Reading {
   }
   void end() noexcept { reads_ = false; }
 
-  // Whether what has just been read was there when the reading began.
+  // Returns whether the data just read is valid: the daemon has overwritten nothing since the read transaction began.
   bool holds() const noexcept {
     std::atomic_thread_fence(std::memory_order_acquire);
     return !reads_ || page_->overwrites.load() == overwrites_;
@@ -102,10 +103,10 @@ class Reading {
 
 // ---- files -----------------------------------------------------------------------------------------------------------
 
-// SQLite's own object for the file lies right behind it.
+// This VFS's sqlite3_file. The underlying VFS's file object follows it in memory, at offset kFrontSize.
 struct Front {
   sqlite3_file base;
-  Reading* reading;  // of a reader; the log of changes has that of its database
+  Reading* reading;  // set only for readers; the WAL file shares the object of its database
 };
 constexpr std::size_t kFrontSize = (sizeof(Front) + 15) / 16 * 16;
 
@@ -142,7 +143,7 @@ int not_reserved(sqlite3_file*, int* reserved) {
 }
 void barrier(sqlite3_file*) { std::atomic_thread_fence(std::memory_order_seq_cst); }
 
-// The daemon's. All of the locks on the index are taken when it is mapped.
+// The daemon's xShmMap. With the first region, it takes all WAL index locks in shared mode, and keeps them.
 int map_index(sqlite3_file* file, int region, int size, int extend, void volatile** mapped) {
   const int code = methods_of(file).xShmMap(real_of(file), region, size, extend, mapped);
   if (code != SQLITE_OK || region != 0) return code;
@@ -176,8 +177,8 @@ int read_checked(sqlite3_file* file, void* bytes, int size, sqlite3_int64 at) {
   return reading(file).holds() ? code : SQLITE_BUSY_SNAPSHOT;
 }
 
-// SQLite asks for the lock of a writer to find out whether there is one, when a part of the index does not fit together:
-// there is, and it is about to mend that.
+// The readers' xShmLock, which takes no real lock. A read lock only begins or ends the check for overwrites. The write
+// lock is reported as busy: SQLite requests it when the index looks inconsistent, and should wait for the daemon.
 int lock_index(sqlite3_file* file, int first, int, int flags) {
   constexpr int kWriter = 0, kFirstReader = 3;
   if (first >= kFirstReader && (flags & SQLITE_SHM_SHARED)) {
@@ -251,7 +252,8 @@ int open_as_daemon(sqlite3_vfs*, const char* path, sqlite3_file* file, int flags
 int open_as_reader(sqlite3_vfs*, const char* path, sqlite3_file* file, int flags, int* opened) {
   file->pMethods = nullptr;
   const bool is_database = flags & SQLITE_OPEN_MAIN_DB;
-  if (!is_database && !(flags & SQLITE_OPEN_WAL)) return SQLITE_CANTOPEN;  // all else is in memory
+  // A reader opens only the database and its WAL. SQLite keeps all temporary data in memory.
+  if (!is_database && !(flags & SQLITE_OPEN_WAL)) return SQLITE_CANTOPEN;
   std::unique_ptr<Reading> own;
   try {
     if (is_database) own = std::make_unique<Reading>(path);

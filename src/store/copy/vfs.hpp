@@ -1,15 +1,14 @@
 #pragma once
-// How SQLite reaches the database of a copy, which the daemon alone writes and others may only read.
+// The SQLite VFSs for the replica's database, which only the daemon writes and all other processes read.
 //
-// Readers take no locks: whoever may read a file may also lock it, and would keep the daemon waiting for as long as he likes.
-// What SQLite does under a reader's lock is checked instead. A reader remembers `overwrites` of the CopyPage where it would
-// take the lock. The daemon moves that number before it writes where such a reader may still have to read: before a
-// checkpoint brings the log of changes into the database, and before the log begins anew. A page that a reader gets
-// afterwards is refused with SQLITE_BUSY_SNAPSHOT. So SQLite never sees pages that do not fit together, and the reader
-// begins again.
+// Readers take no locks, because any user who can read a file can also lock it and block the daemon indefinitely.
+// Instead, a reader notes CopyPage::overwrites where SQLite would take a read lock. The daemon increments that counter
+// before it overwrites anything that a reader may still need: before a checkpoint, and before the write-ahead log
+// restarts. Any page that the reader fetches afterwards fails with SQLITE_BUSY_SNAPSHOT. So SQLite never sees
+// inconsistent pages, and the reader retries.
 //
-// The daemon needs no lock between its own threads, as it has one connection. It holds shared locks as long as it has the
-// database open, which keep every other SQLite from writing and cannot be refused because of a reader.
+// The daemon has one connection, so it needs no lock between its threads. While the database is open, the daemon holds
+// shared locks, which keep every other SQLite from writing, and which no reader can block.
 //
 // Readers rely on three things that SQLite does not document: SQLITE_READONLY from xShmMap means success,
 // SQLITE_BUSY_SNAPSHOT from xRead reaches the caller, and a reader takes its lock before it reads a page. The tests in
@@ -18,7 +17,8 @@
 
 namespace clus::store {
 
-// The two ways to open a copy; they can be used while one of these exists.
+// Keeps the daemon's and the readers' SQLite VFS registered while any instance exists. daemon() and reader() return
+// their names.
 class CopyVfs {
  public:
   CopyVfs();

@@ -15,16 +15,16 @@
 namespace clus::store {
 namespace {
 
-constexpr int kForeign_ms = 5'000;  // another SQLite may just look at the files
+constexpr int kForeign_ms = 5'000;  // busy timeout, in case another SQLite briefly locks the files
 
-// What is forgotten goes in steps, once in so many entries or bytes.
+// The change log is trimmed once per kTrimEvery entries or kTrimEveryBytes bytes, not with each commit.
 constexpr std::int64_t kTrimEvery = 256;
 constexpr std::int64_t kTrimEveryBytes = 1 << 20;
 
-// Readers that are at work when the log of changes begins anew have to read again, so that is done rarely.
+// The WAL size that triggers a checkpoint. It is large, because each checkpoint forces active readers to retry.
 constexpr std::int64_t kLongLog = 16 << 20;
 
-constexpr std::int64_t kShares = 16;  // see CopyWriter::share_
+constexpr std::int64_t kShares = 16;  // the change log and the WAL may each use 1/kShares of the file system
 
 const std::string& made(const std::string& folder) {
   if (std::filesystem::create_directories(folder)) ::chmod(folder.c_str(), 0755);
@@ -64,11 +64,12 @@ class CopyWriter::Tables final : public Writer {
  public:
   explicit Tables(const std::string& path) : Writer(path, CopyVfs::daemon(), kForeign_ms) {
     leave_log_when_closed();
-    // An older daemon has left large values. Fetching them anew takes less room than moving them.
+    // An older daemon has left large values in the packed table layout. Force a reload, which needs less space than
+    // converting the table.
     if (store::needs_index(database_)) throw Failure{Error::IncompatibleVersions};
   }
 
-  // Ends with the transaction that it returns.
+  // Begins a write transaction. The database stays locked until the returned object ends it.
   Transaction begin() {
     if (!try_begin(false)) fail(Error::Busy, "Another process keeps the local replica locked");
     return begun();
@@ -99,13 +100,14 @@ class CopyWriter::Tables final : public Writer {
     return row.step() ? row.integer(0) : 0;
   }
 
-  // Returns the revision of the entry that has so many before it.
+  // Returns the revision of the change log entry at zero-based position `count`, or 0 if there is none.
   Revision entry_behind(std::int64_t count) {
     Query row(behind_, count);
     return row.step() ? row.integer(0) : 0;
   }
 
-  // Returns how many entries it has deleted. The one before a gap stays: readers take the oldest for the end of the past.
+  // Deletes the change log before `revision`, and returns the number of deleted entries. If `revision` has no entry,
+  // keeps the preceding one, because readers treat the oldest entry as the compaction point.
   std::int64_t keep_from(Revision revision) {
     Query(keep_from_, revision).run();
     return database_.changes();
@@ -119,7 +121,7 @@ class CopyWriter::Tables final : public Writer {
     return found;
   }
 
-  // Whether the whole log is in the database now.
+  // Runs a checkpoint, and returns whether the whole WAL is now in the database.
   bool checkpoint(int mode) noexcept {
     int frames = -1, done = 0;
     const int code = sqlite3_wal_checkpoint_v2(database_.handle(), nullptr, mode, &frames, &done);
@@ -150,7 +152,8 @@ void CopyWriter::open() {
   tables_.reset();
   if (!place_ || !is_in_place()) place_.emplace(name_);
   page().doubt();
-  page()->opened.fetch_add(1);  // before and after: who opens the files meanwhile may get some of each
+  // Increment before and after opening: a reader that opens in between may get a mix of old and new files.
+  page()->opened.fetch_add(1);
   try {
     open_files();
   } catch (const Failure& failure) {
@@ -165,28 +168,29 @@ void CopyWriter::open() {
 void CopyWriter::open_files() {
   const std::string path = place_->folder.database();
   page()->overwrites.fetch_add(1);
-  remove_file(path + "-shm");  // readers may still have it, and it must not change under them
+  remove_file(path + "-shm");  // create a new index file, because readers may still have the old one mapped
   if (store::file_size(path) < 0) page().set_origin("");
   create_database(place_->folder, platform_vfs(), kForeign_ms);
   let_all_read(path);
   tables_ = std::make_unique<Tables>(path);
   tables_->compare_with_log();
   let_all_read(path + "-shm");
-  if (!left_out_.empty()) tables_->drop(left_out_);  // an older daemon has copied them
+  if (!left_out_.empty()) tables_->drop(left_out_);  // an older daemon may have replicated the omitted keys
   entries_ = tables_->entries();
-  look_at_space();
+  update_share();
   const Usage found = tables_->usage();
   {
     const std::lock_guard lock(usage_mutex_);
     usage_ = found;
   }
-  // The origin may have forgotten the last change, and still know the revisions that were passed since.
+  // Resume from the status page's revision if it is later than the last logged change, which the origin may have
+  // compacted.
   const Revision logged = tables_->newest();
   logged_ = logged;
   pass(page()->logged.load() == logged ? std::max(logged, page()->revision.load()) : logged);
 }
 
-void CopyWriter::look_at_space() {
+void CopyWriter::update_share() {
   std::error_code unknown;
   const std::uintmax_t bytes = std::filesystem::space(name_, unknown).capacity;
   share_ = unknown || bytes == 0 ? kept_.bytes + kLongLog : static_cast<std::int64_t>(bytes / kShares);
@@ -202,7 +206,7 @@ void CopyWriter::discard() noexcept {
   if (!place_) return;
   page()->overwrites.fetch_add(1);
   std::error_code missing;
-  for (const char* const suffix : {"", "-wal"})  // else idle readers would keep the room
+  for (const char* const suffix : {"", "-wal"})  // truncate first: idle readers keep deleted files open
     std::filesystem::resize_file(place_->folder.database() + suffix, 0, missing);
   for (const char* const suffix : {"", "-wal", "-shm", "-journal"}) remove_file(place_->folder.database() + suffix);
 }
@@ -227,7 +231,7 @@ void CopyWriter::replace(const Batch& newest, const std::function<std::vector<Kv
     for (const Event& event : newest.events)
       if (keeps(event.kv.key)) note(event, batch_);
     tables_->append({newest.revision - 1, 0}, batch_);
-    page()->history.fetch_add(1);  // first, so that nobody takes the new state for the next one of the old
+    page()->history.fetch_add(1);  // before the commit, so that no watch mistakes the reload for a change
     transaction.commit();
   }
   entries_ = 1;
@@ -287,21 +291,24 @@ void CopyWriter::apply(Revision revision, const std::vector<Op>& changes) {
   });
 }
 
-// The database and the count stay as they are, so no cache is emptied and no watch wakes.
+// Advances the replica's revision without touching the database or the change count, so no cache is invalidated and no
+// watch wakes.
 void CopyWriter::pass(Revision revision) noexcept {
   revision_ = revision;
   page().move_to(logged_, revision);
 }
 
-// Returns how many entries it has deleted. Revisions without an entry do not count as history.
+// Periodically deletes the oldest change log entries beyond the limits, and returns how many it deleted. Revisions
+// without an entry do not count against the limits.
 std::int64_t CopyWriter::trim(const LogMark& before, const LogMark& now) {
   const std::int64_t step = std::min(kTrimEveryBytes, share_ / 4 + 1);
   if (++appended_ % kTrimEvery != 0 && now.written / step == before.written / step) return 0;
-  look_at_space();
+  update_share();
   const Revision fitting = tables_->first_from(now.written - std::min(kept_.bytes, share_), now.revision);
   const Revision counted = tables_->entry_behind(std::max<std::int64_t>(entries_ - kept_.revisions, 0));
   const Revision first = std::max(counted, fitting);
-  const bool follows_gap = first == now.revision && before.revision + 1 < first;  // in which all watches stand
+  // All watches are still positioned in the gap before the new entry, so keep the entry that precedes that gap.
+  const bool follows_gap = first == now.revision && before.revision + 1 < first;
   return tables_->keep_from(follows_gap ? first - 1 : first);
 }
 
@@ -315,7 +322,8 @@ void CopyWriter::forget_before(Revision revision) {
   page().wake();
 }
 
-// The count first: who waits for a revision must not find an answer of before it in his cache.
+// Announces a committed revision to readers. Increments the change count first, so that a reader that waits for the
+// revision cannot get an older result from its cache.
 void CopyWriter::publish(Revision revision, const Usage& usage) noexcept {
   {
     const std::lock_guard lock(usage_mutex_);
@@ -327,8 +335,8 @@ void CopyWriter::publish(Revision revision, const Usage& usage) noexcept {
   page().wake();
 }
 
-// Readers that began before the first step may need what it overwrites in the database, and those that began before the
-// second one what was in the log.
+// Checkpoints and truncates the WAL once it is long. Each of the two steps overwrites data that active readers may
+// need, first in the database and then in the WAL, so each increments `overwrites`.
 void CopyWriter::shorten_log() {
   if (store::file_size(place_->folder.database() + "-wal") < std::min(kLongLog, share_)) return;
   page()->overwrites.fetch_add(1);

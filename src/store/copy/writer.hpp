@@ -1,10 +1,11 @@
 #pragma once
-// The files of a copy as the daemon has them. One thread at a time uses them, but for what says otherwise. Failures are
-// thrown, see failure.hpp.
+// The daemon's access to the files of the local replica. Not thread-safe, except where noted. Errors are thrown as
+// Failure; see failure.hpp.
 //
-//   cluster.db (-wal)   the database, as in a state folder     lock   held by the daemon that follows an origin here
-//   cluster.db-shm      the index of its log, made anew        copy   see CopyPage
-//                       by each daemon
+//   cluster.db, cluster.db-wal   the database, in the format of a state folder
+//   cluster.db-shm               SQLite's WAL index, recreated by each daemon
+//   lock                         locked by the daemon that maintains the replica
+//   copy                         the status page; see CopyPage
 #include <atomic>
 #include <functional>
 #include <memory>
@@ -23,41 +24,43 @@ namespace clus::store {
 
 class CopyWriter {
  public:
-  // Busy when another daemon has the folder. Who may enter the folder may read the copy; one that is made here is open to
-  // everybody. `left_out` is as in ReplicaOptions.
+  // Locks the replica's folder, or throws Busy if another daemon has it. Anyone who can enter the folder can read the
+  // replica; a missing folder is created open to all users. Keys with the prefix `left_out` are not replicated.
   CopyWriter(std::string folder, const Kept& kept, Bytes left_out = {});
   CopyWriter(const CopyWriter&) = delete;
   CopyWriter& operator=(const CopyWriter&) = delete;
   ~CopyWriter();
 
   const std::string& folder() const noexcept { return name_; }
-  Revision revision() const noexcept { return revision_; }   // for any thread; 0: there is no copy yet
-  Revision last_change() const noexcept { return logged_; }  // likewise
-  Usage usage() const;                                       // for any thread
+  Revision revision() const noexcept { return revision_; }   // thread-safe; 0 if there is no replica yet
+  Revision last_change() const noexcept { return logged_; }  // newest revision in the change log; thread-safe
+  Usage usage() const;                                       // thread-safe
   CopyPageWriter& page() noexcept { return place_->page; }
   void beat(Error fault) noexcept {
     if (place_) place_->page.beat(fault);
   }
   bool is_in_place() const noexcept { return place_->page.is_in_place(); }
 
-  // Opens the database that is there, or makes an empty one. One that is damaged or of another format is thrown away. Once
-  // more: begins again after a failure, also when somebody has deleted the folder.
+  // Opens the replica's database, or creates an empty one. Discards a database that is damaged or has another format.
+  // Call it again to recover from a failure, including deletion of the folder.
   void open();
-  void discard() noexcept;                                                // before it is opened again
-  bool is_oversized() const { return usage().state.bytes > 2 * share_; }  // deleting all of it may not fit beside it
+  void discard() noexcept;  // deletes the database files; call open() afterwards
 
-  // Whether the state is one that this batch has led to.
+  // Returns whether the state is so large that a reload might not fit beside it in the file system.
+  bool is_oversized() const { return usage().state.bytes > 2 * share_; }
+
+  // Returns whether the replica is at the batch's revision, and its rows match the batch's events.
   bool has(const Batch& batch);
 
-  // Puts another state into the place of this one. `next_rows` returns all of it piece by piece, and then nothing. The log
-  // begins with what the newest revision has changed.
+  // Replaces the whole contents of the replica. `next_rows` returns the new rows in chunks, and finally an empty one.
+  // The change log restarts with `newest`, the changes of the new state's revision.
   void replace(const Batch& newest, const std::function<std::vector<Kv>()>& next_rows);
 
-  // The next revision. InvalidData when that would not be what the origin has.
+  // Applies the changes of the next revision. Throws InvalidData if they do not follow from the replica's state.
   void apply(const Batch& batch);
   void apply(Revision revision, const std::vector<Op>& changes);
 
-  void forget_before(Revision revision);  // a watch from that revision stays possible
+  void forget_before(Revision revision);  // compacts the change log; a watch can still start at `revision`
 
  private:
   class Tables;
@@ -79,19 +82,19 @@ class CopyWriter {
   void pass(Revision revision) noexcept;
   std::int64_t trim(const LogMark& before, const LogMark& now);
   void publish(Revision revision, const Usage& usage) noexcept;
-  void look_at_space();
+  void update_share();
   void shorten_log();
 
   const CopyVfs vfs_;
   const std::string name_;
   const Kept kept_;
   const Bytes left_out_;
-  std::optional<Place> place_;  // none only after open() has failed
+  std::optional<Place> place_;  // empty only after open() has failed
   std::unique_ptr<Tables> tables_;
   BatchWriter batch_;
   std::atomic<Revision> revision_{0}, logged_{0};
-  std::int64_t entries_ = 0, appended_ = 0;  // of the log: how many it has, and how many were added here
-  std::int64_t share_ = 0;  // of the file system: so many bytes the history may take, and as many the log of SQLite
+  std::int64_t entries_ = 0, appended_ = 0;  // entries in the change log; entries appended by this object
+  std::int64_t share_ = 0;  // byte limit for the change log, and separately for the WAL: a fraction of the file system
   mutable std::mutex usage_mutex_;
   Usage usage_;
 };

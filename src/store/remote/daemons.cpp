@@ -10,24 +10,26 @@ namespace {
 
 using std::chrono::milliseconds;
 
-constexpr milliseconds kSameCall{200};  // a request so soon after a failure belongs to the same call
-constexpr milliseconds kSlow{2'500};  // a daemon that takes so long may be cut off from the others, which can do better
-constexpr std::int64_t kRound_us = 50'000;  // between two rounds over all daemons
-constexpr std::size_t kBytesPerMs = 256;    // so much more time a large request gets
+constexpr milliseconds kSameCall{200};  // a request this soon after a failure counts as part of the same API call
+
+// After this time without an answer, try another daemon: this one may be cut off from the majority.
+constexpr milliseconds kSlow{2'500};
+constexpr std::int64_t kRound_us = 50'000;  // pause after all daemons have been tried once
+constexpr std::size_t kBytesPerMs = 256;    // a request's timeout grows by 1 ms per this many bytes
 constexpr std::size_t kMostIdle = 8;
 
 }  // namespace
 
 Result<std::string> Daemons::ask(const char* target, const std::string& body, Kind kind, Line* kept) {
   using End = Attempt::End;
-  Trouble trouble = recent_trouble();
-  const auto deadline = trouble.since + milliseconds(kPatience_ms);
-  if (Clock::now() >= deadline) return cause::keep(trouble.attempt.error, trouble.attempt.text);
-  trouble.attempt = {};
+  Outage outage = recent_outage();
+  const auto deadline = outage.since + milliseconds(kPatience_ms);
+  if (Clock::now() >= deadline) return cause::keep(outage.attempt.error, outage.attempt.text);
+  outage.attempt = {};
   for (std::size_t tries = 1;; ++tries) {
     auto line = take();
     if (!line) return line.error();
-    Attempt made = attempt(*line, target, body, deadline, trouble.last == Clock::time_point{} && addresses_.size() > 1);
+    Attempt made = attempt(*line, target, body, deadline, outage.last == Clock::time_point{} && addresses_.size() > 1);
     if (made.end == End::Answered) {
       if (kept != nullptr && made.error == Error::None)
         *kept = *std::move(line);
@@ -39,16 +41,17 @@ Result<std::string> Daemons::ask(const char* target, const std::string& body, Ki
     }
     leave(*line);
     if (made.end == End::Lost && kind == Kind::Change) {
-      // However long it has taken, there is time left to ask what became of it.
-      (void)note({std::max(trouble.since, Clock::now() - kSlow - kSameCall), Clock::now(), std::move(made)});
+      // However long the write took, leave the caller enough of the shared timeout to check its outcome.
+      (void)note({std::max(outage.since, Clock::now() - kSlow - kSameCall), Clock::now(), std::move(made)});
       return cause::restate(Error::OutcomeUnknown);
     }
-    if (trouble.attempt.end != End::Refused) trouble.attempt = std::move(made);  // a refusal says most
+    // Keep an earlier refusal, because it explains more than a later timeout.
+    if (outage.attempt.end != End::Refused) outage.attempt = std::move(made);
     const bool all_were_asked = tries % addresses_.size() == 0;
-    const bool is_final = all_were_asked && trouble.attempt.end == End::Refused;
+    const bool is_final = all_were_asked && outage.attempt.end == End::Refused;
     if (all_were_asked && !is_final) sleep_us(kRound_us);
-    trouble.last = Clock::now();
-    if (is_final || trouble.last >= deadline) return note(std::move(trouble));
+    outage.last = Clock::now();
+    if (is_final || outage.last >= deadline) return note(std::move(outage));
   }
 }
 
@@ -129,16 +132,16 @@ void Daemons::see(Revision revision) noexcept {
   }
 }
 
-Daemons::Trouble Daemons::recent_trouble() {
+Daemons::Outage Daemons::recent_outage() {
   const std::lock_guard lock(mutex_);
   const auto now = Clock::now();
-  return now - trouble_.last < kSameCall ? trouble_ : Trouble{.since = now};
+  return now - outage_.last < kSameCall ? outage_ : Outage{.since = now};
 }
 
-Error Daemons::note(Trouble trouble) {
+Error Daemons::note(Outage outage) {
   const std::lock_guard lock(mutex_);
-  trouble_ = std::move(trouble);
-  const Attempt& last = trouble_.attempt;
+  outage_ = std::move(outage);
+  const Attempt& last = outage_.attempt;
   return last.text.empty() ? last.error : cause::keep(last.error, last.text);
 }
 

@@ -1,10 +1,10 @@
 #pragma once
-// Requests to the daemons of a site, of which one is asked until it fails. Threads: any.
+// Sends requests to the daemons of a site. One daemon is used until it fails, and then the next. Thread-safe.
 //
-//   - A daemon at work sends heartbeats. One that is silent for kSilence_ms is given up.
-//   - A request that only reads is asked again, here or elsewhere. A change never is, once it was sent: OutcomeUnknown.
-//   - While no daemon can be reached, a request waits up to kPatience_ms and ends with Unavailable. Requests that follow each
-//     other at once share that time, because they belong to one call of the program.
+// - A busy daemon sends heartbeats. One that is silent for kSilence_ms is abandoned.
+// - A read is retried, on any daemon. A write whose answer is lost is never resent, and fails with OutcomeUnknown.
+// - While no daemon is reachable, a request waits up to kPatience_ms and fails with Unavailable. Requests in immediate
+//   succession share that time, because they belong to one API call.
 #include <atomic>
 #include <chrono>
 #include <string>
@@ -29,7 +29,8 @@ class Daemons {
   Daemons(std::vector<net::Address> addresses, std::string certificate_file)
       : addresses_(std::move(addresses)), certificate_(std::move(certificate_file)) {}
 
-  // `kept`: gets the connection over which the request has succeeded, which nobody else uses then.
+  // Sends a request, and returns the daemon's answer. On success, a non-null `kept` receives the connection for the
+  // caller's exclusive use.
   template <class Request>
   Result<typename Request::Answer> ask(const Request& request, Kind kind = Kind::Repeatable, Line* kept = nullptr) {
     const auto body = ask(Request::kTarget, to_wire(request), kind, kept);
@@ -39,14 +40,14 @@ class Daemons {
     return answer;
   }
 
-  // Returns a connection to the daemon that is asked now. One without a request under way may be given back.
+  // Returns a connection to the current daemon. Pass it to give_back() for reuse if it has no request outstanding.
   Result<Line> take();
   void give_back(Line line);
   bool is_current(const Line& line) const noexcept { return line.daemon == current_; }
 
-  bool has_just_failed() { return recent_trouble().last != Clock::time_point{}; }
+  bool has_just_failed() { return recent_outage().last != Clock::time_point{}; }
 
-  // The newest revision that an answer has told of.
+  // Returns the newest revision that any answer has reported.
   Revision seen() const noexcept { return seen_; }
   void see(Revision revision) noexcept;
 
@@ -57,9 +58,9 @@ class Daemons {
     enum class End { Answered, Refused, NotSent, Lost };
     End end = End::NotSent;
     Error error = Error::Unavailable;
-    std::string text{};  // the answer, or the cause of the error
+    std::string text{};  // the answer's body, or the explanation of `error`
   };
-  struct Trouble {
+  struct Outage {
     Clock::time_point since{}, last{};
     Attempt attempt{};
   };
@@ -69,16 +70,16 @@ class Daemons {
                   bool may_leave) const;
   Attempt failure(const Line& line, Attempt::End end, Error error) const;
   void leave(const Line& failed);
-  Trouble recent_trouble();
-  Error note(Trouble trouble);
+  Outage recent_outage();
+  Error note(Outage outage);
 
   const std::vector<net::Address> addresses_;
   const std::string certificate_;
   std::atomic<Revision> seen_{0};
-  std::atomic<std::size_t> current_{0};  // changes under the mutex
+  std::atomic<std::size_t> current_{0};  // index of the daemon in use; written under mutex_
   Mutex mutex_;
-  std::vector<Line> idle_;  // to the current one
-  Trouble trouble_;
+  std::vector<Line> idle_;  // idle connections to the current daemon
+  Outage outage_;
 };
 
 }  // namespace clus::store::remote

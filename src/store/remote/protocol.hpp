@@ -1,8 +1,9 @@
 #pragma once
-// What a program asks of a daemon. Each request is a POST to its kTarget. The answer has status 200 and begins with an Error. Its
-// cause follows, or after Error::None the request's Answer. wire.hpp says how values are written.
+// The requests that a program sends to a daemon. Each is an HTTP POST to its kTarget. The response has status 200 and
+// begins with an Error, followed by that error's explanation, or after Error::None by the request's Answer. wire.hpp
+// defines the encoding.
 //
-// Copies of the library stay beside programs for years: a request never changes, and a new form gets a new target.
+// Old library versions stay in use for years, so a request's format never changes. A new format gets a new target.
 #include <string>
 #include <tuple>
 #include <vector>
@@ -13,7 +14,8 @@ namespace clus::store::remote {
 
 struct Nothing {};
 
-// `seen` is the newest revision that the program knows of. No daemon answers with an older state.
+// Runs a transaction. `seen` is the newest revision that the program knows, so that a lagging daemon catches up before
+// it answers.
 struct TxnRequest {
   static constexpr char kTarget[] = "/v1/txn";
   using Answer = TxnResult;
@@ -34,33 +36,35 @@ struct CatchUpRequest {
   using Answer = Revision;
 };
 
-// Is refused with AccessDenied: the daemons alone decide how much history a site keeps.
+// Always refused with AccessDenied: only the daemons decide how much history a site keeps.
 struct CompactRequest {
   static constexpr char kTarget[] = "/v1/compact";
   using Answer = Nothing;
   Revision revision = 0;
 };
 
-// Looks once for a watch. The daemon keeps nothing of it, so the next look may go to another one.
+// Polls once for the changes to a key range since revision `from`. The daemon keeps no watch state, so the next poll
+// may go to another daemon.
 struct ChangesRequest {
   static constexpr char kTarget[] = "/v1/changes";
   struct Answer {
-    std::vector<Batch> batches{};  // the first ones; empty: there are none
-    Revision next = 0;             // the first revision that was not looked at
+    std::vector<Batch> batches{};  // the earliest matching batches, possibly none
+    Revision next = 0;             // the revision at which the next poll should start
   };
   Revision seen = 0;
   Bytes key{}, end{};
   Revision from = 0;
 };
 
-// Is answered when there is a change of this revision or a later one, or after a second.
+// A long poll, answered once the store has a change at `revision` or later, or after about a second.
 struct WaitRequest {
   static constexpr char kTarget[] = "/v1/wait";
   using Answer = Nothing;
   Revision revision = 0;
 };
 
-// The owner is held until a ReleaseRequest comes over the same connection, or that ends.
+// Acquires the liveness lock `id` (see store::Owners). The daemon holds it until this connection sends a ReleaseRequest
+// or closes.
 struct HoldRequest {
   static constexpr char kTarget[] = "/v1/hold";
   using Answer = Nothing;
@@ -78,7 +82,7 @@ struct HeldRequest {
   std::string id{};
 };
 
-// Asks for the time of the site.
+// Asks for the site's time: the clock that all its machines use for cluster timers.
 struct TimeRequest {
   static constexpr char kTarget[] = "/v1/time";
   struct Answer {
@@ -86,7 +90,7 @@ struct TimeRequest {
   };
 };
 
-// The members of each structure, in the order in which they travel.
+// fields() lists the members of each structure in wire order.
 inline auto fields(Kv& v) { return std::tie(v.key, v.value, v.create_rev, v.mod_rev, v.version); }
 inline auto fields(Guard& v) { return std::tie(v.key, v.end, v.target, v.cmp, v.number, v.value); }
 inline auto fields(Put& v) { return std::tie(v.key, v.value); }
@@ -108,7 +112,7 @@ inline auto fields(HoldRequest& v) { return std::tie(v.id); }
 inline auto fields(HeldRequest& v) { return std::tie(v.id); }
 inline auto fields(TimeRequest::Answer& v) { return std::tie(v.now_ms, v.utc_offset_ms); }
 
-// The greatest value of each enumeration.
+// last_of() returns the greatest valid value of each enumeration, for the decoder's range check.
 constexpr auto last_of(Guard::Target) { return Guard::Target::Value; }
 constexpr auto last_of(Guard::Cmp) { return Guard::Cmp::Lt; }
 constexpr auto last_of(Event::Type) { return Event::Type::Delete; }

@@ -12,7 +12,8 @@
 namespace clus::store::remote {
 namespace {
 
-// The library often reads a key and the prefix above it. The store answers that faster than read_each_row_once().
+// Up to this many overlapping reads go directly to the store, which is faster than read_each_row_once(). The library
+// often reads both a key and a prefix that contains it.
 constexpr std::size_t kHarmlessOverlap = 2;
 
 std::vector<Span> spans_read_by(const std::vector<Op>& branch) {
@@ -23,8 +24,10 @@ std::vector<Span> spans_read_by(const std::vector<Op>& branch) {
   return spans;
 }
 
-// Calls visit(key, edge, depth) for the edges of the spans, from left to right. So many spans are open behind the edge.
+// A boundary of a key range, in the order in which boundaries at the same key are sorted.
 enum class Edge { EndsBefore, Begins, EndsBehind };
+// Calls visit(key, edge, depth) for each boundary of the spans, in key order. `depth` is the number of spans that are
+// open after that boundary.
 template <class Visit>
 void sweep(const std::vector<Span>& spans, const Visit& visit) {
   std::vector<std::pair<std::string_view, Edge>> edges;
@@ -47,7 +50,7 @@ bool overlap_more_than(std::size_t most, const std::vector<Span>& spans) {
   return exceeds;
 }
 
-// Returns reads that name each key of the spans once, in the order of the keys.
+// Returns a transaction that reads the union of the spans: each key once, in key order.
 Txn cover_of(const std::vector<Span>& spans) {
   Txn cover;
   sweep(spans, [&](std::string_view key, Edge edge, std::size_t depth) {
@@ -57,7 +60,8 @@ Txn cover_of(const std::vector<Span>& spans) {
   return cover;
 }
 
-// A row that is only counted costs something, too: that bounds the time.
+// Returns what a row counts against the limit. Even a row that is only counted has a cost, which bounds the request's
+// CPU time.
 std::size_t cost_of(const Kv& row, bool with_key, bool with_value) {
   return sizeof row + (with_key ? row.key.size() : 0) + (with_value ? row.value.size() : 0);
 }

@@ -1,6 +1,6 @@
 #pragma once
-// Keeps one transaction from making the daemon read the same rows again and again. The state itself may be read as a
-// whole, however large it is. Refusals are NoSystemResources, with a cause that names the limit.
+// Limits how often one transaction can make the daemon read the same rows. Reading the whole state once is always
+// allowed. A transaction over the limit fails with NoSystemResources, and a message that names the limit.
 #include <cstddef>
 
 #include "store/store.hpp"
@@ -10,11 +10,12 @@ namespace clus::store::remote {
 inline constexpr std::size_t kMostRepeatedBytes = 64u << 20;
 inline constexpr std::size_t kMostOverlap = 4;
 
-// Runs a transaction without guards and changes. Its answer may be kMostRepeatedBytes larger than the rows that it names.
+// Runs a transaction that has only reads. Fails if its result would exceed the size of the distinct rows by more than
+// kMostRepeatedBytes.
 Result<TxnResult> read_within_limit(Store& store, const Txn& reads);
 
-// Checks any other transaction, whose answer cannot be measured before it is too late. kMostOverlap of its guards may
-// name the same key, and as many reads of each branch.
+// Checks a transaction with guards or writes, whose result cannot be measured before it runs. Fails if more than
+// kMostOverlap guards, or reads of one branch, cover the same key.
 Status check_overlap(const Txn& txn);
 
 }  // namespace clus::store::remote

@@ -24,7 +24,7 @@ class ConnectionHold final : public Owners::Hold, private ForkMember {
     g_open_stores.add(*this);
   }
 
-  // Without an answer the end of the connection releases it.
+  // Asks the daemon to release the lock. If no answer comes, closing the connection releases it.
   ~ConnectionHold() override {
     {
       const std::lock_guard lock(g_open_stores);
@@ -43,7 +43,8 @@ class ConnectionHold final : public Owners::Hold, private ForkMember {
   }
 
  private:
-  // A child must not keep alive what its parent leaves behind, and not touch what both share of the connection.
+  // Closes the child's descriptor, so that the lock ends with the parent. Leaks the channel object, whose destructor
+  // would disturb the connection that the parent still uses.
   void after_fork_in_child() noexcept override {
 #if !defined(_WIN32)
     if (line_.channel) ::close(line_.channel.release()->descriptor());
@@ -73,7 +74,8 @@ class RemoteOwners final : public Owners {
   }
 
  private:
-  // A daemon may hold it for the connection that was lost, until it notices that.
+  // Retries a HoldRequest whose answer was lost. The daemon may still hold `id` for the broken connection, until it
+  // notices the break.
   Error hold_again(const std::string& id, Daemons::Line& line) {
     constexpr std::int64_t kAgain_ms = 100;
     for (std::int64_t waited_ms = 0; waited_ms < kSilence_ms; waited_ms += kAgain_ms) {

@@ -1,5 +1,6 @@
 #pragma once
-// Owners as connections: a daemon holds an owner while the program's connection stands. A lost hold is never taken again.
+// Implements the liveness locks of store::Owners through a daemon, which holds each lock while the program's connection
+// is open. A lost lock is never reacquired.
 #include <memory>
 
 #include "store/owner.hpp"

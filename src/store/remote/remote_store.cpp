@@ -43,8 +43,8 @@ class RemoteStore final : public Store {
     return contain(Error::NotEnoughMemory, [&] { return daemons_->ask(CompactRequest{revision}); }).error();
   }
 
-  // Without an answer every call moves the number: whoever compares it has to look. So it does when the site was put back to an
-  // older state.
+  // Asks a daemon for the newest revision. If none answers, or the site was restored to an older state, each call
+  // returns a new number, so that callers do not trust their caches.
   std::uint64_t change_count() const noexcept override {
     const Revision before = daemons_->seen();
     const auto now = read({.key = Bytes(kNoEnd)}, 0);

@@ -1,9 +1,9 @@
 #pragma once
-// The store that daemons serve, see service.hpp. Every function asks one of them, change_count() too.
+// The client of the store that the daemons serve; see service.hpp. Even change_count() sends a request.
 //
-// Errors beside those of every store, each with a cause:
-//   AccessDenied       the daemon refuses the certificate, or the socket this user
-//   MutualAuthFailed   the daemon is of another site, or has another name
+// In addition to the errors of every Store, calls can fail with these, each with an explanation:
+//   AccessDenied       the daemon rejects the certificate, or this user may not use the socket
+//   MutualAuthFailed   the daemon belongs to another site, or has another name
 //   BadConfiguration   the certificate cannot be read, or the network module is missing
 #include <string>
 #include <vector>
@@ -13,7 +13,8 @@
 
 namespace clus::store {
 
-// The file has the certificate, its key and the authorities; a Unix socket needs none. Connects when it is first used.
+// Opens the store that the given daemons serve, and connects on first use. `certificate_file` has the client
+// certificate, its key and the authorities. A Unix socket needs no certificate.
 Opened open_remote(std::vector<net::Address> daemons, std::string certificate_file);
 
 }  // namespace clus::store

@@ -26,7 +26,7 @@ class RemoteWatch final : public Watch {
     for (const auto start = Clock::now();;) {
       if (cancelled_) return Error::Aborted;
       if (taken_ < found_.size()) return std::move(found_[taken_++]);
-      if (const Status looked = look(); !looked) return looked.error();
+      if (const Status fetched = fetch_changes(); !fetched) return fetched.error();
       if (!found_.empty()) continue;
       const auto left_ms = timeout_ms - std::chrono::floor<std::chrono::milliseconds>(Clock::now() - start).count();
       if (left_ms <= 0 || interrupted_.exchange(false)) return Error::WaitTimeout;
@@ -34,7 +34,7 @@ class RemoteWatch final : public Watch {
     }
   }
 
-  Status look() {
+  Status fetch_changes() {
     auto changes = daemons_->ask(ChangesRequest{daemons_->seen(), key_, end_, position_});
     if (!changes) return changes.error();
     found_ = std::move(changes->batches);
@@ -44,8 +44,8 @@ class RemoteWatch final : public Watch {
     return {};
   }
 
-  // Returns when there may be something new, at the latest with the next heartbeat. A request that is still under way from an
-  // earlier call serves this one, too. Whatever fails here, look() finds out why.
+  // Waits until there may be new changes, or at most until the daemon's next heartbeat. Reuses a WaitRequest that is
+  // still outstanding from an earlier call. Ignores errors, because the next poll reports them.
   void sleep(std::int64_t limit_ms) {
     constexpr std::int64_t kAfterFailure_ms = 50;
     if (line_.channel && !daemons_->is_current(line_)) use({});
@@ -90,9 +90,9 @@ class RemoteWatch final : public Watch {
   Revision position_;
   std::vector<Batch> found_;
   std::size_t taken_ = 0;
-  Mutex mutex_;  // for who changes line_, and who wakes it from another thread
+  Mutex mutex_;  // guards changes of line_ against wake() from another thread
   Daemons::Line line_;
-  bool waits_ = false;  // a WaitRequest is under way there
+  bool waits_ = false;  // whether a WaitRequest is outstanding on line_
   std::atomic<bool> interrupted_{false}, cancelled_{false};
 };
 

@@ -1,5 +1,5 @@
 #pragma once
-// A watch that asks a daemon what has changed, and lets it tell when to ask again.
+// A watch that polls a daemon for changes, and uses a long poll to learn when to poll again.
 #include <memory>
 
 #include "store/remote/daemons.hpp"

@@ -13,7 +13,7 @@ namespace clus::store::remote {
 namespace {
 
 constexpr std::int64_t kLongestWait_ms = 1'000;
-constexpr std::size_t kEnoughChanges = 256u << 10;  // bytes of one answer
+constexpr std::size_t kEnoughChanges = 256u << 10;  // an answer takes no further batch once it has this many bytes
 
 template <class T>
 void send(net::Reply& reply, const Result<T>& result) {
@@ -22,13 +22,14 @@ void send(net::Reply& reply, const Result<T>& result) {
                "application/octet-stream");
 }
 
-// The copy tells the revision of its last change. A program that has seen a later one would take that for a step back.
-void tell_at_least(Revision revision, RangeResult& read) { read.revision = std::max(read.revision, revision); }
+// Raises the revision of a result to at least `revision`. The replica reports the revision of its last change, which a
+// program that has seen a later one would mistake for a rollback.
+void raise_revision_to(Revision revision, RangeResult& read) { read.revision = std::max(read.revision, revision); }
 
-void tell_at_least(Revision revision, TxnResult& result) {
+void raise_revision_to(Revision revision, TxnResult& result) {
   result.revision = std::max(result.revision, revision);
   for (Response& response : result.responses)
-    if (auto* const read = std::get_if<RangeResult>(&response)) tell_at_least(revision, *read);
+    if (auto* const read = std::get_if<RangeResult>(&response)) raise_revision_to(revision, *read);
 }
 
 }  // namespace
@@ -67,13 +68,15 @@ void Service::serve(const net::Request& request, net::Reply reply, Permit& permi
 }
 
 Result<TimeRequest::Answer> Service::answer(const TimeRequest&, const Client&) {
-  if (const auto current = current_revision(); !current) return current.error();  // until then it may not know
+  // The daemon may not know the site's time until its replica is current.
+  if (const auto current = current_revision(); !current) return current.error();
   return TimeRequest::Answer{clock_.now(), clock_.utc_offset()};
 }
 
 // ---- the store -------------------------------------------------------------------------------------------------------
 
-// A program that comes from another daemon may know more than this copy. Returns `seen`, or 0 if the site has not come so far.
+// Lets the replica catch up to `seen`, which the program may have learned from another daemon. Returns `seen`, or 0 if
+// the site itself has not reached that revision.
 Result<Revision> Service::reach(Revision seen) {
   if (const auto newest = seen > replica_.revision() ? copy_->catch_up() : seen; !newest) return newest;
   return seen <= replica_.revision() ? seen : 0;
@@ -89,7 +92,7 @@ Result<TxnResult> Service::answer(const TxnRequest& request, const Client& clien
   const auto reached = reach(request.seen);
   if (!reached) return reached.error();
   auto result = perform(request.txn, client);
-  if (result && !writes(request.txn)) tell_at_least(*reached, *result);
+  if (result && !writes(request.txn)) raise_revision_to(*reached, *result);
   return result;
 }
 
@@ -114,7 +117,7 @@ Result<RangeResult> Service::answer(const RangeRequest& request, const Client&) 
   const auto reached = reach(request.seen);
   if (!reached) return reached.error();
   auto result = copy_->range(request.query, request.at);
-  if (result && request.at == 0) tell_at_least(*reached, *result);
+  if (result && request.at == 0) raise_revision_to(*reached, *result);
   return result;
 }
 
@@ -168,7 +171,8 @@ void Service::wake_parked(const std::stop_token& stop) {
 }
 
 // ---- owners ----------------------------------------------------------------------------------------------------------
-// Each looks at the copy first, so that nobody waits for a majority that is known to be lost. No hold ends under the mutex.
+// These requests read the replica first, so that they fail fast if the majority is known to be lost. A hold is never
+// destroyed under the mutex.
 
 Result<Nothing> Service::answer(const HoldRequest& request, const Client& client) {
   if (const auto current = current_revision(); !current) return current.error();

@@ -1,5 +1,5 @@
 #pragma once
-// The daemon's side of protocol.hpp. It reads in the machine's copy, and answers a change once the copy has it.
+// The daemon's side of protocol.hpp. Serves reads from the local replica, and answers a write once the replica has it.
 #include <condition_variable>
 #include <functional>
 #include <list>
@@ -16,28 +16,32 @@
 
 namespace clus::store::remote {
 
-// Decides what the sender of a request may change, and hears what came of it. A refusal has a cause.
+// Decides what the sender of a request may change, and is notified of each write's result. A refusal must record an
+// explanation with cause::keep().
 class Permit {
  public:
   virtual ~Permit() = default;
 
-  // Returns further guards: the change is permitted only while they hold.
+  // Fails if the write is forbidden. Otherwise returns additional guards, which must hold for the write to be
+  // permitted.
   virtual Result<std::vector<Guard>> check_change(const Txn& txn) = 0;
   virtual Status check_hold(const std::string& id) = 0;
   virtual void note_change(const Txn& txn, const Result<TxnResult>& result) = 0;
 };
 
-// Outlives the server that calls it.
+// Handles the store requests of programs. Must outlive the HTTP server that calls it.
 class Service {
  public:
   using WriteGate = std::function<Result<TxnResult>(const Txn&)>;
 
-  // The replica keeps its copy in `folder`. The transactions of programs go to `write_gate`, or without one to copy().
+  // `folder` is where `replica` keeps its files. Transactions with guards or writes go to `write_gate` if it is set,
+  // otherwise to copy().
   Service(Replica& replica, const std::string& folder, Owners& owners, const Clock& clock, WriteGate write_gate = {});
 
-  static net::Limits limits();  // of that server
+  static net::Limits limits();  // the limits for the HTTP server that calls serve()
   void serve(const net::Request& request, net::Reply reply, Permit& permit);
-  static void refuse(net::Reply& reply, Error error);  // any request of the protocol, with the cause that was kept
+  // Answers any request of the protocol with `error` and the explanation that this thread has recorded for it.
+  static void refuse(net::Reply& reply, Error error);
 
   Store& copy() noexcept { return *copy_; }
 
@@ -71,10 +75,10 @@ class Service {
   const Clock& clock_;
   const std::unique_ptr<Store> copy_;
   const WriteGate write_gate_;
-  std::mutex mutex_;  // of what follows
+  std::mutex mutex_;  // guards the following members
   std::map<std::shared_ptr<net::Caller>, std::unique_ptr<Owners::Hold>> holds_;
-  std::list<net::Reply> parked_;  // they wait without a thread of their own
-  Revision parked_at_ = 0;        // the copy's last change, when the first of them came
+  std::list<net::Reply> parked_;  // replies to pending WaitRequests, which occupy no thread
+  Revision parked_at_ = 0;        // the replica's last change when the first pending WaitRequest arrived
   std::condition_variable_any has_parked_;
   std::jthread waker_{[this](const std::stop_token& stop) { wake_parked(stop); }};
 };

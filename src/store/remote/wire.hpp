@@ -1,11 +1,11 @@
 #pragma once
-// How the values of protocol.hpp are written.
+// The binary encoding of the requests and answers in protocol.hpp.
 //
-//   number, flag, enumeration   64 bits, 7 in each byte, the lowest first; the high bit says that more follow
+//   number, flag, enumeration   a varint of up to 64 bits: 7 bits per byte, lowest first; the high bit means "more"
 //   bytes, list                 the length, then each item
 //   optional                    a flag, then the value if there is one
 //   variant                     the index, then the value
-//   structure                   its fields()
+//   structure                   its members, in the order of fields()
 #include <cstdint>
 #include <limits>
 #include <optional>
@@ -52,7 +52,8 @@ class Encoder {
   }
 };
 
-// Each read() returns false when the bytes are no such value.
+// Decodes values from the wire format. Each read() returns false if the remaining bytes are not a valid value of its
+// type.
 class Decoder {
  public:
   Decoder(std::string_view bytes, std::size_t longest_list) : rest_(bytes), longest_list_(longest_list) {}
@@ -122,7 +123,7 @@ std::string to_wire(const T&... values) {
   return std::move(encoder.bytes);
 }
 
-// BadStubData: the bytes are not exactly one such value.
+// Decodes a T. Fails with BadStubData unless the bytes are exactly one valid T.
 template <class T>
 Result<T> from_wire(std::string_view bytes, std::size_t longest_list = std::numeric_limits<std::size_t>::max()) {
   T value{};

@@ -6,7 +6,7 @@
 namespace clus::store {
 namespace {
 
-// What is the matter and what to do about it; empty where the message says that itself.
+// Returns an explanation and a remedy to put before the technical message, or an empty string if the error needs none.
 std::string in_plain_words(Error error) {
   switch (error) {
     case Error::DiskFull:

@@ -10,7 +10,7 @@ namespace clus::store {
 
 namespace {
 
-constexpr unsigned kFolder = 0, kGate = 1;  // older copies of the library know the first one
+constexpr unsigned kFolder = 0, kGate = 1;  // byte offsets in the lock file; older libraries lock only kFolder
 
 }  // namespace
 
@@ -39,11 +39,11 @@ bool FolderLock::wait(const StateFolder& folder, int limit_ms) {
   while (steady_clock::now() < deadline) {
     const std::optional<File> shared = File::open(folder.revision());
     if (shared && shared->size() >= static_cast<std::int64_t>(SharedPage::kSize)) {
-      leave_gate();  // in the queue only the first one may keep it, or the first one would never get it
+      leave_gate();  // only the head of the queue may hold the gate, or it could never get the lock
       page_.emplace(*shared);
       return Queue(**page_, (*page_)->folder).wait_in_line(limit_ms, [this] { return try_lock(); });
     }
-    sleep_us(1'000);  // the state is just being made
+    sleep_us(1'000);  // poll: the revision file, which has the queue, is still being created
     if (try_lock()) return true;
   }
   return false;

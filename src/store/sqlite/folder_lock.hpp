@@ -1,7 +1,7 @@
 #pragma once
-// Orders what processes do to the files of a state folder. Creating the database, and taking and clearing owners, excludes
-// everything else. Opening a state that is there does not: many processes may do so at once. Who wants to exclude the others
-// locks a second byte first, the gate, so that those who come later do not keep it waiting for ever.
+// A lock on a whole state folder, across processes. Creating the database, and creating or removing the lock files in
+// owners/, take it exclusively. Opening an existing database takes it shared. A process that wants the exclusive lock
+// first locks a second byte, the gate, so that later shared lockers cannot starve it.
 #include <optional>
 
 #include "store/sqlite/queue.hpp"
@@ -9,7 +9,8 @@
 
 namespace clus::store {
 
-// Held while it exists. Busy when somebody else holds it for longer than the limit.
+// Holds the state folder's lock for its lifetime. The constructor throws Busy if another process keeps the lock for
+// longer than `limit_ms`.
 class FolderLock {
  public:
   using Kind = File::Lock;
@@ -26,7 +27,7 @@ class FolderLock {
   File file_;
   const Kind kind_;
   bool gate_ = false;
-  std::optional<PageView> page_;  // of one who had to wait: others may wait behind it
+  std::optional<PageView> page_;  // mapped only after waiting in the queue, to wake the next waiter on release
 };
 
 }  // namespace clus::store

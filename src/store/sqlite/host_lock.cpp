@@ -18,8 +18,8 @@
 namespace clus::store {
 namespace {
 
-constexpr unsigned kHostByte =
-    1'000;  // the byte that is locked lies behind the name: Windows lets nobody read a locked one
+// The byte to lock. It lies beyond the stored name, because Windows does not let others read a locked byte.
+constexpr unsigned kHostByte = 1'000;
 constexpr std::size_t kNameSize = 64;
 
 std::string padded(std::string name) {
@@ -42,7 +42,7 @@ HostLock::HostLock(const std::string& path, const std::string& computer) : file_
   }
   file_.write_at_start(mine);
   file_.unlock(kHostByte);
-  // Another computer may come in between.
+  // Check the name again, because another computer may have claimed the file between the unlock and this lock.
   if (!file_.try_lock(File::Lock::Shared, kHostByte) || file_.read_at_start(kNameSize) != mine) {
     fail(Error::Busy, "Another computer opens the state at the same time: " + path);
   }
@@ -60,12 +60,13 @@ std::string this_computer() {
 bool is_on_network(const std::string& path) {
   if (path.starts_with("\\\\?\\UNC\\")) return true;
   const ProcessIdentity identity;
-  return path.size() > 6 && GetDriveTypeW(to_wide(path.substr(4, 3)).c_str()) == DRIVE_REMOTE;  // behind \\?\ .
+  // Skip the \\?\ prefix to get the drive's root.
+  return path.size() > 6 && GetDriveTypeW(to_wide(path.substr(4, 3)).c_str()) == DRIVE_REMOTE;
 }
 
 #else
 
-// Not by a stream, for which each program would have to look up twenty more symbols when it loads the library.
+// Reads the boot ID with stdio, because iostreams would add twenty symbol lookups to every load of the library.
 std::string this_computer() {
   std::FILE* const file = std::fopen("/proc/sys/kernel/random/boot_id", "re");
   if (file == nullptr) {
@@ -79,7 +80,8 @@ std::string this_computer() {
 }
 
 bool is_on_network(const std::string& path) {
-  // NFS, SMB (three), Ceph, 9P, FUSE, OCFS2, GFS2, Lustre, GPFS, AFS, VirtualBox. linux/magic.h has not all of them.
+  // The statfs magic numbers of NFS, SMB (three), Ceph, 9P, FUSE, OCFS2, GFS2, Lustre, GPFS, AFS and VirtualBox.
+  // linux/magic.h lacks some of them.
   static constexpr std::array<std::uint32_t, 13> kShared = {0x6969,     0x517B,     0xFF534D42, 0xFE534D42, 0x00C36400,
                                                             0x01021997, 0x65735546, 0x7461636F, 0x01161970, 0x0BD00BD0,
                                                             0x47504653, 0x5346414F, 0x786F4256};

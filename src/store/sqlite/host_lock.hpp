@@ -1,8 +1,9 @@
 #pragma once
-// Keeps a state on a network file system to one computer at a time. SQLite's log of changes needs memory that all of its users
-// share, which processes of several computers do not have: they would damage the database.
+// Restricts a state folder on a network file system to one computer at a time. SQLite's write-ahead log needs memory
+// that all its users share, so processes on different computers would corrupt the database.
 //
-// The file <folder>/host names the computer that has the state open. Each of its processes has a shared lock on it.
+// The file <folder>/host names the computer that has the folder open. Each process of that computer holds a shared lock
+// on the file.
 #include <string>
 
 #include "store/sqlite/file.hpp"
@@ -12,17 +13,18 @@ namespace clus::store {
 
 class HostLock {
  public:
-  // AccessDenied while processes of another computer have the state open.
+  // Claims the lock file for `computer`. Throws AccessDenied while processes of another computer hold it.
   HostLock(const std::string& path, const std::string& computer);
 
  private:
   File file_;
 };
 
-// What tells one computer from another; containers of one have it in common.
+// Returns an ID of this computer: its name on Windows, and its boot ID on Linux, which containers share with their
+// host.
 std::string this_computer();
 
-// Whether computers may share it. True also of what only might be shared.
+// Returns whether the path is on a file system that other computers may share. Doubtful cases, such as FUSE, count.
 bool is_on_network(const std::string& path);
 
 }  // namespace clus::store

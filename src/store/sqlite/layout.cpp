@@ -24,9 +24,10 @@ bool is_packed(Database& database) {
   return finds_row(database, "SELECT 1 FROM sqlite_master WHERE name = 'kv' AND sql LIKE '%WITHOUT ROWID'");
 }
 
-// The new table is in the write-ahead log and in the database at once. If only the first fitted, the disk would stay full.
+// Returns whether the disk has space to convert the table. The new table needs space in both the write-ahead log and
+// the database. If it fitted only in the log, the disk would stay full.
 bool has_room_for_index(Database& database) {
-  constexpr std::int64_t kTimes = 3;  // the third is for pages that are not full
+  constexpr std::int64_t kTimes = 3;  // space for the WAL, for the database, and for partly filled pages
   const std::int64_t bytes = database.number("SELECT sum(2 * length(key) + length(value) + 32) FROM kv");
   const auto space = free_space(sqlite3_db_filename(database.handle(), "main"));
   return !space || *space >= kTimes * bytes;
@@ -38,11 +39,12 @@ bool needs_index(Database& database) {
   return is_packed(database) && finds_row(database, "SELECT 1 FROM kv WHERE length(value) >= ?1", kLargeLength);
 }
 
-// The row of a revision is no shorter than any value that it has written.
 bool needs_index_since(Database& database, Revision revision) {
   if (!is_packed(database)) return false;
-  const bool is_told = finds_row(database, "SELECT 1 FROM log WHERE rev = ?1", revision + 1);
-  if (is_told &&
+  // A change log entry is at least as long as any value that it wrote. So if the log reaches back to `revision` and has
+  // no large entry, the table need not be scanned.
+  const bool is_logged = finds_row(database, "SELECT 1 FROM log WHERE rev = ?1", revision + 1);
+  if (is_logged &&
       !finds_row(database, "SELECT 1 FROM log WHERE rev > ?1 AND length(changes) >= ?2", revision, kLargeLength))
     return false;
   return needs_index(database);

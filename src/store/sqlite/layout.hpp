@@ -1,11 +1,11 @@
 #pragma once
-// The table kv has one of two layouts. Both have the same columns and take the same statements, so every released library
-// uses either, and goes on when the layout changes under it.
+// The two layouts of the table kv. Both have the same columns and accept the same statements, so every library version
+// can use either, and keeps working when another process converts the table.
 //
-//   packed     WITHOUT ROWID: one b-tree has keys and values. That is the faster one for small values, and every database
-//              begins so. But a search reads the whole of each row that it passes, to compare its key.
-//   indexed    a table with an index of its keys. A search passes no value. A database gets it with its first large
-//              value, and keeps it.
+//   packed     WITHOUT ROWID: one b-tree has keys and values. Faster for small values, and the layout of every new
+//              database. But a search reads each row that it passes in full, to compare its key.
+//   indexed    a table with a separate index of keys, so a search reads no values. A database is converted for good
+//              when it gets its first large value.
 #include <cstddef>
 
 #include "store/sqlite/database.hpp"
@@ -15,15 +15,18 @@ namespace clus::store {
 
 inline constexpr std::size_t kLargeValue = 32 << 10;
 
-// All of these are for use inside a transaction.
+// Call the functions below only inside a transaction.
 
-// Returns whether the table is packed and has a large value. Reads every row, but no value.
+// Returns whether the table kv should be converted: it has the packed layout and a large value. Scans all rows, but
+// reads no values.
 bool needs_index(Database& database);
 
-// The same where no large value was there at this revision. Reads only the log since then, as a rule.
+// Returns the result of needs_index(), given that the table had no large value at `revision`. Usually reads only the
+// change log since that revision.
 bool needs_index_since(Database& database, Revision revision);
 
-// Gives the table the indexed layout, if it is packed. Returns false, and changes nothing, when the disk lacks the room.
+// Converts the table kv to the indexed layout, unless it has that already. Returns false, and changes nothing, if the
+// disk lacks the space.
 bool make_indexed(Database& database);
 
 }  // namespace clus::store

@@ -7,17 +7,16 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr std::int64_t kTry_us = 500;        // between two tries of the first one, unless it is woken
-constexpr std::int64_t kRarely_us = 20'000;  // the same of one that was passed over
+constexpr std::int64_t kTry_us = 500;        // poll interval of the queue's head, unless it is woken
+constexpr std::int64_t kRarely_us = 20'000;  // poll interval of a former head that others have skipped
 
-// Numbers go round.
+// Returns `to - from` as a signed number, for counters that wrap around.
 std::int32_t distance(std::uint32_t from, std::uint32_t to) { return static_cast<std::int32_t>(to - from); }
 
-std::uint32_t bit(std::uint32_t number) {
-  return std::uint32_t{1} << (number % 32);
-}  // so that few are woken with the first
+// Returns the futex bit of a queue number, so that waking the new head wakes few other waiters.
+std::uint32_t bit(std::uint32_t number) { return std::uint32_t{1} << (number % 32); }
 
-// Remembers since when a word has had its value.
+// Measures how long a shared counter has kept its value.
 class Unchanged {
  public:
   using Clock = std::chrono::steady_clock;
@@ -38,11 +37,11 @@ class Unchanged {
   Clock::time_point since_ = Clock::now();
 };
 
-// How long the first one may give no sign, which it cannot while a busy machine does not let it run. Those who are nearer lose
-// patience earlier, so that one of them takes its place.
+// Returns how long the waiter at `place` tolerates a head without heartbeat, which a busy machine may merely not have
+// scheduled. Waiters nearer the front give up sooner, so that one of them takes over.
 Unchanged::Clock::duration patience(std::int32_t place) { return 200ms + std::min(place, 40) * 50ms; }
 
-// Of the same clock in all processes.
+// Returns the monotonic time, which is comparable between processes.
 std::uint32_t now_ms() {
   return static_cast<std::uint32_t>(
       std::chrono::duration_cast<std::chrono::milliseconds>(Unchanged::Clock::now().time_since_epoch()).count());
@@ -53,7 +52,8 @@ constexpr std::int32_t kKept_ms = 100;
 
 bool Queue::wait(int limit_ms, const std::function<bool()>& attempt) {
   if (is_kept_by_caller() && come_back(attempt)) return true;
-  if (words_.next.load() == words_.first.load() && !is_kept_by_other() && attempt()) return true;  // nobody waits
+  // Fast path: try the lock at once if the queue is empty.
+  if (words_.next.load() == words_.first.load() && !is_kept_by_other() && attempt()) return true;
   return wait_in_line(limit_ms, attempt);
 }
 
@@ -63,7 +63,8 @@ bool Queue::wait_in_line(int limit_ms, const std::function<bool()>& attempt) {
   return wait_to_be_first(number, limit) && try_as_first(number, limit, attempt);
 }
 
-// An older copy of the library may have the lock.
+// Retries the lock during the caller's reserved turn. Must poll, because older library versions ignore the reservation
+// and may hold the lock.
 bool Queue::come_back(const std::function<bool()>& attempt) {
   while (is_kept_by_caller() && distance(now_ms(), words_.kept_until.load()) > 0) {
     if (attempt()) return true;
@@ -76,15 +77,16 @@ bool Queue::is_kept_by_other() const noexcept {
   const std::uint32_t keeper = words_.keeper.load();
   if (keeper == 0 || keeper == caller_) return false;
   const std::int32_t left = distance(now_ms(), words_.kept_until.load());
-  return left > 0 && left <= kKept_ms;  // it may have died, or the file is an older copy
+  // The reservation expires, in case its holder died. A time too far ahead comes from a restored file.
+  return left > 0 && left <= kKept_ms;
 }
 
 std::uint32_t Queue::take_number() noexcept {
   std::uint32_t next = words_.next.load();
   for (;;) {
     const std::uint32_t first = words_.first.load();
-    const std::uint32_t mine =
-        distance(next, first) > 0 ? first : next;  // an older copy of the file may have been put back
+    // `next` can lag behind `first` if an older copy of the file was restored.
+    const std::uint32_t mine = distance(next, first) > 0 ? first : next;
     if (words_.next.compare_exchange_weak(next, mine + 1)) return mine;
   }
 }
@@ -105,7 +107,7 @@ bool Queue::wait_to_be_first(std::uint32_t number, Clock::duration limit) noexce
 }
 
 bool Queue::try_as_first(std::uint32_t number, Clock::duration limit, const std::function<bool()>& attempt) {
-  struct Next {  // also when an attempt fails with an exception
+  struct Next {  // advances the queue on every exit, even by an exception
     Queue& queue;
     std::uint32_t number;
     ~Next() { queue.advance_to(number + 1); }

@@ -1,14 +1,13 @@
 #pragma once
-// An order among processes that wait for the same lock, so that it is asked for by one of them at a time, and nobody is
-// overtaken for ever.
+// A fair queue for processes that wait for the same lock: only one of them polls the lock at a time, and none starves.
 //
-// The lock itself is a file lock, which the system releases with its process. The queue only says who tries it: a waiter
-// takes a number, sleeps until it is the first, and tries until it succeeds. Then it lets the next one be first. Nothing
-// breaks when this goes wrong: a process that dies, or is stopped, as the first one is passed over once it has given no sign
-// for a while, and older copies of the library just try all the time.
+// The lock itself is a file lock, which the system releases when its process dies. The queue only decides who tries it:
+// a waiter takes a number, sleeps until it is at the head, polls until it gets the lock, and then advances the queue.
+// Correctness does not depend on the queue. A dead or frozen head is skipped once its heartbeat stops, and older
+// library versions simply poll all the time.
 //
-// Who had to wait may find that what it was going to write is out of date. It keeps its turn for a moment, to look again and
-// come back: otherwise the same would happen the next time, and always with many writers.
+// A writer that had to wait may find that its transaction is out of date. It then keeps its turn for a moment, to read
+// again and retry. Otherwise, with many writers, it could conflict every time.
 #include <chrono>
 #include <functional>
 
@@ -18,20 +17,21 @@ namespace clus::store {
 
 class Queue {
  public:
-  // `caller`: who it is to others; 0: nobody that keeps a turn.
+  // `caller` identifies this waiter to other processes, so that it can keep its turn. Pass 0 if it never does.
   Queue(const SharedPage& page, QueueWords& words, std::uint32_t caller = 0) noexcept
       : page_(page), words_(words), caller_(caller) {}
 
-  // Calls `attempt`, which tries the lock without waiting, until it returns true. False: nobody has got the lock for
-  // `limit_ms`. As long as others get it, the caller goes on waiting: its turn comes.
+  // Waits for the caller's turn, and calls `attempt`, which must try the lock without blocking, until it returns true.
+  // Returns false only if no waiter at all has got the lock for `limit_ms`.
   bool wait(int limit_ms, const std::function<bool()>& attempt);
 
-  // The same for an attempt that may leave something locked when it fails: only the caller whose turn it is makes one.
+  // Like wait(), but always takes a number first, so that `attempt` runs only in the caller's turn. Use it if a failed
+  // attempt can leave a partial lock.
   bool wait_in_line(int limit_ms, const std::function<bool()>& attempt);
 
-  // Tells the first one at once that the lock is free. Without it that one finds out by itself a little later.
+  // Wakes the head of the queue after the lock was released. Without this call, the head notices at its next poll.
   void released() noexcept;
-  void released_and_kept() noexcept;  // the caller comes back
+  void released_and_kept() noexcept;  // after releasing the lock, reserves the next turn for the caller's retry
 
  private:
   using Clock = std::chrono::steady_clock;

@@ -8,7 +8,7 @@ namespace clus::store {
 namespace {
 
 struct flock range(short type, std::int64_t start, std::int64_t length) {
-  struct flock lock = {};  // l_pid has to be 0
+  struct flock lock = {};  // OFD locks require l_pid to be 0
   lock.l_type = type;
   lock.l_whence = SEEK_SET;
   lock.l_start = start;

@@ -1,6 +1,6 @@
 #pragma once
-// Locks on ranges of a file that belong to the open file, not to the process: closing another descriptor of the same file
-// does not drop them. In terms of SQLite's result codes.
+// Byte-range locks that belong to the open file description (F_OFD_SETLK), not to the process: closing another
+// descriptor of the same file does not release them. The functions return SQLite result codes.
 #include <sqlite3.h>
 
 #include <cstdint>
@@ -13,10 +13,10 @@ class RangeLocks {
 
   explicit RangeLocks(int file) noexcept : file_(file) {}
 
-  // SQLITE_BUSY: somebody else holds a lock that is in the way.
+  // Sets or releases a lock without waiting. Returns SQLITE_BUSY if another holder has a conflicting lock.
   int set(Kind kind, std::int64_t start, std::int64_t length) const noexcept;
 
-  // The lock that would be in the way of an exclusive one.
+  // Sets `found` to the kind of lock that would block an exclusive lock on the range, or to None.
   int in_the_way(std::int64_t start, std::int64_t length, Kind& found) const noexcept;
 
  private:

@@ -1,5 +1,5 @@
-// A disk, or another program, may change what SQLite does not notice: a letter of a key, a number of a row. Then an object
-// would be missing, and nobody would know. The log has every key as it was written, too.
+// Detects corruption that SQLite does not notice, such as a changed byte in a key or revision number, by which an
+// object would silently vanish. Compares the rows with the change log, which also has every key as it was written.
 #include <algorithm>
 #include <map>
 
@@ -8,7 +8,7 @@
 namespace clus::store {
 namespace {
 
-constexpr std::int64_t kMostRows = 4'000, kMostBytes = 4 << 20;  // so that opening a large state takes no longer
+constexpr std::int64_t kMostRows = 4'000, kMostBytes = 4 << 20;  // larger states are not checked, to keep opening fast
 constexpr std::size_t kLongestBatch = 1 << 20;
 
 struct Row {
@@ -40,7 +40,8 @@ void Reader::compare_with_log() {
   }
   const Revision oldest = this->oldest();
   std::map<Revision, std::vector<Row>> written;
-  Statement rows(database_, "SELECT key, create_rev, mod_rev, version FROM kv ORDER BY key");  // as reads find them
+  // ORDER BY scans the keys through the same b-tree as normal reads.
+  Statement rows(database_, "SELECT key, create_rev, mod_rev, version FROM kv ORDER BY key");
   for (Query row(rows); row.step();)
     if (row.integer(2) >= oldest)
       written[row.integer(2)].push_back({Bytes(row.blob(0)), row.integer(1), row.integer(3)});
@@ -52,7 +53,7 @@ void Reader::compare_with_log() {
            "The database is damaged: a row is of revision " + std::to_string(revision) + ", which is not known");
     if (entry.blob(0).size() > kLongestBatch) continue;
     const auto changes = read_batch(entry.blob(0), revision);
-    if (!changes) continue;  // damaged itself, which is told to those who read the past
+    if (!changes) continue;  // a damaged log entry is reported when the history is read
     for (const Row& row : found)
       if (!row.is_written_by(*changes))
         fail(Error::DatabaseCorrupt,

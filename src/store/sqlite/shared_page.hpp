@@ -1,6 +1,7 @@
 #pragma once
-// <folder>/revision: one page in the memory of every process that has the state open. Older copies of the library and those
-// of 32 bits map it, too, so its layout is a file format: fields keep their places, and new ones are 0 at first.
+// The page of shared memory in <folder>/revision, mapped by every process that has the state folder open. Older library
+// versions and 32-bit processes map it, too, so its layout is a file format: fields keep their offsets, and new ones
+// start at 0.
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
@@ -10,7 +11,7 @@
 
 namespace clus::store {
 
-struct QueueWords {  // see Queue
+struct QueueWords {  // the shared state of one Queue of processes that wait for a lock
   alignas(64) std::atomic<std::uint32_t> next;
   std::atomic<std::uint32_t> first, beat, served, released;
   std::atomic<std::uint32_t> keeper, kept_until;
@@ -21,25 +22,26 @@ struct SharedPage {
 
   char magic[8];
   alignas(64) std::atomic<std::uint64_t> count;
-  std::atomic<std::uint64_t> covered;    // revision of the database that the count speaks for
-  std::atomic<std::uint64_t> announced;  // revision that a writer is committing; 0: none
+  std::atomic<std::uint64_t> covered;    // newest database revision that `count` reflects
+  std::atomic<std::uint64_t> announced;  // revision that a writer is committing, or 0
   alignas(64) std::atomic<std::uint32_t> wakes;
-  std::atomic<std::uint32_t> polled;  // not 0: a process that polls has the page
+  std::atomic<std::uint32_t> polled;  // nonzero once a Windows process, which cannot use futexes, has mapped the page
   QueueWords writers, folder;
-  alignas(64) std::atomic<std::int64_t> examined;  // at this revision the table needed no other layout
+  // Last revision at which the table kv was known to need no layout conversion.
+  alignas(64) std::atomic<std::int64_t> examined;
 };
 static_assert(offsetof(SharedPage, announced) == 80 && offsetof(SharedPage, writers) == 192 &&
               offsetof(SharedPage, folder) == 256 && offsetof(SharedPage, examined) == 320 &&
               sizeof(SharedPage) <= SharedPage::kSize);
 static_assert(std::atomic<std::uint64_t>::is_always_lock_free && std::atomic<std::uint32_t>::is_always_lock_free);
 
-// How often those look who cannot be woken: a median of half of it passes until they see a change.
+// The poll interval of waiters that cannot be woken. They see a change after half of this time on average.
 inline constexpr int kPoll_ms = 4;
 
-// A mapping of it.
+// Maps the SharedPage of a revision file into this process.
 class PageView {
  public:
-  explicit PageView(const File& file);  // which has the whole page
+  explicit PageView(const File& file);  // `file` must be at least SharedPage::kSize long
   PageView(const PageView&) = delete;
   PageView& operator=(const PageView&) = delete;
   ~PageView();
@@ -48,8 +50,9 @@ class PageView {
   SharedPage& operator*() const noexcept { return *page_; }
 
 #if !defined(_WIN32)
-  bool is_of(const std::string& path) const noexcept;  // also when there is none
-  bool move_to(const File& file) noexcept;             // at the same address, whoever reads there meanwhile
+  // Returns whether `path` is still the mapped file. Also returns true if no file exists at `path`.
+  bool is_of(const std::string& path) const noexcept;
+  bool move_to(const File& file) noexcept;  // maps `file` at the same address, so other threads can keep reading
 #endif
 
  private:
@@ -59,10 +62,11 @@ class PageView {
 #endif
 };
 
-// Sleeps while the word has this value, at most for the time given, and perhaps shorter. Only wakes whose `who` has a bit in
-// common end it. Under Windows, and where a process under Windows takes part, nobody can be woken across processes: there it
-// is a short sleep.
+// The futex bitset that matches every waiter.
 inline constexpr std::uint32_t kEverybody = 0xFFFF'FFFF;
+// Sleeps while `word` equals `value`, for at most `limit_us`, and may return early. Only a wake() whose `who` shares a
+// bit with this call's ends the sleep. Windows cannot wake other processes this way, so if any Windows process uses the
+// page, the sleep lasts only a few milliseconds.
 void sleep_while(const SharedPage& page, const std::atomic<std::uint32_t>& word, std::uint32_t value,
                  std::int64_t limit_us, std::uint32_t who = kEverybody) noexcept;
 void wake(std::atomic<std::uint32_t>& word, std::uint32_t who = kEverybody) noexcept;

@@ -7,7 +7,7 @@
 
 namespace clus::store {
 
-// Under the lock at both ends.
+// Keeps a Place in the line of waiters for a scope. Construct and destroy it with the mutex held.
 class Sleepers::InLine {
  public:
   InLine(Sleepers& line, Place& place) noexcept : line_(line), place_(place) {

@@ -1,7 +1,7 @@
 #pragma once
-// The threads of one process that wait for a change of one store. Nobody can wake a single one of those who sleep on a page
-// that processes share. So only the first sleeps there, and the others stand in line behind it. Each wakes the next when it
-// leaves. Ending the wait of one thread then costs the same however many there are.
+// Queues the threads of one process that wait for a change of one store. A futex in a shared page cannot wake one
+// particular thread. So only the first thread sleeps on the page, and the others wait in line, each waking the next
+// when it leaves. Cancelling one thread's wait then has a constant cost.
 #include <cstdint>
 #include <functional>
 
@@ -11,7 +11,7 @@ namespace clus::store {
 
 class Sleepers {
  public:
-  // For one thread at a time.
+  // A thread's entry in the line of waiters. Only one thread at a time may use a Place.
   class Place {
     friend class Sleepers;
     Condition moved_;
@@ -19,15 +19,16 @@ class Sleepers {
     Place* behind_ = nullptr;
   };
 
-  // Returns when `is_over()` holds or the time has passed. A change of the store that ends one wait must end those of all who came
-  // earlier. The first in line calls `sleep_on_page(limit_ms)`, which may return early.
+  // Waits until `is_over()` returns true or `limit_ms` has passed. The first thread in line calls `sleep_on_page`,
+  // which may return early. A store change that ends one thread's wait must also end the waits of all earlier threads.
   void wait(Place& place, std::int64_t limit_ms, const std::function<bool()>& is_over,
             const std::function<void(std::int64_t)>& sleep_on_page);
 
-  // Lets the thread at this place ask `is_over()` again. Returns true if it sleeps on the page: the caller wakes it there.
+  // Wakes the thread at `place`, so that it re-evaluates `is_over()`. Returns true if that thread sleeps on the shared
+  // page, where the caller must wake it.
   bool nudge(Place& place);
 
-  void after_fork_in_child() noexcept;  // which has none of the threads
+  void after_fork_in_child() noexcept;  // empties the line, because the child has none of the waiting threads
 
  private:
   class InLine;

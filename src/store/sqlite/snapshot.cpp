@@ -15,7 +15,8 @@
 namespace clus::store {
 namespace {
 
-constexpr std::size_t kRowsAtOnce = 1'000, kBytesAtOnce = kMaxTxnBytes / 4;  // a row may have as much again
+// Limits for one transaction of the copy. The byte limit leaves room for a single row that exceeds it.
+constexpr std::size_t kRowsAtOnce = 1'000, kBytesAtOnce = kMaxTxnBytes / 4;
 
 struct CloseDatabase {
   void operator()(sqlite3* database) const { sqlite3_close(database); }
@@ -25,7 +26,7 @@ struct Finalize {
 };
 using Connection = std::unique_ptr<sqlite3, CloseDatabase>;
 
-// "file:" and the path, in which what a URI gives a meaning of its own is escaped.
+// Returns the "file:" URI of a path, with the characters %, ? and # escaped.
 std::string uri_of(const std::string& path) {
   std::string uri = "file:";
   for (const char c : path) {
@@ -60,7 +61,7 @@ std::string_view blob(sqlite3_stmt* row, int column) {
   return {static_cast<const char*>(bytes), static_cast<std::size_t>(sqlite3_column_bytes(row, column))};
 }
 
-// The number that a pragma tells; 0 where the database cannot be read, which the next query finds.
+// Returns the integer result of a pragma, or 0 if it cannot be read.
 std::int64_t number_of(sqlite3* database, const char* pragma) {
   sqlite3_stmt* prepared = nullptr;
   sqlite3_prepare_v2(database, pragma, -1, &prepared, nullptr);
@@ -79,7 +80,7 @@ std::unique_ptr<Store> read_snapshot(const StateFolder& folder) {
   auto rows = make_memory_store({.revisions = 1, .bytes = 0});
   const std::string path = folder.database();
   if (file_size(path) < 0) return rows;
-  // Where nobody else writes, no lock and no file beside the database is needed.
+  // Without a write-ahead log, open the database as immutable, which needs no locks and no files beside it.
   const bool changes_beside = file_size(path + "-wal") > 0;
   const std::string uri = uri_of(path) + (changes_beside ? "" : "?immutable=1");
 

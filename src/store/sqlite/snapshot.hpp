@@ -1,5 +1,6 @@
 #pragma once
-// The state in a folder that cannot be written to, where the database cannot be opened as usual: that takes files beside it.
+// Reads the state from a folder that is not writable. The database cannot be opened normally there, because SQLite
+// would create files beside it.
 #include <memory>
 
 #include "store/sqlite/state_folder.hpp"
@@ -7,8 +8,8 @@
 
 namespace clus::store {
 
-// All rows as they are now, in memory; none when there is no database. Fails with ReadFault when a program that has died
-// left changes beside the database, which only one that may write can bring into it, and with DatabaseCorrupt.
+// Copies all rows into an in-memory store, which is empty if there is no database. Throws DatabaseCorrupt, or
+// ReadFault, for example if a dead program left a write-ahead log that only a writer can recover.
 std::unique_ptr<Store> read_snapshot(const StateFolder& folder);
 
 }  // namespace clus::store

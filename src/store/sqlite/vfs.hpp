@@ -1,16 +1,17 @@
 #pragma once
-// How SQLite reaches a database here. On POSIX systems it is SQLite's own "unix" VFS with other locks: SQLite's belong to
-// the process, and the system drops them when anything in the process closes the same file - a backup, another copy of
-// this library, an SQLite of the program. Ours belong to the open file (F_OFD_SETLK). Both kinds exclude each other between
-// processes, so that every other SQLite can share the database. On every system a CheckpointGuard watches the locks.
+// The SQLite VFS for state folders. On POSIX systems, it is SQLite's "unix" VFS with different locks. SQLite's own
+// locks belong to the process, and are lost when any code in the process closes the same file: a backup, another copy
+// of this library, or the program's own SQLite. This VFS's locks belong to the open file (F_OFD_SETLK). The two kinds
+// conflict with each other, so any other SQLite can share the database. On every system, a CheckpointGuard intercepts
+// the WAL index locks.
 #include <sqlite3.h>
 
 namespace clus::store {
 
-// While somebody uses SQLite (SqliteLibrary). Throws std::bad_alloc.
+// Registers the VFS with SQLite. SqliteLibrary keeps it registered while SQLite is in use. Throws std::bad_alloc.
 void register_vfs();
 void unregister_vfs() noexcept;
 
-const char* platform_vfs() noexcept;  // its name, which no other copy of the library uses
+const char* platform_vfs() noexcept;  // returns the VFS's name, which is unique to this copy of the library
 
 }  // namespace clus::store

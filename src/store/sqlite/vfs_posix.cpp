@@ -17,7 +17,7 @@ namespace {
 
 using Kind = RangeLocks::Kind;
 
-// Where SQLite locks a database: https://sqlite.org/fileformat2.html#the_lock_byte_page.
+// The byte offsets at which SQLite locks a database: https://sqlite.org/fileformat2.html#the_lock_byte_page.
 constexpr std::int64_t kPending = 0x4000'0000, kReserved = kPending + 1, kShared = kPending + 2, kSharedSize = 510;
 
 struct OurVfs : sqlite3_vfs {
@@ -26,13 +26,14 @@ struct OurVfs : sqlite3_vfs {
 };
 OurVfs g_vfs;
 
-// A database, not its log or journal, which nobody locks. SQLite's own object for the file lies right behind it.
+// The sqlite3_file of a main database; WAL and journal files are never locked, and need no wrapper. The underlying
+// VFS's file object follows it in memory.
 struct DatabaseFile {
   sqlite3_file base;
-  int locked;  // descriptor that carries the locks
-  int level;   // SQLITE_LOCK_*
+  int locked;  // a second descriptor of the database, which holds the locks
+  int level;   // the current lock level, one of SQLITE_LOCK_*
   WalIndex* index;
-  const char* path;  // SQLite keeps it as long as the file is open
+  const char* path;  // owned by SQLite, and valid while the file is open
   CheckpointGuard guard;
 };
 constexpr std::size_t kFileFront = (sizeof(DatabaseFile) + 15) / 16 * 16;
@@ -46,7 +47,7 @@ const sqlite3_io_methods& methods_of(sqlite3_file* file) { return *real_of(file)
 // ---- locks -----------------------------------------------------------------------------------------------------------
 
 int lock_shared(const RangeLocks& locks) noexcept {
-  int code = locks.set(Kind::Shared, kPending, 1);  // not while a writer waits for readers to end
+  int code = locks.set(Kind::Shared, kPending, 1);  // fails while a writer waits for the readers to finish
   if (code != SQLITE_OK) return code;
   code = locks.set(Kind::Shared, kShared, kSharedSize);
   const int unlocked = locks.set(Kind::None, kPending, 1);
@@ -66,7 +67,8 @@ int lock(sqlite3_file* file, int level) {
   } else {
     if (self.level < SQLITE_LOCK_PENDING) {
       code = locks.set(Kind::Exclusive, kPending, 1);
-      if (code == SQLITE_OK) self.level = SQLITE_LOCK_PENDING;  // it keeps new readers away, whatever comes now
+      // The pending lock blocks new readers, and is kept even if the exclusive lock fails.
+      if (code == SQLITE_OK) self.level = SQLITE_LOCK_PENDING;
     }
     if (code == SQLITE_OK && level == SQLITE_LOCK_EXCLUSIVE) code = locks.set(Kind::Exclusive, kShared, kSharedSize);
   }
@@ -96,7 +98,7 @@ int check_reserved(sqlite3_file* file, int* reserved) {
   return code;
 }
 
-// ---- the index of the log --------------------------------------------------------------------------------------------
+// ---- the WAL index ------------------------------------------------------------------------------------------------
 
 int open_index(DatabaseFile& self) {
   struct stat status {};
@@ -139,7 +141,8 @@ int unmap_index(sqlite3_file* file, int remove) {
 int close(sqlite3_file* file) {
   DatabaseFile& self = database(file);
   (void)unmap_index(file, 0);
-  (void)unlock(file, SQLITE_LOCK_NONE);  // said aloud: a child that is just being started may have the file, too
+  // Unlock explicitly, because a child that is being spawned may still share the descriptor.
+  (void)unlock(file, SQLITE_LOCK_NONE);
   const int code = methods_of(file).xClose(real_of(file));
   ::close(self.locked);
   self.base.pMethods = nullptr;
@@ -172,7 +175,8 @@ const sqlite3_io_methods kDatabaseMethods = {
     nullptr,
 };
 
-// SQLite tries to open for reading what it cannot make, and tells of that failure alone.
+// Opens a file other than the main database, and reports SQLITE_FULL if the disk has no space to create it. SQLite
+// would retry read-only, and report only that second failure.
 int open_other(const char* path, sqlite3_file* file, int flags, int* opened) {
   const int code = g_vfs.real->xOpen(g_vfs.real, path, file, flags, opened);
   if ((code & 0xFF) != SQLITE_CANTOPEN || path == nullptr || !(flags & SQLITE_OPEN_CREATE)) return code;

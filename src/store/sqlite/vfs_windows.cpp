@@ -9,8 +9,8 @@
 #include "store/sqlite/checkpoint_guard.hpp"
 #include "store/sqlite/windows_path.hpp"
 
-// Locks belong to the open file there, anyway: this is SQLite's own VFS, with a guard behind its object for each database.
-// Every method that takes a file by its name runs under the account of the process.
+// Wraps SQLite's own Windows VFS, whose locks already belong to the open file, and adds a CheckpointGuard to each
+// database. Every method that opens a file by name runs under the account of the process, without impersonation.
 namespace clus::store {
 namespace {
 
@@ -22,10 +22,10 @@ struct OurVfs : sqlite3_vfs {
 OurVfs g_vfs;
 Mutex g_index_locks_mutex;
 
-// Lies behind SQLite's object for a database.
+// This VFS's data for a main database. It follows SQLite's file object in memory.
 struct Extension {
   const sqlite3_io_methods* real;
-  const char* path;  // SQLite keeps it until the file is closed
+  const char* path;  // owned by SQLite, and valid until the file is closed
   CheckpointGuard guard;
   sqlite3_io_methods methods;
 };
@@ -34,8 +34,9 @@ Extension* extension_of(sqlite3_file* database) {
   return reinterpret_cast<Extension*>(reinterpret_cast<char*>(database) + g_vfs.extension_offset);
 }
 
-// If a scanner denies write access, SQLite does not wait but opens the file read-only. So this waits until the file is
-// writable, and keeps it open while `open` runs, which keeps such scanners out. SQLite reports a lasting failure itself.
+// Waits until the file is writable, and holds it open while `open` runs, which keeps virus scanners from locking it. If
+// a scanner denied write access, SQLite would open the file read-only instead of waiting. A permanent failure is left
+// for SQLite to report.
 template <class Open>
 int while_writable(const char* path, const char* suffix, DWORD disposition, const Open& open) {
   HANDLE held = INVALID_HANDLE_VALUE;
@@ -54,8 +55,8 @@ int while_writable(const char* path, const char* suffix, DWORD disposition, cons
   return code;
 }
 
-// The first connection truncates the index, which Windows refuses while any view of the file exists (SetEndOfFile,
-// Remarks). The view of a program that is ending outlives its locks.
+// Implements xShmMap, with retries. The first connection truncates the WAL index, which Windows refuses while any view
+// of the file exists (SetEndOfFile, Remarks). An exiting program's view outlives its locks.
 int map_index(sqlite3_file* database, int region, int size, int extend, void volatile** memory) {
   const ProcessIdentity identity;
   const Extension& extension = *extension_of(database);
@@ -68,8 +69,9 @@ int map_index(sqlite3_file* database, int region, int size, int extend, void vol
   return region == 0 ? while_writable(extension.path, "-shm", OPEN_ALWAYS, map) : map();
 }
 
-// On a share, the connections of a process lock the index through one handle. SQLite 3.53.4 checks their locks under
-// its mutex, but takes and records them outside it, so two threads can leak or lose a lock. No call here waits.
+// Serializes xShmLock, which never blocks. On a network share, the connections of a process lock the WAL index through
+// one handle. SQLite 3.53.4 checks their locks under its mutex, but takes and records them outside it, so two threads
+// can leak or lose a lock.
 int lock_index(sqlite3_file* database, int offset, int count, int flags) {
   const std::lock_guard lock(g_index_locks_mutex);
   return extension_of(database)->real->xShmLock(database, offset, count, flags);

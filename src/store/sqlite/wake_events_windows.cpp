@@ -9,18 +9,19 @@
 
 namespace clus::store {
 
-// Who may use the file may use the events, too: both kinds of object take the same list.
+// Derives the events' name prefix from the revision file, and copies that file's DACL, so that every user of the file
+// can use the events.
 WakeEvents::WakeEvents(const File& page) {
   BY_HANDLE_FILE_INFORMATION file{};
   if (!GetFileInformationByHandle(page.handle(), &file))
     fail_windows(Error::ReadFault, "cannot examine the revision file");
-  prefix_ = L"Global\\clusapi-";  // a service and a user's program may share a state
+  prefix_ = L"Global\\clusapi-";  // global, because services and user sessions may share a state folder
   for (const DWORD part : {file.dwVolumeSerialNumber, file.nFileIndexHigh, file.nFileIndexLow})
     prefix_ += std::to_wstring(part) + L"-";
   if (GetSecurityInfo(page.handle(), SE_FILE_OBJECT, DACL_SECURITY_INFORMATION, nullptr, nullptr, nullptr, nullptr,
                       &descriptor_) != ERROR_SUCCESS)
     descriptor_ = nullptr;
-  // The file has inherited its entries. They must not be replaced by those of the event's own parent.
+  // Protect the DACL. Otherwise the entries that the file inherited would be replaced by those of the event's parent.
   if (descriptor_ != nullptr) SetSecurityDescriptorControl(descriptor_, SE_DACL_PROTECTED, SE_DACL_PROTECTED);
 }
 
@@ -44,10 +45,10 @@ void WakeEvents::wake(std::uint32_t ticket) const noexcept {
   const ProcessIdentity identity;
   try {
     const HANDLE event = OpenEventW(EVENT_MODIFY_STATE, FALSE, name_of(ticket).c_str());
-    if (event == nullptr) return;  // nobody waits
+    if (event == nullptr) return;  // the event exists only while a thread waits on it
     SetEvent(event);
     CloseHandle(event);
-  } catch (const std::bad_alloc&) {  // they look now and then by themselves
+  } catch (const std::bad_alloc&) {  // waiters also poll, so a missed wake only delays them
   }
 }
 

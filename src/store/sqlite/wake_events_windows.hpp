@@ -1,6 +1,7 @@
 #pragma once
-// Wakes the watchers of a state in all processes of this Windows. Each ticket of the SharedPage has an event of its own, which
-// is there while somebody waits for it: its name is made of the ticket and of what Windows knows the page's file by.
+// Wakes the watchers of a state folder in all processes on a Windows machine. Each ticket, a value of
+// SharedPage::wakes, has its own named event, which exists while a thread waits on it. The name consists of the
+// revision file's ID and the ticket.
 #include <windows.h>
 
 #include <cstdint>
@@ -17,7 +18,8 @@ class WakeEvents {
   WakeEvents& operator=(const WakeEvents&) = delete;
   ~WakeEvents() { LocalFree(descriptor_); }
 
-  // One that waits for a ticket. Make it first and compare the ticket then: what comes after wakes you.
+  // Holds the event of one ticket. Construct the Waiter before checking that the ticket is still current, so that no
+  // wake is lost.
   class Waiter {
    public:
     Waiter(const WakeEvents& events, std::uint32_t ticket) noexcept;
@@ -26,10 +28,10 @@ class WakeEvents {
     ~Waiter() {
       if (event_ != nullptr) CloseHandle(event_);
     }
-    bool wait(DWORD limit_ms) const noexcept;  // false: nobody has woken it in time
+    bool wait(DWORD limit_ms) const noexcept;  // returns false on timeout
 
    private:
-    HANDLE event_;  // null where Windows refuses it: a wait is a sleep then
+    HANDLE event_;  // null if the event could not be created; wait() then only sleeps
   };
 
   void wake(std::uint32_t ticket) const noexcept;

@@ -19,11 +19,12 @@ namespace {
 using Kind = RangeLocks::Kind;
 
 constexpr int kFirstLock = 120, kLocks = 8;
-constexpr int kUsers = kFirstLock + kLocks;  // everybody who has the index open holds a shared lock on this byte
+constexpr int kUsers = kFirstLock + kLocks;  // each connection with the index open holds a shared lock on this byte
 
 bool lacks_room(int code) { return code == ENOSPC || code == EDQUOT; }
 
-// btrfs takes new blocks for every write. On a full disk it has none for a mapped page, and that kills the process.
+// Disables copy-on-write for a file on btrfs. On a full disk, a write to a mapped page would otherwise find no new
+// block, which kills the process.
 void write_in_place(int file) noexcept {
   struct statfs system = {};
   if (::fstatfs(file, &system) != 0 || system.f_type != BTRFS_SUPER_MAGIC) return;
@@ -43,7 +44,8 @@ int WalIndex::open(int mode) {
   return code;
 }
 
-// What is in the index counts only while somebody uses it: the first one clears it, and SQLite builds it anew.
+// Takes the shared lock that marks this connection as a user of the index. The first user truncates the stale file, so
+// that SQLite rebuilds it.
 int WalIndex::join() const noexcept {
   const RangeLocks locks(file_);
   Kind others = Kind::None;
@@ -81,8 +83,8 @@ int WalIndex::map(int region, int size, bool extend, void volatile** mapped) {
   return SQLITE_OK;
 }
 
-// By writing, not only in length: a store to a mapped page without a place on a full disk kills the process. Whoever
-// extends has the database locked for writing.
+// Grows the file to `size` by writing zeros. A sparse file would not do: on a full disk, a write to a mapped hole kills
+// the process. The caller holds the database's write lock.
 int WalIndex::extend(std::size_t size) const noexcept {
   static constexpr std::array<char, 4096> kZeros{};
   struct stat status = {};
@@ -109,8 +111,8 @@ void WalIndex::close() noexcept {
   for (char* const mapping : mappings_) ::munmap(mapping, step_);
   mappings_.clear();
   if (file_ < 0) return;
-  (void)RangeLocks(file_).set(Kind::None, kFirstLock,
-                              kLocks + 1);  // a child that is just being started may have the file, too
+  // Unlock explicitly, because a child that is being spawned may still share the descriptor.
+  (void)RangeLocks(file_).set(Kind::None, kFirstLock, kLocks + 1);
   ::close(file_);
   file_ = -1;
 }

@@ -1,7 +1,7 @@
 #pragma once
-// The index of SQLite's write-ahead log: the file <database>-shm, mapped by every connection, and the locks on it. Written
-// from the description of SQLite's WAL-mode file format (https://sqlite.org/walformat.html), so that every other SQLite can
-// share it. Result codes are SQLite's.
+// The index of SQLite's write-ahead log: the file <database>-shm, which every connection maps, and the locks on that
+// file. Follows https://sqlite.org/walformat.html, so any other SQLite can share the index. The functions return SQLite
+// result codes.
 #include <cstddef>
 #include <string>
 #include <vector>
@@ -17,7 +17,7 @@ class WalIndex {
   WalIndex& operator=(const WalIndex&) = delete;
   ~WalIndex() { close(); }
 
-  int open(int mode);  // makes it; `mode`: who may use it
+  int open(int mode);  // opens the file, or creates it with the permission bits `mode`
   int map(int region, int size, bool extend, void volatile** mapped);
   int lock(int offset, int count, int flags) const noexcept;
   void remove() noexcept;
@@ -29,7 +29,7 @@ class WalIndex {
 
   const std::string path_;
   int file_ = -1;
-  std::size_t step_ = 0;  // bytes of each mapping
+  std::size_t step_ = 0;  // size of each mapping, in bytes
   std::vector<char*> mappings_;
 };
 
