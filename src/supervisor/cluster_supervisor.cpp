@@ -45,7 +45,8 @@ void ClusterSupervisor::follow(const model::DllResources& changed) {
 
 // ---- nodes and types ------------------------------------------------------------------------------------------------
 
-// On a machine the runner stops the resources of a node that is down, so it needs their hosts.
+// Applies a change of the cluster's nodes or DLL types. The resource hosts of a simulated node that is down are killed.
+// On a real machine they keep running, because the runner needs them to stop the resources.
 void ClusterSupervisor::follow_setting(model::Setting setting) {
   const model::Setting before = std::exchange(setting_, std::move(setting));
   for (const auto& [number, node] : before.nodes) {
@@ -63,7 +64,8 @@ void ClusterSupervisor::follow_setting(model::Setting setting) {
   start_types();
 }
 
-// Root may list a DLL long after the cluster has got its type, and the store does not tell of that.
+// Sends the startup controls to each type and hosted node that has not had them. Returns whether there was any. Needs
+// repeated calls, because root may allow a DLL long after its type was registered, without any change in the store.
 bool ClusterSupervisor::start_types() {
   const std::size_t before = started_.size();
   for (const auto& [number, node] : setting_.nodes)
@@ -88,7 +90,7 @@ void ClusterSupervisor::start_type(NodeNumber node, const std::string& type) {
   }
 }
 
-// The reply never comes within this call.
+// Sends a control code to a resource type's DLL on `node`. `replied` is always called later, never from this call.
 void ClusterSupervisor::ask_type(NodeNumber node, const std::string& type, const host::Control& control,
                                  const ResourceProxy::Replied& replied) {
   const host::Control asked{control.code, {}, control.room};
@@ -113,7 +115,7 @@ void ClusterSupervisor::follow_dll_resource(const std::string& id,
                        (!entry.proxy || entry.proxy->dll_resource().node != dll_resource->node);
   if (arrives) start_types();
   if (!entry.proxy) {
-    if (!dll_resource) return;  // its creation has thrown
+    if (!dll_resource) return;  // the entry is left from a proxy constructor that threw
     entry.proxy = std::make_shared<ResourceProxy>(dispatcher_, hosts_, id, *dll_resource, [this, id] {
       dispatcher_.write([context = dispatcher_.context, cluster = cluster_id_, id] {
         return note_initialized(context, cluster, id);
@@ -132,7 +134,8 @@ void ClusterSupervisor::follow_dll_resource(const std::string& id,
   proxy.tend();
 }
 
-// It goes by states, so that the proxy and the row agree in the end, whatever was missed.
+// Passes the resource's pending operation to its proxy, or corrects a mismatch between the proxy and the stored state.
+// Compares states instead of events, so both converge even if changes were missed.
 void ClusterSupervisor::carry_out(const std::string& id, Entry& entry) {
   ResourceProxy& proxy = *entry.proxy;
   const model::DllResource& dll_resource = proxy.dll_resource();
@@ -142,7 +145,7 @@ void ClusterSupervisor::carry_out(const std::string& id, Entry& entry) {
     proxy.order(dll_resource.order.task, reporter(id, number), reporter(id, number));
   } else if (!dll_resource.may_run) {
     if (proxy.runs() || proxy.has_order()) proxy.order(failover::Task::Terminate, [](const host::Answer&) {}, {});
-  } else if (dll_resource.is_online && !proxy.runs() && std::exchange(entry.mourned, number) != number) {
+  } else if (dll_resource.is_online && !proxy.runs() && std::exchange(entry.reported_lost, number) != number) {
     dispatcher_.write([context = dispatcher_.context, cluster = cluster_id_, id, number] {
       return model::report(context, cluster, id, {number, host::kHostEnded, "Its resource host no longer runs it."});
     });

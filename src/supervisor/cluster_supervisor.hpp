@@ -1,5 +1,6 @@
 #pragma once
-// Supervises the DLL resources of one cluster: gives each proxy its node and its orders, and stores the results.
+// Supervises the DLL resources of one cluster: passes each resource's owner node and operations to its ResourceProxy,
+// and stores the results.
 #include <map>
 #include <memory>
 #include <set>
@@ -16,11 +17,13 @@ class ClusterSupervisor : public std::enable_shared_from_this<ClusterSupervisor>
   ClusterSupervisor(Dispatcher& dispatcher, std::string cluster_id);
 
   void follow(const model::DllResources& changed);
-  void take_call(const std::string& key, const model::DllCall& call);  // ignores a call that is already in progress
+  // Passes a program's control code to the DLL, and stores the reply. Ignores a call that is already in progress.
+  void take_call(const std::string& key, const model::DllCall& call);
   void order(const std::string& resource_id, failover::Task task, const ResourceProxy::Told& done,
              const ResourceProxy::Told& fails);
 
-  // Keeps the orders alive on which hosts work, and forgets what is closed and gone.
+  // Extends the deadlines of operations that a resource host is still running, and drops the proxies of deleted
+  // resources once they are closed.
   void tidy();
 
   bool is_idle() const;
@@ -30,16 +33,16 @@ class ClusterSupervisor : public std::enable_shared_from_this<ClusterSupervisor>
  private:
   struct Entry {
     std::shared_ptr<ResourceProxy> proxy;
-    std::uint32_t taken = 0;    // the number of the last order that the proxy was given
-    std::uint32_t mourned = 0;  // of the last start of which it was reported that nothing runs
-    Millis prolonged_from = 0;  // the last deadline that was moved
+    std::uint32_t taken = 0;          // number of the last operation passed to the proxy
+    std::uint32_t reported_lost = 0;  // number of the last start that was reported as no longer running
+    Millis prolonged_from = 0;        // the last operation deadline for which an extension was requested
   };
 
   bool hosts_node(failover::NodeNumber node) const;
   ResourceProxy::Place place_of(const model::DllResource& dll_resource) const;
 
   void follow_setting(model::Setting setting);
-  bool start_types();  // returns whether any type was started
+  bool start_types();  // sends STARTING_PHASE1 and 2 where still due; returns whether it sent any
   void start_type(failover::NodeNumber node, const std::string& type);
   void ask_type(failover::NodeNumber node, const std::string& type, const host::Control& control,
                 const ResourceProxy::Replied& replied);
@@ -54,9 +57,10 @@ class ClusterSupervisor : public std::enable_shared_from_this<ClusterSupervisor>
   model::Setting setting_;
   Hosts hosts_;
   std::map<std::string, Entry> proxies_;
-  std::set<std::pair<failover::NodeNumber, std::string>> started_;  // types that have heard of the start of a node
-  std::multiset<failover::NodeNumber> starting_;                    // once for each such notice that is not answered
-  std::set<std::string> calls_;                                     // keys of calls whose replies are not stored yet
+  // The nodes and resource types for which the STARTING_PHASE controls have been sent.
+  std::set<std::pair<failover::NodeNumber, std::string>> started_;
+  std::multiset<failover::NodeNumber> starting_;  // has a node once for each unanswered STARTING_PHASE control
+  std::set<std::string> calls_;                   // store keys of control calls whose replies are not stored yet
 };
 
 }  // namespace clus::supervisor

@@ -1,5 +1,5 @@
 #pragma once
-// Queues work for the supervisor's thread, and that thread's writes to the store. All parts of a supervisor share it.
+// Queues work for the supervisor's thread, and that thread's writes to the store. Shared by all parts of a supervisor.
 #include <deque>
 #include <functional>
 #include <memory>
@@ -21,7 +21,7 @@ class Dispatcher {
   Dispatcher(model::Context its_context, Settings its_settings)
       : context(its_context), settings(std::move(its_settings)) {}
 
-  // Any thread may post work.
+  // Queues work for the supervisor's thread, and wakes that thread. Thread-safe.
   void post(Work work) {
     const std::lock_guard lock(mutex_);
     posted_.push_back(std::move(work));
@@ -33,17 +33,17 @@ class Dispatcher {
     return std::exchange(posted_, {});
   }
 
-  // Returns the watch in which the supervisor's thread waits, or null.
+  // Returns the store watch on which the supervisor's thread blocks, or null.
   store::Watch* watch() const { return watch_.get(); }
   void set_watch(std::unique_ptr<store::Watch> watch) {
     const std::lock_guard lock(mutex_);
     watch_ = std::move(watch);
   }
 
-  // Changes are made in their order. A change is retried while the store has a transient error.
+  // Queues a write to the store. flush() runs the writes in order, and keeps one that fails transiently for a retry.
   void write(std::function<Status()> change) { unwritten_.push_back(std::move(change)); }
   void flush() {
-    while (!unwritten_.empty() && !may_pass(unwritten_.front()().error())) unwritten_.pop_front();
+    while (!unwritten_.empty() && !is_transient(unwritten_.front()().error())) unwritten_.pop_front();
     cause::forget();
   }
 
@@ -56,7 +56,7 @@ class Dispatcher {
   const Settings settings;
 
  private:
-  static bool may_pass(Error error) {
+  static bool is_transient(Error error) {
     return error == Error::Busy || error == Error::Unavailable || error == Error::OutcomeUnknown ||
            error == Error::DiskFull || error == Error::WriteFault || error == Error::ReadFault;
   }

@@ -19,7 +19,9 @@ Result<std::shared_ptr<Process>> Hosts::find(failover::NodeNumber node, const st
   return process;
 }
 
-// The thread of a host must never be the last to hold its process. No process outlives this object.
+// Returns callbacks that log a host's output and forward its events to the supervisor's thread. They hold only a weak
+// pointer, because a host's thread must not destroy its own Process. Capturing `this` is safe, because no Process
+// outlives this object.
 host::Listener Hosts::listener_of(const std::weak_ptr<Process>& weak, const std::string& node_name) {
   const auto failed = [this, weak](const std::string& id, const host::Answer& answer) {
     dispatcher_.post([this, weak, id, answer] {

@@ -1,5 +1,6 @@
 #pragma once
-// The host processes of one cluster. The resources of a node share one for each file, unless they have SeparateMonitor.
+// Manages the resource host processes of one cluster. A node has one process per DLL, plus one for each resource with
+// SeparateMonitor.
 #include <functional>
 #include <map>
 #include <memory>
@@ -13,7 +14,7 @@
 
 namespace clus::supervisor {
 
-// It ends with its last user.
+// A resource host process. The process ends when the last shared_ptr to this object is released.
 struct Process {
   failover::NodeNumber node = 0;
   std::string file{};
@@ -21,13 +22,14 @@ struct Process {
   bool is_killed = false;
   std::unique_ptr<host::Host> host{};
 
-  // Returns why it is gone. The host is asked, because its answers come before its listener hears of the end.
+  // Returns why the process has ended, or nullopt while it runs. Asks the Host directly, because failed answers arrive
+  // before the listener is notified of the end.
   std::optional<std::string> end() const { return is_killed ? "Its node went down." : host->end(); }
 };
 
 class Hosts {
  public:
-  // Called in the supervisor's thread.
+  // Callbacks for a failed resource and for a host process that has ended. They run in the supervisor's thread.
   struct Listener {
     std::function<void(const Process&, const std::string& resource_id, const host::Answer&)> failed;
     std::function<void()> ended;
@@ -35,18 +37,21 @@ class Hosts {
 
   Hosts(Dispatcher& dispatcher, Listener listener) : dispatcher_(dispatcher), listener_(std::move(listener)) {}
 
-  // Returns a process for the type, which it starts if need be. It fails with a cause.
+  // Returns a host process for the type's DLL on this node, starting one if necessary. With `is_separate`, always
+  // starts a new one.
   Result<std::shared_ptr<Process>> find(failover::NodeNumber node, const std::string& node_name,
                                         const std::string& type, bool is_separate);
 
-  // Returns whether the user still names the file of the process for the type. If not, it gets no further users.
+  // Returns whether `type` is still configured to use the DLL that the process has loaded. If not, find() no longer
+  // returns that process.
   bool is_wanted(const Process& process, const std::string& type);
 
-  // Ends the processes of a file that have no resource open; they start again when needed. Returns whether there was any.
+  // Ends this DLL's shared host processes that have no resource open; they restart on demand. Returns whether any
+  // ended.
   bool end_unused(const std::string& file);
 
   void kill(failover::NodeNumber node);
-  void let_go(failover::NodeNumber node);  // its processes get no further users
+  void let_go(failover::NodeNumber node);  // keeps find() from reusing the node's host processes
 
   std::vector<std::shared_ptr<Process>> all();
 
@@ -55,7 +60,8 @@ class Hosts {
 
   Dispatcher& dispatcher_;
   const Listener listener_;
-  std::map<std::pair<failover::NodeNumber, std::string>, std::shared_ptr<Process>> shared_;  // by node and file
+  // The host processes that resources share, by node and DLL path.
+  std::map<std::pair<failover::NodeNumber, std::string>, std::shared_ptr<Process>> shared_;
   std::vector<std::weak_ptr<Process>> started_;
 };
 

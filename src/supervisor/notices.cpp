@@ -103,7 +103,6 @@ bool asks_for_reasons(const host::Answer& characteristics) {
   return (flags & CLUS_CHAR_REQUIRES_STATE_CHANGE_REASON) != 0;
 }
 
-// The host gives a reason where the status is not the DLL's own.
 model::DllReply reply_of(const host::Control& control, const host::Answer& answer) {
   const bool asks_characteristics =
       control.code == CLUSCTL_RESOURCE_GET_CHARACTERISTICS || control.code == CLUSCTL_RESOURCE_TYPE_GET_CHARACTERISTICS;
@@ -111,6 +110,7 @@ model::DllReply reply_of(const host::Control& control, const host::Answer& answe
     if (control.room < sizeof(DWORD)) return {true, Error::MoreData, {}, {}, sizeof(DWORD)};
     return {true, Error::None, {}, bytes_of(DWORD{CLUS_CHAR_QUORUM}), sizeof(DWORD)};
   }
+  // `why` is empty if the status is the DLL's own. The call also counts as having reached the DLL if the host died.
   return {answer.why.empty() || answer.status == host::kHostEnded,
           answer.status,
           answer.why,

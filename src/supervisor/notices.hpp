@@ -1,5 +1,6 @@
 #pragma once
-// The control codes that a cluster sends to a resource DLL by itself, with their input.
+// Builds the control codes that the cluster itself sends to a resource DLL, such as CLUSCTL_RESOURCE_SET_NAME, with
+// their input buffers.
 #include <string>
 #include <vector>
 
@@ -16,21 +17,23 @@ enum class Addressee { Resource, Type };
 Notices notices_of_change(const model::DllResource& before, const model::DllResource& now,
                           const model::Setting& setting);
 Notices notices_of_nodes(const model::Setting& before, const model::Setting& now, Addressee addressee);
-Notices notices_of_starting();  // for a type
+Notices notices_of_starting();  // returns CLUSCTL_RESOURCE_TYPE_STARTING_PHASE1 and PHASE2
 host::Control notice_of_creation();
-host::Control notice_of_reason(const model::DllResource& dll_resource);  // why it goes offline
+// Returns CLUSCTL_RESOURCE_STATE_CHANGE_REASON, which says why the resource goes offline.
+host::Control notice_of_reason(const model::DllResource& dll_resource);
 host::Hints hints_of_stop(const model::DllResource& dll_resource, const std::string& destination);
 
 bool tells_of_deletion(const host::Control& control);
 
-// A DLL trusts internal codes and their input, and whoever writes the store can post any call. So the only one that
-// passes is DELETE, for a resource that is ended or being ended. `dll_resource` is null in a call for a type.
+// Returns whether a control code from the store may be passed to the DLL. DLLs trust internal codes and their input,
+// but any writer of the store can post a call. So the only internal code allowed is DELETE, for a resource that is
+// stopped or being terminated. `dll_resource` is null for a type control.
 bool may_be_posted(const host::Control& control, const model::DllResource* dll_resource);
 
 host::Control question_of_characteristics(Addressee addressee);
 bool asks_for_reasons(const host::Answer& characteristics);
 
-// Returns what the caller of a control code gets.
+// Converts the resource host's answer to a control code into the reply for the calling program.
 model::DllReply reply_of(const host::Control& control, const host::Answer& answer);
 
 }  // namespace clus::supervisor

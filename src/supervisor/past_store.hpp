@@ -1,5 +1,5 @@
 #pragma once
-// A store as it was at one revision, for the model to read.
+// A read-only view of a store at one fixed revision, so that model code can read a past state.
 #include <utility>
 
 #include "store/store.hpp"

@@ -36,7 +36,8 @@ void ResourceProxy::control(host::Control control, Replied replied) {
   controls_.push_back({std::move(control), std::move(replied)});
 }
 
-// Returns what takes an answer of the host back to the supervisor's thread.
+// Returns a completion callback for one host call. The callback runs `told`, and then tend(), in the supervisor's
+// thread.
 host::Host::Done ResourceProxy::then(Told told) {
   ++calls_in_host_;
   return [&dispatcher = dispatcher_, weak = weak_from_this(), told = std::move(told)](const host::Answer& answer) {
@@ -68,7 +69,7 @@ bool ResourceProxy::is_misplaced() {
 void ResourceProxy::tend() {
   if (is_busy_) return;
   if (process_ && process_->end()) {
-    if (calls_in_host_ > 0) return;  // their answers are on the way
+    if (calls_in_host_ > 0) return;  // wait for the answers to the dead host's outstanding calls
     missed_close_ = dispatcher_.settings.plays_all_nodes();
     lose({host::kHostEnded, *std::exchange(process_, {})->end()});
   }
@@ -104,13 +105,15 @@ void ResourceProxy::open() {
                        }));
 }
 
-// Simulated nodes share one computer. There the hosts of other nodes can keep alive what the DLL took in a host that
-// has ended, such as a named semaphore, so Open gets a second try without them.
+// Handles a failed Open: schedules a retry, or fails the waiting requests. Simulated nodes share one computer, so the
+// hosts of other nodes can keep a dead host's objects alive, such as a named semaphore. In that case, ends the DLL's
+// idle hosts and retries once.
 void ResourceProxy::fail_to_open(const std::string& name, const host::Answer& answer) {
   is_busy_ = false;
   const std::string file = process_->file;
   const failover::NodeNumber node = std::exchange(process_, {})->node;
-  is_due_to_open_ = name != dll_resource_.name || node != place_.node;  // that may be why
+  // Retry if the resource was renamed or moved during Open, which may have caused the failure.
+  is_due_to_open_ = name != dll_resource_.name || node != place_.node;
   if (!is_due_to_open_ && std::exchange(missed_close_, false)) is_due_to_open_ = hosts_.end_unused(file);
   if (is_due_to_open_) return;
   if (!order_) dispatcher_.warn(place_.node_name + ": " + answer.why);
@@ -153,7 +156,8 @@ void ResourceProxy::close() {
 
 // ---- while it is open -----------------------------------------------------------------------------------------------
 
-// On a machine the order to terminate takes the way through the runner, so a DELETE may be here before it.
+// Sends the queued control codes to the host, but holds back DELETE until the resource is terminated. On a real
+// machine, the terminate operation goes through the runner, so DELETE can arrive first.
 void ResourceProxy::pass_controls() {
   const bool is_ending =
       (runs_ || has_order()) && dll_resource_.order.task == Task::Terminate && !dll_resource_.is_held_back;
@@ -187,7 +191,7 @@ void ResourceProxy::pass_order() {
     process_->host->offline(id_, std::move(done), hints_of_stop(dll_resource_, place_.destination));
 }
 
-// It cannot fail: a host ends if Terminate does not return.
+// Terminates the resource. Always reports success, because the host process exits if Terminate does not return.
 void ResourceProxy::terminate() {
   is_busy_ = true;
   fails_ = {};

@@ -3,7 +3,7 @@
 // there before another host opens it.
 //
 //            it is new, has a new owner,           Online
-//            or something is asked of it         ---------->
+//            or has a pending request            ---------->
 //   Closed ------------------------------> Open               Running
 //      ^                                    |    <----------     |
 //      |   Close: it is deleted, or has     |    Offline, Terminate, a failure
@@ -25,26 +25,27 @@ class ResourceProxy : public std::enable_shared_from_this<ResourceProxy> {
   using Told = std::function<void(const host::Answer&)>;
   using Replied = std::function<void(const model::DllReply&)>;
 
-  // Where the resource is to be open. Node 0: nowhere, as far as this supervisor is concerned.
+  // The node on which the resource should be open. Node 0 means none of the nodes that this supervisor hosts.
   struct Place {
     failover::NodeNumber node = 0;
     std::string node_name{};
-    std::string destination{};  // the node to which the resource's group moves
-    bool is_starting = false;   // the DLLs there have not heard of the node's start yet
+    std::string destination{};  // name of the node to which the resource's group is moving
+    bool is_starting = false;   // the node's DLLs have not yet answered the STARTING_PHASE controls
   };
 
-  // `initialized` is called once the DLL has got CLUSCTL_RESOURCE_INITIALIZE.
+  // `initialized` is called after CLUSCTL_RESOURCE_INITIALIZE has been sent to the DLL and answered.
   ResourceProxy(Dispatcher& dispatcher, Hosts& hosts, std::string id, model::DllResource dll_resource,
                 std::function<void()> initialized);
 
-  // These four take effect at the next tend().
+  // follow(), leave(), order() and control() record a request, which the next tend() carries out.
   void follow(model::DllResource dll_resource, Place place);
-  void leave();  // the resource is gone
+  void leave();  // marks the resource as deleted, or as no longer run by a DLL
   void order(failover::Task task, Told done, Told fails);
   void control(host::Control control, Replied replied = {});
 
   void tend();
-  void fail(const Process& process, const host::Answer& answer);  // the host reports a failure
+  // Handles a resource failure that the host process reports. Ignores a process that no longer has the resource.
+  void fail(const Process& process, const host::Answer& answer);
 
   const model::DllResource& dll_resource() const { return dll_resource_; }
   bool runs() const { return runs_; }
@@ -83,18 +84,19 @@ class ResourceProxy : public std::enable_shared_from_this<ResourceProxy> {
   const std::string id_;
   model::DllResource dll_resource_;
   Place place_;
-  std::function<void()> initialized_;  // null after its call
+  std::function<void()> initialized_;  // reset to null once it has been called
 
-  std::optional<Order> order_;     // that the host has not got yet
-  std::deque<Question> controls_;  // that the host has not got yet
+  std::optional<Order> order_;     // the operation that is waiting to be sent to the host
+  std::deque<Question> controls_;  // control codes that are waiting to be sent to the host
   Told fails_;
 
   std::shared_ptr<Process> process_;
   int calls_in_host_ = 0, orders_in_host_ = 0;
-  bool is_busy_ = false;  // the resource is being opened, terminated or closed, and all else waits
+  bool is_busy_ = false;  // the resource is being opened, terminated or closed, so other requests wait
   bool runs_ = false;
-  bool is_due_to_open_ = false;  // once: a DLL that crashes in Open gets no second try unasked
-  bool missed_close_ = false;    // the resource's last host has ended on a simulated node
+  // Open even without a request. Cleared by the attempt, so a DLL that crashes in Open does not loop.
+  bool is_due_to_open_ = false;
+  bool missed_close_ = false;  // the resource's last host, on a simulated node, ended without calling Close
   bool asks_for_reasons_ = false;
   bool is_gone_ = false;
 };

@@ -1,5 +1,5 @@
 #pragma once
-// What the user of a supervisor decides. The thread of the supervisor calls these functions.
+// The configuration of a Supervisor of resource DLLs. Its callbacks run in the supervisor's thread.
 #include <functional>
 #include <string>
 
@@ -10,17 +10,21 @@
 namespace clus::supervisor {
 
 struct Settings {
-  // Returns what loads the DLL of a type, without cluster and node. It fails with a cause unless the user has named a file.
+  // Returns how to launch a host for the type's DLL, with cluster and node left empty. Fails if the user has configured
+  // no DLL for the type.
   std::function<Result<host::Launch>(const std::string& type)> launch;
 
-  // For a state folder. The supervisor runs the hosts of all nodes, and carries out the orders.
+  // The types that this supervisor hosts in a state folder. There it runs the hosts of all nodes, and executes the
+  // stored operations itself.
   model::DllOffer offer{};
-  std::function<Millis(const std::string& cluster_id)> settle{};  // does what is due; returns when there is more, or 0
+  // Applies a cluster's due timers, and returns the time of the next one, or 0.
+  std::function<Millis(const std::string& cluster_id)> settle{};
 
-  // For a machine instead, by its name. The supervisor runs the hosts of that node, and a driver gives the orders.
+  // The name of the real machine, or empty for a state folder. If set, the supervisor runs only that node's hosts, and
+  // gets its operations through Supervisor::order().
   std::string machine{};
 
-  // Gets what the author of a DLL has to see: failures, and rules that are broken. The log has them, too.
+  // Receives messages for the DLL's author: failures, and violations of the resource API. They are also logged.
   std::function<void(const std::string&)> tell{};
 
   bool plays_all_nodes() const { return machine.empty(); }

@@ -17,11 +17,11 @@ namespace {
 
 using Steady = std::chrono::steady_clock;
 
-constexpr Millis kRound_ms = 250;  // at most
+constexpr Millis kRound_ms = 250;  // longest wait between two rounds of the supervisor's loop
 constexpr std::chrono::seconds kLastWords{2};
-constexpr int kMostBehind = 10'000;  // changes that are followed one by one, without a pause
+constexpr int kMostBehind = 10'000;  // after this many revisions in a row, reread the whole state instead
 
-// Returns the id of the cluster that a key belongs to; empty: none.
+// Returns the ID of the cluster that a store key belongs to, or an empty string for other keys.
 std::string cluster_at(const std::string& key) {
   if (key.starts_with(model::keys::kClusters)) return key.substr(model::keys::kClusters.size());
   const std::size_t first = key.find('/') + 1;
@@ -49,7 +49,8 @@ class Supervisor::Loop {
   }
 
  private:
-  // What was posted may rest on a change, so all changes up to then are followed first.
+  // The thread's main loop. Posted work may depend on a change in the store, so each round applies the store's changes
+  // before it runs that work.
   void run() {
     while (!has_ended()) {
       const std::deque<Dispatcher::Work> posted = dispatcher_.take_posted();
@@ -83,7 +84,8 @@ class Supervisor::Loop {
     return {past, dispatcher_.context.random, dispatcher_.context.clock};
   }
 
-  // Returns whether it has come to the end of the changes.
+  // Applies the store's changes in order, waiting up to `wait_ms` for the first. Returns true once caught up, or false
+  // if the caller must reread the whole state.
   bool follow_changes(Millis wait_ms) {
     for (int count = 0; dispatcher_.watch() != nullptr && count < kMostBehind; ++count) {
       const auto batch = dispatcher_.watch()->next(std::exchange(wait_ms, 0));
@@ -113,7 +115,7 @@ class Supervisor::Loop {
     return true;
   }
 
-  // At the start, and when the changes cannot be followed.
+  // Reads all clusters, and starts a new watch. Used at startup, and whenever the watch fails or falls too far behind.
   void read_all() {
     dispatcher_.set_watch(nullptr);
     store::Store& store = dispatcher_.context.store;
@@ -135,7 +137,8 @@ class Supervisor::Loop {
     if (watch && store.generation() == generation) dispatcher_.set_watch(*std::move(watch));
   }
 
-  // A cluster that is damaged does not hold up the others.
+  // Passes the DLL resources that were read to their cluster's supervisor. Returns false if the read failed, except for
+  // a corrupt cluster, which is skipped so that it does not block the others.
   bool take(const std::string& cluster_id, const Result<model::DllResources>& dll_resources) {
     if (!dll_resources) return dll_resources.error() == Error::DatabaseCorrupt;
     if (clusters_.contains(cluster_id) || (dll_resources->setting && !dll_resources->setting->types.empty()))
@@ -150,7 +153,8 @@ class Supervisor::Loop {
 
   // ---- writing ----
 
-  // A released library registers a type without a look at what is offered.
+  // Assigns the cluster's resource types to this supervisor if it hosts their DLLs. Older library versions register a
+  // type without checking for a supervisor.
   void adopt(const std::string& cluster_id) {
     if (!dispatcher_.settings.plays_all_nodes()) return;
     dispatcher_.write([this, cluster_id] {
@@ -165,7 +169,8 @@ class Supervisor::Loop {
     std::erase_if(clusters_, [](const auto& each) { return each.second->is_over(); });
   }
 
-  // A restart must not wait until a program looks. Returns how long there is nothing to do.
+  // Applies the clusters' due timers, so that a resource restart need not wait for a program's next API call. Returns
+  // how long the loop may sleep.
   Millis settle() {
     Millis wait_ms = kRound_ms;
     if (!dispatcher_.settings.settle) return wait_ms;
@@ -175,7 +180,7 @@ class Supervisor::Loop {
     return wait_ms;
   }
 
-  // Each host may take its time to end, so all end at once.
+  // Fails the resources of simulated clusters, and ends all hosts in parallel, because each may take a while to exit.
   void leave() {
     std::vector<std::shared_ptr<Process>> processes;
     for (const auto& [id, cluster_supervisor] : clusters_) {
@@ -190,7 +195,8 @@ class Supervisor::Loop {
   }
 
   Dispatcher dispatcher_;
-  std::map<std::string, std::shared_ptr<ClusterSupervisor>> clusters_;  // of the clusters that have resource DLLs
+  // By cluster ID. Has only the clusters that use resource DLLs.
+  std::map<std::string, std::shared_ptr<ClusterSupervisor>> clusters_;
   Steady::time_point next_tidy_{};
   std::optional<Steady::time_point> end_{};
   std::thread thread_;

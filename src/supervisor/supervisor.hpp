@@ -4,8 +4,8 @@
 //   store --- each change, in order ---> supervisor --> cluster supervisor --> resource proxy --> host --> DLL
 //     ^------------ reports, and replies to control codes -----------'
 //
-// All of it runs in one thread, which never waits for a DLL. That thread reads each change as of its own revision. So a
-// DLL learns of a dependency that is removed at once, and a node that is down for a moment loses its hosts.
+// Everything runs in one thread, which never waits for a DLL. That thread reads the state at the revision of each
+// change. So a DLL is notified even of a short-lived dependency, and a node that is down only briefly loses its hosts.
 #include <functional>
 #include <memory>
 #include <string>
@@ -17,16 +17,16 @@ namespace clus::supervisor {
 
 class Supervisor {
  public:
-  using Told = std::function<void(const host::Answer&)>;  // is called by the supervisor's thread
+  using Told = std::function<void(const host::Answer&)>;  // result callback; runs in the supervisor's thread
 
   Supervisor(model::Context context, Settings settings);
 
-  // Lets the DLLs hear what has happened so far, for a few seconds at most. Then the resources of a state folder fail,
-  // and the hosts terminate and close them.
+  // Waits up to two seconds for pending notifications to reach the DLLs. Then marks the resources of a state folder as
+  // failed, and lets the hosts terminate and close their resources.
   ~Supervisor();
 
-  // For the driver on a machine, from any thread. An order replaces the one before, which may go unanswered. `fails` is
-  // called if the resource fails after a start that has succeeded.
+  // Starts, stops or terminates a resource, for the runner on a real machine. Thread-safe. A new operation replaces the
+  // previous one, whose `done` may never be called. `fails` is called if the resource fails after a successful start.
   void order(const std::string& cluster_id, const std::string& resource_id, failover::Task task, Told done, Told fails);
 
  private:
