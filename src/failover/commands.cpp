@@ -12,9 +12,10 @@
 namespace clus::failover {
 namespace {
 
-// Sources: a section such as .53 is MS-CMRP 3.1.4.2.53, and "message" is the text of the error in winerror.h.
+// In this file, a source such as ".53" means MS-CMRP 3.1.4.2.53.
 
-// None: the group can go there. All are in .53, but for links (ours, in real clusters) and rules (.50).
+// Returns why the group cannot move to `node`, or None. MS-CMRP 3.1.4.2.53 has these checks, except for affinity rules
+// (3.1.4.2.50) and network links (our own, for real clusters).
 Error objection(const Group& group, const World& world, NodeNumber node, bool ignores_rules) {
   if (!world.find(node)) return Error::NodeNotFound;
   if (!world.is_up(node)) return Error::HostNodeNotAvailable;
@@ -38,7 +39,7 @@ Result<NodeNumber> destination(const Group& group, const World& world, const Des
   return to.node;
 }
 
-// What has failed begins anew, once nothing is left of it.
+// Sets a resource's desired state, and its PersistentState if `lasts`. A failed resource is terminated and reset.
 void want(Running& running, Group& group, std::size_t at, bool wanted, bool lasts) {
   Resource& resource = group.resources[at];
   resource.wanted = wanted;
@@ -67,13 +68,13 @@ bool lock_at_or_above(const Group& group, std::size_t resource) {
 
 bool is_going_offline(const Resource& resource) { return resource.state == ResourceState::OfflinePending; }
 
-// It can run on the node, or the group can leave for another one where it can: nothing of it runs yet.
+// Returns whether the resource can run on `node`, or else its group is inactive and has an eligible node to move to.
 bool can_start(const Group& group, std::size_t resource, NodeNumber node, const World& world) {
   if (can_run_on(group.resources[resource], node)) return true;
   return !is_active(group) && !candidates(group, world).empty();
 }
 
-// Returns the best node on which an alternative is not on standby.
+// Returns the best node on which `resource`, an alternative of an "or" dependency, is not on standby.
 Result<NodeNumber> node_for_alternative(const Group& group, std::size_t resource, const World& world,
                                         const Wish& wish) {
   if (is_active(group) && !wish.best_node) return Error::NodeCannotHost;
@@ -86,7 +87,8 @@ Result<NodeNumber> node_for_alternative(const Group& group, std::size_t resource
 
 // ---- a group --------------------------------------------------------------------------------------------------------
 
-// Sources: .50; GroupMoving by its message. The page of OnlineClusterGroup lets it fail for a node that does not suit.
+// Brings a group online, as in MS-CMRP 3.1.4.2.50. GroupMoving follows its message text in winerror.h. Microsoft's page
+// on OnlineClusterGroup allows the call to fail for an unsuitable node.
 Error start(Group& group, const World& world, const Destination& to) {
   Place& place = group.place;
   if (place.is_moving()) return Error::GroupMoving;
@@ -121,7 +123,8 @@ void terminate(Group& group, const World& world) {
     if (!group.resources[*i].is_stuck) running.terminate(*i);
 }
 
-// Sources: .52 and .131; GroupMoving by its message. LockedFromMoving refuses what its name says.
+// Begins a move, as in MS-CMRP 3.1.4.2.52 and 3.1.4.2.131. GroupMoving follows its message text in winerror.h, and the
+// check of LockedFromMoving follows the property's name.
 Error move(Group& group, const World& world, const Destination& to) {
   Place& place = group.place;
   if (place.is_moving()) return Error::GroupMoving;
@@ -141,7 +144,7 @@ Error move(Group& group, const World& world, const Destination& to) {
   return Error::None;
 }
 
-// Source: .133.
+// Cancels a move, as in MS-CMRP 3.1.4.2.133.
 Error cancel(Group& group) {
   if (!group.place.is_moving()) return Error::InvalidState;
   group.place.give_up();
@@ -151,7 +154,8 @@ Error cancel(Group& group) {
 
 // ---- a resource -----------------------------------------------------------------------------------------------------
 
-// Sources: .18; .25 for the owners. A start without its network or a required provider could only fail.
+// Brings a resource online, as in MS-CMRP 3.1.4.2.18, with the possible owners of 3.1.4.2.25. A start without the
+// resource's network or a required provider is rejected, because it could only fail.
 Error start(Group& group, std::size_t resource, const World& world, const Wish& wish) {
   Place& place = group.place;
   if (is_going_offline(group.resources[resource])) return Error::InvalidState;
@@ -183,7 +187,7 @@ Error start(Group& group, std::size_t resource, const World& world, const Wish& 
   return Error::None;
 }
 
-// Source: .19.
+// Takes a resource offline, as in MS-CMRP 3.1.4.2.19.
 Error stop(Group& group, std::size_t resource, const World& world, const Wish& wish) {
   if (is_pending(group.resources[resource].state)) return Error::InvalidState;
   if (!wish.ignores_locks && lock_at_or_above(group, resource)) return Error::ResourceLocked;
@@ -191,7 +195,7 @@ Error stop(Group& group, std::size_t resource, const World& world, const Wish& w
   want(running, group, resource, false, wish.lasts);
   std::vector<std::size_t> ended;
   std::vector<bool> wanted(group.resources.size(), false);
-  std::vector<bool> needs_it(group.resources.size(), false);  // on and on; itself, too
+  std::vector<bool> needs_it(group.resources.size(), false);  // marks `resource` and its direct and indirect dependents
   needs_it[resource] = true;
   const std::vector<bool> standby = on_standby(group);
   for (const std::size_t i : in_order_of_needs(group)) {
@@ -208,7 +212,8 @@ Error stop(Group& group, std::size_t resource, const World& world, const Wish& w
   return Error::None;
 }
 
-// By .142, it is a stop and a return to the persistent state, so it has only the refusals of those.
+// Restarts a resource. MS-CMRP 3.1.4.2.142 defines that as a stop and a return to the persistent state, so a restart
+// has no errors of its own.
 Error restart(Group& group, std::size_t resource, const World& world) {
   if (is_pending(group.resources[resource].state)) return Error::InvalidState;
   if (!persists(group, group.resources[resource])) return stop(group, resource, world, Wish{.lasts = false});
@@ -219,12 +224,12 @@ Error restart(Group& group, std::size_t resource, const World& world) {
   return Error::None;
 }
 
-// Source: .17.
+// Fails a resource at a caller's request, as in MS-CMRP 3.1.4.2.17.
 Error fail(Group& group, std::size_t resource, Error status, const World& world) {
   const ResourceState state = group.resources[resource].state;
   if (!is_active(state)) return Error::InvalidState;
   if (state == ResourceState::OfflinePending)
-    Running(group, world).terminate(resource);  // it was to stop anyway, so there is nothing to recover
+    Running(group, world).terminate(resource);  // a stopping resource needs no recovery
   else
     Running(group, world).fail(resource, status);
   return Error::None;

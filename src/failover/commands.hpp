@@ -1,15 +1,15 @@
 #pragma once
-// What callers do to a group and its resources. Each command says what is wanted; advance() then does what follows.
-// An answer other than None is an objection, and nothing has changed. Pure.
+// The commands that callers give to a group and its resources. A command sets the desired state, and advance() then
+// acts on it. A command that returns an error has changed nothing. The errors are:
 //
-//   NodeNotFound, HostNodeNotAvailable   the node has left or is down, or no node takes the group
-//   SharingPaused                        the node is paused: it takes nothing, and starts nothing
-//   HostNodeNotGroupOwner                a resource that the group cannot do without may not run on the node
-//   NodeCannotHost                       a rule keeps the group from the node, or a resource may run nowhere it can get to
-//   InvalidState                         the resource, or for a start one of the group, is in no state for that
-//   GroupMoving, ResourceLocked          the group is on its way already, or it or a resource concerned is locked
-//   DependencyNotFound                   the resource lacks what its type cannot do without
-//   kNetworkNotAvailable                 the resource is on standby there: see subnets.hpp
+//   NodeNotFound, HostNodeNotAvailable   the node is evicted or down, or no node is eligible
+//   SharingPaused                        the node is paused: it accepts no group and starts no resource
+//   HostNodeNotGroupOwner                the node is not a possible owner of a resource that the group needs
+//   NodeCannotHost                       a rule bars the node, or the group cannot move to a possible owner
+//   InvalidState                         the state of the group or a resource does not allow the command
+//   GroupMoving, ResourceLocked          the group is already moving; the group or an affected resource is locked
+//   DependencyNotFound                   the resource lacks a dependency that its type requires
+//   kNetworkNotAvailable                 the resource is on standby on the node: see subnets.hpp
 #include <cstddef>
 
 #include "failover/group.hpp"
@@ -18,41 +18,46 @@
 namespace clus::failover {
 
 struct Destination {
-  NodeNumber node = 0;         // 0: none is named
-  bool best = false;           // then the best possible node
-  bool ignores_locks = false;  // also what is locked goes there
-  bool ignores_rules = false;  // about other groups
-  bool queues = false;         // waits while a resource is coming online, going offline or locked
-  bool returns = false;        // to where it came from, should a resource fail on the way
-  bool to_persistent = false;  // what a move starts there is what persists, not what is wanted now
-  bool is_live = false;        // running virtual machines are migrated live
+  NodeNumber node = 0;         // the target node; 0: the caller names none
+  bool best = false;           // without a target node, select the best eligible node
+  bool ignores_locks = false;  // move even if the group or a resource is locked
+  bool ignores_rules = false;  // ignore affinity rules and anti-affinity classes
+  bool queues = false;         // queue the move while a resource is pending or locked
+  bool returns = false;        // move back to the source node if a resource fails on the target
+  bool to_persistent = false;  // reset each resource's desired state to its PersistentState
+  bool is_live = false;        // migrate running virtual machines live
 };
 
 // ---- a group ----
-Error start(Group& group, const World& world, const Destination& to);  // with all its resources
+Error start(Group& group, const World& world, const Destination& to);  // brings all the group's resources online
 void stop(Group& group, const World& world);
-void terminate(Group& group, const World& world);                     // stops it by force
-Error move(Group& group, const World& world, const Destination& to);  // without a node: to the best but its owner
-// A move is given up: the group stays, and what persists starts again.
+void terminate(Group& group, const World& world);                     // stops the group's resources by force
+Error move(Group& group, const World& world, const Destination& to);  // without a target, selects the best other node
+// Cancels the group's move, and resets each resource's desired state to its PersistentState.
 Error cancel(Group& group);
 
+// The options of a command that starts or stops one resource.
 struct Wish {
-  bool lasts = true;           // it holds after the loss of a node, too: it is written to PersistentState
-  bool best_node = false;      // the group goes to the best possible node first
-  bool ignores_rules = false;  // about other groups
-  bool terminates = false;     // what stops is terminated, without its clean-up
+  bool lasts = true;           // also write the desired state to PersistentState
+  bool best_node = false;      // first move the group to the best eligible node
+  bool ignores_rules = false;  // ignore affinity rules and anti-affinity classes
+  bool terminates = false;     // terminate the resources instead of stopping them cleanly
   bool ignores_locks = false;
 };
 
 // ---- a resource, by its position ----
-Error start(Group& group, std::size_t resource, const World& world, const Wish& wish);  // with all that it needs
-Error stop(Group& group, std::size_t resource, const World& world, const Wish& wish);   // with all that need it
-Error restart(Group& group, std::size_t resource, const World& world);                  // to its persistent state
-Error fail(Group& group, std::size_t resource, Error status, const World& world);       // as if by itself
+Error start(Group& group, std::size_t resource, const World& world, const Wish& wish);  // also starts its providers
+// Also stops the resources that cannot run without this one.
+Error stop(Group& group, std::size_t resource, const World& world, const Wish& wish);
+// Stops the resource, then returns it to its PersistentState.
+Error restart(Group& group, std::size_t resource, const World& world);
+// Simulates a failure of the resource.
+Error fail(Group& group, std::size_t resource, Error status, const World& world);
 
-// ---- what has come of it after advance() ----
-// None: all of it; IoPending: it goes on by itself, or waits for others. ResourceFailed, ProviderFailed: it, or something
-// that it needs, has failed. NodeCannotHost, DependencyNotFound: it waits until that changes.
+// ---- results ----
+// These return a command's result after advance(). None: complete. IoPending: still in progress or waiting.
+// ResourceFailed, ProviderFailed: a resource or its provider has failed. NodeCannotHost, DependencyNotFound: the start
+// is blocked until the cause is removed.
 Error outcome(const Group& group, const World& world);
 Error outcome_of_start(const Group& group, std::size_t resource, const World& world);
 Error outcome_of_stop(const Group& group, std::size_t resource);

@@ -25,7 +25,7 @@ bool has_window(const Group& group) {
 
 std::int64_t failback_time(const Group& group, std::int64_t now_ms, std::int64_t utc_offset_ms) {
   if (!has_window(group)) return now_ms;
-  const std::int64_t today = ((now_ms + utc_offset_ms) % kDay_ms + kDay_ms) % kDay_ms;  // time of the day
+  const std::int64_t today = ((now_ms + utc_offset_ms) % kDay_ms + kDay_ms) % kDay_ms;  // ms since local midnight
   const std::int64_t from = group.back_from_h * kHour_ms, to = group.back_to_h * kHour_ms;
   const bool open = from < to ? from <= today && today < to : today >= from || today < to;
   if (open) return now_ms;
@@ -39,7 +39,7 @@ std::int64_t go_home(Group& group, const World& world) {
   const std::int64_t offset_ms = has_window(group) && world.utc_offset_ms ? world.utc_offset_ms() : 0;
   const std::int64_t when = failback_time(group, world.now_ms, offset_ms);
   if (when > world.now_ms) return when;
-  group.place.move(home, MoveReason::Failback);  // away until it is there: home may be lost again on the way
+  group.place.move(home, MoveReason::Failback);  // `away` stays set until arrival, because the target may fail first
   return 0;
 }
 

@@ -1,25 +1,26 @@
 #pragma once
-// When a group that has left its preferred node goes home, and to which node. Pure.
+// Failback: when a group returns to a preferred owner, and to which node.
 #include "failover/group.hpp"
 #include "failover/world.hpp"
 
 namespace clus::failover {
 
-// The best node that the group prefers, if that is better than where it is and it has not failed there. 0: it stays.
+// Returns the first eligible preferred owner that precedes the current owner and on which the group has not failed, or
+// 0.
 NodeNumber way_back(const Group& group, const World& world);
 
-// A group without a window may go back at any time: an hour is missing, or both are the same.
+// Returns whether the group has a failback window. A missing hour, or two equal hours, allow failback at any time.
 bool has_window(const Group& group);
 
-// When a group may go back: now, or when its window opens next. The hours of the day are from..to, in which the end hour
-// is not; a window may go over midnight.
+// Returns the earliest time at which the group may fail back: now, or when its window next opens. The window excludes
+// its end hour, and can span midnight.
 std::int64_t failback_time(const Group& group, std::int64_t now_ms, std::int64_t utc_offset_ms);
 
-// Sends the group home when it may go now. Returns when it may go later; 0: not before something changes.
+// Begins a failback if one is allowed now. Returns the time at which a closed failback window opens, or else 0.
 std::int64_t go_home(Group& group, const World& world);
 
-// A node has been resumed by policy (MS-CMRP 3.1.4.2.127). Sends the group there if that is its way back, whatever its
-// window says, or if its owner is paused.
+// Moves the group to a resumed node that has recalled it (MS-CMRP 3.1.4.2.127). The group moves if the node asked for
+// its drained groups, if the node is its failback target (ignoring the window), or if its owner is paused.
 void follow_recall(Group& group, const World& world);
 
 }  // namespace clus::failover

@@ -8,7 +8,7 @@
 namespace clus::failover {
 namespace {
 
-bool may_be_of_link(const Resource& resource) {
+bool is_address_with_network_error(const Resource& resource) {
   const Failure::In in = resource.last_failure.in;
   return resource.without_link && (in == Failure::In::Start || in == Failure::In::Service) &&
          (resource.status == kNetworkNotAvailable || resource.status == Error::NetworkNotFound);
@@ -35,16 +35,19 @@ bool is_worse_linked(const Group& group, const World& world, NodeNumber node) {
   return lacking != 0 && world.is_up(group.place.owner()) && lacking > links_lacking(group, group.place.owner());
 }
 
-// A start that finds no network on a node that has the link fails for its properties.
 bool has_lost_link(const Resource& resource, NodeNumber owner) {
-  return may_be_of_link(resource) && (resource.status == kNetworkNotAvailable ||
-                                      resource.last_failure.in == Failure::In::Service || lacks_link(resource, owner));
+  // A wrong Address or Network property also fails a start with NetworkNotFound. So that case is a link failure only if
+  // the owner is known to lack the link.
+  return is_address_with_network_error(resource) &&
+         (resource.status == kNetworkNotAvailable || resource.last_failure.in == Failure::In::Service ||
+          lacks_link(resource, owner));
 }
 
-// Every other failure has been counted.
 bool awaits_link(const Resource& resource) {
+  // Running::recover() resets the failure count after a link failure, and raises it after any other network error.
   return resource.state == ResourceState::Failed && !is_active(resource) && resource.wanted &&
-         resource.action != RestartAction::None && resource.failures.count == 0 && may_be_of_link(resource);
+         resource.action != RestartAction::None && resource.failures.count == 0 &&
+         is_address_with_network_error(resource);
 }
 
 }  // namespace clus::failover

@@ -1,22 +1,23 @@
 #pragma once
-// Real addresses on nodes that lack a link to their network. Such a failure is not the resource's, so it uses up no
-// restart and no failover. The address waits, and its group prefers the nodes that lack the fewest links. Pure.
+// Handles address resources of real clusters on nodes that have no link to the address's network. A link failure uses
+// up no restart and no failover. The address waits, and its group prefers the nodes that lack the fewest links.
 #include "failover/world.hpp"
 
 namespace clus::failover {
 
-// Returns how many wanted addresses could not work on the node. Those on standby there do not count.
+// Counts the group's addresses that should be online but have no link on `node`. Addresses on standby do not count.
 std::size_t links_lacking(const Group& group, NodeNumber node);
 
-// Returns whether the node lacks more links than the owner, which is up.
+// Returns whether the owner is up, and `node` lacks more of the group's network links than the owner does.
 bool is_worse_linked(const Group& group, const World& world, NodeNumber node);
 
 bool lacks_link(const Resource& resource, NodeNumber node);
 
-// Returns whether the failure that has just been noted is one of the link. A runner may know that before the cluster.
+// Returns whether the resource's last failure was a loss of its network link. The machine may report that before the
+// cluster knows that the link is down.
 bool has_lost_link(const Resource& resource, NodeNumber owner);
 
-// Returns whether the resource has failed so, is terminated, and starts again when it has a link.
+// Returns whether the address has been terminated after a link failure, and will restart when it has a link again.
 bool awaits_link(const Resource& resource);
 
 }  // namespace clus::failover

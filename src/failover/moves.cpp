@@ -11,9 +11,8 @@
 namespace clus::failover {
 namespace {
 
-// A node that is paused, or barred by a rule, until that one or another takes the group. Where no node that is up could run it,
-// any that is up, on which it stays offline (MS-CMRP 3.1.4.2.25). Then its owner; once that is no member any more, a
-// node that is down.
+// Selects where a group waits when no node is eligible. In order of preference: a running possible owner, even if
+// paused or barred by a rule; any running node (MS-CMRP 3.1.4.2.25); the current owner; a node that is down.
 NodeNumber where_it_may_wait(const Group& group, const World& world) {
   const auto rank = [&](const Node& node) {
     const bool could_run = can_host(group, node.number);
@@ -27,13 +26,13 @@ NodeNumber where_it_may_wait(const Group& group, const World& world) {
 }
 
 NodeNumber where_it_wakes(const Group& group, const World& world) {
-  if (world.is_up(group.place.owner())) return group.place.owner();  // it is back already
+  if (world.is_up(group.place.owner())) return group.place.owner();  // the lost owner has already returned
   const auto nodes = successors(group, world);
   if (nodes.empty()) return where_it_may_wait(group, world);
   return contains(nodes, group.place.target()) ? group.place.target() : nodes.front();
 }
 
-// A stop that fails is a consequence of a move, not its cause.
+// Returns the resource that failed last on `node`, or null. Failed stops are ignored: they result from a move.
 const Resource* last_to_fail_on(const Group& group, NodeNumber node) {
   const Resource* last = nullptr;
   for (const Resource& each : group.resources) {
@@ -44,7 +43,7 @@ const Resource* last_to_fail_on(const Group& group, NodeNumber node) {
   return last;
 }
 
-// A witness that runs alone on a paused node does not keep the rest of its group there.
+// Returns whether the group is offline and has a resource to start. A witness on a paused node need not be offline.
 bool waits_to_start(const Group& group, const World& world) {
   const bool paused = !world.takes_groups(group.place.owner());
   const std::vector<bool> meant = meant_online(group);
@@ -59,7 +58,7 @@ bool waits_to_start(const Group& group, const World& world) {
   return waits;
 }
 
-// Returns the node to which a drain takes the group; 0: it stays.
+// Returns the node to which a drain moves the group, or 0 if the group stays.
 NodeNumber target_of_drain(const Group& group, const World& world) {
   const NodeNumber owner = group.place.owner(), target = group.place.target();
   const bool forced = group.place.memory().move == MoveKind::ForcedDrain;
@@ -76,8 +75,8 @@ NodeNumber target_of_drain(const Group& group, const World& world) {
   return other == world.nodes.end() ? 0 : other->number;
 }
 
-// The same for every other move. A group that is to return if its move fails, or that a resume recalls, goes
-// to no other node.
+// Returns the target of a move other than a drain, or 0 if the group stays. If the target is unavailable, another node
+// is selected, unless the move is to return on failure or was caused by a resume.
 NodeNumber target_of_move(const Group& group, const World& world) {
   const NodeNumber target = group.place.target();
   if (world.takes_groups(target) && can_host(group, target)) return target;
@@ -113,7 +112,7 @@ void leave_for_a_start(Group& group, const World& world) {
   const NodeNumber owner = group.place.owner();
   if (group.place.memory().held || (world.takes_groups(owner) && !is_offline(group))) return;
   if (!waits_to_start(group, world) || suits(group, world, owner))
-    return;  // rules read other groups, so they come last
+    return;  // suits() is tested last, because affinity rules read other groups
   const bool stays = group.place.state() == Place::State::Staying;
   if (stays && can_host(group, owner) && is_allowed(group, world, owner)) return;
   const auto nodes = candidates(group, world, owner);

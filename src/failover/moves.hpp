@@ -1,40 +1,41 @@
 #pragma once
-// Why a group goes to another node by itself: its node is lost, it cannot start where it is, or it fails there. Going home
-// again is failback.hpp's. Pure.
+// Automatic moves of a group: its owner is lost, it cannot start on its owner, or it fails there. See also
+// failback.hpp.
 #include "failover/group.hpp"
 #include "failover/world.hpp"
 
 namespace clus::failover {
 
-// The owner of the group has gone, or was gone for a moment. Whatever ran there does not run any more; what persists is
-// wanted again on the next node. Where none takes the group, it waits on one that is up.
+// Handles the loss of the group's owner, even a brief one: marks all resources offline, resets their desired states to
+// PersistentState, and selects the next owner. If no node is eligible, the group waits, preferably on a running node.
 void leave_lost_node(Group& group, const World& world);
 
-// Notes that the group has just come to its owner.
+// Records a completed move in the group's `last_move` and journal.
 void note_move(Group& group, NodeNumber from, MoveReason reason, const World& world);
 
-// The group is to start, nothing of it runs, and another node suits it while its owner does not: it goes there.
+// Moves an offline group that is waiting to start, if its owner is not eligible and another node is.
 void leave_for_a_start(Group& group, const World& world);
 
-// A resource has failed for good on the node where the group is arriving. Returns whether the group goes back.
+// Moves an arriving group back to its source node after a failure, if its move asked for that. Returns whether it does.
 bool turn_back(Group& group, const World& world);
 
-// A resource has failed for good here. Returns whether the group leaves: it came from a node that takes it back, or
-// FailoverThreshold allows another node. It goes to the next one, and prefers one where it has not failed.
+// Moves a group away after a resource failure: back to the source of its move, or, within FailoverThreshold, to the
+// next node, preferably one where the group has not failed. Returns whether the group is leaving.
 bool fail_over(Group& group, const World& world);
 
-// An address has no link on the owner. Returns whether the group leaves for a node that lacks fewer. That counts as no
-// failover, and does not keep the group from failing back.
+// Moves the group to a node that lacks fewer network links than the owner, and returns whether a move began. The move
+// does not count toward FailoverThreshold, and does not prevent failback.
 bool leave_for_a_link(Group& group, const World& world);
 
-// The group cannot make its move, and stays.
+// Abandons the group's move, and records that in the journal.
 void give_up(Group& group);
 
-// The group is about to stop for a move. Returns whether that is a live migration which fails: then the group stays.
+// Tries the live migration of a group that is about to move, if one applies. On failure, abandons the move and returns
+// true.
 bool migration_fails(Group& group, const World& world);
 
-// The group is on its way to a node that does not take it any more, or to the best: it goes to the best there is, or stays.
-// A drain also asks what a caller's move would ask: see MoveKind.
+// Checks the target of a moving group. Selects another node if the target is kAnyNode or no longer accepts the group,
+// or else abandons the move. MoveKind has the additional rules for drains.
 void find_target(Group& group, const World& world);
 
 }  // namespace clus::failover

@@ -1,5 +1,5 @@
 #pragma once
-// What the resources of a group need of each other. Resources are told by their positions within the group. Pure.
+// The dependency graph of a group's resources. A resource is identified by its index in Group::resources.
 #include <set>
 #include <vector>
 
@@ -7,19 +7,19 @@
 
 namespace clus::failover {
 
-// Of every part of what it needs at least one is there.
+// Returns whether the resource's dependency expression holds, given which resources are available in `there`.
 bool has_what_it_needs(const Resource& resource, const std::vector<bool>& there);
 
-// All that a resource needs, on and on, itself included.
+// Returns the resource and its direct and indirect providers.
 std::set<std::size_t> with_needs(const Group& group, std::size_t resource);
 
-// All that hang together by what they need, in either direction.
+// Returns all resources that are connected to `resource` by dependencies in either direction, including itself.
 std::set<std::size_t> whole_tree(const Group& group, std::size_t resource);
 
-// Returns the positions of those that no other one needs.
+// Returns the indexes of the resources that have no dependents.
 std::vector<std::size_t> top_level(const Group& group);
 
-// All positions, each behind all that it needs.
+// Returns all resource indexes in topological order, providers first.
 std::vector<std::size_t> in_order_of_needs(const Group& group);
 
 }  // namespace clus::failover

@@ -37,8 +37,8 @@ bool node_recalls(Place& place, NodeNumber node, bool owner_is_paused) {
   return true;
 }
 
-// A group that no other node could take is still lost on the evicted one.
 void forget_node(Place& place, NodeNumber node) {
+  // The evicted node still owns a lost group that no other node could take.
   if (place.owner() == node) place.wait_on(0);
   if (place.source() == node) (void)place.turn_back(false);
   if (place.target() == node) place.redirect(kAnyNode);

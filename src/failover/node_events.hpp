@@ -1,27 +1,28 @@
 #pragma once
-// What nodes that come, go, are paused or resumed mean for the place of a group. Each function returns whether the group
-// has to be looked at (advance() in planner.hpp). Pure.
+// Applies node events (loss, join, drain, resume) to a group's Place. Each function that returns bool returns whether
+// the group must be re-evaluated by advance().
 #include "failover/group.hpp"
 
 namespace clus::failover {
 
-// Whatever ran there does not run any more.
+// Marks the group as lost if its owner is among `nodes`.
 bool nodes_lost(Place& place, const std::set<NodeNumber>& nodes);
 
-// The nodes take groups from now on. Of interest to groups that wait for a node, and to those that may want to go home.
-// `is_up`: the owner is; `waits`: something of the group is not online.
+// Handles nodes that have come up, and clears the group's remembered failures on them. `is_up`: the group's owner is
+// up. `waits`: the group is not fully online.
 bool nodes_came(Place& place, const std::set<NodeNumber>& nodes, bool is_up, bool waits);
 
-// The node is paused, and its groups leave it for `target`, which may be kAnyNode. `forced`: see MoveKind.
+// Begins to move the group to `target`, which may be kAnyNode, if the drained `node` owns it. MoveKind explains
+// `forced`.
 bool node_drained(Place& place, NodeNumber node, NodeNumber target, bool forced = false);
 
-// It is resumed. Groups that a drain has taken away come back, or not; those that have not left go on where they are.
+// Ends the drain of a resumed node for this group. `then` decides whether a group that has left comes back.
 bool node_resumed(Place& place, NodeNumber node, DrainedGroups then, bool waits);
 
-// After that, it asks for groups by their policy: those that are away, and those of other nodes that are paused.
+// Applies FailbackGroupsPerPolicy: the resumed node recalls a group that awaits failback, or whose owner is paused.
 bool node_recalls(Place& place, NodeNumber node, bool owner_is_paused);
 
-// Another node gets the number of one that was evicted. The group needs no look for that.
+// Removes all references to an evicted node, whose number a new node is about to get.
 void forget_node(Place& place, NodeNumber node);
 
 }  // namespace clus::failover

@@ -1,7 +1,6 @@
 #pragma once
-// Orders and reports. The planner never knows what a start or a stop will bring. It gives a numbered order, and whoever
-// runs the resource reports. A report with another number is late, and changes nothing. Time alone only ends an order
-// as a timeout.
+// Resource operations (Order) and their results (Report). The planner issues a numbered order, and the resource's
+// executor reports the result. A report with an outdated number is ignored. An order that is not answered times out.
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -15,13 +14,13 @@ struct Group;
 struct Resource;
 
 enum class Task : std::uint32_t {
-  None = 0,  // the last order has ended
+  None = 0,  // no operation is in progress
   Start = 1,
   Stop = 2,
-  Terminate = 3,  // ends the resource by force, also in the middle of a start or a stop
+  Terminate = 3,  // stops the resource by force, even during a start or a stop
 };
 
-// The last order that a resource was given. It replaces all earlier ones.
+// The latest operation that was issued for a resource. It supersedes all earlier operations.
 struct Order {
   std::uint32_t number = 0;
   Task task = Task::None;
@@ -31,23 +30,23 @@ struct Order {
   bool operator==(const Order&) const = default;
 };
 
-// Ends an order. A resource that is online fails by another report with the number of its start.
+// The result of an operation. A later failure of an online resource is a second report with the number of its start.
 struct Report {
   std::uint32_t order = 0;
   Error status = Error::None;
-  std::string why{};  // it has failed, and the remedy, in whole sentences; may be empty
+  std::string why{};  // the cause and remedy of a failure, in sentences; may be empty
   bool operator==(const Report&) const = default;
 };
 
-// The way to whoever runs resources, and back. A report may arrive at any time, also in the moment of its order.
+// The planner's channel to the executors of resources. A report can arrive at any time, even as its order is sent.
 class Mailbox {
  public:
   virtual ~Mailbox() = default;
 
-  // Passes on the order that the resource has just been given.
+  // Sends the resource's new operation, `resource.order`, to its executor.
   virtual void send(const Group& group, const Resource& resource) = 0;
 
-  // Takes out a report about the resource that has arrived by now.
+  // Removes and returns a report that has arrived for the resource, if there is one.
   virtual std::optional<Report> receive(const Group& group, const Resource& resource) = 0;
 };
 

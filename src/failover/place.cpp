@@ -13,7 +13,7 @@ bool Place::has_failed_on(NodeNumber node) const { return contains(memory_.faile
 
 // ---- moving ---------------------------------------------------------------------------------------------------------
 
-// A lost group stays lost until wake_on(), and then prefers its target.
+// Sets the target of a move. A lost group stays Lost until wake_on().
 void Place::head_for(NodeNumber to) {
   target_ = to;
   if (state_ != State::Lost) state_ = State::Moving;
@@ -127,12 +127,12 @@ void Place::drain(NodeNumber target, bool forced) {
 
 void Place::survive_drain() { memory_.has_survived_drain = true; }
 
-// A group that is to come back remembers the drain until its recall ends.
+// Ends the drain when its node is resumed. A group that is recalled keeps `drained_from` until end_recall().
 void Place::end_drain(DrainedGroups then) {
   const NodeNumber node = memory_.drained_from;
   if (owner_ != node && then == DrainedGroups::ComeBack) return recall(node);
   set_drained_from(0);
-  if (owner_ == node) {  // it has not left yet
+  if (owner_ == node) {  // the group is still on the drained node
     end_move();
     if (state_ == State::Moving) state_ = State::Settled;
   } else if (then == DrainedGroups::AsTheyMay) {

@@ -1,52 +1,52 @@
 #pragma once
-// Where a group is, and what it does about it. Each function below the drawing is one event; nothing else changes a place.
+// The state machine of a group's placement: its owner, and the move in progress. The arrows are methods of Place.
 //
 //              move, send                        arrive: everything is offline
 //   Settled ---------------> Moving ------------------------------------------------> Settled on the new owner,
-//      ^                       |  |                                                   or Arriving: sent so that it comes
-//      |                       |  | give_up: cancelled, or no node takes it           back if something fails there
+//      ^                       |  |                                                   or Arriving, if the group is to
+//      |                       |  | give_up: cancelled, or no eligible node           return after a failure there
 //      |   complete:           |  v                                                        |           |
-//      +---- all that is ----- | Staying: what the move had stopped starts again here      |           |
+//      +---- all that is ----- | Staying: the stopped resources restart on this owner      |           |
 //      |     wanted is online  |                                                           |           |
 //      +-----------------------|-----------------------------------------------------------+           |
-//      |                       | <--- turn_back: something fails, back to where it came from ----------+
+//      |                       | <--- turn_back: a resource fails, back to the source node ------------+
 //      |                       |
 //      |  wake_on the best     v  lose
-//      +---- node there is -- Lost <------ every other state: its node has gone, and whatever ran there with it
+//      +---- node there is -- Lost <------ every other state: the owner is lost, with all that ran on it
 //
-// Besides its state a place remembers what decides about its way home.
+// Place::Memory holds the history that decides failback, drains and the return after a resume.
 #include <cstdint>
 #include <set>
 #include <vector>
 
 namespace clus::failover {
 
-using NodeNumber = std::uint32_t;                   // 0: none
-inline constexpr NodeNumber kAnyNode = 0xFFFFFFFF;  // the best one but the owner
+using NodeNumber = std::uint32_t;                   // 0 means no node
+inline constexpr NodeNumber kAnyNode = 0xFFFFFFFF;  // as the target of a move: the best node other than the owner
 
-// What becomes of a group that a drain has taken away, when the node is resumed: CLUSTER_NODE_RESUME_FAILBACK_TYPE.
+// Whether drained groups return when their node is resumed. Mirrors CLUSTER_NODE_RESUME_FAILBACK_TYPE.
 enum class DrainedGroups : std::uint32_t { Stay = 0, ComeBack = 1, AsTheyMay = 2 };
 
-// What is special about the move that a group is making.
+// How the current move of a group treats pending resources, locks and ineligible targets.
 enum class MoveKind : std::uint32_t {
   Plain = 0,
-  Queued = 1,       // it has not begun: it waits until no resource is pending
-  Drain = 2,        // the group stays where a caller's move would be refused
-  ForcedDrain = 3,  // the group leaves even so, and may have to wait offline on its new owner
+  Queued = 1,       // the move waits until no resource is pending or locked
+  Drain = 2,        // unforced drain: the group stays if a requested move would be refused
+  ForcedDrain = 3,  // the group leaves despite locks and rules, and may stay offline on its new owner
 };
 
-// Why a group goes to another node. The numbers are stored.
+// Why a group moves to another node. The numeric values are stored, so they must not change.
 enum class MoveReason : std::uint32_t {
   Unknown = 0,
   Command = 1,
   Drain = 2,
-  Resume = 3,    // the node that it goes to has been resumed
+  Resume = 3,    // the target node was resumed
   Failover = 4,  // a resource has failed
-  Return = 5,    // a resource has failed before a move was complete
+  Return = 5,    // back to the source node, because a resource failed before the move was complete
   Failback = 6,
   NodeLost = 7,
-  Start = 8,      // it is to start, and cannot where it is
-  Migration = 9,  // a command that asks for a live migration
+  Start = 8,      // the group cannot start on its owner
+  Migration = 9,  // a caller requested a live migration
 };
 
 class Place {
@@ -54,70 +54,72 @@ class Place {
   enum class State { Settled, Moving, Arriving, Staying, Lost };
 
   struct Memory {
-    bool away = false;                  // it left its node for a failure: failback may bring it home
-    std::vector<NodeNumber> failed_on;  // nodes it left for a failure and that have not come anew since
-    NodeNumber drained_from = 0;        // the paused node that a drain is to empty, or has emptied, of it
-    bool has_survived_drain = false;    // it has been in its wanted state on another node since that drain
-    NodeNumber exempt_on = 0;           // it was sent to this node against the rules about other groups
-    NodeNumber activated_on = 0;        // where it was last started or sent, if a loss has taken it elsewhere since
-    bool held = false;                  // it lost its node and does not start by itself: it waits to be told
-    NodeNumber recalled_to = 0;         // the node has been resumed, and asks for the group; a lock delays that
-    MoveKind move = MoveKind::Plain;    // while it is moving
-    MoveReason reason = MoveReason::Unknown;  // the same
+    bool away = false;                        // the group was displaced, as by a failure, and may fail back
+    std::vector<NodeNumber> failed_on;        // nodes that the group left after a failure, until they rejoin
+    NodeNumber drained_from = 0;              // the paused node whose drain moves or has moved the group
+    bool has_survived_drain = false;          // the group has reached its desired state on another node since the drain
+    NodeNumber exempt_on = 0;                 // the node on which the group is exempt from affinity rules
+    NodeNumber activated_on = 0;              // the group's DefaultOwner if that is not its owner; otherwise 0
+    bool held = false;                        // after a node loss, a group with Priority 0 waits for a start command
+    NodeNumber recalled_to = 0;               // the resumed node that has asked for the group; a lock delays the move
+    MoveKind move = MoveKind::Plain;          // the kind of the current move
+    MoveReason reason = MoveReason::Unknown;  // the reason for the current move
     bool operator==(const Memory&) const = default;
   };
 
   Place() = default;
   explicit Place(NodeNumber owner) : owner_(owner) {}
-  // As it was stored.
+  // Restores a Place from its stored fields.
   Place(State state, NodeNumber owner, NodeNumber target, NodeNumber source, Memory memory);
 
   State state() const { return state_; }
   NodeNumber owner() const { return owner_; }
-  NodeNumber target() const { return target_; }  // where it is going; a lost group prefers it. 0: nowhere
-  NodeNumber source() const { return source_; }  // where it returns to if something fails before all is online
+  NodeNumber target() const { return target_; }  // the destination of the current move, or 0
+  NodeNumber source() const { return source_; }  // the node to return to if the move fails, or 0
   bool is_moving() const { return target_ != 0; }
   bool is_queued() const { return state_ == State::Moving && memory_.move == MoveKind::Queued; }
   bool is_drained() const { return memory_.move == MoveKind::Drain || memory_.move == MoveKind::ForcedDrain; }
-  // Returns the resumed node that has asked for its drained groups, whatever their policy; 0: none has.
+  // Returns the node from which the group was drained, if that node has been resumed with immediate failback; otherwise
+  // 0.
   NodeNumber due_back_on() const { return memory_.recalled_to == memory_.drained_from ? memory_.recalled_to : 0; }
   const Memory& memory() const { return memory_; }
   bool has_failed_on(NodeNumber node) const;
-  // The last node on which it was started, or to which it was sent: the property DefaultOwner.
+  // Returns the DefaultOwner property: the node on which the group was last started, or to which a caller moved it.
   NodeNumber default_owner() const { return memory_.activated_on != 0 ? memory_.activated_on : owner_; }
 
   // ---- moving ----
-  void move(NodeNumber to, MoveReason reason);  // by itself, or to start
-  // By command: that is its home from now on, and no failback follows.
+  void move(NodeNumber to, MoveReason reason);  // begins a move that keeps the failback state
+  // Begins a move that a caller requested, and cancels any pending failback.
   void send(NodeNumber to, bool may_return, MoveReason reason = MoveReason::Command);
-  void queue();                  // the move waits
-  void begin_move();             // it waits no longer
-  void redirect(NodeNumber to);  // its target does not take it any more
+  void queue();                  // makes the current move wait
+  void begin_move();             // lets a queued move proceed
+  void redirect(NodeNumber to);  // changes the target of the current move
   void arrive();
   void give_up();
-  bool turn_back(bool takes_it);  // whether it does: it was to come back, and the node that it left takes it
+  // Begins a move back to source() if that node accepts the group; returns whether it did.
+  bool turn_back(bool takes_it);
   void complete();
 
   // ---- failure ----
   void fail_over(NodeNumber to, bool begins_period);
   void lose();
   void wake_on(NodeNumber node);
-  void wait_on(NodeNumber node);  // without quorum: when that returns, the group begins on this node
+  void wait_on(NodeNumber node);  // sets the owner on which the group starts when quorum returns
 
   // ---- nodes ----
-  void drain(NodeNumber target, bool forced = false);  // its node is paused and to be emptied
+  void drain(NodeNumber target, bool forced = false);  // begins the move off a drained owner
   void survive_drain();
   void end_drain(DrainedGroups then);
   void recall(NodeNumber node);
   void end_recall();
-  void nodes_came(const std::set<NodeNumber>& nodes);  // it may go there again
-  void came_home();                                    // it is on the best node there can be for it
+  void nodes_came(const std::set<NodeNumber>& nodes);  // forgets the group's failures on these nodes
+  void came_home();                                    // ends failback: the group is on its first preferred owner
 
   // ---- starting ----
-  void activate();  // something of it starts on its owner
+  void activate();  // makes the owner the DefaultOwner, when a resource starts
   void hold();
-  void release();  // somebody starts it
-  void exempt();   // from rules about other groups, where it is or is going
+  void release();  // clears `held`, so that the group may start
+  void exempt();   // exempts the group from affinity rules on its target, or else its owner
 
   bool operator==(const Place&) const = default;
 

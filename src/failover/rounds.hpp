@@ -1,12 +1,13 @@
 #pragma once
-// A group that keeps trying has no limit of failovers. It tries each node once, pauses, and begins the next round on the
-// next node. Group::failovers counts its pauses since it last ran steadily. Pure.
+// Failover without a limit, for groups with `keeps_trying`. In each round, the group tries every node once, and then
+// pauses. Group::failovers counts the pauses since the group last ran steadily.
 #include "failover/group.hpp"
 #include "failover/world.hpp"
 
 namespace clus::failover {
 
-// The FailoverThreshold of such a group in a real cluster. It is the largest: kUnlimited stands for the default.
+// The FailoverThreshold that makes a group of a real cluster fail over without limit. kUnlimited itself means the
+// default.
 inline constexpr std::uint32_t kKeepsTrying = kUnlimited - 1;
 
 inline constexpr Millis kLongestPause_ms = 30'000;
@@ -15,13 +16,13 @@ inline bool tries_in_rounds(const Group& group, const Resource& resource) {
   return group.keeps_trying && resource.action == RestartAction::Failover;
 }
 
-// The resource is about to fail. If it has run steadily, the pauses begin anew.
+// Resets the pause between failover rounds if the failing resource has run steadily. Call before recording the failure.
 void note_end_of_run(Group& group, const Resource& resource, const World& world);
 
-// The resource has no restart left. Its group leaves for a node that it has not tried, or pauses until its due time.
+// Handles a resource that has exhausted its restarts: moves the group to an untried node, or else begins a pause.
 void continue_round(Group& group, Resource& resource, const World& world);
 
-// The pause is over. Returns whether the group leaves; otherwise no other node takes it.
+// Begins the next failover round after a pause, by moving the group to the next node. Returns false if it cannot move.
 bool begin_round(Group& group, const World& world);
 
 }  // namespace clus::failover

@@ -15,10 +15,10 @@
 namespace clus::failover {
 namespace {
 
-// So long an address waits whose runner has seen a loss of the link that the cluster does not know of.
+// The restart delay of an address whose machine reports a lost link that the cluster does not know of.
 constexpr std::int64_t kLinkDelay_ms = 500;
 
-// A resource that is still wanted keeps the count of its failures while it is offline for a while.
+// Marks a resource Offline. A stop keeps the failure count if the desired state is still online, except in a restart.
 void go_offline(Resource& resource) {
   const Tally failures = resource.wanted && !resource.restarting ? resource.failures : Tally{};
   rest(resource);
@@ -130,9 +130,10 @@ void Running::end_what_is_due() {
     } else if (resource.state == ResourceState::Failed) {
       if (has_lost_link(resource, group_.place.owner()) && !resource.is_stuck) resource.failures = {};
       if (awaits_link(resource) && has_come(resource.due_ms)) resource.due_ms = 0;
-      if (awaits_link(resource)) continue;  // step() starts it
+      if (awaits_link(resource)) continue;  // step() restarts the address
       const bool retries = resource.is_stuck || (resource.action != RestartAction::None && !stays_failed(resource));
-      if (retries && resource.due_ms == 0) retry_later(resource);  // its policy has changed since
+      // The restart policy may have changed since the failure.
+      if (retries && resource.due_ms == 0) retry_later(resource);
       if (has_come(resource.due_ms)) try_again(i);
     }
   }
@@ -153,11 +154,14 @@ std::int64_t Running::next_due() const {
 
 // ---- one step after another -----------------------------------------------------------------------------------------
 
-// A provider that is to stop starts no dependent. It keeps one running only while an alternative may be on its way.
+// Starts or stops each resource that can change now. A dependent does not start on a provider that is to stop. It keeps
+// running on that provider only while an operation is pending, which may start an alternative.
 bool Running::step() {
   const auto meant = meant_online(group_, order_);
-  std::vector<bool> serves(group_.resources.size(), false);  // online and meant to be, with all that it needs
-  std::vector<bool> holds(group_.resources.size(), false);   // the same, whether it is meant to be or not
+  // Resources that are online, should stay so, and have their providers.
+  std::vector<bool> serves(group_.resources.size(), false);
+  // Resources that are online with their providers, even if they should stop.
+  std::vector<bool> holds(group_.resources.size(), false);
   bool changed = false;
   for (const std::size_t i : order_) {
     const Resource& resource = group_.resources[i];
@@ -182,7 +186,7 @@ bool Running::stop_all() {
   return changed;
 }
 
-// Something that is not offline yet would lack it.
+// Returns whether an active dependent needs this provider, and has no online alternative.
 bool Running::is_relied_on(std::size_t provider) const {
   return std::any_of(dependents_[provider].begin(), dependents_[provider].end(), [&](std::size_t dependent) {
     const Resource& each = group_.resources[dependent];
@@ -199,10 +203,13 @@ bool Running::is_relied_on(std::size_t provider) const {
 
 bool Running::may_start(const Resource& resource) {
   const Place& place = group_.place;
-  const bool stays = place.state() == Place::State::Staying;  // a paused node goes on with what it has
+  // After an abandoned move, the group restarts even on a paused node.
+  const bool stays = place.state() == Place::State::Staying;
   if (place.memory().held || !(stays || may_start_on(resource, world_, place.owner()))) return false;
-  if (is_offline(group_) && !is_allowed(group_, world_, place.owner())) return false;  // until the others have gone
-  if (place.memory().away && is_offline(group_) && !can_host(group_, place.owner())) return false;  // until a node can
+  // Wait until affinity rules allow this node.
+  if (is_offline(group_) && !is_allowed(group_, world_, place.owner())) return false;
+  // A displaced group waits for a possible owner.
+  if (place.memory().away && is_offline(group_) && !can_host(group_, place.owner())) return false;
   if (!start_order_) start_order_ = world_.start_order ? world_.start_order(group_) : StartOrder{};
   if (!start_order_->may) wake_at(start_order_->at_ms);
   return start_order_->may;
@@ -228,7 +235,7 @@ bool Running::bring_offline(std::size_t i) {
   return true;
 }
 
-// What has failed stays so. Those that need it in turn go down first.
+// Stops a resource that is online or starting, once no dependent relies on it. Returns whether a stop was issued.
 bool Running::pull_down(std::size_t i) {
   Resource& resource = group_.resources[i];
   if (resource.state != ResourceState::Online && resource.state != ResourceState::OnlinePending) return false;
@@ -269,7 +276,7 @@ void Running::fail(std::size_t i, Failure::In in, Error status, std::string why)
   give(i, Task::Terminate);
 }
 
-// Applies the restart policy to a resource that has failed and is terminated.
+// Applies the restart policy to a failed resource after its termination.
 void Running::recover(Resource& resource) {
   if (stays_failed(resource)) return;
   if (resource.last_failure.in == Failure::In::Stop) return go_offline(resource);
@@ -292,7 +299,8 @@ void Running::recover(Resource& resource) {
   if (!turn_back(group_, world_) && may_move) fail_over(group_, world_);
 }
 
-// Returns whether the address starts again, or its group leaves.
+// Handles an address that has lost its link: restarts it if the link is back, or else moves its group. Returns whether
+// either happened.
 bool Running::follow_link(std::size_t i) {
   Resource& resource = group_.resources[i];
   if (lacks_link(resource, group_.place.owner())) {
@@ -301,7 +309,7 @@ bool Running::follow_link(std::size_t i) {
   }
   if (resource.due_ms > world_.now_ms && resource.due_ms <= world_.now_ms + kLinkDelay_ms) return false;
   try_again(i);
-  // A paused node goes on with a group that would not leave it for the start.
+  // Allow the restart on a paused node (state Staying) if the group would not move to another node to start.
   Place& place = group_.place;
   if (!world_.takes_groups(place.owner()) && !place.is_moving() &&
       (is_active(group_) || candidates(group_, world_, place.owner()).empty()))

@@ -1,20 +1,19 @@
 #pragma once
-// How the resources of a group start, stop and fail on its owner. Pure.
+// The state machine of a group's resources on their owner: starts, stops and failures.
 //
 //           start            report            stop             report
 //   Offline ----> OnlinePending ----> Online ----> OfflinePending ----> Offline
 //      ^               |                |               |
 //      |               +----------------+---------------+  it fails, or no report comes in time
 //      |                                v
-//      |                   Failed, and ordered to terminate ----> Failed and stuck: its group cannot leave. It is
+//      |                   Failed, and being terminated --------> Failed and stuck: its group cannot leave. It is
 //      |                                | report          fails   terminated again after RetryPeriodOnFailure, or at
 //      |                                v                         the next command
 //      +----------------------------- Failed
 //
-// What has failed starts again after its delay, as often as its threshold says within its period. Then, if it may, the
-// whole group goes to another node. At last it starts again after RetryPeriodOnFailure. A stop that has failed counts
-// for none of this: the group goes on its way, and a resource that is not wanted stays failed. Nor does an address
-// without a link count: see links.hpp.
+// A failed resource restarts after RestartDelay, up to RestartThreshold times per RestartPeriod. Then its group fails
+// over, if allowed. Otherwise the resource restarts after RetryPeriodOnFailure. A failed stop does not count: a move
+// continues, and a resource whose desired state is offline stays Failed. Link failures do not count either (links.hpp).
 #include <optional>
 #include <string>
 #include <vector>
@@ -24,51 +23,51 @@
 
 namespace clus::failover {
 
-// In one moment, so that what fails at once and for ever comes to rest: then it goes on a moment later.
+// The shortest delay. It keeps a resource that always fails at once from looping forever at one instant.
 inline constexpr std::int64_t kMoment_ms = 1;
 
-// It is offline, and nothing of its past counts. Only for a resource of which nothing can run any more.
+// Resets a resource to Offline, and clears its failure count, operation and timer. The resource must not be running.
 void rest(Resource& resource);
 
-// Returns whether a resource that is not wanted has failed on its way offline. It stays failed until the next command.
+// Returns whether a resource whose desired state is offline has failed to stop. It stays Failed until the next command.
 bool stays_failed(const Resource& resource);
 
-// Returns whether the report tells nothing new: it neither ends the open order, nor tells that what is online has failed.
+// Returns whether a report is stale: it neither ends the current operation nor reports a failure of the online
+// resource.
 bool is_late(const Report& report, const Resource& resource);
 
-// From now on each resource is wanted as its PersistentState says.
+// Resets each resource's desired state to its PersistentState.
 void want_what_persists(Group& group);
 
-// Which resources are to be online: those that are wanted, and for which enough of what they need is wanted, too.
-// Those on standby are not: see subnets.hpp.
+// Returns for each resource whether it should run: its desired state is online, and so is that of its required
+// providers. A resource on standby (subnets.hpp) should not run.
 std::vector<bool> meant_online(const Group& group);
 
-// The resources of one group during one look at it.
+// Starts, stops and recovers the resources of one group during one planning pass.
 class Running {
  public:
   Running(Group& group, const World& world);
 
-  // Acts on the reports that have arrived.
+  // Processes the operation results and failure reports that have arrived.
   void hear_reports();
 
-  // Ends the orders whose time is up, and tries again what has waited long enough.
+  // Times out overdue operations, and retries the failed resources whose delay has passed.
   void end_what_is_due();
 
-  // Each of the two returns whether anything has changed.
-  bool step();      // towards what is meant to be online
-  bool stop_all();  // those first that others do not rely on
+  bool step();      // starts and stops resources toward their desired states; returns whether any changed
+  bool stop_all();  // stops the resources, dependents first; returns whether any changed
 
-  // Lets the resource fail at a caller's request.
+  // Fails a resource at a caller's request.
   void fail(std::size_t resource, Error status);
 
-  // Ends whatever runs of the resource by force. It is offline once that is confirmed, and no failure counts.
+  // Stops a resource by force, without counting a failure. The resource is Offline once the termination is confirmed.
   void terminate(std::size_t resource);
 
-  // Orders what is stuck to terminate once more.
+  // Terminates again each resource whose termination has failed.
   void retry_stuck();
 
-  void wake_at(std::int64_t time_ms);  // 0: never mind
-  std::int64_t next_due() const;       // when to look at the group again by itself; 0: not
+  void wake_at(std::int64_t time_ms);  // schedules another planning pass; ignores 0
+  std::int64_t next_due() const;       // returns the time of the next planning pass, or 0 for none
 
  private:
   bool is_online(std::size_t i) const { return group_.resources[i].state == ResourceState::Online; }

@@ -22,7 +22,7 @@ std::vector<bool> on_standby(const Group& group, NodeNumber node) {
 
   std::vector<bool> is_essential(all.size(), false);
   for (const std::size_t i : top_level(group)) is_essential[i] = true;
-  for (auto i = order.rbegin(); i != order.rend(); ++i) {  // dependents first
+  for (auto i = order.rbegin(); i != order.rend(); ++i) {  // visit dependents before their providers
     standby[*i] = !can_run[*i] && !is_essential[*i];
     if (standby[*i]) continue;
     for (const auto& any_of : all[*i].needs) {

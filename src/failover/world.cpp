@@ -5,7 +5,8 @@
 namespace clus::failover {
 
 const Node* World::find(NodeNumber number) const {
-  if (number != 0 && number <= nodes.size() && nodes[number - 1].number == number) return &nodes[number - 1];  // mostly
+  // Fast path: node numbers are usually consecutive.
+  if (number != 0 && number <= nodes.size() && nodes[number - 1].number == number) return &nodes[number - 1];
   const auto found = std::find_if(nodes.begin(), nodes.end(), [&](const Node& node) { return node.number == number; });
   return found == nodes.end() ? nullptr : &*found;
 }
