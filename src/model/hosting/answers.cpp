@@ -1,4 +1,4 @@
-// The half of assignments.hpp that writes.
+// Implements the functions of assignments.hpp that write: they store the results that a machine's runner reports.
 #include <algorithm>
 #include <charconv>
 #include <optional>
@@ -25,7 +25,7 @@
 namespace clus::model {
 namespace {
 
-// The real resource of an assignment, as it stands now.
+// The current run-time row of an assignment's resource, with its key, its decoded state and the owner node.
 struct AssignmentRow {
   std::string key;
   Record row;
@@ -33,7 +33,8 @@ struct AssignmentRow {
   failover::NodeNumber node;
 };
 
-// Returns nothing if the resource is gone, or nothing of its group runs.
+// Reads the row of an assignment's resource. Returns nothing if the resource is gone or simulated, or its group is
+// lost.
 std::optional<AssignmentRow> find_assignment_row(Transaction& tx, const Assignment& assignment) {
   const std::string key = keys::run_resource(assignment.cluster_id, assignment.resource_id);
   const auto row = complete_cluster(tx, assignment.cluster_id) ? tx.read(key) : std::nullopt;
@@ -61,7 +62,7 @@ void put_result(Record& parameters, const Property& property, const std::string&
     parameters.set_big(property.name, *number);
 }
 
-// Passes over what is no read-only property of the type. The caller writes the row.
+// Stores the read-only private properties among `results`, and ignores the rest. The caller must write `row`.
 void store_results(Transaction& tx, const Assignment& assignment, Record& row, const PropertyTexts& results) {
   const std::string key = keys::reg_parameters(assignment.cluster_id, assignment.resource_id);
   const Record before = tx.read(key).value_or(Record{kParameters, {}});
@@ -77,7 +78,8 @@ void store_results(Transaction& tx, const Assignment& assignment, Record& row, c
   if (parameters != before) tx.write(key, parameters);
 }
 
-// A fixed address that somebody has set since the start stays. The index follows when the resource is online.
+// Stores a dynamically assigned address in the resource's properties, unless a fixed address was set since the start.
+// The address index is updated when the resource comes online.
 void store_lease(Transaction& tx, const Assignment& assignment, const IpAddress& address) {
   const std::string at = keys::reg_parameters(assignment.cluster_id, assignment.resource_id);
   const auto key = tx.read(keys::reg_resource(assignment.cluster_id, assignment.resource_id));
@@ -92,7 +94,7 @@ void store_lease(Transaction& tx, const Assignment& assignment, const IpAddress&
   if (*parameters != before) tx.write(at, *parameters);
 }
 
-// For a start that has succeeded.
+// Records the node, and the address or name, with which a resource has started successfully.
 void note_taken(Transaction& tx, const Assignment& assignment, AssignmentRow& found, const PropertyTexts& results) {
   found.row.remove(kNeverStarted);
   if (same_name(assignment.wish.type, "Network Name"))
@@ -104,7 +106,7 @@ void note_taken(Transaction& tx, const Assignment& assignment, AssignmentRow& fo
   put_taken(found.row, {leased ? ip_text(*leased) : text_among(assignment.wish.properties, "Address"), {}, found.node});
 }
 
-// Returns by how much the timeout has grown.
+// Sets a timeout property, unless it is already set. Returns the change in milliseconds, which can be negative.
 Millis adopt_timeout(Record& key, const char* name, Millis time_ms) {
   const Millis before_ms = number_of(key, ObjectKind::Resource, name);
   time_ms = std::clamp<Millis>(time_ms, 1'000, failover::kUnlimited - 1);
@@ -120,7 +122,7 @@ Status answer(Context context, const Shift& shift, const Assignment& assignment,
   return change_on_time(context, assignment.cluster_id, [&](Transaction& tx, Context looking) -> Status {
     if (answer.beside) {
       answer.beside(tx);
-      // The commit would leave the key of its scope behind.
+      // If the cluster was destroyed, erase its rows, or the commit would leave its guard row behind.
       if (!tx.exists(keys::cluster(assignment.cluster_id))) tx.erase_all(keys::all_of_cluster(assignment.cluster_id));
     }
     auto found = find_assignment_row(tx, assignment);
@@ -155,7 +157,7 @@ Status note_wait(Context context, const Assignment& assignment, const std::strin
     if (!why.empty())
       tx.log_when_done(tx.read(keys::cluster(assignment.cluster_id)).value_or(Record{}).text(value::kName) + ": " +
                        describe_wait(resource, why, hosting.world()));
-    hosting.advance(hosted->group);  // for its place on the agenda
+    hosting.advance(hosted->group);  // reschedules the group for the changed deadline
     return {};
   });
 }

@@ -1,4 +1,4 @@
-// The half of assignments.hpp that reads. answers.cpp has the other one.
+// Implements the functions of assignments.hpp that only read. Those that write are in answers.cpp.
 #include "model/hosting/assignments.hpp"
 
 #include <algorithm>
@@ -74,13 +74,13 @@ void complete_assignment(Transaction& tx, Wishes& wishes, failover::NodeNumber n
   if (assignment.is_to_stop()) assignment.providers = all_providers_of(tx, assignment);
 }
 
-// Of the resources that neither run here nor are names, only the row is read.
+// Collects one cluster's assignments for the runner with the lease `shift`, and the cluster's Network Names.
 Assignments assignments_in(Transaction& tx, const std::string& cluster_id, const Shift& shift) {
   Assignments found;
   if (!complete_cluster(tx, cluster_id)) return found;
   const failover::NodeNumber node = node_with_shift(tx, cluster_id, shift);
   const std::set<std::string> groups = groups_running_on(tx, cluster_id, node);
-  std::vector<std::pair<std::string, std::string>> labels;  // with the ids of their resources
+  std::vector<std::pair<std::string, std::string>> labels;  // pairs of resource ID and Network Name
   std::vector<std::string> needed;
   for (const auto& [key, row] : tx.list(keys::run_resources(cluster_id))) {
     if (!is_real_resource(row)) continue;
@@ -107,7 +107,7 @@ Assignments assignments_in(Transaction& tx, const std::string& cluster_id, const
   return found;
 }
 
-// A row that is damaged is left out.
+// Returns the IDs of the real clusters in the store. Skips damaged rows.
 Result<std::vector<std::string>> real_clusters(store::Store& store) {
   const auto rows = store.range(store::below(std::string(keys::kClusters)));
   if (!rows) return rows.error();
@@ -128,13 +128,15 @@ Result<Assignments> read_assignments(Context context, const Shift& shift) {
     auto found = look<Assignments>(context, id, [&](Transaction& tx) -> Result<Assignments> {
       is_own = has_machine(tx, id, shift.machine);
       Assignments assignments = assignments_in(tx, id, shift);
-      // A cluster that is only reserved has no key yet, and the defaults of Windows would make a lease of 20 seconds.
+      // A cluster that is still being created has no registry root. Windows' defaults would give it a lease timeout of
+      // 20 seconds, so keep our default.
       if (const auto root = is_own ? tx.read(keys::reg(id, "")) : std::nullopt)
         assignments.hold_ms = hold_time_in(*root);
       if (is_own) assignments.dll_types = tx.read(keys::cluster(id)).value_or(Record{}).list(kDllTypes);
       return assignments;
     });
-    if (found.error() == Error::DatabaseCorrupt && !is_own) continue;  // it does not hold up the others
+    // Another cluster's damage must not block this machine.
+    if (found.error() == Error::DatabaseCorrupt && !is_own) continue;
     if (!found) return found.error();
     if (is_own) {
       all.hold_ms = found->hold_ms;

@@ -58,9 +58,9 @@ void Dispatch::finish(const failover::Group& group, const failover::Resource& re
   if (auto report = runner_of({}).take(job).report) deliver(resource.id, *std::move(report));
 }
 
-// A command may give an order before advance() has noticed that the node is lost. Nobody is there to take it.
 void Dispatch::send(const failover::Group& group, const failover::Resource& resource) {
   const failover::Node* const node = world_.find(resource.order.node);
+  // A command can issue an operation before advance() notices that the node is lost. No runner gets that operation.
   Pledge pledge = node && node->up ? runner_of(errand_of(resource.id)).take(job_of(group, resource, *node)) : Pledge{};
   if (pledge.report && pledge.at_ms <= world_.now_ms && !errands_.contains(resource.id)) {
     at_once_ = {&resource, std::move(pledge.report)};
@@ -78,10 +78,10 @@ std::optional<failover::Report> Dispatch::receive(const failover::Group& group, 
     pledge = {};
   } else if (!resource.order.is_open()) {
     pledge = runner_of(errand).watch(job_of(group, resource, *node), pledge);
-  } else if (errand.is_adopted) {  // it ends when the released library has said
+  } else if (errand.is_adopted) {  // an older library version began the operation: keep its due time
     pledge = runner_of(errand).take(job_of(group, resource, *node));
     if (pledge.report) pledge.at_ms = resource.order.deadline_ms;
-  } else if (!pledge.report && pledge.at_ms <= world_.now_ms) {  // the order is held back no longer
+  } else if (!pledge.report && pledge.at_ms <= world_.now_ms) {  // the delay that held the operation back has passed
     pledge = {};
   }
   std::optional<failover::Report> arrived;

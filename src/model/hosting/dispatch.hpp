@@ -1,6 +1,6 @@
 #pragma once
-// The mailbox of the planner within one transaction. It passes each order to the runner of its resource, and keeps what
-// the runners have pledged until it is due.
+// The planner's Mailbox within one transaction. It passes each operation to the resource's runner, and holds the
+// runners' scheduled results (Pledge) until they are due.
 #include <map>
 #include <memory>
 #include <optional>
@@ -20,27 +20,29 @@ class Dispatch final : public failover::Mailbox {
   void send(const failover::Group& group, const failover::Resource& resource) override;
   std::optional<failover::Report> receive(const failover::Group& group, const failover::Resource& resource) override;
 
-  // Takes what the row of a resource holds, and the configuration by which a group is simulated.
+  // Registers the runner name and scheduled result that were read from a resource's row.
   void load(const std::string& resource_id, Errand errand);
+  // Sets the simulation settings, such as delays and the scenario, for a group's operations.
   void simulate(const std::string& group_id, faults::Simulation simulation);
 
-  // Puts in a report from outside the transaction.
+  // Queues a report from an external runner, for the planner to receive when the group is next advanced.
   void deliver(const std::string& resource_id, failover::Report report);
 
-  // Lets the open order of a simulated resource end now, as it would without faults.
+  // Completes a simulated resource's pending operation now, ignoring injected faults.
   void finish(const failover::Group& group, const failover::Resource& resource);
 
-  // Asks the runner of the witness whether the node can get hold of it.
+  // Asks the witness's runner whether `node` can acquire the witness.
   bool arbitrate(const failover::Group& group, const failover::Resource& witness, const failover::Node& node);
 
-  // Asks the runner of a resource why it cannot be migrated live to the node.
+  // Asks a resource's runner whether a live migration to `to` would fail. The report has the error, if any.
   failover::Report migrate(const failover::Group& group, const failover::Resource& resource, const failover::Node& to);
 
-  // Returns what the row of the resource is to hold, and whether that is news since it was asked last.
+  // Returns the runner name and scheduled result to store in the resource's row.
   Errand errand_of(const std::string& resource_id) const;
+  // Returns whether errand_of() has changed since the last call, so that the resource's row must be written.
   bool take_change(const std::string& resource_id);
 
-  // Returns when the planner or a pledge needs the group to be advanced next; 0: never.
+  // Returns the earliest of the group's own timer and its resources' scheduled results, or 0 if there is none.
   std::int64_t next_due(const failover::Group& group) const;
 
  private:
@@ -52,11 +54,12 @@ class Dispatch final : public failover::Mailbox {
   const std::string cluster_id_;
   const failover::World& world_;
   std::map<std::string, std::unique_ptr<Runner>> runners_;
-  std::map<std::string, Errand> errands_;  // of the resources that have one
+  std::map<std::string, Errand> errands_;  // runner names and scheduled results, by resource ID
   std::map<std::string, faults::Simulation> simulations_;
-  // A report that has come with its order. The planner looks for one right after each order, so it needs no errand.
+  // The result of an operation that completed immediately. The planner receives it right after send(), so it is not
+  // stored.
   std::pair<const failover::Resource*, std::optional<failover::Report>> at_once_;
-  std::map<std::string, Errand> in_rows_;  // of those whose errand has been replaced
+  std::map<std::string, Errand> in_rows_;  // the stored value of each errand that has changed, by resource ID
 };
 
 }  // namespace clus::model

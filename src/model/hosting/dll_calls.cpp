@@ -24,7 +24,7 @@ std::string bytes_in_call(const Record& row) {
   return bytes != nullptr ? bytes->data : std::string();
 }
 
-// Finds type and node. Returns the DeadlockTimeout.
+// Fills in the call's resource type and, for a resource, its owner node. Returns the DeadlockTimeout.
 Result<Millis> address_call(Transaction& tx, const std::string& cluster_id, DllCall& call) {
   if (call.resource_id.empty()) {
     const auto type = tx.read(keys::reg_object(cluster_id, ObjectKind::ResourceType, call.type));
@@ -53,7 +53,8 @@ Status check_somebody_replies(Transaction& tx, const std::string& cluster_id, co
                                  node + ": clusnode allow --resource-dll TYPE=FILE");
 }
 
-// A call does not outlive a power failure, so it need not be durable.
+// Overwrites an existing call with `row`, or erases it if `row` is null. Not synced: no caller survives a power
+// failure.
 Status change_call(Context context, const std::string& cluster_id, const std::string& key, const Record* row) {
   return run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     if (!tx.exists(key)) return {};

@@ -1,8 +1,8 @@
 #pragma once
-// Control codes on their way from a program to a resource DLL, and back.
+// Passes control codes from a program to a resource DLL through the store, and returns the replies.
 //
-// A call is a row. The caller writes it and watches it. The supervisor replaces it with the reply and erases it, so a
-// caller that was killed leaves nothing behind. No transaction is open in between, because the DLL calls the API.
+// The caller writes each call as a row, and watches that row. The supervisor overwrites the row with the reply and then
+// erases it, so a killed caller leaves nothing behind. No transaction is open meanwhile, because the DLL calls the API.
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -13,15 +13,15 @@
 
 namespace clus::model {
 
-inline constexpr std::size_t kMostCallBytes = 4U << 20U;  // of the input, and of the output
+inline constexpr std::size_t kMostCallBytes = 4U << 20U;  // size limit for a control code's input, and for its output
 
 struct DllCall {
-  std::string resource_id{};      // empty: it is for the type
-  std::string type{};             // found when a call for a resource is posted
-  failover::NodeNumber node = 0;  // likewise: the owner
+  std::string resource_id{};      // empty for a resource type control code
+  std::string type{};             // the resource type; post_call() fills it in for a resource
+  failover::NodeNumber node = 0;  // the node that runs the call; for a resource, post_call() sets the owner
   std::uint32_t code = 0;
   std::string input{};
-  std::uint32_t room = 0;  // bytes of the output buffer
+  std::uint32_t room = 0;  // size of the caller's output buffer, in bytes
 };
 
 struct DllReply {
@@ -29,22 +29,22 @@ struct DllReply {
   Error status = Error::None;
   std::string why{};
   std::string output{};
-  std::uint32_t needed = 0;  // bytes, as the DLL says
-  Error on_windows{};        // the status in strict mode, if the DLL has crashed or hung
+  std::uint32_t needed = 0;  // the output size that the DLL reports, in bytes
+  Error on_windows{};        // the status to return in strict mode if the DLL crashed or hung
 };
 
 // Returns whether a resource DLL runs the resource.
 Result<bool> is_run_by_dll(Context context, const std::string& cluster_id, const std::string& resource_id);
 
-// Completes the call and stores it at `key`, which lies below prefix_of_dll_calls(). Returns how long its host may take.
-// kNoDll or HostNodeNotAvailable, with a cause: nobody would reply.
+// Fills in the call's type and node, and stores it at `key`, below prefix_of_dll_calls(). Returns the DeadlockTimeout
+// for the reply. Fails with kNoDll or HostNodeNotAvailable if no resource host could reply.
 Result<Millis> post_call(Context context, const std::string& cluster_id, const std::string& key, DllCall& call);
 
-// Both do nothing if the call is gone.
+// Stores the DLL's reply to the call at `key`, and then erases the row. Does nothing if the call is gone.
 Status reply_to_call(Context context, const std::string& cluster_id, const std::string& key, const DllReply& reply);
 Status erase_call(Context context, const std::string& cluster_id, const std::string& key);
 
-// Each returns nothing if the row has the other one.
+// These decode a row as a call or as a reply. Each returns nothing if the row holds the other kind.
 std::optional<DllCall> call_in(const Record& row);
 std::optional<DllReply> reply_in(const Record& row);
 

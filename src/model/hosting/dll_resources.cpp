@@ -19,7 +19,7 @@ namespace {
 
 constexpr char kInitialized[] = "Initialized";
 
-// Reads the DLL resources of one cluster within a transaction over its scope.
+// Reads the DLL resources of one cluster within one transaction.
 class DllResourceReader {
  public:
   DllResourceReader(Transaction& tx, const std::string& cluster_id, Reach reach) : tx_(tx), cluster_id_(cluster_id) {
@@ -59,7 +59,8 @@ class DllResourceReader {
            key.starts_with(keys::reg_objects(cluster_id_, ObjectKind::ResourceType));
   }
 
-  // Keys of the registry are folded, so the ids come from the rows.
+  // Adds the IDs of the resources that a changed row affects. Registry keys are case-folded, so their IDs are read from
+  // the value.
   void add_concerned(const store::Kv& kv, std::set<std::string>& ids) {
     const std::string last = kv.key.substr(kv.key.rfind('/') + 1);
     if (kv.key.starts_with(keys::run_resources(cluster_id_))) {
@@ -141,7 +142,6 @@ Result<DllResources> read_dll_resources(Context context, const std::string& clus
   });
 }
 
-// The group stays on the agenda for the old deadline, and finds nothing due then.
 Status prolong_order(Context context, const std::string& cluster_id, const std::string& resource_id,
                      std::uint32_t order) {
   return run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
@@ -152,6 +152,7 @@ Status prolong_order(Context context, const std::string& cluster_id, const std::
     read_running(resource, *row);
     const Errand errand = read_order(resource, *row);
     if (!resource.order.is_open() || resource.order.number != order || resource.order.deadline_ms == 0) return {};
+    // The group's timer is not updated. It fires at the old deadline, and finds nothing due.
     resource.order.deadline_ms = context.clock.now() + 2 * kHostLead_ms;
     write_order(*row, resource, errand);
     tx.write(key, *row);

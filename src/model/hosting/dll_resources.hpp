@@ -1,5 +1,5 @@
 #pragma once
-// The resources of a cluster that DLLs run, as the supervisor reads them.
+// Reads the resources that resource DLLs run, for the supervisor, which manages the resource host processes.
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -15,53 +15,55 @@ namespace clus::model {
 struct DllResource {
   std::string name{}, type{};
   std::string group_id{}, group_name{};
-  std::map<std::string, std::string> providers{};  // names of the dependencies, by id
-  std::vector<failover::NodeNumber> possible{};    // empty: every node
-  bool is_separate = false;                        // SeparateMonitor
+  std::map<std::string, std::string> providers{};  // the names of the resource's direct providers, by ID
+  std::vector<failover::NodeNumber> possible{};    // the possible owners; empty: every node
+  bool is_separate = false;                        // the SeparateMonitor property
   bool is_initialized = false;
   PollIntervals intervals{};
   Millis pending_ms = 0, deadlock_ms = 0;
 
-  failover::NodeNumber node = 0;         // the owner; 0: the group is lost
-  failover::NodeNumber destination = 0;  // of a move
+  failover::NodeNumber node = 0;         // the owner; 0 if the group has lost its node
+  failover::NodeNumber destination = 0;  // the target of the group's current move, or 0
   failover::MoveReason leaves_for = failover::MoveReason::Unknown;
   failover::Order order{};
-  bool is_held_back = false;  // by a fault: the order is not for the DLL, or not yet
+  bool is_held_back = false;  // an injected fault delays or replaces the operation, so the DLL must not get it now
   bool is_online = false;
   bool may_run = false;  // the resource is online, pending or stuck
 };
 
-// What all DLL resources of a cluster share.
+// The cluster-wide state that all DLL resources share.
 struct Setting {
   struct Node {
     std::string name;
-    bool is_up = false;  // and the cluster has quorum
+    bool is_up = false;  // the node is up, and the cluster has quorum
   };
   std::string cluster_name{};
-  std::vector<std::string> types{};  // empty: no DLL runs anything, or the cluster is gone
+  std::vector<std::string> types{};  // the resource types that DLLs run; empty also if the cluster is gone
   std::map<failover::NodeNumber, Node> nodes{};
 };
 
 struct DllResources {
-  std::optional<Setting> setting{};                                   // if set, `dll_resources` is complete
-  std::map<std::string, std::optional<DllResource>> dll_resources{};  // by id; nothing: deleted, or run by no DLL
+  std::optional<Setting> setting{};  // set only by a full read, which lists all DLL resources
+  // By resource ID; nullopt: deleted, or not run by a DLL.
+  std::map<std::string, std::optional<DllResource>> dll_resources{};
 };
 
-// Every user of a machine may write anything into the simulated clusters of its site. So root's supervisor takes them
-// for clusters without DLLs.
+// Which clusters a supervisor serves. Any local user can write to a site's simulated clusters, so a supervisor that
+// runs as root uses RealClusters, and sees no DLL resources in the others.
 enum class Reach { AllClusters, RealClusters };
 
 Result<DllResources> read_dll_resources(Context context, const std::string& cluster_id, Reach reach);
 
-// Reads only what these changes may have changed.
+// Reads only the DLL resources that `changes` may have affected.
 Result<DllResources> read_dll_resources(Context context, const std::string& cluster_id, Reach reach,
                                         const std::vector<store::Event>& changes);
 
-// Moves the deadline of an order on which a host still works. Nothing changes if the order has ended.
+// Extends the deadline of an operation that a resource host is still executing. Does nothing if the operation has
+// ended.
 Status prolong_order(Context context, const std::string& cluster_id, const std::string& resource_id,
                      std::uint32_t order);
 
-// Notes that the DLL has got CLUSCTL_RESOURCE_INITIALIZE for the resource.
+// Records that the DLL has received CLUSCTL_RESOURCE_INITIALIZE for the resource.
 Status note_initialized(Context context, const std::string& cluster_id, const std::string& resource_id);
 
 }  // namespace clus::model

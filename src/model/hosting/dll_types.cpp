@@ -24,7 +24,7 @@
 namespace clus::model {
 namespace {
 
-// Returns whether it was there.
+// Removes `type` from a list in the cluster's row. Returns whether it was listed.
 bool take_off_list(Record& cluster, const char* list, const std::string& type) {
   std::vector<std::string> types = cluster.list(list);
   if (std::erase_if(types, [&](const std::string& each) { return same_name(each, type); }) == 0) return false;
@@ -35,7 +35,7 @@ bool take_off_list(Record& cluster, const char* list, const std::string& type) {
   return true;
 }
 
-// Returns whether it is new there.
+// Adds `type` to a list in the cluster's row. Returns false if it was already listed.
 bool put_on_list(Record& cluster, const char* list, const std::string& type) {
   std::vector<std::string> types = cluster.list(list);
   if (is_among(types, type)) return false;
@@ -54,7 +54,7 @@ void unmark_type(Transaction& tx, const std::string& cluster_id, Record cluster,
   tx.write(keys::cluster(cluster_id), cluster);
 }
 
-// The ids of resources, by those of their groups.
+// Maps a group ID to the IDs of resources in that group.
 using ResourcesInGroups = std::map<std::string, std::set<std::string>>;
 
 ResourcesInGroups resources_by_group(Transaction& tx, const std::string& cluster_id,
@@ -68,7 +68,7 @@ ResourcesInGroups resources_by_group(Transaction& tx, const std::string& cluster
   return found;
 }
 
-// Changes each of these resources, and advances their group.
+// Applies `change` to the group's resources that are in `ids`, and then advances the group.
 template <class Change>
 void change_each(Hosting& hosting, const std::string& group_id, const std::set<std::string>& ids,
                  const Change& change) {
@@ -79,7 +79,7 @@ void change_each(Hosting& hosting, const std::string& group_id, const std::set<s
   hosting.advance(*group);
 }
 
-// Calls `visit` for a portion of the groups that have resources of the event's types. Returns whether none is left.
+// Calls `visit` for the next batch of groups that have resources of the event's types. Returns whether all are done.
 template <class Visit>
 bool visit_portion(Transaction& tx, const std::string& cluster_id, GroupEvent& event, const Visit& visit) {
   Portion portion(tx, event);
@@ -111,7 +111,7 @@ void drop_calls(Transaction& tx, const std::string& cluster_id) {
 }  // namespace
 
 Status check_dll_type(const std::string& type) {
-  constexpr std::size_t kLongest = 255;  // of a key of the registry
+  constexpr std::size_t kLongest = 255;  // the length limit of a registry key name
   if (!check_object_name(type) || type.find('\\') != std::string::npos || to_utf16(type).size() > kLongest)
     return cause::keep(Error::InvalidName, "Invalid resource type name " + in_quotes(printable(type)) +
                                                ". A name has 1 to 255 visible characters, and no backslash.");
@@ -203,7 +203,8 @@ bool apply_loss_of_supervisor(Transaction& tx, Hosting& hosting, const std::stri
   });
 }
 
-// Nothing of them runs in the hands of the new runner. So they are offline, and start if they are wanted.
+// Assigns resources to the event's runner. The new runner runs none of them yet, so they are reset to Offline, and
+// start again if their desired state is online.
 bool apply_change_of_runner(Transaction& tx, Hosting& hosting, const std::string& cluster_id, GroupEvent& event) {
   return visit_portion(tx, cluster_id, event, [&](const std::string& group_id, const std::set<std::string>& ids) {
     for (const std::string& id : ids) {
@@ -223,7 +224,8 @@ bool claim_type(Transaction& tx, const std::string& cluster_id, const std::strin
   return true;
 }
 
-// If the supervisor of the offer was killed, the next look finds that out. On a site anybody may write an offer.
+// Binds a newly registered type to the supervisor that offers it. If that supervisor was killed, a later call detects
+// that. Real clusters ignore offers, because any user of a site can write one.
 void type_is_made(Transaction& tx, const std::string& cluster_id, const std::string& type) {
   Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
   if (is_real(cluster)) return;
@@ -235,7 +237,8 @@ void type_is_made(Transaction& tx, const std::string& cluster_id, const std::str
   tx.write(keys::cluster(cluster_id), cluster);
 }
 
-// A real cluster has no offer. It keeps the binding, or the type would come back as a simulated one.
+// Unbinds a deleted type from its DLL. A real cluster keeps the binding: it ignores offers, so the type would be
+// simulated if it were registered again.
 void type_is_deleted(Transaction& tx, const std::string& cluster_id, const std::string& type) {
   const Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
   if (is_real(cluster))

@@ -22,18 +22,19 @@
 namespace clus::model {
 namespace {
 
-// Values that tell on which nodes groups run apart or together.
+// Properties that decide which groups may share a node or fault domain.
 constexpr std::string_view kPlacing[] = {"AntiAffinityClassNames", "ClusterEnforcedAntiAffinity", "FaultDomain",
                                          "FaultDomainId"};
 
-// Of groups and resources: nothing goes by them.
+// Group and resource properties that never affect placement or state.
 constexpr std::string_view kWords[] = {"Name", "Description"};
 
-// Of a resource: the planner goes by them even while it rests.
-constexpr std::string_view kWeighty[] = {"Type", "PossibleOwners", "PersistentState"};
+// Resource properties that affect the planner even while the resource is offline.
+constexpr std::string_view kRelevantWhileOffline[] = {"Type", "PossibleOwners", "PersistentState"};
 
-// Of a set, they matter to those alone that wait for it. Of a rule, to its groups.
+// Group set properties that affect only the set's dependents.
 constexpr std::string_view kReadiness[] = {"StartupSetting", "StartupCount", "StartupDelay"};
+// Affinity rule properties that affect only the rule's own groups.
 constexpr std::string_view kDemands[] = {"RuleType", "Enabled", "SoftAntiAffinity"};
 
 template <class Names>
@@ -41,7 +42,7 @@ bool is_one_of(const Names& names, std::string_view value) {
   return std::any_of(std::begin(names), std::end(names), [&](std::string_view name) { return same_name(name, value); });
 }
 
-// The first name of a path, which is cut off.
+// Removes the first component from a registry path, and returns that component.
 std::string_view take_first(std::string_view& path) {
   const auto cut = path.find('\\');
   const std::string_view first = path.substr(0, cut);
@@ -72,63 +73,65 @@ void wake_groups_of_rule(Transaction& tx, Hosting& hosting, const std::string& c
 }  // namespace
 
 void Effects::note(std::string_view path, std::string_view value) {
-  votes_ = votes_ || decides_votes(path, value);
+  votes_changed_ = votes_changed_ || decides_votes(path, value);
   std::string_view rest = path;
   const std::string_view holder = take_first(rest), id = take_first(rest);
-  if (decides_votes(path, value) && !id.empty()) weights_.emplace(id);
-  if (decides_votes(path, value) && same_name(path, quorum_key::kPath)) quorum_choice_ = true;
-  if (same_name(holder, kResourceDependencies)) weighty_.insert(*resources_.emplace(value).first);
+  if (decides_votes(path, value) && !id.empty()) nodes_with_new_weight_.emplace(id);
+  if (decides_votes(path, value) && same_name(path, quorum_key::kPath)) quorum_setting_changed_ = true;
+  if (same_name(holder, kResourceDependencies))
+    relevant_while_offline_.insert(*changed_resources_.emplace(value).first);
   const bool is_of_set = same_name(holder, holder_name(ObjectKind::GroupSet));
   const bool is_of_rule = same_name(holder, holder_name(ObjectKind::AffinityRule));
-  if (is_of_set && !id.empty() && same_name(value, "IsGlobal")) globals_.emplace(id);
+  if (is_of_set && !id.empty() && same_name(value, "IsGlobal")) sets_with_new_is_global_.emplace(id);
   if (is_of_set && !id.empty() && is_one_of(kReadiness, value))
-    sets_.emplace(id);
+    sets_with_new_startup_.emplace(id);
   else if (is_of_rule && !id.empty() && is_one_of(kDemands, value))
-    rules_.emplace(id);
+    changed_affinity_rules_.emplace(id);
   else if (is_of_set || is_of_rule || same_name(holder, kGroupDependencies))
-    others_ = true;
-  if (rest.empty() && is_one_of(kPlacing, value)) others_ = true;
-  if (same_name(holder, holder_name(ObjectKind::Network)) && rest.empty() && same_name(value, "Role")) roles_ = true;
+    recheck_all_waiting_ = true;
+  if (rest.empty() && is_one_of(kPlacing, value)) recheck_all_waiting_ = true;
+  if (same_name(holder, holder_name(ObjectKind::Network)) && rest.empty() && same_name(value, "Role"))
+    network_role_changed_ = true;
   if (id.empty() || is_one_of(kWords, value)) return;
-  if (same_name(holder, holder_name(ObjectKind::Group)) && rest.empty()) groups_.emplace(id);
+  if (same_name(holder, holder_name(ObjectKind::Group)) && rest.empty()) changed_groups_.emplace(id);
   if (!same_name(holder, holder_name(ObjectKind::Resource)) || !(rest.empty() || same_name(rest, "Parameters"))) return;
-  resources_.emplace(id);
-  if (rest.empty() && is_one_of(kWeighty, value)) weighty_.emplace(id);
-  if (!rest.empty() && same_name(value, kMaintenanceMode)) maintained_.emplace(id);
-  if (same_name(value, rest.empty() ? "Type" : "Address")) addressed_.emplace(id);
+  changed_resources_.emplace(id);
+  if (rest.empty() && is_one_of(kRelevantWhileOffline, value)) relevant_while_offline_.emplace(id);
+  if (!rest.empty() && same_name(value, kMaintenanceMode)) with_new_maintenance_mode_.emplace(id);
+  if (same_name(value, rest.empty() ? "Type" : "Address")) with_new_address_.emplace(id);
 }
 
 Status Effects::check(Transaction& tx, const std::string& cluster_id) const {
-  for (const std::string& node : weights_) {
+  for (const std::string& node : nodes_with_new_weight_) {
     const auto number = static_cast<std::uint32_t>(std::strtoul(node.c_str(), nullptr, 10));
     if (const Status is_true = check_weight(tx, cluster_id, number); !is_true) return is_true;
   }
-  for (const std::string& id : globals_)
+  for (const std::string& id : sets_with_new_is_global_)
     if (const auto set = read_set(tx, cluster_id, id); set && GroupGraph(tx, cluster_id).has_circle_through(set->id))
       return cause::keep(Error::InvalidParameter,
                          "With this IsGlobal, a global set would depend on a group or set that is not global, which "
                          "waits for all global sets. Make the providers global first, or remove the dependency.");
-  return quorum_choice_ ? check_quorum_choice(tx, cluster_id) : Status();
+  return quorum_setting_changed_ ? check_quorum_choice(tx, cluster_id) : Status();
 }
 
 void Effects::take(Transaction& tx, Context context, const std::string& cluster_id) const {
-  if (votes_) votes_are_changed(tx, context, cluster_id);
-  if (roles_) networks_are_changed(tx, context, cluster_id);
+  if (votes_changed_) votes_are_changed(tx, context, cluster_id);
+  if (network_role_changed_) networks_are_changed(tx, context, cluster_id);
   if (!concerns_groups()) return;
   Hosting hosting(tx, context, cluster_id);
-  for (const std::string& group : groups_)
+  for (const std::string& group : changed_groups_)
     if (const auto key = tx.read(keys::reg_group(cluster_id, group))) hosting.put_on_agenda(key->name);
-  for (const std::string& resource : resources_) {
+  for (const std::string& resource : changed_resources_) {
     const auto key = tx.read(keys::reg_resource(cluster_id, resource));
     if (!key) continue;
-    if (addressed_.contains(resource)) follow_address(tx, cluster_id, key->name);
-    if (maintained_.contains(resource)) begin_maintenance(tx, cluster_id, key->name);
-    if (weighty_.contains(resource) || !Rest(tx, context, cluster_id, key->name).holds())
+    if (with_new_address_.contains(resource)) follow_address(tx, cluster_id, key->name);
+    if (with_new_maintenance_mode_.contains(resource)) begin_maintenance(tx, cluster_id, key->name);
+    if (relevant_while_offline_.contains(resource) || !Rest(tx, context, cluster_id, key->name).holds())
       hosting.put_group_of_on_agenda(key->name);
   }
-  if (others_) return hosting.put_waiting_on_agenda();
-  for (const std::string& set : sets_) wake_dependents_of_set(tx, hosting, cluster_id, set);
-  for (const std::string& rule : rules_) wake_groups_of_rule(tx, hosting, cluster_id, rule);
+  if (recheck_all_waiting_) return hosting.put_waiting_on_agenda();
+  for (const std::string& set : sets_with_new_startup_) wake_dependents_of_set(tx, hosting, cluster_id, set);
+  for (const std::string& rule : changed_affinity_rules_) wake_groups_of_rule(tx, hosting, cluster_id, rule);
 }
 
 }  // namespace clus::model

@@ -1,6 +1,6 @@
 #pragma once
-// What follows when a value of the registry has changed: votes are counted anew, and groups that may go by it are looked
-// at. Whoever sets a property, by control code, registry function or batch, notes it here, so that it works the same.
+// Applies the consequences of changed cluster registry values: recounts votes, and re-evaluates the affected groups.
+// Control codes, registry functions and batches all report their changes here, so that they have the same effect.
 #include <set>
 #include <string>
 #include <string_view>
@@ -11,33 +11,38 @@ namespace clus::model {
 
 class Effects {
  public:
-  // A value was set or removed; `path` is that of its key.
+  // Records that a value was set or deleted in the registry key at `path`.
   void note(std::string_view path, std::string_view value);
-  bool any() const { return votes_ || roles_ || concerns_groups(); }
+  bool any() const { return votes_changed_ || network_role_changed_ || concerns_groups(); }
 
-  // Refuses a circle through a global set, and what would be untrue of the votes of a real cluster. The transaction has to fail then.
+  // Rejects changes that create a dependency cycle through a global group set, or contradict the votes of a real
+  // cluster. On an error, the caller must abort the transaction.
   Status check(Transaction& tx, const std::string& cluster_id) const;
 
-  // To be called after the last change of the transaction. What becomes due by it is for settle_groups().
+  // Recounts votes and schedules the affected groups. Call after the transaction's last change; settle_groups() then
+  // advances them.
   void take(Transaction& tx, Context context, const std::string& cluster_id) const;
 
  private:
   bool concerns_groups() const {
-    return others_ || !groups_.empty() || !resources_.empty() || !sets_.empty() || !rules_.empty();
+    return recheck_all_waiting_ || !changed_groups_.empty() || !changed_resources_.empty() ||
+           !sets_with_new_startup_.empty() || !changed_affinity_rules_.empty();
   }
 
-  bool votes_ = false, quorum_choice_ = false;
-  bool roles_ = false;                             // of networks
-  bool others_ = false;                            // groups that wait for each other, or run apart
-  std::set<std::string, std::less<>> groups_;      // ids, here and below
-  std::set<std::string, std::less<>> weights_;     // nodes whose NodeWeight it is
-  std::set<std::string, std::less<>> sets_;        // that are ready at another time
-  std::set<std::string, std::less<>> globals_;     // sets whose IsGlobal was written
-  std::set<std::string, std::less<>> rules_;       // that ask something else of the same groups
-  std::set<std::string, std::less<>> resources_;   // of which the groups are looked at
-  std::set<std::string, std::less<>> weighty_;     // those of them that matter to their groups even while they rest
-  std::set<std::string, std::less<>> addressed_;   // those of them whose address may be another one
-  std::set<std::string, std::less<>> maintained_;  // those of them that are disks with another maintenance mode
+  bool votes_changed_ = false, quorum_setting_changed_ = false;
+  bool network_role_changed_ = false;
+  bool recheck_all_waiting_ = false;  // a dependency, set or placement rule between groups has changed
+  std::set<std::string, std::less<>> changed_groups_;
+  std::set<std::string, std::less<>> nodes_with_new_weight_;
+  // Group sets whose StartupSetting, StartupCount or StartupDelay was written.
+  std::set<std::string, std::less<>> sets_with_new_startup_;
+  std::set<std::string, std::less<>> sets_with_new_is_global_;
+  std::set<std::string, std::less<>> changed_affinity_rules_;
+  std::set<std::string, std::less<>> changed_resources_;
+  // Changed resources that affect their group even while they are offline.
+  std::set<std::string, std::less<>> relevant_while_offline_;
+  std::set<std::string, std::less<>> with_new_address_;  // resources whose Address or Type was written
+  std::set<std::string, std::less<>> with_new_maintenance_mode_;
 };
 
 }  // namespace clus::model

@@ -14,7 +14,7 @@
 namespace clus::model {
 namespace {
 
-// Returns how the start of a simulated resource is going to end, if a stored fault keeps that start pending.
+// Returns the status with which a simulated resource's pending start will end, or None if no start is pending.
 Error outcome_of_pending_start(const failover::Resource& resource, const Errand& errand) {
   if (resource.state != ResourceState::OnlinePending || !errand.runner.empty()) return Error::None;
   const Pledge& pledge = errand.pledge;
@@ -66,7 +66,7 @@ std::vector<Error> start_new_group(Transaction& tx, Context context, const std::
   for (faults::Fault& fault : at_once.scenario) fault.delay_ms.reset();
   dispatch.simulate(group_id, std::move(at_once));
   failover::advance(*group, world);
-  std::vector<Error> statuses = first_statuses(*group, dispatch);  // saving empties the journal
+  std::vector<Error> statuses = first_statuses(*group, dispatch);  // must precede save(), which clears the journal
   groups.save(*group);
   return statuses;
 }
@@ -90,7 +90,8 @@ Result<Starts> look_at_starts(Context context, const std::string& cluster_id, co
     }
     return starts;
   });
-  if (found && is_due) (void)settle_groups(context, cluster_id);  // or else the keeper does it
+  // On failure, the keeper daemon applies the due changes.
+  if (found && is_due) (void)settle_groups(context, cluster_id);
   return found;
 }
 

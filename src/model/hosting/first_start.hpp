@@ -1,5 +1,5 @@
 #pragma once
-// The first start of the groups that a create makes.
+// Starts the groups of a cluster that is being created, and reports the result for each resource.
 #include <string>
 #include <vector>
 
@@ -10,27 +10,27 @@
 
 namespace clus::model {
 
-// Advances a group that this transaction has written. Its simulated orders take no time. A new cluster has no rules
-// about groups, and its maker knows the nodes, so neither is read. `first_faults` name resources by their ids, and hold
-// for this start only.
+// Starts a group that this transaction has created, without simulated delays. Reads neither affinity rules, which a new
+// cluster lacks, nor the nodes, which the caller passes. `first_faults` name resources by ID, and apply only to this
+// start.
 //
-// Returns the status of each resource, in the order of the group: its own first failure, even if a restart or a failover
-// has followed. A resource that is offline for lack of a provider has the status of the first provider that failed. A
-// resource on standby has no error.
+// Returns each resource's status, in the group's order: its first failure, even if a restart or failover followed. A
+// resource that is offline for lack of a provider gets the error of the first failed provider. One on standby has no
+// error.
 std::vector<Error> start_new_group(Transaction& tx, Context context, const std::string& cluster_id,
                                    const std::string& group_id, std::vector<failover::Node> nodes,
                                    const std::vector<faults::Fault>& first_faults = {});
 
-// How far the start of a group with real resources has come.
+// The progress of starting a group that has real resources.
 struct Starts {
-  bool go_on = false;  // a start, a restart or a failover is under way
+  bool go_on = false;  // a start, restart or failover is still in progress
 
-  // In the order of the group. One that has failed has its own status, one that is on its way has IoPending. One on
-  // standby counts as started.
+  // Each resource's result, in the group's order: its error if it has failed, or IoPending while it starts. A resource
+  // on standby counts as started.
   std::vector<Prospect> resources{};
 };
 
-// Also does what is due, such as a restart, for the next look.
+// Returns the progress of a group's start. Then applies due changes, such as a restart, which the next call will see.
 Result<Starts> look_at_starts(Context context, const std::string& cluster_id, const std::string& group_id);
 
 }  // namespace clus::model

@@ -1,4 +1,4 @@
-// The part of hosting.hpp that applies events to many groups. See state/groups/backlog.hpp.
+// The methods of Hosting that apply an event to many groups, in batches. See state/groups/backlog.hpp.
 #include <algorithm>
 #include <utility>
 
@@ -15,7 +15,8 @@ namespace {
 using EventKind = GroupEvent::Kind;
 using OnEmptied = std::function<void(const std::string& id)>;
 
-// Takes a node out of one list of all objects of a kind, and returns whether it has come to the end. It takes one at least.
+// Removes `node` from the value `list` of each object below `prefix`. Returns false if the transaction filled up first;
+// each call makes progress.
 bool remove_from_lists(Transaction& tx, const std::string& prefix, const char* list, const std::string& node,
                        const OnEmptied& on_emptied) {
   bool has_begun = false;
@@ -33,7 +34,8 @@ bool remove_from_lists(Transaction& tx, const std::string& prefix, const char* l
   return true;
 }
 
-// What could run only there may run anywhere.
+// Removes a node from all possible and preferred owners, and returns whether that is complete. Calls `on_freed` for
+// each resource whose list becomes empty, and which may therefore run anywhere.
 bool forget_owner(Transaction& tx, const std::string& cluster_id, failover::NodeNumber node,
                   const OnEmptied& on_freed) {
   const auto remove = [&](ObjectKind kind, const char* list, const OnEmptied& on_emptied = {}) {
@@ -43,7 +45,8 @@ bool forget_owner(Transaction& tx, const std::string& cluster_id, failover::Node
          remove(ObjectKind::Resource, "PossibleOwners", on_freed) && remove(ObjectKind::Group, "PreferredOwners");
 }
 
-// Keeps a new node from inheriting the past of an evicted one with its number. Returns whether it has come to the end.
+// Erases an evicted node from the history of groups and resources, so that a new node with its number does not inherit
+// that history. Returns false if the transaction filled up first.
 bool forget_past_of(Transaction& tx, const std::string& cluster_id, failover::NodeNumber node) {
   bool has_begun = false;
   const auto forget_in = [&](const std::string& prefix, const auto& forget) {
@@ -75,22 +78,23 @@ void Hosting::raise(GroupEvent event) {
   if (!Backlog(tx_, cluster_id_).empty() || !apply(event)) Backlog(tx_, cluster_id_).append(std::move(event));
 }
 
-// The backlog is read anew afterwards, because a group that advances may change it.
 void Hosting::work_off_backlog() {
   GroupEvent event = Backlog(tx_, cluster_id_).first();
   world_.now_ms = std::min(world_.now_ms, event.at_ms);
+  // apply() can change the backlog, so each branch reads it again.
   if (apply(event))
     Backlog(tx_, cluster_id_).remove_first();
   else
     Backlog(tx_, cluster_id_).advance_first(event.applied_until);
 }
 
-// Returns whether it has come to the end.
+// Applies an event to the next batch of groups. Returns whether all groups are done.
 bool Hosting::apply(GroupEvent& event) {
   switch (event.kind) {
     case EventKind::OwnerGone:
       return forget_owner(tx_, cluster_id_, event.node(), [&](const std::string& resource) {
-        // An alternative leaves its standby. Its group is online, so it is not among those that wait.
+        // A resource on standby may now be able to start. Its group is online, so an event for waiting groups would
+        // miss it.
         const auto id = tx_.read(keys::run_resource(cluster_id_, resource)).value_or(Record{}).text(value::kGroup);
         if (auto row = tx_.read(keys::run_group(cluster_id_, id)); row && row->big(value::kOnlineSince) != 0)
           look_soon(id, *row, event.simulation ? &*event.simulation : nullptr);
@@ -108,7 +112,8 @@ bool Hosting::apply(GroupEvent& event) {
   }
 }
 
-// A group that was advanced ahead of its turn has its place already. It may have missed what earlier events changed.
+// Applies the event to the Place of each group in the next batch, and returns whether all groups are done. A group in
+// `applied_ahead` has its new Place already, but is re-evaluated because it may have missed earlier events.
 bool Hosting::for_each_place(GroupEvent& event) {
   const std::string prefix = keys::run_groups(cluster_id_);
   PlaceChanges changes(tx_, cluster_id_);
@@ -134,7 +139,8 @@ bool Hosting::for_each_place(GroupEvent& event) {
 
 void Hosting::put_waiting_on_agenda() { raise({.kind = EventKind::Waiting}); }
 
-// A cluster that has its quorum again begins to run as if all its nodes had just come.
+// Raises the group events for a membership change. Losing quorum counts as losing all nodes, and regaining it as all
+// nodes joining.
 void Hosting::follow(const membership::Derived& change) {
   std::set<failover::NodeNumber> gone(change.gone.begin(), change.gone.end());
   std::set<failover::NodeNumber> came(change.came.begin(), change.came.end());

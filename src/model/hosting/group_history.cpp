@@ -12,20 +12,20 @@
 namespace clus::model {
 namespace {
 
-// The row of counts has a value for each kind.
+// The kinds of history entries. Each also names a counter in the group's row of counts.
 constexpr char kFailureEntry[] = "failure", kRestartEntry[] = "restart", kFailoverEntry[] = "failover";
 constexpr char kMoveEntry[] = "move", kFenceEntry[] = "fence", kLastEntry[] = "Last";
 constexpr char kEntryTime[] = "At", kEntryText[] = "Text", kEntryCount[] = "Count", kEntryLikeness[] = "Like";
-constexpr char kEntryRun[] = "Run";  // how many like it have come shortly after each other
+constexpr char kEntryRun[] = "Run";  // how many similar entries have occurred in quick succession
 
 constexpr Millis kRepeatedWithin_ms = 900'000;
 constexpr std::uint32_t kUnfoldedRepeats = 3;
-constexpr std::size_t kLongestEntry = 1'000;  // bytes
+constexpr std::size_t kLongestEntry = 1'000;  // the size limit of an entry's text, in bytes
 
 struct NewEntry {
   const char* kind;
   std::string text{};
-  std::string likeness{};  // for a text that may quote times and process ids; empty: the text
+  std::string likeness{};  // compared instead of `text`, which may contain times and process IDs, to detect repeats
 };
 
 std::string history_prefix(const std::string& cluster_id, const std::string& group_id) {
@@ -54,7 +54,7 @@ NewEntry new_entry_of(const failover::Group& group, const failover::Happening& h
   return entry;
 }
 
-// Takes over the last entry like it, if that has come often enough.
+// Merges the latest similar entry into `entry`, once the event has recurred kUnfoldedRepeats times in quick succession.
 void fold_repeat(Transaction& tx, Rows& rows, Record& entry) {
   const char* const compared = entry.find(kEntryLikeness) ? kEntryLikeness : kEntryText;
   const std::string likeness = entry.text(compared);

@@ -1,6 +1,6 @@
 #pragma once
-// The last failures, restarts and moves of each group. The transaction that decides an event stores it,
-// so the order holds across machines.
+// The stored history of each group's recent failures, restarts and moves. The transaction that decides an event also
+// stores it, so the order is consistent across machines.
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -16,14 +16,15 @@ struct HistoryEntry {
   Millis at_ms = 0;
   std::string kind{};  // failure, restart, failover, move or fence
   std::string text{};
-  std::uint32_t count = 1;  // it also stands for earlier ones, so that a loop does not displace its cause
+  // How many repeats this entry represents; merging them keeps a loop from displacing its cause.
+  std::uint32_t count = 1;
 };
 
 struct HistoryCounts {
   std::uint32_t failures = 0, restarts = 0, failovers = 0;
 };
 
-// Stores the group's journal. `before` is the group as it was loaded.
+// Appends the group's journal to its stored history. `before` is the group as it was loaded.
 void extend_history(Transaction& tx, const std::string& cluster_id, const failover::Group& before,
                     const failover::Group& group, const failover::World& world);
 void erase_history(Transaction& tx, const std::string& cluster_id, const std::string& group_id);
@@ -32,7 +33,7 @@ void erase_history(Transaction& tx, const std::string& cluster_id, const std::st
 Status note_fence(Context context, const std::string& cluster_id, const std::vector<std::string>& resource_ids,
                   const std::string& text);
 
-// Adds a failure that no report has. Does nothing for a group that is gone.
+// Adds a failure that the planner has not seen, such as a forgiven stop, to a group's history. Ignores a deleted group.
 Status note_failure(Context context, const std::string& cluster_id, const std::string& group_id,
                     const std::string& text);
 

@@ -29,7 +29,7 @@ namespace {
 using failover::Group;
 using failover::Resource;
 
-// What each resource depends on, directly or through others, against what its type asks for.
+// Sets `lacks_required` for each resource that has no direct or indirect provider of a kind that its type requires.
 void find_lacks(Group& group) {
   const StandardType* type = nullptr;
   for (std::size_t i = 0; i < group.resources.size(); ++i) {
@@ -43,7 +43,7 @@ void find_lacks(Group& group) {
   }
 }
 
-// Returns until when failback waits for the links of the node that it would go to; 0: it does not.
+// Returns when the failback target's restored network links will have been stable for long enough, or 0 if they are.
 Millis failback_waits_until(Transaction& tx, const std::string& cluster_id, const Group& group,
                             const failover::World& world) {
   Millis until_ms = 0;
@@ -54,7 +54,7 @@ Millis failback_waits_until(Transaction& tx, const std::string& cluster_id, cons
   return until_ms;
 }
 
-// Returns how long the runner of a machine may wait for dependents before it terminates a resource.
+// Returns how long a machine's runner may wait for dependents to stop before it terminates `provider`.
 Millis time_for_dependents(const Group& group, std::size_t provider) {
   std::vector<bool> needs_it(group.resources.size(), false);
   Millis time_ms = 0;
@@ -123,7 +123,8 @@ void GroupStore::load_resources(Group& group, std::vector<std::string> ids) {
     read_running(resource, running);
     Errand errand = read_order(resource, running);
     if (errand.is_adopted) resource.order.node = group.place.owner();
-    if (resource.id == witness && has_site_votes(tx_, cluster_id_)) {  // its failure moves no group
+    // A real cluster's witness mirrors an etcd voter, so its failure must not move the group.
+    if (resource.id == witness && has_site_votes(tx_, cluster_id_)) {
       errand.runner = kVoterRunner;
       resource.action = failover::RestartAction::None;
     }
@@ -147,7 +148,8 @@ void GroupStore::find_needs(Group& group) {
   }
 }
 
-// Without an alternative nothing can be on standby, so most groups read no interfaces.
+// Finds the nodes outside each address's subnet. Skips groups without an "or" dependency, where nothing can be on
+// standby.
 void GroupStore::find_subnets(Group& group) {
   const auto has_alternative = [](const Resource& each) {
     return std::any_of(each.needs.begin(), each.needs.end(), [](const auto& any_of) { return any_of.size() > 1; });
@@ -188,7 +190,7 @@ bool GroupStore::save(Group& group) {
     if (dispatch_.take_change(resource.id) || before.resources[i] != resource)
       save_row(resource, before.resources[i].state);
   }
-  save_wishes(before, group);
+  save_properties(before, group);
   const bool concerns_dependents = save_row(group, failover::group_state(before));
   Backlog(tx_, cluster_id_).note_applied(group.id);
   before = group;
@@ -222,9 +224,9 @@ bool GroupStore::save_row(const Group& group, GroupState was) {
   return is_news && (is == GroupState::Online || was == GroupState::Online);
 }
 
-// Properties follow what callers do: PersistentState, and DefaultOwner, which is told by the place of the group unless
-// somebody has set it since.
-void GroupStore::save_wishes(const Group& before, const Group& group) {
+// Writes the changed PersistentState properties. If the group's default owner has changed, removes an explicitly set
+// DefaultOwner, so that the property follows the group's Place again.
+void GroupStore::save_properties(const Group& before, const Group& group) {
   if (before.place.default_owner() != group.place.default_owner()) {
     const std::string at = keys::reg_group(cluster_id_, group.id);
     if (auto key = tx_.read(at); key && key->find("DefaultOwner")) {

@@ -1,5 +1,5 @@
 #pragma once
-// Reads groups out of their records for the planner, and writes back what it has changed.
+// Loads groups from the store for the planner, and saves the planner's changes.
 #include <map>
 #include <optional>
 #include <string>
@@ -14,21 +14,21 @@
 
 namespace clus::model {
 
-// The groups of one cluster within a transaction over its scope.
+// Loads and saves the groups of one cluster within one transaction.
 class GroupStore {
  public:
   GroupStore(Transaction& tx, Context context, std::string cluster_id, const failover::World& world,
              Dispatch& dispatch);
 
-  // Returns nothing if there is no such group. A program that is not only looking will leave its configuration with the
-  // group, so its orders go by that.
+  // Loads a group with its resources, or returns nothing if it does not exist. A command runs the group with the
+  // calling program's simulation settings; with `only_looks`, the group's stored settings apply.
   std::optional<failover::Group> load(const std::string& group_id);
 
-  // Returns a group that was loaded, as its rows have it.
+  // Returns a loaded group as it is stored, without unsaved changes.
   const failover::Group& stored(const std::string& group_id) const { return stored_.at(group_id); }
 
-  // Writes a group that was loaded, puts it on the agenda, and logs its journal. Returns whether it has come online, or
-  // is so no longer.
+  // Saves a loaded group, schedules its next timer, and logs its journal. Returns whether the group has entered or left
+  // the Online state.
   bool save(failover::Group& group);
 
  private:
@@ -39,7 +39,7 @@ class GroupStore {
 
   bool save_row(const failover::Group& group, GroupState was);
   void save_row(const failover::Resource& resource, ResourceState before);
-  void save_wishes(const failover::Group& before, const failover::Group& group);
+  void save_properties(const failover::Group& before, const failover::Group& group);
 
   Transaction& tx_;
   const Context context_;
@@ -47,10 +47,11 @@ class GroupStore {
   const failover::World& world_;
   Dispatch& dispatch_;
   Agenda agenda_;
-  StoredFaults faults_;  // only for their locks
+  StoredFaults faults_;  // read only to find the resources that a fault locks
   std::optional<AddressResources> addresses_;
   std::map<std::string, failover::Group> stored_;
-  std::map<std::string, faults::Simulation> commanded_;  // what this program leaves with each group that it saves
+  // The caller's simulation settings to store with each group, by group ID.
+  std::map<std::string, faults::Simulation> commanded_;
 };
 
 }  // namespace clus::model

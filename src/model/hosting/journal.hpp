@@ -1,5 +1,5 @@
 #pragma once
-// Failures, restarts and moves in words, for the log and for whoever asks why.
+// Describes failures, restarts and moves in sentences, for the log, the history and error causes.
 #include <string>
 
 #include "failover/world.hpp"
@@ -9,23 +9,23 @@ namespace clus::model {
 
 inline std::string in_quotes(const std::string& name) { return '"' + name + '"'; }
 
-// Also names a node that is no member any more.
+// Returns a node's name, or "the evicted node N" if the node is no longer a member.
 std::string name_of_node(const failover::World& world, failover::NodeNumber number);
 
-// Returns a sentence: the resource cannot run without the provider.
+// Returns a sentence that says that `resource` depends on `provider`.
 std::string describe_need(const failover::Resource& resource, const failover::Resource& provider);
 
-// Returns whole sentences: which resource has failed, on which node, in what, with which code, and why.
+// Describes a failure: the resource, the operation, the node, the error code and the cause.
 std::string describe_failure(const failover::Resource& resource, const failover::Failure& failure,
                              const failover::World& world);
 
-// Returns whole sentences: the start of the resource waits, and why.
+// Returns a message that says that the resource waits to come online, followed by `why`.
 std::string describe_wait(const failover::Resource& resource, const std::string& why, const failover::World& world);
 
-// Returns a sentence: from where to where the group has moved, and why.
+// Describes a group's move: the source, the target and the reason.
 std::string describe_move(const failover::Group& group, const failover::Move& move, const failover::World& world);
 
-// Returns whole sentences: which virtual machine has failed to migrate, to which node, with which code, and why.
+// Describes a failed live migration: the virtual machine, the target, the error code and the cause.
 std::string describe_migration(const failover::FailedMigration& failed, const failover::World& world);
 
 std::string describe_happening(const failover::Group& group, const failover::Happening& happening,

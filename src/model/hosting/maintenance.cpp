@@ -12,7 +12,8 @@
 namespace clus::model {
 namespace {
 
-// The count holds for one order. So it also ends with a stop by a library that does not know these values.
+// The toggle count is valid only for the stored operation number. So any stop ends maintenance mode, even a stop by an
+// older library version that does not know these values.
 constexpr char kMaintenanceOrder[] = "MaintenanceOrder", kMaintenanceSwitches[] = "MaintenanceSwitches";
 
 Result<Record> row_for_maintenance(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {

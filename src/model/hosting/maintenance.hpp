@@ -1,6 +1,6 @@
 #pragma once
-// The maintenance mode of a real application, unit or agent. It lasts until it is ended, or the resource leaves the
-// state Online. docs/operations/resources.md
+// The maintenance mode of a real application, systemd unit or OCF agent. The mode lasts until it is turned off, or the
+// resource leaves the Online state. See docs/operations/resources.md.
 #include <cstdint>
 #include <string>
 
@@ -8,11 +8,12 @@
 
 namespace clus::model {
 
-// Returns how often the mode was switched since the resource came online. It is on while that is odd. So a runner that
-// looks late still sees that there was a maintenance.
+// Returns how often maintenance mode was toggled since the resource came online; odd means on. Unlike a flag, the count
+// lets a runner detect a maintenance that began and ended between two reads.
 std::uint32_t maintenance_switches_in(const Record& row);
 
-// InvalidFunction: the resource is simulated, or of another type. InvalidState: it is not online.
+// These read and set maintenance mode. They fail with InvalidFunction for a simulated resource or an unsupported type,
+// and with InvalidState if the resource is not online.
 Result<bool> read_real_maintenance(Context context, const std::string& cluster_id, const std::string& resource_id);
 Status set_real_maintenance(Context context, const std::string& cluster_id, const std::string& resource_id, bool is_on);
 

@@ -13,7 +13,7 @@
 namespace clus::model {
 namespace {
 
-// Returns a private property of a virtual machine or of its type, with its default.
+// Returns a numeric private property of a virtual machine or its resource type, or the property's default.
 std::uint32_t move_setting(Transaction& tx, const std::string& cluster_id, ObjectKind kind, const std::string& id,
                            const char* name) {
   const Record key = tx.read(keys::reg_object(cluster_id, kind, id)).value_or(Record{});
@@ -23,7 +23,7 @@ std::uint32_t move_setting(Transaction& tx, const std::string& cluster_id, Objec
   return property ? Record{{}, {values.value(*property, stored.find(name))}}.number(name) : 0;
 }
 
-// A caller says how the machine moves. When the cluster moves it, the properties do.
+// Returns whether the virtual machine migrates live: by request, or else by DefaultMoveType or MoveTypeThreshold.
 bool moves_live(Transaction& tx, const std::string& cluster_id, const failover::Group& group,
                 const failover::Resource& machine) {
   if (group.place.memory().reason == failover::MoveReason::Migration) return true;

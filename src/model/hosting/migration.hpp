@@ -1,5 +1,5 @@
 #pragma once
-// Live migration of virtual machines. One that succeeds is an ordinary move, so this only decides whether it fails.
+// Decides whether the live migration of a virtual machine fails. A successful one is an ordinary move.
 #include <optional>
 #include <string>
 
@@ -9,7 +9,7 @@
 
 namespace clus::model {
 
-// Is failover::World::migrate.
+// Returns the failure of migrating the group's virtual machines live to its target, if any. Implements World::migrate.
 std::optional<failover::FailedMigration> try_migration(Transaction& tx, const std::string& cluster_id,
                                                        Dispatch& dispatch, const failover::Group& group,
                                                        const failover::World& world);

@@ -10,7 +10,8 @@
 namespace clus::model {
 namespace {
 
-// Their runner reports the failure when it next watches them. One that is still starting is watched when that ends.
+// Schedules each group that has an address with a network outage on its owner. The runner then reports the failure, or
+// does so after a pending start has ended.
 void look_at_cut_addresses(Transaction& tx, Hosting& hosting, const std::string& cluster_id) {
   AddressResources addresses(tx, cluster_id);
   for (const auto& stored : address_resources(tx, cluster_id)) {

@@ -1,5 +1,5 @@
 #pragma once
-// Applies what follows for nodes, votes and address resources when networks go down, work again, or get another role.
+// Updates membership, votes and address resources when networks fail, recover or change their role.
 #include <string>
 
 #include "model/transaction.hpp"
@@ -8,16 +8,18 @@ namespace clus::model {
 
 class Hosting;
 
-// Belongs in the transaction that has changed the faults or the role. membership/derive.hpp has the rules.
+// Recomputes membership, and schedules the groups whose addresses have lost their network. Call in the transaction that
+// changed a network's faults or role.
 void networks_are_changed(Transaction& tx, Context context, const std::string& cluster_id);
 
-// The same for nodes that have gained or lost an interface, or its link.
+// Schedules all groups that have an address resource. Call when a node gains or loses an interface or its link.
 void interfaces_are_changed(Transaction& tx, Context context, const std::string& cluster_id);
 
-// The same for nodes that have come or gone, which can leave an interface without a route.
+// Schedules the groups whose addresses have lost their route. Call when nodes join or leave, which can cause that.
 void follow_lost_routes(Transaction& tx, Hosting& hosting, const std::string& cluster_id);
 
-// Does follow_interfaces() of state/nodes/real_networks.hpp, with what follows for address resources.
+// Updates a real cluster's interfaces from its machines, and schedules the groups with addresses if any interface
+// changed.
 Status follow_real_networks(Context context, const std::string& cluster_id);
 
 }  // namespace clus::model

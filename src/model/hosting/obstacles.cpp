@@ -43,7 +43,7 @@ std::string words_of_need(const Need& need) {
 }
 
 struct NodeObjection {
-  std::string reason, remedy;  // both empty: there is none
+  std::string reason, remedy;  // both are empty if the node is eligible
 };
 
 NodeObjection objection_of_node(const failover::Group& group, const failover::World& world,
@@ -60,7 +60,8 @@ NodeObjection objection_of_node(const failover::Group& group, const failover::Wo
           "move the other groups or change the rule"};
 }
 
-// Prefers the resource that was asked about, and then one that is stuck.
+// Returns the failed resource to report: `part` if it has failed, else a stuck resource, else the first failed one, or
+// null.
 const failover::Resource* first_failed(const failover::Group& group, Part part) {
   const auto& all = group.resources;
   const auto has_failed = [](const failover::Resource& each) { return each.state == ResourceState::Failed; };
@@ -107,10 +108,10 @@ std::string cause_of_answer(Error answer, const failover::Group& group, Part par
 
 }  // namespace
 
-// Either test is enough, because the policy may have changed since the failure.
 bool restarts_soon(const failover::Resource& resource, std::int64_t now_ms) {
   if (resource.state != ResourceState::Failed || resource.is_stuck || resource.due_ms == 0) return false;
   const bool is_within_threshold = resource.failures.count != 0 && resource.failures.count <= resource.restarts;
+  // Either condition suffices, because the restart policy may have changed since the failure.
   return is_within_threshold || resource.due_ms - now_ms <= std::int64_t{resource.restart_delay_ms};
 }
 
@@ -119,7 +120,7 @@ std::string why_failed(const failover::Resource& resource, const failover::World
   const failover::Failure& failure = resource.last_failure;
   if (failure.in != failover::Failure::In::Nothing && failure.status == resource.status)
     return describe_failure(resource, failure, world) + next;
-  // A released library has noted only the code.
+  // An older library version recorded this failure, and stored only its error code.
   return "Resource " + in_quotes(resource.name) + " failed with " + error_in_words(resource.status) + "." + next;
 }
 

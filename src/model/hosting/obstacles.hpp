@@ -1,5 +1,5 @@
 #pragma once
-// What keeps a group or a resource from running, in whole sentences: the object, the node, the reason and the remedy.
+// Explains why a group or resource cannot run. Each message names the object, the node, the reason and the remedy.
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -8,28 +8,29 @@
 
 namespace clus::model {
 
-// A resource by its position in its group; nothing: the whole group.
+// Selects one resource by its index in the group, or the whole group if empty.
 using Part = std::optional<std::size_t>;
 
-// Returns whether the resource has failed, and its policy restarts it before RetryPeriodOnFailure.
+// Returns whether a failed resource is waiting for a prompt restart, and not for RetryPeriodOnFailure.
 bool restarts_soon(const failover::Resource& resource, std::int64_t now_ms);
 
-// Tells of a resource that is in the state Failed: its failure, and what comes next.
+// Describes a Failed resource's failure, and what the cluster or the user does next.
 std::string why_failed(const failover::Resource& resource, const failover::World& world);
 
-// Tells which dependency of its type a resource lacks.
+// Explains which dependency the resource lacks that its type requires.
 std::string why_lacking(const failover::Group& group, std::size_t resource);
 
 std::string why_locked(const failover::Resource& resource);
 
-// Tells of a resource that is on standby on the owner of its group.
+// Explains why a resource stays offline on its group's owner: the node is outside its subnet, or is not a possible
+// owner.
 std::string why_on_standby(const failover::Group& group, std::size_t resource, const failover::World& world);
 
-// Tells why the group cannot run on the node. With 0, it does so for every node that does not suit the group.
+// Explains why the group cannot run on `node`. If `node` is 0, gives the reason for each ineligible node.
 std::string why_not_on(const failover::Group& group, const failover::World& world, failover::NodeNumber node);
 
-// Keeps the cause of an answer of failover/commands.hpp for the calling thread, and returns the answer. `node` is the one
-// that the caller has named; 0: none.
+// Stores an explanation of `answer`, the result of a failover command, as the calling thread's error cause. Returns
+// `answer`. `node` is the node that the caller named, or 0.
 Error with_cause(Error answer, const failover::Group& group, Part part, const failover::World& world,
                  failover::NodeNumber node = 0);
 

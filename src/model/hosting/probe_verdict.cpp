@@ -19,28 +19,30 @@ Record run_row_of_agent(Transaction& tx, const Assignment& assignment) {
   return tx.read(keys::run_resource(assignment.cluster_id, assignment.resource_id)).value_or(Record{});
 }
 
-// For a machine that has a row of probes. It keeps that row if it goes back to a runner of 0.3.0.
+// Returns whether the machine has a live runner that answers probes. A row of probes does not prove that, because the
+// row survives a downgrade to 0.3.0.
 bool answers_probes(Transaction& tx, const std::string& machine) {
   const Shift shift = shift_of(tx, machine).value_or(Shift{});
   const Readiness readiness = readiness_of(tx, machine).value_or(Readiness{});
   return shift.takes_orders() && (readiness.shares_fencing || readiness.shift != shift.id);
 }
 
-// A runner that closes its own shift, as for a reboot, marks it as ending.
+// Returns whether the machine's lease has expired. A lease that its runner closed, as for a reboot, does not count.
 bool has_lost_its_shift(Transaction& tx, const std::string& machine) {
   const Shift shift = shift_of(tx, machine).value_or(Shift{});
   return !shift.is_open && !shift.is_ending;
 }
 
-// A prompt restart in place is no more dangerous than the run before it, so an unknown state does not hold it up. After
-// a longer outage, somebody may have started the resource elsewhere by hand.
+// Returns whether the resource stopped only recently. A prompt restart on the same node is as safe as the previous run,
+// so inconclusive probes do not block it. After a longer outage, the resource may have been started elsewhere by hand.
 bool has_just_run(const Record& row, Millis now_ms) {
-  constexpr Millis kRestartWithin_ms = 120'000;  // a probe that hangs takes half of it
+  constexpr Millis kRestartWithin_ms = 120'000;  // a hanging probe can take half of this time
   const Millis stopped_ms = track_record_in(row).stopped_ms;
   return taken_in(row).node != 0 && stopped_ms != 0 && now_ms - stopped_ms < kRestartWithin_ms;
 }
 
-// Only a first start waits for that. Somebody attends it, and it follows the set-up that leaves disks mounted.
+// Returns why an agent's first start must wait: a running possible owner has not allowed its probe. Only the first
+// start waits, because an operator attends it, and the setup before it often leaves disks mounted.
 std::string objection_to_first_start(Transaction& tx, const Assignment& assignment,
                                      const std::vector<std::string>& refusers) {
   if (run_row_of_agent(tx, assignment).number(kNeverStarted) == 0) return {};

@@ -16,21 +16,21 @@
 namespace clus::model {
 namespace {
 
-constexpr int kLongestChain = 32;  // of groups that wait for each other; a wait for a longer one goes on
+constexpr int kLongestChain = 32;  // how many levels of group dependencies are followed; deeper ones count as pending
 
 Prospect goes_on(std::string why) { return {Error::IoPending, std::move(why)}; }
 bool is_hopeless(const Prospect& prospect) {
   return prospect.outcome != Error::None && prospect.outcome != Error::IoPending;
 }
 
-// Returns the prospect of whoever waits for a provider. `link` is the sentence that says so.
+// Derives a dependent's expected outcome from its provider's. `link` is the sentence that names the dependency.
 Prospect through(const std::string& link, const Prospect& provider) {
   const Error outcome = provider.outcome == Error::ResourceFailed ? Error::ProviderFailed : provider.outcome;
   return {outcome, provider.why.empty() ? link : link + " " + provider.why};
 }
 
-// Returns for each resource the one that keeps it from coming online: itself if `is_obstacle` says so, or else one that it
-// cannot do without. Nothing: there is none.
+// Returns for each resource the index of the resource that blocks its start, if any: itself if `is_obstacle` holds for
+// it, or else a provider that it cannot do without.
 template <class IsObstacle>
 std::vector<Part> culprits(const failover::Group& group, IsObstacle&& is_obstacle) {
   std::vector<Part> found(group.resources.size());
@@ -49,7 +49,7 @@ std::vector<Part> culprits(const failover::Group& group, IsObstacle&& is_obstacl
   return found;
 }
 
-// Returns the resources that must be online for the goal. A group is online when those are on which no other depends.
+// Returns the resources that must be online for the goal: `part`, or else the group's top-level resources.
 std::vector<std::size_t> decisive(const failover::Group& group, Part part) {
   return part ? std::vector{*part} : failover::top_level(group);
 }
@@ -90,14 +90,15 @@ Prospect Prospects::of_what_is_wanted(const failover::Group& group, Part part) {
 
 // ---- what goes on by itself -----------------------------------------------------------------------------------------
 
-// The rows of such a group do not yet say what follows from the last event.
+// Returns whether the group has a due timer, or the cluster has unapplied events, so that its stored state may be
+// outdated.
 bool Prospects::is_due(const std::string& group_id) {
   const std::string entry = tx_.read(keys::run_group(cluster_id_, group_id)).value_or(Record{}).text(value::kAgenda);
   return (!entry.empty() && keys::agenda_time(entry) <= world_.now_ms) || !Backlog(tx_, cluster_id_).empty();
 }
 
-// Whatever happens in a group may end with a failover, and so help any of its resources. A start that waits has no
-// deadline, and is told first.
+// Describes the operation, restart or move in progress in the group, if any. Any activity may end in a failover, and so
+// help any resource. A start that waits without a deadline is reported first.
 std::optional<Prospect> Prospects::activity(const failover::Group& group) {
   const std::string owner = name_of_node(world_, group.place.owner());
   const std::string moving =
@@ -172,10 +173,11 @@ Prospect Prospects::of_start(const failover::Group& group, Part part) {
   }
   for (const std::size_t i : asked)
     if (all[i].state != ResourceState::Online) return of_offline_resource(group, i);
-  return failover::is_stuck(group) ? of_settling(group) : goes_on({});  // a restart waits for those that need it
+  // A restarting resource waits for its dependents to stop.
+  return failover::is_stuck(group) ? of_settling(group) : goes_on({});
 }
 
-// Returns the prospect of a resource that does not run, in a group in which nothing happens.
+// Returns the expected outcome of waiting for a resource that is not online, in a group with no operation in progress.
 Prospect Prospects::of_offline_resource(const failover::Group& group, std::size_t resource) {
   const failover::Resource& it = group.resources[resource];
   if (it.state == ResourceState::Failed) return {Error::ResourceFailed, why_failed(it, world_)};
@@ -201,7 +203,7 @@ Prospect Prospects::of_offline_resource(const failover::Group& group, std::size_
 
 // ---- nodes and rules ------------------------------------------------------------------------------------------------
 
-// The conditions are those under which failover::Running starts a resource.
+// Returns why the resource cannot start on its group's owner, if anything. Mirrors the checks of failover::Running.
 std::optional<Prospect> Prospects::bar_of_place(const failover::Group& group, const failover::Resource& resource) {
   const failover::NodeNumber owner = group.place.owner();
   const bool stays = group.place.state() == failover::Place::State::Staying;
@@ -219,7 +221,8 @@ std::optional<Prospect> Prospects::bar_of_place(const failover::Group& group, co
   return Prospect{bar, why_not_on(group, world_, is_offline ? 0 : owner)};
 }
 
-// A node that joins may take the group, and a group that it shares a rule with may make room.
+// Returns a pending outcome if the group may still get a node: a possible owner is joining, or a group that shares an
+// affinity rule with it is changing.
 std::optional<Prospect> Prospects::hope_for_place(const failover::Group& group) {
   const std::string waits = "Group " + in_quotes(group.name) + " waits for ";
   for (const failover::Node& node : world_.nodes) {
@@ -282,7 +285,7 @@ Prospect Prospects::of_provider(const std::string& group_id) {
     return {Error::ResourceNotOnline,
             "Group " + in_quotes(group->name) +
                 " has no resources, so it is never online. Add one, or remove the dependency."};
-  providers_[group_id] = goes_on({});  // a circle, which the registry can be made to hold, ends here
+  providers_[group_id] = goes_on({});  // ends the recursion on a dependency cycle, which registry writes can create
   ++depth_;
   Prospect prospect = of(*group, std::nullopt, Goal::Online);
   --depth_;

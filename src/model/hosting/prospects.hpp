@@ -1,6 +1,6 @@
 #pragma once
-// What will come of a wait for a group or a resource. It is given up only for a reason that is known and that will not go
-// away by itself. RetryPeriodOnFailure and a failback window are too far off to count.
+// Predicts whether a group or resource will reach the state that a caller waits for. A wait fails only for a known
+// cause that will not clear by itself. RetryPeriodOnFailure and failback windows are too distant to wait for.
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -13,23 +13,23 @@
 
 namespace clus::model {
 
-// The numbers are those of CLUSAPI_GOAL_*.
+// The state that a caller waits for. The values match CLUSAPI_GOAL_*.
 enum class Goal : std::uint32_t { Settled = 0, Online = 1, Offline = 2 };
 
+// The expected outcome of a wait for a group or resource.
 struct Prospect {
-  Error outcome =
-      Error::None;    // None: the goal is reached; IoPending: it goes on by itself; else it will not be reached
-  std::string why{};  // in whole sentences
+  Error outcome = Error::None;  // None: goal reached; IoPending: in progress; any other: unreachable
+  std::string why{};            // explains the outcome to the user
 };
 
-// The prospects of the groups of one cluster within a transaction over its scope. It only reads.
+// Computes the expected outcomes of waits for one cluster's groups, within one transaction. Writes nothing.
 class Prospects {
  public:
   Prospects(Transaction& tx, const std::string& cluster_id, Hosting& hosting);
 
   Prospect of(const failover::Group& group, Part part, Goal goal);
 
-  // Takes the goal from what is wanted of each resource.
+  // Returns the expected outcome of waiting for each resource in `part` to reach its desired state.
   Prospect of_what_is_wanted(const failover::Group& group, Part part);
 
  private:
@@ -53,8 +53,8 @@ class Prospects {
   const failover::World& world_;
   GroupGraph graph_;
   Affinities affinities_;
-  std::map<std::string, Prospect> providers_;  // by the id of the group
-  int depth_ = 0;                              // of of_provider()
+  std::map<std::string, Prospect> providers_;  // cached results of of_provider(), by group ID
+  int depth_ = 0;                              // the recursion depth of of_provider()
 };
 
 }  // namespace clus::model

@@ -16,7 +16,7 @@ namespace {
 
 using OccasionKind = membership::Occasion::Kind;
 
-// Returns the member on which the witness works, the owner of its group before others; 0: none.
+// Returns a member that can acquire the witness, trying the owner of the witness's group first. Returns 0 if none can.
 failover::NodeNumber where_it_works(Hosting& hosting, const HostedResource& witness,
                                     const membership::ClusterFacts& cluster) {
   std::set<failover::NodeNumber> members;
@@ -40,7 +40,8 @@ bool should_try_witness(MembershipRows& rows, membership::Occasion occasion) {
          !membership::derive(rows.facts(), occasion).came.empty();
 }
 
-// Tries it on the nodes that would be members with its vote. If it fails, it is due after its RetryPeriodOnFailure.
+// Retries a failed witness on the nodes that would be members with its vote. On failure, schedules another try after
+// RetryPeriodOnFailure.
 void try_witness(MembershipRows& rows, Context context, membership::Occasion occasion) {
   Transaction& tx = rows.tx();
   Hosting hosting(tx, context, rows.cluster_id());
@@ -56,7 +57,8 @@ void try_witness(MembershipRows& rows, Context context, membership::Occasion occ
   if (node != 0) {
     row.remove(value::kWitnessLost);
     rows.facts().witness.up = true;
-    if (!witness->resource().wanted) want_witness(tx, rows.cluster_id(), witness->resource().id);  // its vote counts
+    // A witness that votes must be brought online.
+    if (!witness->resource().wanted) want_witness(tx, rows.cluster_id(), witness->resource().id);
   } else if (witness && witness->resource().retry_ms != failover::kUnlimited) {
     row.set_big(value::kDue, static_cast<std::uint64_t>(hoped.now_ms) + std::max(witness->resource().retry_ms, 1U));
   }
@@ -87,7 +89,8 @@ membership::Derived votes_are_changed(Transaction& tx, Context context, const st
   MembershipRows rows(tx, cluster_id);
   Hosting hosting(tx, context, cluster_id);
   membership::Derived derived = reconcile(rows, hosting, {OccasionKind::Decision});
-  // The witness is to be online, however it was chosen, and stays so when it is none any more.
+  // Set the witness's desired state to online, unless it was stopped on purpose. That state outlasts its role as
+  // witness.
   const std::string witness = witness_of(tx, cluster_id);
   const auto row = witness.empty() ? std::nullopt : tx.read(keys::run_resource(cluster_id, witness));
   if (row && !is_stopped_witness(*row)) {

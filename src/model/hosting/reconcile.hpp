@@ -1,6 +1,6 @@
 #pragma once
-// The one way in which the members, the votes and the quorum of a cluster change. Each function belongs in the
-// transaction that has changed a fact.
+// Recomputes a cluster's members, votes and quorum; nothing else changes them. Call these functions in the transaction
+// that changed an input, such as a node's power or a link's state.
 #include <string>
 
 #include "model/state/nodes/membership_rows.hpp"
@@ -9,16 +9,16 @@ namespace clus::model {
 
 class Hosting;
 
-// Derives the membership, stores it, and tells the groups. It takes the same `rows` only once.
+// Recomputes and stores the membership, and notifies the groups. Do not pass the same `rows` twice.
 //
-// Without quorum nothing else can bring a failed witness back. So it is tried when a node is started or comes up, and on
-// the occasions Witness and Force. The node on which it works gets the core group.
+// Without quorum, this is the only way for a failed witness to recover. So it retries the witness when a node is
+// started or comes up, and for the occasions Witness and Force. The node that acquires the witness gets the core group.
 membership::Derived reconcile(MembershipRows& rows, Context context, membership::Occasion occasion = {});
 
-// The same while groups advance, as of their time. It does not try the witness.
+// Recomputes and stores the membership as of the time of `hosting`, without retrying a failed witness.
 membership::Derived reconcile(MembershipRows& rows, Hosting& hosting, membership::Occasion occasion);
 
-// Reconciles after an eviction, or a change of weights, of the witness or of the rules of votes.
+// Recomputes the membership after an eviction, or a change of node weights, the witness or the voting rules.
 membership::Derived votes_are_changed(Transaction& tx, Context context, const std::string& cluster_id);
 
 }  // namespace clus::model

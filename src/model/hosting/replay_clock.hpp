@@ -1,6 +1,6 @@
 #pragma once
-// A clock that stands at a moment of the past, so that an overdue change is applied as of that moment. The clock
-// lives on the stack of one transaction, and borrows the real clock for the time zone.
+// A clock that is frozen at a past time, so that an overdue change is applied as of that time. It lives on the stack of
+// one transaction, and borrows the real clock for the time zone.
 #include "base/clock.hpp"
 #include "model/transaction.hpp"
 
@@ -17,7 +17,7 @@ class ReplayClock final : public Clock {
   const Millis at_ms_;
 };
 
-// Returns a context that only does what is due, by the clock `then`, which must outlive the context.
+// Returns a context for applying due changes as of the clock `then`, which must outlive the context.
 inline Context looking_at(const Context& context, const Clock& then) {
   Context looking{context.store, context.random, then, context.simulation, context.whole};
   looking.strict = context.strict;

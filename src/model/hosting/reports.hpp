@@ -1,5 +1,5 @@
 #pragma once
-// How the report of a runner with a process of its own comes in.
+// Receives operation results from runners that are separate processes: machines' runners and DLL supervisors.
 #include <functional>
 #include <string>
 
@@ -8,17 +8,18 @@
 
 namespace clus::model {
 
-// Runs a change of a runner in a transaction over the cluster, with the context that it is to use. What is due happens
-// before and after it, so it makes no difference whether anybody has looked since a timeout.
+// Runs `body` in a transaction on the cluster, and applies due timers before and after it. The result is therefore the
+// same whether or not another program has already noticed a timeout.
 Status change_on_time(Context context, const std::string& cluster_id,
                       const std::function<Status(Transaction&, Context)>& body);
 
-// Does what follows from a report. A late one changes nothing. InvalidRequest: the resource is simulated.
+// Delivers a report to the planner, and advances the group. Ignores a stale report. Fails with InvalidRequest for a
+// simulated resource.
 Status take_report(Transaction& tx, Context context, const std::string& cluster_id, const std::string& resource_id,
                    const failover::Report& report);
 
-// Takes the report of a supervisor and does what follows, in one transaction. A late one changes nothing, and is no error.
-// InvalidRequest: the resource is simulated. Runners of machines use assignments.hpp.
+// Calls take_report() in its own transaction, for a DLL supervisor. Runners of machines use answer() in
+// assignments.hpp.
 Status report(Context context, const std::string& cluster_id, const std::string& resource_id,
               const failover::Report& report);
 

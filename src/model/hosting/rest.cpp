@@ -14,7 +14,7 @@
 namespace clus::model {
 namespace {
 
-// A look would leave this program's configuration with the group.
+// Returns whether re-evaluating the group would replace its stored simulation settings with this program's.
 bool lacks_simulation(Transaction& tx, Context context, const std::string& cluster_id, const std::string& group_id,
                       const Record& row) {
   if (!context.simulation || (context.simulation->is_default && has_simulation(row))) return false;
@@ -23,7 +23,7 @@ bool lacks_simulation(Transaction& tx, Context context, const std::string& clust
   return left != row;
 }
 
-// With a resource that rests, the row may be from before that was added.
+// Returns whether the group's row says Online. If the group has an offline resource, the row may predate that resource.
 bool is_noted_online(const Record& row) {
   return noted_state(row) == GroupState::Online || row.big(value::kOnlineSince) != 0;
 }
@@ -69,16 +69,18 @@ bool Rest::may_decide_place(const std::vector<std::string>& providers) const {
   return find_nearest(id_, below, has_list).has_value();
 }
 
-// Another resource has to keep the group from being online. A scenario that the group keeps may name this one.
 bool Rest::allows_deletion() {
+  // The group's stored scenario may name this resource, and would have to be updated.
   if (!holds_ || (context_.simulation && !context_.simulation->scenario.empty())) return false;
   const auto key = tx_.read(keys::reg_resource(cluster_id_, id_));
   if (!key || !key->list("PossibleOwners").empty() || !dependents_.of(id_).empty()) return false;
   const auto providers = DependencyGraph(tx_, cluster_id_, kResourceDependencies).providers(id_);
   if (!std::ranges::all_of(providers, [this](const std::string& each) { return rests(each); })) return false;
-  // One that nothing else needs does not become an alternative, so it opens no node to the group.
+  // Deleting the resource can turn a provider that has other dependents into a mere alternative, which may let the
+  // group run on more nodes.
   const auto is_shared = [this](const std::string& each) { return dependents_.of(each).size() > 1; };
   if (may_decide_place(providers) && std::ranges::any_of(providers, is_shared)) return false;
+  // Another idle resource must remain, or the deletion could make the group Online.
   auto others = tx_.read(keys::reg_group(cluster_id_, group_id_)).value_or(Record{}).list("Contains");
   return std::erase(others, id_) != 0 && !others.empty() && rests_above(others.back());
 }

@@ -1,7 +1,7 @@
 #pragma once
-// A look at a group reads and plans all its resources. This tells from a few rows when nothing could follow from it. A
-// resource rests if it is offline and not wanted. The planner goes by none of its settings then, but for its possible
-// owners, its PersistentState, and what its type and its dependencies mean to others.
+// An optimization: decides from a few rows that a change to a resource cannot affect its group, so that the group need
+// not be loaded and planned. A resource is idle, or "rests", if both its state and its desired state are offline. The
+// planner then uses only its possible owners, PersistentState, type and dependencies.
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -11,7 +11,8 @@
 
 namespace clus::model {
 
-// Of one resource. Every answer is false if its group is due for a look whatever changes.
+// Checks whether one resource is idle (offline, and meant to be), so that changing it needs no re-evaluation of its
+// group. No resource counts as idle if its group must be re-evaluated anyway.
 class Rest {
  public:
   Rest(Transaction& tx, Context context, const std::string& cluster_id, std::string id);
@@ -20,18 +21,19 @@ class Rest {
   bool holds_in_offline_group() const;
   bool holds_with(const std::vector<std::string>& others) const;
 
-  // Returns whether one of these, or of their providers, has a list of possible owners. A dependency on it then decides
-  // where the group can run.
+  // Returns whether any of `providers`, or of their own providers, has a list of possible owners. Depending on that
+  // resource can then change where the group can run.
   bool may_decide_place(const std::vector<std::string>& providers) const;
 
-  // Returns whether it rests with all that need it, directly or through others. What it needs of resources that rest
-  // then decides neither a start nor the state of the group.
+  // Returns whether the resource and all its direct and indirect dependents are idle. Its dependencies on other idle
+  // resources then affect neither a start nor the group's state.
   bool holds_above() { return holds_ && rests_above(id_); }
 
-  // Returns whether it rests, nothing needs it, and the group would stay as it is without it.
+  // Returns whether the resource is idle, has no dependents, and can be deleted without re-evaluating its group.
   bool allows_deletion();
 
-  // Returns whether it rests, and the group neither is on this node nor wants to leave its own.
+  // Returns whether `node` can leave the resource's possible owners without re-evaluating the group: the resource is
+  // idle, and the group is settled on another node and awaits no failback.
   bool can_spare(std::uint32_t node) const;
 
   const std::string& group_id() const { return group_id_; }

@@ -11,11 +11,12 @@
 namespace clus::model {
 namespace {
 
-constexpr std::size_t kGroupsAtOnce = 128;  // in one transaction
-constexpr int kMomentsReplayed = 1'000;     // of a past that nobody has seen; all that is left then happens now
+constexpr std::size_t kGroupsAtOnce = 128;  // the most groups that one transaction advances
+// How many steps of overdue timers are replayed at their own times; the rest apply at once.
+constexpr int kMomentsReplayed = 1'000;
 
-// Detects a group whose deadlines recur faster than this caller applies them: it comes up again and again, each time
-// further behind the clock. Many groups that are each late once do not count, nor does a jump of the clock or a retry.
+// Detects a group whose timers recur faster than this caller applies them, so that the group falls ever further behind
+// the clock. Many groups that are each late once do not count, nor does a clock jump or a retry.
 class LagWatch {
  public:
   void note(const Agenda& agenda, Millis due_ms, Millis now_ms) {
@@ -44,10 +45,10 @@ class LagWatch {
 
 }  // namespace
 
-// Whatever a power failure undoes of it is due again.
 Status settle_groups(Context context, const std::string& cluster_id, const OtherChanges& others) {
   context.only_looks = true;
-  // Where the call stops following the clock, so that what recurs faster than it is applied does not hold the caller.
+  // The time up to which timers are applied once replaying stops, so that a fast-recurring timer cannot hold the
+  // caller.
   Millis end_ms = context.clock.now();
   bool replays = true;
   int moments = 0;
@@ -67,6 +68,7 @@ Status settle_groups(Context context, const std::string& cluster_id, const Other
       const bool has_backlog = next.work == Agenda::Work::Backlog;
       more = !has_backlog && others && others(tx, until_ms);
       if (more || next.work == Agenda::Work::None || !standing_cluster(tx, cluster_id)) return {};
+      // No sync is needed: timers whose commit is lost in a power failure become due again.
       tx.leave_durability_to_later();
       if (is_due && !replays) {
         const ReplayClock then(context.clock, until_ms);

@@ -1,5 +1,5 @@
 #pragma once
-// Does what is due on the agenda of a cluster.
+// Applies a cluster's due timers (its agenda): restarts, timeouts, failbacks and simulated results.
 #include <functional>
 #include <string>
 
@@ -7,20 +7,21 @@
 
 namespace clus::model {
 
-// Applies the first of the changes that are due by `until_ms` and do not stand on the agenda. Returns whether any was due.
+// A callback that applies the earliest change due by `until_ms` that is not a group's timer. Returns whether any was
+// due.
 using OtherChanges = std::function<bool(Transaction&, Millis until_ms)>;
 
-// Works off the backlog. Then applies everything that is due on the agenda, one moment after the other, as if somebody had
-// looked all the time. Each of the `others` comes before the groups of its moment.
-// After 1,000 moments, or when one group keeps falling behind the clock, the groups that are still due advance as of one
-// last moment, after the `others` up to it.
+// Applies the backlog of events, and then all due timers in order, each as of its scheduled time. At each time,
+// `others` runs before the groups.
+// After 1,000 transactions, or if one group keeps falling behind the clock, the remaining due groups advance as of a
+// single time, after `others` has caught up to that time.
 Status settle_groups(Context context, const std::string& cluster_id, const OtherChanges& others = {});
 
-// The same after something that has been done, which stays done. What cannot be settled now stays due: the disk is full, or
-// memory is short.
+// Applies due timers if `done` is a success, and returns `done`. Errors such as a full disk or low memory are ignored,
+// because the change is already committed; the timers stay due.
 Status and_settle(Status done, Context context, const std::string& cluster_id);
 
-// Changes a complete cluster in what its groups wait for: `body`, then whoever may start.
+// Runs `body` in a transaction on a fully created cluster, and then advances the groups that `body` has made due.
 Status change_conditions(Context context, const std::string& cluster_id,
                          const std::function<Status(Transaction&, Hosting&)>& body);
 

@@ -17,7 +17,8 @@
 namespace clus::model {
 namespace {
 
-// Returns whether the witness is online and must not be, or has failed and could be online.
+// Returns whether the witness's state is outdated: Online although its voter is unavailable, or Failed although it
+// works.
 bool is_witness_behind(Transaction& tx, const std::string& cluster_id, const SiteVotes& votes) {
   const std::string witness = witness_of(tx, cluster_id);
   const auto row = witness.empty() ? std::nullopt : tx.read(keys::run_resource(cluster_id, witness));
@@ -26,7 +27,7 @@ bool is_witness_behind(Transaction& tx, const std::string& cluster_id, const Sit
   return resource_state(*row) == (works ? ResourceState::Failed : ResourceState::Online);
 }
 
-// A runner of an older release may have counted by the old rules.
+// Returns whether the cluster's stored votes or quorum differ from the site's, as after a recount by an older runner.
 bool are_votes_behind(Transaction& tx, const std::string& cluster_id, const SiteVotes& votes) {
   const std::vector<Voter> nodes = read_voters(tx, cluster_id);
   const auto is_behind = [&](const Voter& node) {

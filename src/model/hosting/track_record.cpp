@@ -30,7 +30,8 @@ void put_result_of_start(Record& row, const std::string& machine, Error status) 
   if (!pairs.empty()) row.set_list(kFailedStarts, pairs);
 }
 
-// A machine that awaits its fence sends its roles away by the same command as a user.
+// Returns whether a user is moving or draining the resource's group. A machine that awaits its fence moves its groups
+// with the same command, which does not count.
 bool is_moved_on_request(Transaction& tx, const Assignment& assignment, const std::string& machine) {
   const auto group = Hosting(tx, tx.context(), assignment.cluster_id).load(assignment.group_id);
   if (!group || !group->place.is_moving() || awaits_fence(tx, machine)) return false;
@@ -72,7 +73,6 @@ Result<TrackRecord> read_track_record(Context context, const Assignment& assignm
   });
 }
 
-// Health sees a refusal or a lost link for as long as it lasts, so neither is remembered.
 void extend_track_record(Transaction& tx, Record& row, const std::string& machine, const Assignment& assignment,
                          const Answer& answer) {
   const failover::Resource resource = running_in(row);
@@ -82,14 +82,17 @@ void extend_track_record(Transaction& tx, Record& row, const std::string& machin
   if (has_stopped && same_folded(row.text(kLastStartedOn), machine) && !row.find(kLastStoppedAt))
     row.set_big(kLastStoppedAt, static_cast<std::uint64_t>(tx.context().clock.now()));
   if (resource.order.task == failover::Task::Start) {
+    // Do not record a rejected start or a lost link: the health report shows those directly while they last.
     if (!answer.is_refusal && status != failover::kNetworkNotAvailable) put_result_of_start(row, machine, status);
   } else if (resource.order.task == failover::Task::Stop) {
     if (status == Error::None && !row.find(kFencesLeft)) return;
     if (resource.wanted && !is_moved_on_request(tx, assignment, machine)) return;
     row.remove(kFencesLeft);
-    if (status != Error::None) row.set_number(kFencesLeft, kFencesInARow + 1);  // the fence for this stop is no loop
+    // One extra, because the fence for this requested stop does not count.
+    if (status != Error::None) row.set_number(kFencesLeft, kFencesInARow + 1);
   } else if (resource.state == ResourceState::Failed && last.in == failover::Failure::In::Start) {
-    if (last.status == Error::Timeout) put_result_of_start(row, machine, last.status);  // it has had no report
+    // A start that timed out had no report of its own.
+    if (last.status == Error::Timeout) put_result_of_start(row, machine, last.status);
   }
 }
 

@@ -1,10 +1,10 @@
 #pragma once
-// What the row of a real resource remembers of its starts and fences. No placement depends on it.
+// The failed starts and the fence count that a real resource's row records. Placement does not depend on them.
 //
 //   - A failed start is remembered until the resource starts on that machine.
-//   - Each fence after a failed stop uses up one of kFencesInARow. Only a stop that somebody has asked for restores
-//     them, so that no loop of failures can.
-//   - Root can clear both.
+//   - Each fence after a failed stop uses up one of kFencesInARow. Only a stop that a user has requested restores the
+//     count, so that a loop of failures cannot.
+//   - clear_failures() resets both.
 #include "model/hosting/assignments.hpp"
 
 namespace clus::model {
@@ -12,20 +12,22 @@ namespace clus::model {
 inline constexpr std::uint32_t kFencesInARow = 3;
 
 struct TrackRecord {
-  bool has_started = false;    // ever; false also for a resource that is gone
-  std::string last_machine{};  // of the last start that has succeeded; empty: unknown
-  Millis stopped_ms = 0;       // when that machine stopped it again; 0: it has not, or was lost with it
+  bool has_started = false;    // the resource has started at least once; false if it was deleted
+  std::string last_machine{};  // the machine of the last successful start; empty: unknown
+  Millis stopped_ms = 0;       // when `last_machine` confirmed the resource's stop; 0 if it has not
   std::uint32_t fences_left = kFencesInARow;
-  std::map<std::string, Error> failed_starts{};  // by machine, in folded case
+  // The error of the last start on each machine where it failed, by case-folded name.
+  std::map<std::string, Error> failed_starts{};
 
-  // For a machine that cannot stop the resource. After a first start that has failed, there is no service to rescue.
+  // Returns whether a machine that cannot stop the resource may be fenced. That needs fences left, and is pointless for
+  // a lock holder whose resource has never started: there is no service to rescue.
   bool justifies_fence(bool holds_lock) const { return fences_left != 0 && (has_started || !holds_lock); }
 };
 
 TrackRecord track_record_in(const Record& row);
 Result<TrackRecord> read_track_record(Context context, const Assignment& assignment);
 
-// Notes in the row what a report that is not late shows. The caller writes the row.
+// Updates the track record in `row` from a runner's result, which must not be stale. The caller must write `row`.
 void extend_track_record(Transaction& tx, Record& row, const std::string& machine, const Assignment& assignment,
                          const Answer& answer);
 

@@ -14,7 +14,7 @@ namespace clus::model {
 namespace {
 
 constexpr char kNameType[] = "Network Name", kScriptType[] = "Generic Script";
-constexpr int kDeepestName = 100;  // levels of dependencies
+constexpr int kDeepestName = 100;  // how many dependency levels are searched for a Network Name
 
 std::string lines_of(const std::vector<std::string>& texts) {
   std::string lines;
@@ -49,7 +49,8 @@ std::string property_text(const Value& value) {
   }
 }
 
-// As control codes tell them: a value of another type, which the registry lets in, counts as not set.
+// Returns the writable private properties as strings, plus undeclared values if `takes_others`. As in control codes, a
+// stored value of the wrong type counts as not set.
 PropertyTexts property_texts(const PrivateValues& values, const Record& parameters, bool takes_others) {
   PropertyTexts texts;
   for (const Property& property : values.properties()) {
@@ -64,7 +65,8 @@ PropertyTexts property_texts(const PrivateValues& values, const Record& paramete
   return texts;
 }
 
-// One that has not come up may be another machine's.
+// Returns whether an address should be online, and its last failure was not a start. An address that failed to start
+// may belong to another machine.
 bool is_expected_online(const Record& row) {
   const failover::Resource resource = running_in(row);
   return resource.wanted && resource.last_failure.in != failover::Failure::In::Start;
@@ -132,16 +134,17 @@ std::string text_among(const PropertyTexts& texts, const std::string& name) {
   return found == texts.end() ? std::string() : found->second;
 }
 
-// An IPv6 Address has no EnableDhcp. It asks by no address, or by the prefix of its network.
 bool wants_lease(const Wish& wish) {
   if (wish.type == "IP Address") return text_among(wish.properties, "EnableDhcp") != "0";
+  // An IPv6 Address has no EnableDhcp. An empty Address, or the bare network prefix, requests a dynamic address.
   const std::string address = text_among(wish.properties, "Address");
   return address.empty() || parse_ip(address) == parse_ip(wish.network.substr(0, wish.network.find('/')));
 }
 
 // ---- names ----------------------------------------------------------------------------------------------------------
 
-// A new name of the cluster reaches DnsName only when its resource is online.
+// Returns the DNS label for a Network Name's next start. After the cluster is renamed, that is the pending new name,
+// because DnsName changes only once the resource is online.
 std::string Wishes::label_to_take(const std::string& id) {
   const Record parameters = parameters_of(id);
   const std::string name = parameters.text("Name"), dns = parameters.text("DnsName");
@@ -157,7 +160,7 @@ bool Wishes::is_in_other_subnet(const std::string& id, const Record& row) {
   return contains(addresses_.nodes_off_network(id), group.number(value::kOwner));
 }
 
-// Alternatives that do not run are left out, unless none runs.
+// Returns the addresses of a Network Name's providers that run or are about to. If there are none, returns all of them.
 std::vector<std::string> Wishes::addresses_below(const std::string& id) {
   std::vector<std::string> running, others;
   const std::vector<std::string> providers = graph_.providers(id);
@@ -182,7 +185,8 @@ const HostName& Wishes::host_name(const std::string& id) {
   return known->second = {taken.empty() ? label_to_take(id) : taken, addresses_below(id)};
 }
 
-// Prefers one on which the resource depends directly. A circle, which the registry can be made to hold, ends.
+// Returns the ID of a Network Name on which the resource depends, preferring a direct provider, or an empty string.
+// Tolerates dependency cycles, which registry writes can create.
 std::string Wishes::name_below(const std::string& id, int depth) {
   const auto [known, is_new] = providers_.try_emplace(id);
   if (!is_new || depth == kDeepestName) return known->second;

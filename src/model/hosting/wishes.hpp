@@ -1,5 +1,5 @@
 #pragma once
-// Reads what real resources are to run, out of their properties and dependencies.
+// Builds each real resource's specification (Wish) from its properties and dependencies.
 #include <map>
 #include <optional>
 #include <string>
@@ -11,18 +11,18 @@
 
 namespace clus::model {
 
-// The wishes of one cluster within a transaction over its scope. It reads networks and names once.
+// Builds the specifications of one cluster's real resources within one transaction. Caches networks and names.
 class Wishes {
  public:
   Wishes(Transaction& tx, const std::string& cluster_id);
 
-  // `key` is that of the resource in the registry. `node` is where it is to run; 0: on any.
+  // Returns the specification of the resource with the registry key `key`, for running on `node`, or on any node if 0.
   Wish of(const Record& key, failover::NodeNumber node);
 
-  // For a Network Name.
+  // Returns the DNS label and addresses of the Network Name resource `id`.
   const HostName& host_name(const std::string& id);
 
-  // Returns the subnet of the network that an address names.
+  // Returns the subnet of the network that an address resource's Network property names.
   std::optional<Subnet> subnet(const Record& parameters);
 
  private:
@@ -41,14 +41,15 @@ class Wishes {
   const DependencyGraph graph_;
   AddressResources addresses_;
   std::optional<std::vector<Record>> networks_;
-  std::map<std::string, HostName> names_;         // by the id of the Network Name
-  std::map<std::string, std::string> providers_;  // the Network Name on which a resource depends; empty: none
+  std::map<std::string, HostName> names_;  // cached results of host_name(), by resource ID
+  // Caches the ID of the Network Name on which each resource depends; empty: none.
+  std::map<std::string, std::string> providers_;
 };
 
-// Returns an empty text for one that is missing.
+// Returns the value of the property `name`, or an empty string if it is missing.
 std::string text_among(const PropertyTexts& texts, const std::string& name);
 
-// Returns whether the wish of an address asks the machine to choose one.
+// Returns whether an address resource lets the machine choose its address, instead of naming a fixed one.
 bool wants_lease(const Wish& wish);
 
 }  // namespace clus::model

@@ -1,8 +1,9 @@
 #pragma once
-// The runner of resources that a resource DLL runs in a state folder, as a transaction sees it.
+// The in-transaction part of the runner for resource DLLs in a simulated cluster.
 //
-// Orders wait in their rows for the supervisor, see dll_resources.hpp. They meet the faults of a simulated resource
-// first. An order with a pledge is not for the DLL: the pledge either ends it, or holds it back until its time.
+// The supervisor reads operations from the resources' rows (dll_resources.hpp). Injected faults apply first: an
+// operation with a scheduled result (Pledge) is either ended by that result, or withheld from the DLL until the
+// result's time.
 #include <memory>
 #include <string>
 
@@ -10,10 +11,10 @@
 
 namespace clus::model {
 
-// `simulation` is the runner of that transaction, which alone may use up faults.
+// Creates the DLL runner. `simulation` is the transaction's simulated runner, the only one that may consume faults.
 std::unique_ptr<Runner> make_dll_runner(Transaction& tx, const std::string& cluster_id, Runner& simulation);
 
-// Returns what becomes of a resource while nobody hosts its DLL. Nothing starts, and nothing runs that could fail to stop.
+// Returns the result for a resource whose DLL is not hosted: a stop or termination succeeds, and anything else fails.
 failover::Report report_without_dll(const failover::Resource& resource);
 
 }  // namespace clus::model

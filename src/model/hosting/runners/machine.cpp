@@ -1,5 +1,5 @@
-// The runner of real resources, as a transaction sees it. Orders wait in their rows for the process on the node's
-// machine, see assignments.hpp. Faults and scenarios have no say here.
+// The in-transaction part of the runner for real resources. The runner process on the node's machine reads operations
+// from the resources' rows (assignments.hpp). Injected faults and scenarios do not apply.
 #include "model/hosting/runners/machine.hpp"
 
 #include <algorithm>
@@ -18,7 +18,7 @@
 namespace clus::model {
 namespace {
 
-// Root copies it into a shell, so the id stands for a name that could mean something there.
+// Returns the resource's name for a command that root will paste into a shell, or its ID if the name is not shell-safe.
 std::string word_for(const failover::Resource& resource) {
   std::string bare = resource.name;
   const bool has_spaces = std::erase(bare, ' ') != 0;
@@ -26,7 +26,8 @@ std::string word_for(const failover::Resource& resource) {
   return has_spaces ? '\'' + resource.name + '\'' : resource.name;
 }
 
-// Nothing can start on such a machine, and nothing runs there that could fail to stop.
+// Returns the result for a resource on a machine without a runner: a stop or termination succeeds, and anything else
+// fails.
 failover::Report report_without_runner(const failover::Resource& resource, const std::string& machine) {
   const failover::Order& order = resource.order;
   if (order.is_open() && order.task != failover::Task::Start) return {order.number};
@@ -56,14 +57,15 @@ class MachineRunner final : public Runner {
   }
 
  private:
-  // The machine cannot see by itself that its port drops everything.
+  // Returns the error for an address whose link the cluster knows to be down. The machine itself cannot detect a port
+  // that drops all traffic.
   Objection objection_to_link(const Job& job) {
     if (!failover::lacks_link(job.resource, job.node.number)) return {};
     return addresses_.failed_link(job.resource.id, job.node.number);
   }
 
-  // An address that another resource has online fails, and does not wait for its lock. One that names no network is left
-  // to the machine, which knows its subnets.
+  // Returns why an address cannot start, so that a duplicate of an online address fails instead of waiting for its
+  // lock. An address without a Network property is left to the machine, which knows its subnets.
   Objection objection_to_address(const failover::Resource& resource) {
     if (!is_address_type(resource.type)) return {};
     const auto parameters = tx_.read(keys::reg_parameters(cluster_id_, resource.id));
@@ -86,10 +88,10 @@ void runner_has_left(Transaction& tx, Context context, const std::string& cluste
   Hosting(tx, context, cluster_id).raise({.kind = GroupEvent::Kind::RunnerLeft, .nodes = {node}});
 }
 
-// A runner that has come since reports for itself.
 bool apply_loss_of_runner(Transaction& tx, Hosting& hosting, const std::string& cluster_id, GroupEvent& event) {
   const failover::Node* const found = hosting.world().find(event.node());
   const std::string machine = found ? found->name : std::string();
+  // If the machine has a runner again, that runner reports the results itself.
   if (shift_of(tx, machine)) return true;
   Portion portion(tx, event);
   for (const auto& [key, row] : groups_of_node(tx, cluster_id, event.node())) {

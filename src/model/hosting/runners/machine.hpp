@@ -1,21 +1,22 @@
 #pragma once
-// What the model does for real resources where no runner is asked.
+// Handles the real resources for which no machine's runner will report: the runner is gone, or the resource is deleted.
 #include <string>
 
 #include "model/hosting/hosting.hpp"
 
 namespace clus::model {
 
-// The machine of a node that stays up has no runner any more. Its orders end as new ones would, and what was online has
-// failed.
+// Handles a node that stays up after its machine's runner has left. Pending stops succeed; pending starts and online
+// resources fail.
 void runner_has_left(Transaction& tx, Context context, const std::string& cluster_id, failover::NodeNumber node);
 
-// Applies that event to a portion of the groups, and returns whether it has come to the end.
+// Applies a RunnerLeft event to the next batch of the node's groups. Returns whether all groups are done.
 bool apply_loss_of_runner(Transaction& tx, Hosting& hosting, const std::string& cluster_id, GroupEvent& event);
 
-// Returns whether a resource has to stay in the state, because something of it may run. A real one that is being
-// terminated need not: its runner stops what no row asks for, and keeps the lock until then.
+// Returns whether a resource must not be deleted, because it may still be running. A real or DLL resource that is being
+// terminated may be deleted: its runner stops any resource without a row, and keeps any lock until then.
 bool has_to_stay(const Dispatch& dispatch, const failover::Resource& resource);
-bool has_to_stay(const Dispatch& dispatch, const failover::Group& group);  // some resource has
+// Whether any of the group's resources must not be deleted.
+bool has_to_stay(const Dispatch& dispatch, const failover::Group& group);
 
 }  // namespace clus::model

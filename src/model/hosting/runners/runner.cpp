@@ -21,7 +21,7 @@ constexpr RunnerKind kRunnerKinds[] = {
 #undef CLUS_RUNNER
 };
 
-// Stands for every runner that is not among these, also for those of later versions. Its orders wait in their rows.
+// The fallback for an unknown runner name, as from a later version. Leaves operations in their rows for that runner.
 class RunnerElsewhere final : public Runner {
  public:
   Pledge take(const Job&) override { return {}; }

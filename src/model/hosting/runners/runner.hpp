@@ -1,8 +1,8 @@
 #pragma once
-// Whoever carries out the orders of a resource, as a transaction sees it.
+// The interface through which a transaction hands resource operations to their executor, the "runner".
 //
-// A transaction may be repeated, so a runner does nothing here but read and write the store. One with a process of its
-// own finds its orders in the rows, and answers as assignments.hpp says. One without leaves a pledge in the row.
+// A transaction may be retried, so these methods only read and write the store. A runner with its own process reads its
+// operations from the rows, and replies through assignments.hpp. Other runners return a scheduled result (Pledge).
 //
 // To add a kind of runner, write its file here and name it in the list `runners` of src/model/CMakeLists.txt.
 #include <memory>
@@ -15,9 +15,9 @@
 
 namespace clus::model {
 
-// A resource on the node where it runs, or is to.
+// The input of a runner's method: a resource, its group, and the node on which it runs or is to run.
 struct Job {
-  const failover::Group& group;  // may be ahead of its rows
+  const failover::Group& group;  // may have changes that are not yet stored
   const failover::Resource& resource;
   const failover::Node& node;
   const faults::Simulation& simulation;
@@ -29,20 +29,22 @@ class Runner {
  public:
   virtual ~Runner() = default;
 
-  // Takes the order of the resource, in the transaction that stores it.
+  // Accepts the resource's new operation, in the transaction that stores it. Returns the scheduled result, if any.
   virtual Pledge take(const Job& job) = 0;
 
-  // Watches a resource that is online, whenever its group is advanced. Returns what replaces the pledge.
+  // Monitors an online resource each time its group is advanced. Returns the failure or next check that replaces
+  // `pledge`.
   virtual Pledge watch(const Job& job, const Pledge& pledge) = 0;
 
-  // Returns whether a node can get hold of the witness. Without quorum no order is given, so this alone can bring it back.
+  // Returns whether the job's node can acquire the witness. Without quorum no operations are issued, so only this can
+  // recover a failed witness.
   virtual bool arbitrate(const Job&) { return false; }
 
-  // Returns why a running resource cannot be migrated live to the node of the job. Only a failure has an effect.
+  // Returns the error with which a live migration to the job's node would fail, if any. A success has no side effects.
   virtual failover::Report migrate(const Job&) { return {}; }
 };
 
-// Returns the runner of this name for one transaction over the cluster. An empty name means the simulation.
+// Creates the named runner for one transaction on the cluster. An empty name selects the simulated runner.
 std::unique_ptr<Runner> make_runner(const std::string& name, Transaction& tx, const std::string& cluster_id);
 
 }  // namespace clus::model

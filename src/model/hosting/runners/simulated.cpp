@@ -1,5 +1,5 @@
-// The runner of simulated resources. It has no process: it settles what an order brings when it takes the order, by the
-// faults of the cluster, the configuration that the group keeps, and the addresses that are free.
+// The runner of simulated resources. It has no process, and decides each operation's result when the operation is
+// issued, from the injected faults, the group's stored simulation settings, and the free addresses.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -33,7 +33,8 @@ bool concerns(const Fault& fault, const Job& job, Step step) {
                            : fault.is_about(job.resource.id, job.resource.type);
 }
 
-// The entry for every resource counts only for those that have none of their own.
+// Combines `before` with the scenario's faults for this step. The scenario's default entry applies only to resources
+// that have no entry of their own.
 Effect effect_of_scenario(const Job& job, Step step, const Effect& before) {
   const std::vector<Fault>& scenario = job.simulation.scenario;
   if (scenario.empty()) return before;
@@ -55,12 +56,12 @@ Pledge pledge_of(const Effect& effect, Millis usual_ms, const Job& job) {
   return pledge_after(effect.delay_ms.value_or(usual_ms), job, effect.status, why);
 }
 
-// Windows ends the process of a resource that does not return from a call within DeadlockTimeout.
+// Returns whether the fault makes a call outlast DeadlockTimeout, after which Windows ends the resource's process.
 bool is_deadlock(const Effect& effect, const Job& job) {
   return effect.hangs || effect.delay_ms.value_or(0) > Millis{job.resource.deadlock_limit_ms};
 }
 
-// The planner stops such an address, so it does not fail.
+// Returns whether the address is on standby on this node. The planner then stops it, so it must not be failed.
 bool is_on_standby(const Job& job) {
   if (job.resource.off_network.empty()) return false;
   const auto at = static_cast<std::size_t>(&job.resource - job.group.resources.data());
@@ -80,7 +81,8 @@ class SimulatedRunner final : public Runner {
     return is_deadlock(effect, job) ? pledge_after(job.resource.deadlock_limit_ms, job) : pledge_of(effect, 0, job);
   }
 
-  // Checks that pass leave no trace, so none is made until a fault waits for one.
+  // Simulates health checks and network outages. Passing checks have no effect, so none is scheduled until a fault
+  // applies.
   Pledge watch(const Job& job, const Pledge& pledge) override {
     if (is_address_type(job.resource.type) && !is_on_standby(job)) {
       Objection outage = network_objection(job);
@@ -99,7 +101,8 @@ class SimulatedRunner final : public Runner {
     return {pledge.at_ms > job.now_ms ? std::min(pledge.at_ms, next_ms) : next_ms};
   }
 
-  // A failure uses up its fault. After a success the start that follows meets the faults.
+  // Returns whether a start of the witness would succeed. Only a failure consumes faults here; after a success, the
+  // real start triggers them.
   bool arbitrate(const Job& job) override {
     if (!why_no_disk(job).empty()) return false;
     const auto applies = [&](const Fault& fault) { return concerns(fault, job, Step::Start); };
@@ -110,7 +113,8 @@ class SimulatedRunner final : public Runner {
     return false;
   }
 
-  // The resource has to start on the target before it stops on the source, so a start that would fail counts, too.
+  // Returns the error of a `migrate` or `start` fault on the target. A start fault counts because a live migration
+  // starts the resource on the target before stopping it on the source.
   failover::Report migrate(const Job& job) override {
     for (const Step step : {Step::Migrate, Step::Start}) {
       const auto applies = [&](const Fault& fault) { return concerns(fault, job, step); };
@@ -123,7 +127,8 @@ class SimulatedRunner final : public Runner {
   }
 
  private:
-  // The rows of a group that has just arrived still show the mode that its move has ended.
+  // Returns whether a disk is in maintenance mode. A move ends the mode, but the rows still show it just after arrival,
+  // so the stored owner must match the job's node.
   bool is_in_maintenance(const Job& job) {
     if (!same_name(job.resource.type, kDiskType)) return false;
     const Record row = tx_.read(keys::run_resource(cluster_id_, job.resource.id)).value_or(Record{});
@@ -155,7 +160,7 @@ class SimulatedRunner final : public Runner {
     return why_disk_is_missing(tx_, cluster_id_, job.resource.id, job.node.name);
   }
 
-  // Outside strict mode it warns instead.
+  // Returns the strict mode violation that fails this start, if any. Outside strict mode, logs a warning instead.
   std::optional<Violation> refusal_of_start(const Job& job) {
     auto violation = violation_of_start(tx_, cluster_id_, job.resource.id, job.resource.type);
     if (!violation || job.simulation.is_strict) return violation;
@@ -182,7 +187,7 @@ class SimulatedRunner final : public Runner {
     return pledge_of(effect, job.simulation.start_ms, job);
   }
 
-  // Returns whether a holder has its address online, or has been promised it.
+  // Returns whether the holder's address is online, or scheduled to come online.
   bool has_address(const failover::Group& group, const AddressHolder& holder) {
     if (holder.cluster_id != cluster_id_) return has_or_gets(tx_, holder);
     for (const failover::Resource& each : group.resources) {
@@ -206,14 +211,16 @@ class SimulatedRunner final : public Runner {
     return effect.has_outcome() || is_deadlock(effect, job);
   }
 
-  // A policy may allow restarts without end. The resource then stays online until its next regular check.
+  // Returns whether a failing health check runs at once, in instant mode. The number is limited, because a policy may
+  // allow endless restarts; the resource then stays online until its next regular check.
   bool takes_instant_check(const Job& job) {
     constexpr int kMostInstantChecks = 32;
     return job.simulation.is_instant && would_fail_check(job) &&
            ++instant_checks_[job.resource.id] <= kMostInstantChecks;
   }
 
-  // A check that is only slow changes nothing, so after its first hit it needs no timers.
+  // Returns whether health checks must be scheduled: a fault would fail one, or has hits to count. A permanent fault
+  // that only slows checks needs no timers after its first hit.
   bool has_use_for_checks(const Job& job) {
     const auto is_counted = [&](const Fault& fault) {
       return concerns(fault, job, Step::Health) &&
@@ -223,7 +230,7 @@ class SimulatedRunner final : public Runner {
     return would_fail_check(job) || std::any_of(all.begin(), all.end(), is_counted);
   }
 
-  // Returns the shorter of the two poll intervals.
+  // Returns the shorter of the LooksAlive and IsAlive intervals, ignoring a disabled one.
   Millis check_interval(const failover::Resource& resource) {
     const PollIntervals intervals =
         poll_intervals(tx_, cluster_id_, tx_.read(keys::reg_resource(cluster_id_, resource.id)).value_or(Record{}));
@@ -237,9 +244,9 @@ class SimulatedRunner final : public Runner {
   const std::string cluster_id_;
   StoredFaults faults_;
   AddressResources addresses_;
-  std::map<std::string, int> instant_checks_;  // of each resource, in this transaction
-  std::set<std::string> warned_rules_;         // in this transaction
-  std::set<std::string> given_addresses_;      // resources whose start in this transaction will succeed
+  std::map<std::string, int> instant_checks_;  // counts the immediate health checks in this transaction, by resource ID
+  std::set<std::string> warned_rules_;         // the strict mode warnings already logged in this transaction
+  std::set<std::string> given_addresses_;      // address resources whose start in this transaction will succeed
 };
 
 }  // namespace
