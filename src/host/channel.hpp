@@ -1,6 +1,6 @@
 #pragma once
-// One end of the private connection between a host and its user: a socket pair, or on Windows a pipe. One thread may
-// send while another receives.
+// One end of the private connection between a resource host and the process that started it: a socket pair, or on
+// Windows a pipe. One thread may send while another receives.
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -16,15 +16,17 @@ class Channel {
   using Pair = std::pair<std::unique_ptr<Channel>, std::unique_ptr<Channel>>;
   static Result<Pair> make_pair();
 
-  explicit Channel(std::intptr_t handle);  // takes it over
+  explicit Channel(std::intptr_t handle);  // takes ownership of the socket or pipe handle
   ~Channel();
   std::intptr_t handle() const { return handle_; }
 
-  // Blocks until the other end has room for all. Returns false if that end is closed, or after stop_sending().
+  // Sends all bytes, blocking while the buffer is full. Returns false if the other end is closed, or after
+  // stop_sending().
   bool send(std::string_view bytes);
-  void stop_sending();  // from any thread
+  void stop_sending();  // makes a blocked send() fail; any thread may call this
 
-  // Returns what has come, valid until the next call; empty if the time is up. Nothing: the other end is closed.
+  // Returns the received bytes, which are valid until the next call. Returns an empty view on timeout, and nullopt if
+  // the other end is closed.
   std::optional<std::string_view> receive(int timeout_ms);
 
  private:

@@ -9,7 +9,7 @@
 
 namespace clus::host {
 
-// Both ends are overlapped: on a synchronous handle a read that waits would hold up every write.
+// The pipe and its overlapped I/O state. On a synchronous handle, a blocked read would block every write.
 struct Channel::System {
   HANDLE pipe = nullptr;
   HANDLE stop = nullptr;
@@ -24,8 +24,8 @@ struct Channel::System {
   }
 };
 
-// Anonymous pipes cannot overlap. This one has one instance, which we make and connect ourselves: if another process
-// is quicker at either, we fail.
+// Creates a named pipe and connects to it, because anonymous pipes do not support overlapped I/O. The pipe has a single
+// instance, so this fails if another process creates the name or connects first.
 Result<Channel::Pair> Channel::make_pair() {
   static std::atomic<unsigned> made;
   const std::wstring name = L"\\\\.\\pipe\\clushost-" + std::to_wstring(GetCurrentProcessId()) + L"-" +

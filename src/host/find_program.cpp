@@ -47,7 +47,7 @@ std::FILE* open_plain_file(const std::string& path) {
 
 #endif
 
-// Returns the first bytes of a file, with zeros behind its end. Nothing if it cannot be read.
+// Returns the first 4 KiB of a file, padded with zeros, or nullopt if the file cannot be opened.
 std::optional<std::string> head_of(const std::string& path) {
   std::FILE* const file = open_plain_file(path);
   if (!file) return std::nullopt;
@@ -57,7 +57,8 @@ std::optional<std::string> head_of(const std::string& path) {
   return head;
 }
 
-// Returns the folder of the host for a library, as seen from a folder of programs.
+// Returns the folder of the clushost that matches a resource DLL's bitness, relative to a program folder. `head` is the
+// start of the DLL's file, and `shown` is the DLL's name for error messages.
 Result<std::string> folder_for(const std::string& shown, const std::string& head) {
   const bool is_elf = head.starts_with("\177ELF"), is_dll = head.starts_with("MZ");
 #if defined(_WIN32)
@@ -79,7 +80,7 @@ Result<std::string> folder_for(const std::string& shown, const std::string& head
 #endif
 }
 
-// Empty: the variable is not set.
+// Returns the path in the variable CLUSAPI_HOST, or an empty string if the variable is not set.
 Result<std::string> named_program() {
   const std::string written = config::variable_called("CLUSAPI_HOST");
   try {

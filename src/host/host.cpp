@@ -15,13 +15,14 @@
 namespace clus::host {
 namespace {
 
-constexpr int kLookMs = 200;           // at a process whose channel stays open: another one may have inherited it
-constexpr Millis kDyingMs = 2'000;     // from the end of its channel to that of the process
-constexpr std::size_t kMostNamed = 3;  // of the calls in which a host has ended
+constexpr int kProcessPollMs = 200;    // poll for the host's exit: a child process may keep its channel open
+constexpr Millis kDyingMs = 2'000;     // how long a host may take to exit after its channel closes
+constexpr std::size_t kMostNamed = 3;  // maximum number of DLL calls that an error message lists
 
 }  // namespace
 
-// One thread writes requests, so that no call blocks. Another reads notices and watches the process.
+// The state of a Host and its two threads. The writer sends requests, so that callers never block. The reader receives
+// notices and watches the process.
 struct Host::Parts {
   void ask(Request request, Done done);
   void write();
@@ -34,7 +35,7 @@ struct Host::Parts {
   void kill();
 
   Listener listener;
-  std::string name;  // the subject of a sentence
+  std::string name;  // "The resource host of FILE on NODE", to begin error messages
   Millis silence_ms = 0;
   SteadyClock clock;
   std::unique_ptr<Channel> channel;
@@ -48,9 +49,10 @@ struct Host::Parts {
   std::deque<std::string> unsent;
   std::map<std::uint64_t, Done> unanswered;
   std::uint64_t last_number = 0;
-  std::optional<std::string> end;  // why it has come
+  std::optional<std::string> end;  // why the host process ended; nullopt while it runs
 
-  std::map<std::uint64_t, std::string> calls;  // that are in the DLL. This and the next two are the reader's own
+  // DLL calls in progress, by number; only the reader thread uses these three members
+  std::map<std::uint64_t, std::string> calls;
   std::string given_up;
   Error on_windows = Error::None;
 
@@ -65,7 +67,8 @@ void Host::Parts::ask(Request request, Done done) {
     if (done) done(answer);
     return;
   }
-  // A byte too many is enough for the host to refuse it, in the order of all answers.
+  // Truncate oversized input to one byte over the limit. The host then rejects the request, which keeps the answers in
+  // order.
   for (std::string* input : {&request.control.input, &request.hints.input})
     input->resize(std::min(input->size(), kMostControlBytes + 1));
   if (done) unanswered.emplace(request.number = ++last_number, std::move(done));
@@ -92,7 +95,7 @@ void Host::Parts::read() {
   const std::string what = listen();
   kill();
   channel->stop_sending();
-  const bool was_wanted = is_end_wanted;  // whoever gets an answer below may destroy the host at once
+  const bool was_wanted = is_end_wanted;  // read now: a `Done` callback below may trigger the Host's destructor
   const std::string why = name + (was_wanted ? " was ended." : what);
   std::map<std::uint64_t, Done> left;
   {
@@ -106,16 +109,17 @@ void Host::Parts::read() {
   if (!was_wanted && listener.ended) listener.ended(why);
 }
 
-// Returns what has become of the host, as the rest of a sentence.
+// Dispatches the host's notices until the host exits or must be killed. Returns the reason as the rest of a sentence,
+// such as " has ended with status 3 ...".
 std::string Host::Parts::listen() {
   Frames frames;
   Millis heard = clock.now();
   for (bool has_ended = false;;) {
     const Millis asked = clock.now();
-    const auto bytes = channel->receive(has_ended ? 0 : kLookMs);
+    const auto bytes = channel->receive(has_ended ? 0 : kProcessPollMs);
     if (!bytes || (bytes->empty() && has_ended)) return await_ending();
     if (bytes->empty()) {
-      has_ended = ending().has_value();  // one more round takes its last words
+      has_ended = ending().has_value();  // after an exit, loop again to read the remaining notices
       if (!has_ended && asked - heard > silence_ms)
         return " did not respond for " + in_ms(silence_ms) + calls_in_words() + ", and was killed.";
       continue;
@@ -133,9 +137,9 @@ std::string Host::Parts::listen() {
 std::string Host::Parts::await_ending() {
   if (!calls.empty()) on_windows = kCallCrashed;
   for (const Millis due = clock.now() + kDyingMs;; std::this_thread::sleep_for(std::chrono::milliseconds(2))) {
-    const bool is_last_look = clock.now() >= due;
+    const bool is_last_poll = clock.now() >= due;
     if (const auto how = ending()) return " has ended " + *how + calls_in_words() + ".";
-    if (is_last_look) return " has closed its channel" + calls_in_words() + ", and was killed.";
+    if (is_last_poll) return " has closed its channel" + calls_in_words() + ", and was killed.";
   }
 }
 
@@ -209,7 +213,7 @@ Result<std::unique_ptr<Host>> Host::start(const Launch& launch, Listener listene
   Greeting greeting{kWireVersion, launch.file, launch.cluster, launch.environment, launch.deadlock_ms};
   if (!launch.node.empty()) greeting.environment.push_back("CLUSAPI_COMPUTER_NAME=" + launch.node);
   greeting.environment.insert(greeting.environment.end(),
-                              {"CLUSAPI_ACCOUNT=", "CLUSAPI_DOMAIN="});  // it is the service's
+                              {"CLUSAPI_ACCOUNT=", "CLUSAPI_DOMAIN="});  // run as the cluster service
   parts->unsent.push_back(encode(greeting));
   return std::unique_ptr<Host>(new Host(std::move(parts)));
 }

@@ -1,30 +1,33 @@
 #pragma once
-// A process of the program `clushost`, which has loaded one resource DLL (on Linux: a .so) for one node.
+// Host controls a resource host (RHS): a `clushost` process that has loaded one resource DLL (on Linux, a .so) for one
+// node.
 //
-// Who does what
-//   - The host keeps the contract with the DLL and has all its timers: health checks, PendingTimeout, DeadlockTimeout.
-//     They run on the machine's steady clock, never on a cluster's simulated one.
-//   - This class notices that the process has ended, and kills one that has stopped answering.
-//   - Its user decides what is opened and online where, and restarts. The host writes nothing into the cluster.
+// Responsibilities
+//   - The host process calls the DLL as the Resource API specifies, and runs the timers for health checks,
+//     PendingTimeout and DeadlockTimeout. The timers use the machine's steady clock, never a simulated clock.
+//   - The Host class detects that the process has exited, and kills a process that stops responding.
+//   - The caller decides which resources are open and online on which node, and restarts failed resources. The host
+//     process writes no resource state to the cluster.
 //
-// Calls
-//   - No call blocks, and any thread may make it. Each `Done` is called exactly once, also if the process has ended:
-//     then with kHostEnded, and before Listener::ended.
-//   - Each `Done` and the listener are called by one thread of this object, one at a time, in the order of events.
-//     They may call this object, but neither destroy it nor wait for another answer. The exception: a call that is made
-//     after the end is answered at once, by the calling thread.
-//   - The calls for one resource reach the DLL one at a time and in their order. Only terminate() overtakes. Different
-//     resources do not wait for each other. Controls and checks go on while a resource is pending.
-//   - Hold no transaction while you wait for an answer: the DLL calls the API.
-//   - After a failure of any kind, the host has called Terminate, and that has returned, before you hear of it.
+// Requests
+//   - No request blocks, and any thread may make one. Each `Done` callback is called exactly once. If the process has
+//     exited, the callback gets kHostEnded, before Listener::ended is called.
+//   - One thread of the Host calls all `Done` and Listener callbacks, in the order of events. A callback may make
+//     requests, but must not destroy the Host or wait for another answer. Exception: a request made after the process
+//     has exited is answered immediately, on the calling thread.
+//   - The requests for one resource reach the DLL one at a time and in order, except that terminate() goes first, and
+//     that controls and checks do not wait for a pending Online or Offline. Resources do not wait for each other.
+//   - Do not hold a transaction while waiting for an answer, because the DLL calls the cluster API.
+//   - When a resource fails, the failure is reported only after the DLL's Terminate has returned.
 //
 // Node and cluster
-//   The host inherits the environment, and so the state folder or the site. It gets CLUSAPI_COMPUTER_NAME=<node>, by
-//   which OpenCluster(NULL) in the DLL means this node's cluster. It opens the key for Open through the public API.
+//   The host process inherits the environment, and therefore uses the same state folder or site. It also gets
+//   CLUSAPI_COMPUTER_NAME=<node>, so that OpenCluster(NULL) in the DLL opens that node's cluster. The resource key
+//   that Open receives is opened through the public API.
 //
-// The end
-//   When this object or its process goes, the host terminates and closes its resources, and ends. After kGraceMs it
-//   ends whatever the DLL does. Processes that the DLL has started end with the host.
+// Shutdown
+//   When the Host is destroyed or its owning process exits, the host process terminates and closes its resources, and
+//   exits. After kGraceMs it exits regardless of the DLL. Processes that the DLL has started end with the host.
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -38,32 +41,35 @@
 
 namespace clus::host {
 
-// Returns the path of the host program for this file. That is `clushost` beside the running program, beside the library,
-// or in the bin folder of the library's installation. For a DLL of the other bitness it is the one in ..\..\x86\bin or
-// ..\..\x64\bin, as in the .zip. The variable CLUSAPI_HOST names another one. Fails, with a cause, if the file is
-// missing, is no library for this system, or has no host.
+// Returns the path of the `clushost` program that can load the resource DLL `file`. Searches beside the running
+// program, beside the library, and on Linux in the bin folder of the library's installation. For a DLL of the other
+// bitness, searches ..\..\x86\bin or ..\..\x64\bin, as in the .zip. The variable CLUSAPI_HOST overrides the search.
+// Fails with an error message if the DLL is missing or is not a library for this system, or if no host program is
+// found.
 Result<std::string> find_program(const std::string& file);
 
 struct Launch {
-  std::string program;  // from find_program()
-  std::string file;     // the library. A relative path starts at the current folder, and is never searched for
-  std::string cluster;  // empty: the local one
-  std::string node;     // empty: this computer
-  std::vector<std::string> environment{};  // further variables, as NAME=value
-  std::int64_t deadlock_ms = 300'000;      // for loading, and for calls that concern no resource
-  std::int64_t silence_ms = 300'000;       // after which a host that says nothing is killed; it speaks every second
+  std::string program;  // path of clushost, from find_program()
+  std::string file;     // path of the resource DLL; may be relative to the current folder; never searched for
+  std::string cluster;  // cluster name; empty for the local cluster
+  std::string node;     // node name; empty for this computer
+  std::vector<std::string> environment{};  // additional environment variables, as NAME=value
+  std::int64_t deadlock_ms = 300'000;      // timeout for loading the DLL, Startup and resource type controls
+  std::int64_t silence_ms = 300'000;       // a host that misses its heartbeats (one per second) this long is killed
   Starter starter = start_process;
 };
 
-// Each member may be empty.
+// Callbacks for the events of a resource host. Each callback is optional.
 struct Listener {
-  // A resource that was online has failed: by a health check, its event, SignalFailure or a report.
+  // Called when an online resource fails: by a health check, its event handle, SignalFailure or a status report.
   std::function<void(const std::string& id, const Answer&)> failed;
-  // A line of LogEvent, or a warning about a broken rule. It has the names of type and resource, and is printable.
+  // Called for a LogEvent line or a warning that the DLL broke a rule. The text is printable, and names the resource
+  // and its type if there is one.
   std::function<void(const Line&)> logged;
-  // The process is gone, and all its resources with it. The last call; none if kill() or the destructor ended it.
+  // Called last, when the host process has exited and its resources are lost. Not called if kill() or the destructor
+  // ended the process.
   std::function<void(const std::string& why)> ended;
-  // A pending resource has reported a new checkpoint, so that its PendingTimeout begins anew.
+  // Called when a pending resource reports a new checkpoint, which restarts its PendingTimeout.
   std::function<void(const std::string& id)> progressed{};
 };
 
@@ -71,41 +77,47 @@ class Host {
  public:
   using Done = std::function<void(const Answer&)>;
 
-  // Starts the process. A file that does not load shows later: every open() and type_control() fails and says why.
+  // Starts the host process. If the DLL does not load, this still succeeds, and every open() and type_control() fails
+  // with the reason.
   static Result<std::unique_ptr<Host>> start(const Launch& launch, Listener listener);
-  ~Host();  // waits for the end of the process: kGraceMs at most, and then kills it
+  ~Host();  // asks the host to exit, waits up to kGraceMs, then kills the process
 
-  // Calls Startup if the type is new to this host, then Open. The resource must be visible through the API.
-  // `id` is any text by which you name the resource from now on. If this fails, the id is unknown again.
+  // Calls the DLL's Startup if the resource type is new to this host, then Open. The resource must be visible through
+  // the cluster API. `id` is any string, and identifies the resource in later calls. A failed open releases the id.
   void open(const std::string& id, const Resource& resource, Done done);
-  // Takes a new name and new times. It calls nothing in the DLL.
+  // Updates the name, poll intervals and timeouts of an open resource, without calling the DLL.
   void update(const std::string& id, const Resource& resource);
   // Terminates the resource unless it is offline, and calls Close.
   void close(const std::string& id, Done done);
 
-  // Both are answered when the final state is reached, however long the resource is pending. Error::Timeout:
-  // PendingTimeout has passed. kCancelled: terminate() or close() came first. A resource in that state already succeeds.
+  // Bring a resource online or offline. `done` is called when the final state is reached, or without calling the DLL if
+  // the resource is already in that state. Fails with Error::Timeout after PendingTimeout, and with kCancelled if
+  // terminate() or close() interrupts.
   void online(const std::string& id, Done done, const Hints& hints = {});
   void offline(const std::string& id, Done done, const Hints& hints = {});
-  // Calls Terminate, unless that or Offline has ended the resource. It cancels earlier online() and offline().
+  // Cancels earlier online() and offline() requests, and calls Terminate unless Offline or Terminate has already
+  // stopped the resource.
   void terminate(const std::string& id, Done done);
 
-  // Checks now, for a user who has timers of its own. A false LooksAlive leads to IsAlive. A failure is told here only.
+  // Runs a health check now, for callers with their own timers. If LooksAlive returns FALSE, IsAlive follows. A failure
+  // is reported only to `done`, not to the listener.
   void check(const std::string& id, Check check, Done done);
 
-  // The status is the DLL's own: 1 asks for the default, which is yours to give, and 234 comes with Answer::needed.
-  // The default of GET_CHARACTERISTICS depends on Answer::can_arbitrate.
+  // Sends a control code to a resource, and passes on the DLL's status. After ERROR_INVALID_FUNCTION the caller must do
+  // the default handling, which for GET_CHARACTERISTICS depends on Answer::can_arbitrate. ERROR_MORE_DATA comes with
+  // Answer::needed.
   void control(const std::string& id, const Control& control, Done done);
-  void type_control(const std::string& type, const Control& control, Done done);  // calls Startup if need be
+  void type_control(const std::string& type, const Control& control, Done done);  // calls Startup if needed
 
-  // For a quorum resource. Error::NotQuorumCapable without these entry points. A later loss is a failure.
+  // Call the Arbitrate and Release entry points of a quorum resource, or fail with Error::NotQuorumCapable if the DLL
+  // lacks them. If the DLL later reports the loss of the quorum resource, the resource fails.
   void arbitrate(const std::string& id, Done done);
   void release(const std::string& id, Done done);
 
-  // Ends the process at once, as when its node dies, and waits until it is gone. Open calls get kHostEnded.
-  // Any thread may call it, also the listener.
+  // Kills the host process, as if its node had died, and waits until the process is gone. Outstanding requests fail
+  // with kHostEnded. Any thread may call this, including from a listener callback.
   void kill();
-  // Returns why the process is gone. It says so before the first `Done` gets kHostEnded. Nothing while it runs.
+  // Returns why the host process ended, or nullopt while it runs. The reason is set before any `Done` gets kHostEnded.
   std::optional<std::string> end() const;
   std::int64_t process_id() const;
 

@@ -1,5 +1,5 @@
 #pragma once
-// The process of a host, as the system sees it.
+// Starts, watches and kills the operating system process of a resource host.
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -10,24 +10,26 @@
 
 namespace clus::host {
 
-// Its methods are called one at a time, by any thread. kill() is called before it is destroyed.
+// A resource host process. Any thread may call the methods, one at a time. Call kill() before destroying the object.
 class Process {
  public:
   virtual ~Process() = default;
   virtual std::int64_t id() const = 0;
 
-  // Returns how it has ended, as the end of "The host has ended ...": "with status 3". Nothing while it runs.
+  // Returns how the process ended, such as "with status 3", or nullopt while it runs.
   virtual std::optional<std::string> ending() = 0;
 
-  // Ends it and all that it has started, and waits until it is gone. It may have ended already.
+  // Kills the process and its descendants, and waits until the process is gone. Safe to call after the process has
+  // exited.
   virtual void kill() = 0;
 };
 
-// Runs `PROGRAM --channel N`, where N is the number under which the process has `channel`: any descriptor, also 0, or on
-// Windows a handle. The channel stays the caller's. A failure has a cause.
+// A function that runs `PROGRAM --channel N`, where N is the child's descriptor (possibly 0) or Windows handle for
+// `channel`. The caller keeps ownership of `channel`. A failure comes with an error message (cause::keep).
 using Starter = std::function<Result<std::unique_ptr<Process>>(const std::string& program, std::intptr_t channel)>;
 
-// The usual way: a child without input, which prints to this process's standard error and does not hear Ctrl+C.
+// The default Starter. The child has no standard input, prints to this process's standard error, and does not receive
+// Ctrl+C.
 Result<std::unique_ptr<Process>> start_process(const std::string& program, std::intptr_t channel);
 
 }  // namespace clus::host

@@ -14,7 +14,7 @@
 namespace clus::host {
 namespace {
 
-// It leads a process group. Until kill() it is not reaped, so that its number means no other process.
+// A child process that leads its own process group. The child is not reaped before kill(), so its PID cannot be reused.
 class ChildProcess final : public Process {
  public:
   explicit ChildProcess(pid_t id) : id_(id) {}
@@ -24,7 +24,7 @@ class ChildProcess final : public Process {
     if (is_reaped_) return "by a kill";
     siginfo_t how{};
     if (waitid(P_PID, static_cast<id_t>(id_), &how, WEXITED | WNOHANG | WNOWAIT) != 0) {
-      is_reaped_ = true;  // by the system, where SIGCHLD is ignored
+      is_reaped_ = true;  // the kernel reaps children itself if SIGCHLD is ignored
       return "in an unknown way";
     }
     if (how.si_pid == 0) return std::nullopt;
@@ -35,7 +35,7 @@ class ChildProcess final : public Process {
   void kill() override {
     if (is_reaped_) return;
     ::kill(-id_, SIGKILL);
-    ::kill(id_, SIGKILL);  // a DLL may have moved it to another group
+    ::kill(id_, SIGKILL);  // the DLL may have moved the host to another process group
     while (waitpid(id_, nullptr, 0) < 0 && errno == EINTR) continue;
     is_reaped_ = true;
   }
@@ -48,7 +48,8 @@ class ChildProcess final : public Process {
 }  // namespace
 
 Result<std::unique_ptr<Process>> start_process(const std::string& program, std::intptr_t channel) {
-  // Otherwise it is closed, or something private of this process.
+  // Pass on standard error only if descriptor 2 is open and inheritable. With FD_CLOEXEC, the descriptor is a private
+  // file of this process.
   const int output = fcntl(STDERR_FILENO, F_GETFD) == 0 ? STDERR_FILENO : SpawnOptions::kNullDevice;
   const auto [id, failure] =
       spawn_program({program, "--channel", "0"}, {.streams = {static_cast<int>(channel), output, output},

@@ -29,7 +29,7 @@ const char* exception_name(DWORD code) {
   }
 }
 
-// What it starts is in a job of its own making, and so ends with it.
+// A resource host process. The host puts itself in a job object, so its descendants end when it does.
 class ChildProcess final : public Process {
  public:
   explicit ChildProcess(const PROCESS_INFORMATION& started) : process_(started.hProcess), id_(started.dwProcessId) {}
@@ -56,7 +56,7 @@ class ChildProcess final : public Process {
   const DWORD id_;
 };
 
-// A copy of a handle that a child inherits; null if there is no such handle.
+// An inheritable duplicate of a handle. `handle` is null if the original is invalid.
 struct InheritedHandle {
   explicit InheritedHandle(HANDLE original) {
     if (original != INVALID_HANDLE_VALUE)
@@ -68,7 +68,8 @@ struct InheritedHandle {
   HANDLE handle = nullptr;
 };
 
-// Names the handles that a child inherits. It would otherwise get all of the application's, and keep its pipes open.
+// The attribute list that restricts which handles a child process inherits. Without the list, the child would inherit
+// all inheritable handles of the application, and keep the application's pipes open.
 class HandleList {
  public:
   explicit HandleList(std::vector<HANDLE> handles) : handles_(std::move(handles)) {

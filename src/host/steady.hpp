@@ -1,5 +1,5 @@
 #pragma once
-// The time by which hosts go: it never jumps, and no test of a cluster sets it.
+// The clock of resource hosts: monotonic real time, unaffected by a cluster's simulated clock.
 #include <chrono>
 #include <string>
 

@@ -1,5 +1,6 @@
 #pragma once
-// What the host and its user say to each other. Text is UTF-8, and bytes are in strings, too.
+// The data types that a resource host exchanges with the process that started it. Text is UTF-8, and binary data is
+// also held in std::string.
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -16,49 +17,49 @@ inline constexpr Error kCallTimedOut = from_win32(5910);  // ERROR_RESOURCE_CALL
 inline constexpr Error kCallCrashed = from_win32(5930);   // ERROR_EXCEPTION_IN_RESOURCE_CALL
 
 inline constexpr std::int64_t kGraceMs = 5'000;
-inline constexpr std::size_t kMostControlBytes = 16u << 20;  // more input is refused; more room is not offered
+inline constexpr std::size_t kMostControlBytes = 16u << 20;  // larger input is rejected; output buffers are capped
 
 struct Resource {
   std::string name;
   std::string type;
-  std::int64_t looks_alive_ms = 5'000;  // 0: the host makes no such check by itself
-  std::int64_t is_alive_ms = 60'000;    // likewise
-  std::int64_t pending_ms = 180'000;    // between two reports with a new checkpoint
-  std::int64_t deadlock_ms = 300'000;   // for one call. Then the host ends, and says which call it was
+  std::int64_t looks_alive_ms = 5'000;  // LooksAlive poll interval; 0 disables the polling
+  std::int64_t is_alive_ms = 60'000;    // IsAlive poll interval; 0 disables the polling
+  std::int64_t pending_ms = 180'000;    // PendingTimeout: maximum time between new checkpoints
+  std::int64_t deadlock_ms = 300'000;   // DeadlockTimeout: if one DLL call takes longer, the host exits
   bool operator==(const Resource&) const = default;
 };
 
 enum class Check { LooksAlive, IsAlive };
 
-// What Online and Offline are told from version 2 on.
+// The extra arguments of the Online and Offline entry points in Resource API version 2 and later.
 struct Hints {
-  std::uint32_t flags = 0;    // CLUS_RESDLL_ONLINE_... or CLUS_RESDLL_OFFLINE_...
-  std::string destination{};  // the node to which the group moves; empty: it does not move
-  std::string input{};        // a property list
+  std::uint32_t flags = 0;    // CLUS_RESDLL_ONLINE_... or CLUS_RESDLL_OFFLINE_... flags
+  std::string destination{};  // the node to which the group moves; empty if there is no move
+  std::string input{};        // the entry point's input buffer, a property list
   bool operator==(const Hints&) const = default;
 };
 
 struct Control {
   std::uint32_t code = 0;
   std::string input{};
-  std::uint32_t room = 0;  // bytes of the output buffer; 0: the DLL gets NULL
+  std::uint32_t room = 0;  // output buffer size in bytes; with 0 the DLL gets a NULL buffer
   bool operator==(const Control&) const = default;
 };
 
 struct Answer {
   Error status = Error::None;
-  std::string why{};           // of a failure, in whole sentences; empty where the status is a control's own
-  std::string output{};        // of a control
-  std::uint32_t needed = 0;    // of a control: what the DLL gave as BytesReturned
-  bool can_arbitrate = false;  // of open() and of controls: the type's table has Arbitrate and Release
-  Error on_windows{};          // with kHostEnded: kCallTimedOut or kCallCrashed, if that is what has ended the host
+  std::string why{};           // error message; empty if the status is the DLL's result for a control code
+  std::string output{};        // output data of a control code
+  std::uint32_t needed = 0;    // BytesReturned, as the DLL set it for a control code
+  bool can_arbitrate = false;  // whether the type has Arbitrate and Release; set for open() and controls
+  Error on_windows{};          // error that Windows would return if a DLL call hung or crashed the host
   bool operator==(const Answer&) const = default;
 };
 
 struct Line {
   log::Level level = log::Level::Info;
   std::string text{};
-  std::string rule{};  // the name of the rule that the DLL has broken; empty: the line is the DLL's own
+  std::string rule{};  // name of the rule that the DLL broke; empty for a line from LogEvent
   bool operator==(const Line&) const = default;
 };
 

@@ -14,7 +14,7 @@ concept Is = std::is_same_v<std::remove_const_t<Message>, Kind>;
 template <class T>
 concept Number = std::is_integral_v<T> || std::is_enum_v<T>;
 
-// Each message lists its fields once, for writing and for reading.
+// Passes a message's fields to a FieldWriter or FieldReader, so that encoding and decoding share one field list.
 void fields(auto& io, Is<Greeting> auto& m) { io.all(m.version, m.file, m.cluster, m.environment, m.deadlock_ms); }
 
 void fields(auto& io, Is<Request> auto& m) {

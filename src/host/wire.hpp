@@ -1,6 +1,6 @@
 #pragma once
-// The messages between a host and its user, and their bytes, which are the same for x64 and x86. The user sends one
-// Greeting and then Requests; the host sends Notices.
+// The messages between a resource host and the process that started it, and their encoding, which is identical on x64
+// and x86. The parent sends one Greeting and then Requests; the host sends Notices.
 #include <optional>
 #include <string_view>
 #include <vector>
@@ -38,8 +38,8 @@ enum class Verb {
 
 struct Request {
   Verb verb = Verb::Quit;
-  std::uint64_t number = 0;  // of its answer; 0: it gets none
-  std::string id{};          // of the resource, or the name of the type
+  std::uint64_t number = 0;  // matches the answer to this request; 0 if no answer is wanted
+  std::string id{};          // resource ID, or the resource type name for TypeControl
   Resource resource{};
   Control control{};
   Hints hints{};
@@ -47,14 +47,14 @@ struct Request {
 };
 
 enum class News {
-  Answered,    // number of the request, answer
-  Failed,      // text: the id; answer
-  Progressed,  // text: the id
-  Logged,      // line
-  Entered,     // number of a call into the DLL, text: which it is. So the user knows where a host has crashed
-  Left,        // number of that call
+  Answered,    // a request has completed; `number` identifies the request, `answer` is the result
+  Failed,      // an online resource has failed; `text` is the resource ID, `answer` the error
+  Progressed,  // a pending resource has a new checkpoint; `text` is the resource ID
+  Logged,      // `line` is a log line
+  Entered,     // DLL call `number` has begun; `text` describes the call, for crash messages
+  Left,        // DLL call `number` has returned
   Beat,
-  GivesUp,  // text: why the host ends now
+  GivesUp,  // the host exits because a DLL call timed out; `text` is the message
 };
 
 struct Notice {
@@ -66,17 +66,18 @@ struct Notice {
   bool operator==(const Notice&) const = default;
 };
 
-// Returns the frame of a message: its size and its fields.
+// Serializes a message as one frame: the size, then the fields.
 std::string encode(const Greeting& greeting);
 std::string encode(const Request& request);
 std::string encode(const Notice& notice);
 
-// Collects bytes as they come, and gives out whole messages.
+// Buffers received bytes, and splits them into complete messages.
 class Frames {
  public:
   void add(std::string_view bytes);
 
-  // Returns nothing if no whole frame is there. A frame that is no such message breaks the stream for good.
+  // Removes and returns the next message, or nullopt if no complete frame has arrived. A malformed frame sets
+  // is_broken() permanently.
   template <class Message>
   std::optional<Message> take();
   bool is_broken() const { return is_broken_; }

@@ -1,5 +1,5 @@
 #pragma once
-// A call of the host into the DLL, and what comes of it.
+// Types that describe a call from the resource host into the DLL, and the call's result.
 #include <limits>
 
 #include "base/clock.hpp"
@@ -9,8 +9,8 @@ namespace clus::host {
 
 inline constexpr Millis kNever = std::numeric_limits<Millis>::max();
 
-using Handle = std::uintptr_t;  // of a resource, as the DLL knows it; 0: none
-using Event = std::intptr_t;    // a handle to wait for, or a file descriptor; 0: none
+using Handle = std::uintptr_t;  // the RESOURCE_HANDLE that the DLL passes to callbacks; 0 for none
+using Event = std::intptr_t;    // a Windows event handle or a file descriptor; 0 for none
 
 enum class Entry {
   Load,
@@ -38,28 +38,28 @@ inline std::string name_of(Entry entry) {
 
 struct Call {
   Entry entry = Entry::Load;
-  std::uint64_t request = 0;  // that the outcome answers as it is; 0: none
+  std::uint64_t request = 0;  // number of the request that gets this call's result directly; 0 for none
   Control control{};
   Hints hints{};
   Handle handle = 0;
-  std::string name{};  // of the resource
+  std::string name{};  // resource name
   std::string type{};
   std::uint64_t number = 0;
 };
 
 struct Outcome {
-  Answer answer{};  // a check that is false has Error::ResourceFailed
-  Event event = 0;  // of Online
+  Answer answer{};  // a health check that returns FALSE gives Error::ResourceFailed
+  Event event = 0;  // the event handle that Online returned
 };
 
-// What SetResourceStatus may say.
+// The resource states that a DLL can report with SetResourceStatus.
 enum class Reported { Online, Offline, Failed, OnlinePending, OfflinePending, NotOnThisNode, NotOnAnyNode, Unknown };
 
 struct Report {
   Reported state = Reported::Unknown;
   std::uint32_t checkpoint = 0;
   Event event = 0;
-  std::uint32_t code = 0;  // ApplicationSpecificErrorCode
+  std::uint32_t code = 0;  // ApplicationSpecificErrorCode of RESOURCE_STATUS_EX
 };
 
 }  // namespace clus::host

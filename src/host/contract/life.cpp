@@ -70,7 +70,7 @@ Millis Life::advance(Millis now) {
   return std::min({looks_alive_due(), is_alive_due(), event_ != 0 ? event_due_ : kNever});
 }
 
-// Returns whether it has done something.
+// Takes one step of the state machine. Returns whether another step may be possible right away.
 bool Life::step(Millis now) {
   if (state_ == State::Terminating) return step_terminating();
   if (is_pending() && now >= pending_due()) {
@@ -81,7 +81,8 @@ bool Life::step(Millis now) {
   if (running_) return false;
   if (state_ == State::Online && step_checks(now)) return true;
 
-  // A worker may wait for a control, so that controls pass a change which waits for the worker.
+  // While the resource is pending, other requests overtake queued Online and Offline requests, because the DLL's worker
+  // may be waiting for a control code.
   const auto next = is_pending() ? std::find_if_not(queue_.begin(), queue_.end(), is_transition) : queue_.begin();
   if (next == queue_.end()) return false;
   if (next->verb == Verb::Close && state_ != State::Closed && state_ != State::Offline) {
@@ -121,13 +122,13 @@ void Life::serve(Request request) {
       asked_ = request.number;
       event_ = 0;
       checkpoint_.reset();
-      early_.reset();
+      early_report_.reset();
       return call({.entry = starts ? Entry::Online : Entry::Offline, .hints = std::move(request.hints)});
     }
     case Verb::Terminate:
       if (state_ == State::Offline && has_ended_) return answer(request.number, {});
       if (state_ != State::Terminating) terminate({kCancelled, about("The work") + " was cancelled by Terminate."});
-      if (request.number != 0) afterwards_.push_back({News::Answered, request.number});
+      if (request.number != 0) deferred_notices_.push_back({News::Answered, request.number});
       return;
     case Verb::LooksAlive:
     case Verb::IsAlive:
@@ -143,7 +144,7 @@ void Life::serve(Request request) {
       return call({Entry::Release, request.number});
     case Verb::TypeControl:
     case Verb::Quit:
-      return;  // these are the monitor's
+      return;  // Monitor::ask() handles TypeControl and Quit
   }
 }
 
@@ -167,7 +168,7 @@ void Life::returned(Entry entry, const Outcome& outcome, Millis now) {
 
 // ---- pending --------------------------------------------------------------------------------------------------------
 
-// An entry point that does not return is a matter of DeadlockTimeout.
+// Returns when PendingTimeout expires. While Online or Offline has not returned, only DeadlockTimeout applies.
 Millis Life::pending_due() const {
   return running_ == Entry::Online || running_ == Entry::Offline ? kNever : progressed_ + resource_.pending_ms;
 }
@@ -175,21 +176,21 @@ Millis Life::pending_due() const {
 void Life::transition_returned(Entry entry, const Outcome& outcome, Millis now) {
   const Error status = outcome.answer.status;
   if (state_ == State::Terminating) {
-    needs_terminate_ = true;  // it may have started something behind the back of Terminate
+    needs_terminate_ = true;  // call Terminate again: Online or Offline may have started work after the first call
     return;
   }
   if (status != Error::None && status != Error::IoPending)
     return fail(status, about(name_of(entry)) + " returned " + error_in_words(status) + ".");
   if (event_ == 0) event_ = outcome.event;
   progressed_ = now;
-  if (early_)
-    conclude(*early_, now);
+  if (early_report_)
+    conclude(*early_report_, now);
   else if (status == Error::None)
     arrive(now);
 }
 
 bool Life::report(const Report& report, Millis now) {
-  if (state_ == State::Terminating) return false;  // Terminate waits for this very worker
+  if (state_ == State::Terminating) return false;  // make the worker exit, because Terminate waits for it
   if (!is_pending()) {
     const bool is_online = state_ == State::Online;
     outside_.warn(handle_, Rule::LateReport,
@@ -202,8 +203,8 @@ bool Life::report(const Report& report, Millis now) {
     take_checkpoint(report, now);
   else if (running_ != Entry::Online && running_ != Entry::Offline)
     conclude(report, now);
-  else if (!early_ || report.state == Reported::Failed)
-    early_ = report;
+  else if (!early_report_ || report.state == Reported::Failed)
+    early_report_ = report;
   return state_ != State::Terminating;
 }
 
@@ -233,7 +234,7 @@ void Life::conclude(const Report& report, Millis now) {
 void Life::arrive(Millis now) {
   has_ended_ = state_ == State::Stopping;
   state_ = has_ended_ ? State::Offline : State::Online;
-  looked_ = checked_ = event_due_ = now;
+  last_check_ = last_is_alive_ = event_due_ = now;
   is_suspect_ = false;
   answer(std::exchange(asked_, 0), {});
 }
@@ -241,15 +242,17 @@ void Life::arrive(Millis now) {
 // ---- health ---------------------------------------------------------------------------------------------------------
 
 Millis Life::looks_alive_due() const {
-  return event_ != 0 || resource_.looks_alive_ms <= 0 ? kNever : looked_ + resource_.looks_alive_ms;
+  return event_ != 0 || resource_.looks_alive_ms <= 0 ? kNever : last_check_ + resource_.looks_alive_ms;
 }
 
-Millis Life::is_alive_due() const { return resource_.is_alive_ms <= 0 ? kNever : checked_ + resource_.is_alive_ms; }
+Millis Life::is_alive_due() const {
+  return resource_.is_alive_ms <= 0 ? kNever : last_is_alive_ + resource_.is_alive_ms;
+}
 
 bool Life::step_checks(Millis now) {
   if (event_ != 0 && now >= event_due_) {
     is_suspect_ = outside_.is_signalled(event_) || is_suspect_;
-    event_due_ = now + kEventLookMs;
+    event_due_ = now + kEventPollMs;
   }
   if (is_suspect_ || now >= is_alive_due())
     call({Entry::IsAlive});
@@ -259,10 +262,10 @@ bool Life::step_checks(Millis now) {
 }
 
 void Life::check_returned(Entry entry, bool is_alive, Millis now) {
-  looked_ = now;
+  last_check_ = now;
   if (entry == Entry::IsAlive) {
     if (!is_alive) return fail(Error::ResourceFailed, about("IsAlive") + " returned FALSE.");
-    checked_ = now;
+    last_is_alive_ = now;
     if (is_suspect_) event_due_ = now + kFalseAlarmMs;
   }
   is_suspect_ = !is_alive;
@@ -273,18 +276,19 @@ void Life::signal_failure(const std::string& why) {
   if (state_ == State::Online || is_pending()) fail(Error::ResourceFailed, about("The DLL") + " " + why + ".");
 }
 
-// ---- the end by force -----------------------------------------------------------------------------------------------
+// ---- failure and termination ----------------------------------------------------------------------------------------
 
 void Life::fail(Error status, const std::string& why) {
   if (state_ == State::Online && asked_ == 0)
-    afterwards_.push_back({.news = News::Failed, .text = id_, .answer = {status, why}});
+    deferred_notices_.push_back({.news = News::Failed, .text = id_, .answer = {status, why}});
   terminate({status, why});
 }
 
-// Whoever waits hears the verdict when Terminate has returned.
+// Begins terminating the resource. The waiting request, if any, is answered with `verdict` after Terminate has
+// returned.
 void Life::terminate(const Answer& verdict) {
   if (asked_ != 0)
-    afterwards_.push_back({.news = News::Answered, .number = std::exchange(asked_, 0), .answer = verdict});
+    deferred_notices_.push_back({.news = News::Answered, .number = std::exchange(asked_, 0), .answer = verdict});
   state_ = State::Terminating;
   needs_terminate_ = true;
 }
@@ -299,7 +303,7 @@ bool Life::step_terminating() {
   if (running_ == Entry::Online || running_ == Entry::Offline) return false;
   state_ = State::Offline;
   has_ended_ = true;
-  for (const Notice& notice : std::exchange(afterwards_, {})) outside_.send(notice);
+  for (const Notice& notice : std::exchange(deferred_notices_, {})) outside_.send(notice);
   return true;
 }
 

@@ -1,6 +1,6 @@
 #pragma once
-// The life of one resource in its host: which entry point is called next, and what its outcome means. It has no thread
-// and no clock.
+// Life is the state machine of one resource in its host. It decides which entry point to call next, and interprets the
+// results. It has no thread and no clock.
 //
 //            Open              Online             0, or a report
 //   Closed -------> Offline ----------> Starting ----------------> Online <-- LooksAlive, IsAlive, the event
@@ -11,7 +11,7 @@
 //                      '-------- Terminating <------------------------'
 //                       Terminate      a failure, PendingTimeout, or a request to terminate or to close
 //
-// One call is in the DLL at a time. Terminate alone runs beside it, unless that call is Open or Close.
+// Only one call per resource is in the DLL at a time, except that Terminate can overlap any call but Open and Close.
 #include <deque>
 #include <optional>
 #include <vector>
@@ -22,12 +22,12 @@
 
 namespace clus::host {
 
-inline constexpr Millis kEventLookMs = 100;
-inline constexpr Millis kFalseAlarmMs = 1'000;  // an event that stays signalled leads to IsAlive so often
+inline constexpr Millis kEventPollMs = 100;
+inline constexpr Millis kFalseAlarmMs = 1'000;  // interval of IsAlive calls while the DLL's event stays signalled
 
 class Life {
  public:
-  // None of these calls the Life before it returns.
+  // The interface through which the state machine acts. Implementations must not call back into Life before returning.
   class Outside {
    public:
     virtual ~Outside() = default;
@@ -39,13 +39,13 @@ class Life {
 
   Life(Outside& outside, Handle handle, std::string id) : outside_(outside), handle_(handle), id_(std::move(id)) {}
 
-  // What happens. advance() follows each of these.
+  // The inputs of the state machine. Call advance() after each input.
   void ask(Request request);
   void returned(Entry entry, const Outcome& outcome, Millis now);
-  bool report(const Report& report, Millis now);  // returns whether the worker is to go on
+  bool report(const Report& report, Millis now);  // returns whether the DLL's worker should continue
   void signal_failure(const std::string& why);
 
-  // Does what is due, and returns when to call it again if nothing happens.
+  // Performs the work that is due. Returns the time at which advance() must be called again if no input arrives.
   Millis advance(Millis now);
 
   bool is_over() const { return state_ == State::Closed && !running_ && queue_.empty(); }
@@ -86,24 +86,24 @@ class Life {
   Resource resource_;
 
   State state_ = State::Closed;
-  bool has_ended_ = false;  // by Offline or Terminate. What is only open may be left over from a host that has crashed
+  bool has_ended_ = false;  // stopped by Offline or Terminate; a just opened resource may still run after a host crash
   std::deque<Request> queue_;
-  std::optional<Entry> running_;  // the call in the DLL, Terminate aside
-  std::uint64_t asked_ = 0;       // the request that waits for Open, Close, a final state or a check
+  std::optional<Entry> running_;  // the entry point in progress, other than Terminate
+  std::uint64_t asked_ = 0;       // number of the request that waits for Open, Close, a final state or a check
 
-  // While it is pending
+  // State of a pending Online or Offline: the time of the last progress, and the last checkpoint.
   Millis progressed_ = 0;
   std::optional<std::uint32_t> checkpoint_;
-  std::optional<Report> early_;  // a final state from a worker that was faster than its entry point
+  std::optional<Report> early_report_;  // a final state that the worker reported before Online or Offline returned
 
-  // While it is online
+  // State of the health checks while the resource is online.
   Event event_ = 0;
-  Millis looked_ = 0, checked_ = 0, event_due_ = 0;
+  Millis last_check_ = 0, last_is_alive_ = 0, event_due_ = 0;
   bool is_suspect_ = false;
 
-  // While it is terminating
+  // State of a termination in progress. The deferred notices are sent after Terminate has returned.
   bool needs_terminate_ = false, is_in_terminate_ = false;
-  std::vector<Notice> afterwards_;
+  std::vector<Notice> deferred_notices_;
 };
 
 }  // namespace clus::host

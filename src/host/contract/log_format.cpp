@@ -11,11 +11,11 @@ namespace clus::host {
 namespace {
 
 constexpr int kMostWidth = kMostLogCharacters;
-constexpr int kFromArgument = -2;  // a width or precision that is written as *
+constexpr int kFromArgument = -2;  // marks a width or precision given as "*"
 
-// %2!-8.3ws!
+// A parsed FormatMessage insert, such as %2!-8.3ws!.
 struct Insert {
-  std::size_t argument = 0;  // from 0. Those of the stars come first
+  std::size_t argument = 0;  // zero-based argument index; "*" arguments precede the value
   std::string flags{};
   int width = 0;
   int precision = -1;
@@ -28,7 +28,7 @@ struct Insert {
 
 struct Piece {
   std::u16string text{};
-  std::optional<Insert> insert{};  // behind the text
+  std::optional<Insert> insert{};  // the insert that follows `text`, if any
 };
 
 bool is_one_of(char16_t letter, std::u16string_view letters) { return letters.find(letter) != letters.npos; }
@@ -46,7 +46,7 @@ int take_number(std::u16string_view& rest, std::size_t most_digits = std::u16str
   return number;
 }
 
-// Reads what stands between the exclamation marks. Returns whether it is known.
+// Parses the printf-style specification between an insert's exclamation marks. Returns whether it is valid.
 bool read_style(std::u16string_view rest, Insert& insert) {
   for (; !rest.empty() && is_one_of(rest[0], u"-+ #0"); rest.remove_prefix(1))
     insert.flags += static_cast<char>(rest[0]);
@@ -68,7 +68,7 @@ bool read_style(std::u16string_view rest, Insert& insert) {
   return is_one_of(rest[0], u"sScCdiuxXop");
 }
 
-// Returns nothing if the format has what FormatMessage does not know.
+// Splits a format string into literal text and inserts. Returns nullopt if the format is invalid for FormatMessage.
 std::optional<std::vector<Piece>> pieces_of(std::u16string_view rest) {
   std::vector<Piece> pieces(1);
   while (!rest.empty() && !rest.starts_with(u"%0")) {
@@ -94,7 +94,8 @@ std::optional<std::vector<Piece>> pieces_of(std::u16string_view rest) {
   return pieces;
 }
 
-// Arguments can only be taken in their order, and on x86 only with their sizes.
+// Reads all arguments up to the highest that an insert uses. Variadic arguments can only be read in order, and on x86
+// only with their correct sizes.
 std::vector<std::uint64_t> arguments_of(const std::vector<Piece>& pieces, const NextArgument& next) {
   std::vector<bool> has_64_bits;
   for (const Piece& piece : pieces) {
@@ -108,7 +109,8 @@ std::vector<std::uint64_t> arguments_of(const std::vector<Piece>& pieces, const 
   return arguments;
 }
 
-// Reads no further than the precision: such a text needs no terminator.
+// Returns the string at `address`. Reads at most `precision` characters, so a string with a precision needs no
+// terminator.
 template <class Letter>
 std::basic_string_view<Letter> text_at(std::uint64_t address, int precision) {
   const auto* const text = reinterpret_cast<const Letter*>(static_cast<std::uintptr_t>(address));
@@ -178,7 +180,7 @@ Formatted format_event(std::u16string_view format, const NextArgument& next) {
       if (piece.insert && text.size() < kMostLogCharacters) text += filled(*piece.insert, arguments);
     }
   } else {
-    text = format;  // nobody knows which of its arguments are pointers
+    text = format;  // log the raw format, because the argument types are unknown
   }
   text.resize(std::min(text.find_last_not_of(u"\r\n") + 1, kMostLogCharacters));
   replace_lone_surrogates(text);

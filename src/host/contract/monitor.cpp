@@ -90,7 +90,8 @@ void Monitor::serve_startups() {
   startups_.pop_front();
 }
 
-// A Startup that has failed is tried again for the next request, so that a restart can succeed.
+// Handles the result of Startup: runs or fails the calls that waited for the resource type. After a failure, the next
+// request calls Startup again, so that a restart can succeed.
 void Monitor::started(const std::string& name, const Answer& outcome) {
   Type& type = type_of(name);
   std::vector<Call> opens = std::exchange(type.opens, {});
@@ -212,7 +213,8 @@ void Monitor::warn(Handle handle, Rule rule, const std::string& deed, const std:
   send({.news = News::Logged, .line = {log::Level::Warning, with_names(handle, text), name}});
 }
 
-// Terminate waits for workers, and holds up nothing but its own resource.
+// Warns if an entry point was slow. Loading is exempt, and so is Terminate, which must wait for workers and delays only
+// its own resource.
 void Monitor::note_duration(const Call& call, Millis took_ms) {
   if (took_ms > kSlowCallMs && call.entry != Entry::Load && call.entry != Entry::Terminate)
     warn(call.handle, Rule::SlowCall, call.handle != 0 ? entry_in_words(call) : call_in_words(call),
@@ -223,9 +225,9 @@ void Monitor::note_duration(const Call& call, Millis took_ms) {
 
 void Monitor::advance_life(Handle handle) {
   Hosted& hosted = hosted_.at(handle);
-  agenda_.erase({hosted.due, handle});
+  timers_.erase({hosted.due, handle});
   hosted.due = hosted.life.advance(clock_.now());
-  if (hosted.due != kNever) agenda_.emplace(hosted.due, handle);
+  if (hosted.due != kNever) timers_.emplace(hosted.due, handle);
   if (!hosted.life.is_over()) return;
   handles_.erase(hosted.life.id());
   warned_.erase(handle);
@@ -234,7 +236,7 @@ void Monitor::advance_life(Handle handle) {
 
 Millis Monitor::next_due() const {
   if (end_due_ != kNever && hosted_.empty()) return 0;
-  return std::min({beat_due_, end_due_, agenda_.empty() ? kNever : agenda_.begin()->first,
+  return std::min({beat_due_, end_due_, timers_.empty() ? kNever : timers_.begin()->first,
                    deadlines_.empty() ? kNever : deadlines_.begin()->first});
 }
 
@@ -249,7 +251,7 @@ void Monitor::advance() {
                   in_ms(running.limit_ms) + "."});
     return world_.end();
   }
-  while (!agenda_.empty() && now >= agenda_.begin()->first) advance_life(agenda_.begin()->second);
+  while (!timers_.empty() && now >= timers_.begin()->first) advance_life(timers_.begin()->second);
   if (now < beat_due_) return;
   beat_due_ = now + kBeatMs;
   send({News::Beat});

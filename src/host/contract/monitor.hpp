@@ -1,6 +1,6 @@
 #pragma once
-// All that a host decides: it starts types, leads requests to the lives of their resources, times the calls into the
-// DLL, and words the log. It has no thread, and its user calls one method at a time.
+// The logic of a resource host: starts resource types, routes requests to each resource's state machine (Life), times
+// the calls into the DLL, and formats log lines. The monitor has no thread and is not thread-safe.
 #include <deque>
 #include <map>
 #include <set>
@@ -13,37 +13,39 @@ inline constexpr Millis kBeatMs = 1'000;
 
 class Monitor : private Life::Outside {
  public:
-  // None of these calls the monitor before it returns.
+  // The interface through which the monitor acts. Implementations must not call back into the monitor before returning.
   class World {
    public:
     virtual ~World() = default;
-    virtual void call(const Call& call) = 0;  // on another thread; returned() follows
+    virtual void call(const Call& call) = 0;  // calls the DLL on another thread, then Monitor::returned()
     virtual void send(const Notice& notice) = 0;
     virtual bool is_signalled(Event event) = 0;
     virtual void end() = 0;
   };
 
-  // Has the DLL loaded.
+  // Creates the monitor, and starts loading the DLL.
   Monitor(World& world, const Clock& clock, Millis deadlock_ms);
 
   void ask(Request request);
 
-  // A control goes on after its entry point has returned. Other calls may follow; returned() ends it.
+  // Marks a control call as continuing asynchronously after its entry point has returned. Other calls can then start.
+  // returned() completes the control call.
   void continues(std::uint64_t call);
   void returned(std::uint64_t call, const Outcome& outcome);
 
-  // The callbacks of the DLL. report() returns whether the worker is to go on.
+  // Handlers for the DLL's callbacks. report() returns whether the DLL's worker should continue.
   bool report(Handle handle, const Report& report);
   void signal_failure(Handle handle, const std::string& why);
   bool extend(std::uint64_t call, Millis timeout_ms);
   void log(Handle handle, log::Level level, const std::string& text);
 
-  // Logs that a rule is broken, once for each resource and deed. `detail` may differ between repeats.
+  // Logs that the DLL broke a rule, once per resource and `deed` (what the DLL did). `detail` is appended, and does not
+  // count when detecting repeats.
   void warn(Handle handle, Rule rule, const std::string& deed, const std::string& detail);
   void warn(Handle handle, Rule rule, const std::string& deed) override { warn(handle, rule, deed, ""); }
   void note_duration(const Call& call, Millis took_ms);
 
-  // Does what is due. Call it again at next_due(), which every other method may bring forward.
+  // Performs the work that is due. Call advance() again at next_due(), which any other method can make earlier.
   void advance();
   Millis next_due() const;
 
@@ -51,8 +53,8 @@ class Monitor : private Life::Outside {
   struct Type {
     enum { New, Starting, Started } state = New;
     bool can_arbitrate = false;
-    std::vector<Call> opens{};    // that wait for Startup
-    std::deque<Call> controls{};  // that wait for Startup or for each other
+    std::vector<Call> opens{};    // Open calls that wait for Startup
+    std::deque<Call> controls{};  // type controls that wait for Startup or for an earlier control
     bool is_in_control = false;
   };
   struct Hosted {
@@ -60,7 +62,7 @@ class Monitor : private Life::Outside {
     Millis due = kNever;
   };
   struct Running {
-    Call call;  // without its input
+    Call call;  // input buffers are cleared to save memory
     Millis limit_ms;
     Millis due;
     bool continues = false;
@@ -86,11 +88,11 @@ class Monitor : private Life::Outside {
   const Clock& clock_;
   const Millis deadlock_ms_;
 
-  std::map<std::string, Type> types_;  // by folded name
+  std::map<std::string, Type> types_;  // by case-folded type name
   std::deque<std::string> startups_;
-  bool is_starting_ = true;  // the loading, or a Startup
+  bool is_starting_ = true;  // the DLL is loading, or a Startup call is in progress
 
-  std::map<std::string, Handle> handles_;  // by id
+  std::map<std::string, Handle> handles_;  // by resource ID
   std::map<Handle, Hosted> hosted_;
   Handle last_handle_ = 0;
   std::map<Handle, std::set<std::string>> warned_;
@@ -98,7 +100,7 @@ class Monitor : private Life::Outside {
   std::map<std::uint64_t, Running> running_;
   std::uint64_t last_call_ = 0;
 
-  std::set<std::pair<Millis, Handle>> agenda_;
+  std::set<std::pair<Millis, Handle>> timers_;
   std::set<std::pair<Millis, std::uint64_t>> deadlines_;
   Millis beat_due_ = 0;
   Millis end_due_ = kNever;

@@ -6,7 +6,7 @@
 namespace clus::host {
 namespace {
 
-// A beginning stands for a family of functions, with its forms ...Ex and ...AsUser.
+// Returns whether the function name has one of the prefixes. A prefix also covers the ...Ex and ...AsUser variants.
 bool begins_with_any(std::string_view function, std::initializer_list<std::string_view> beginnings) {
   return std::any_of(beginnings.begin(), beginnings.end(), [&](auto each) { return function.starts_with(each); });
 }
@@ -25,7 +25,8 @@ bool writes_registry(std::string_view function) {
          function == "ClusterRegCloseBatch" || function == "ClusterRegCloseBatchEx";
 }
 
-// On Windows these take locks of the cluster service, which it may hold while it waits for the entry point.
+// Returns whether a clusapi function must be called on a worker thread. On Windows these functions take locks that the
+// cluster service may hold while it waits for the entry point.
 bool needs_worker(std::string_view function) {
   return begins_with_any(function,
                          {"ClusterResourceControl", "ClusterResourceTypeControl", "ClusterGroupControl", "SetCluster",

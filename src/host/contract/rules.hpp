@@ -1,5 +1,5 @@
 #pragma once
-// The rules of which the host warns. docs/guides/resource-dlls.md lists them by their names.
+// The rules for resource DLLs whose violations the host logs as warnings. docs/guides/resource-dlls.md lists them.
 #include <optional>
 #include <string_view>
 
@@ -26,12 +26,12 @@ enum class Rule {
 
 struct RuleText {
   std::string_view name;
-  std::string_view demand;  // a whole sentence
+  std::string_view demand;  // what the rule requires, as a complete sentence
 };
 RuleText text_of(Rule rule);
 
-// Returns the rule that a call of this function of clusapi breaks. `within` is the entry point that the calling thread
-// is in; nothing for a thread of the DLL's own.
+// Returns the rule, if any, that a DLL breaks by calling the clusapi function `function`. `within` is the entry point
+// that the calling thread is in, or nullopt for a thread that the DLL created.
 std::optional<Rule> rule_against(std::string_view function, std::optional<Entry> within);
 
 }  // namespace clus::host

@@ -16,11 +16,11 @@ thread_local const Call* current_call = nullptr;
 
 Mutex controls_mutex;
 Condition control_ended;
-std::map<std::uint64_t, std::optional<DWORD>> open_controls;  // with their status, once they have ended
+std::map<std::uint64_t, std::optional<DWORD>> open_controls;  // by call number: the status, once completed
 
 Handle handle_of(RESOURCE_HANDLE handle) { return reinterpret_cast<Handle>(handle); }
 
-// A DLL may log an error and then return with it as the last one.
+// Runs `use` with the monitor locked. Preserves the last error, which a DLL may set before logging and rely on after.
 template <class Use>
 auto with_monitor(Use use) {
   struct LastError {
@@ -31,7 +31,7 @@ auto with_monitor(Use use) {
 }
 
 Reported reported(const CLUSTER_RESOURCE_STATE& state) {
-  int number = 0;  // it need not be a value of the enumeration
+  int number = 0;  // read as int, because the DLL may pass a value outside the enumeration
   std::memcpy(&number, &state, sizeof number);
   switch (number) {
     case ClusterResourceOnline:
@@ -94,7 +94,7 @@ DWORD no_such_control(const std::string& callback) {
   return ERROR_INVALID_PARAMETER;
 }
 
-// Returns whether the control is still open. With a status it ends.
+// Returns whether the control call `context` is still pending. If so, and `status` is given, completes the call.
 bool touch_control(PRES_CTL_CTX context, std::optional<DWORD> status) {
   const std::lock_guard lock(controls_mutex);
   const auto found = open_controls.find(static_cast<std::uint64_t>(context));
@@ -120,7 +120,8 @@ constexpr const char* kUnsupported[] = {"SetResourceLockedMode",        "SetReso
                                         "SetResourceLockedModeEx",      "RequestDump",
                                         "SetResourceWprPolicy",         "ArmWprWatchdogForCurrentResourceCall"};
 
-// It has the arguments of its place in the table, since on x86 it must take them off the stack.
+// The stub for an unsupported callback. The parameter types are deduced from the callback table, because on x86 a
+// stdcall function must pop its arguments.
 template <int kIndex, class... Arguments>
 DWORD WINAPI unsupported(Arguments...) {
   warn(0, Rule::Unsupported, std::string("The DLL called ") + kUnsupported[kIndex]);

@@ -1,6 +1,6 @@
 #pragma once
-// What the DLL calls: the callbacks of the contract and, through an observer, the cluster API. They take no context, so
-// a process has one server.
+// The functions that a resource DLL calls: the Resource API callbacks, and an observer of the DLL's cluster API calls.
+// These functions have no context parameter, so a process can have only one Server.
 #include <resapi.h>
 
 #include "host/program/server.hpp"
@@ -13,7 +13,8 @@ PCLRES_CALLBACK_FUNCTION_TABLE table();
 DWORD WINAPI set_resource_status(RESOURCE_HANDLE handle, PRESOURCE_STATUS status);
 void WINAPI lose_quorum(RESOURCE_HANDLE handle);
 
-// While it exists, its thread is in an entry point. It takes the time of the call, and leaves the last error alone.
+// Marks the current thread as inside a DLL entry point while this object lives, and measures the call's duration.
+// Preserves the thread's last error.
 class Within {
  public:
   explicit Within(const Call& call);
@@ -25,7 +26,8 @@ class Within {
   const Millis began_;
 };
 
-// A control that may end by EndControlCall, with the number of its call as the context.
+// Registers a control call that the DLL may complete asynchronously with EndControlCall. The call's number is the
+// context that the DLL passes back.
 class OpenControl {
  public:
   explicit OpenControl(const Call& call);
@@ -33,7 +35,7 @@ class OpenControl {
   OpenControl(const OpenControl&) = delete;
   OpenControl& operator=(const OpenControl&) = delete;
 
-  DWORD await();  // lets other calls go on, and returns the status
+  DWORD await();  // lets other calls start, waits for EndControlCall, and returns its status
 
  private:
   const std::uint64_t number_;

@@ -1,9 +1,9 @@
-// The crashed thread may have almost no stack left, so another thread writes the report. The crashed one may also hold any
-// lock, so the report uses neither stdio nor the loader's list of modules.
+// A separate thread writes the crash report, because the crashed thread may have almost no stack left. The crashed
+// thread may also hold any lock, so the report uses neither stdio nor the loader's module list.
 #include "host/program/crash_report_windows.hpp"
 
 #include <windows.h>
-// after windows.h
+// must be included after windows.h
 #include <psapi.h>
 
 #include <atomic>
@@ -24,7 +24,7 @@ struct Crash {
 };
 constinit Crash crash;
 
-// Collects a line, so that the output of other processes does not split it.
+// Buffers one line of the crash report and writes it at once, so that output of other processes cannot split the line.
 class CrashLine {
  public:
   CrashLine& text(std::string_view part) {
@@ -67,13 +67,13 @@ class CrashLine {
   std::size_t size_ = 0;
 };
 
-// Returns two words of the crashed thread's stack, or null if the address is outside it.
+// Returns a pointer to two words of the crashed thread's stack, or null if `address` is outside that stack.
 const std::uintptr_t* stack_words_at(std::uintptr_t address) {
   const bool is_inside = address >= crash.stack_low && address <= crash.stack_high - 2 * sizeof address;
   return is_inside ? reinterpret_cast<const std::uintptr_t*>(address) : nullptr;
 }
 
-// Moves the context to the calling function. Returns the return address, or 0 at the end of the stack.
+// Unwinds `context` by one stack frame. Returns the return address, or 0 at the end of the stack.
 std::uintptr_t step_to_caller(CONTEXT& context) {
 #if defined(_M_X64)
   const std::uintptr_t* const top = stack_words_at(context.Rsp);
@@ -82,7 +82,7 @@ std::uintptr_t step_to_caller(CONTEXT& context) {
   void* data = nullptr;
   if (auto* const function = RtlLookupFunctionEntry(context.Rip, &base, nullptr)) {
     RtlVirtualUnwind(UNW_FLAG_NHANDLER, base, context.Rip, function, &context, &data, &frame, nullptr);
-  } else {  // a leaf function
+  } else {  // a leaf function has no unwind data
     context.Rip = *top;
     context.Rsp += sizeof *top;
   }
@@ -115,7 +115,8 @@ DWORD WINAPI report_crash(void*) {
   return TerminateProcess(GetCurrentProcess(), crash.exception.load()->ExceptionRecord->ExceptionCode);
 }
 
-// Only the first exception is reported. A second one comes from another thread, or from walking a corrupt stack.
+// Wakes the reporting thread, which ends the process. Only the first exception is reported; later exceptions come from
+// other threads, or from walking a corrupt stack.
 LONG WINAPI end_by_exception(EXCEPTION_POINTERS* exception) {
   if (EXCEPTION_POINTERS* none = nullptr; crash.exception.compare_exchange_strong(none, exception)) {
     GetCurrentThreadStackLimits(&crash.stack_low, &crash.stack_high);
@@ -126,7 +127,8 @@ LONG WINAPI end_by_exception(EXCEPTION_POINTERS* exception) {
   return EXCEPTION_EXECUTE_HANDLER;
 }
 
-// Wine leaves too little stack to search for a handler. It would end only the thread, and the call would appear to hang.
+// Reports a stack overflow at once if too little stack is left to search for a handler, as under Wine. Wine would
+// otherwise end only the thread, and the DLL call would appear to hang.
 LONG WINAPI end_if_stack_is_exhausted(EXCEPTION_POINTERS* exception) {
   if (exception->ExceptionRecord->ExceptionCode != EXCEPTION_STACK_OVERFLOW) return EXCEPTION_CONTINUE_SEARCH;
   ULONG_PTR low = 0, high = 0;

@@ -3,8 +3,8 @@
 
 namespace clus::host {
 
-// From now on an unhandled exception prints its code and call stack to standard error, and ends the process with that
-// code. No dialog and no just-in-time debugger may keep the process alive.
+// Makes an unhandled exception print its code and call stack to standard error, and end the process with that code.
+// Suppresses the error dialog and the just-in-time debugger, which would keep the process alive.
 void install_crash_handler();
 
 }  // namespace clus::host

@@ -15,7 +15,7 @@ namespace {
 
 using callbacks::Within;
 
-// UTF-16 as the API takes it; null if it is empty.
+// Converts a UTF-8 string to an LPCWSTR argument. An empty string becomes null.
 class Wide {
  public:
   explicit Wide(const std::string& text) : text_(to_utf16(text)) {}
@@ -25,7 +25,7 @@ class Wide {
   std::u16string text_;
 };
 
-// A copy that is aligned for any structure, and behind which the DLL may write a little without harm.
+// A buffer to pass to the DLL, aligned for any structure. Guard bytes at the end absorb and detect small overruns.
 class Buffer {
  public:
   Buffer(std::string_view bytes, std::size_t size) : size_(size), bytes_(size + kFenceBytes) {
@@ -59,7 +59,8 @@ Answer api_failure(const std::string& what, DWORD error) {
           what + ": " + error_in_words(from_win32(error)) + "." + (cause.empty() ? "" : " " + cause)};
 }
 
-// A resource must open while the cluster's name is offline, too.
+// Opens the cluster without the checks of strict mode, because resources must also open while the cluster name is
+// offline.
 HCLUSTER open_directly(const std::string& cluster_name) {
   HCLUSTEST session = nullptr;
   if (ClusapiTestOpen(1, nullptr, nullptr, &session) == ERROR_SUCCESS)
@@ -69,12 +70,13 @@ HCLUSTER open_directly(const std::string& cluster_name) {
   return cluster;
 }
 
-// The key of a resource, with the subkey that DLLs expect.
+// Opens a resource's registry key, and creates the Parameters subkey that DLLs expect if it is missing.
 Answer open_key(const std::string& cluster_name, const std::string& name, HKEY& key) {
   const std::string what = "The resource host cannot open the key of " + in_quotes(name);
   const HCLUSTER cluster = open_directly(cluster_name);
   const HRESOURCE resource = cluster ? OpenClusterResource(cluster, Wide(name).get()) : nullptr;
-  // In strict mode, a key outlives only a cluster handle that came from an object.
+  // Reopen the resource through GetClusterFromResource. In strict mode, closing a cluster handle from OpenCluster would
+  // invalidate the key.
   const HCLUSTER lasting = resource ? GetClusterFromResource(resource) : nullptr;
   const HRESOURCE again = lasting ? OpenClusterResource(lasting, Wide(name).get()) : nullptr;
   if (again) key = GetClusterResourceKey(again, KEY_ALL_ACCESS);
@@ -95,7 +97,7 @@ Answer open_key(const std::string& cluster_name, const std::string& name, HKEY& 
   return answer;
 }
 
-// Returns 0 for a version that was not offered.
+// Returns the size of the entry points in a function table of this version, or 0 for an unsupported version.
 std::size_t functions_size(DWORD version) {
   switch (version) {
     case CLRES_VERSION_V1_00:
@@ -111,7 +113,8 @@ std::size_t functions_size(DWORD version) {
   }
 }
 
-// Copies the DLL's table, or says why it cannot be used. All versions have the first eleven entries in the same places.
+// Validates and copies the function table that the DLL's Startup returned. All versions have the first eleven entries
+// at the same offsets.
 Answer take_table(const std::string& type, const CLRES_FUNCTION_TABLE* given, CLRES_FUNCTION_TABLE& table) {
   const std::string subject = "The function table of " + in_quotes(type);
   if (!given) return {Error::InvalidData, subject + " is NULL, although Startup succeeded."};
@@ -178,7 +181,8 @@ Answer call_quorum(const Call& call, const CLRES_V1_FUNCTIONS& all, RESID id) {
                                   error_in_words(from_win32(status)) + "."};
 }
 
-// `plain` and `begin` are the same entry, as versions before and from 3 have it. `subject` is the resource or the type.
+// Calls the DLL's resource or type control entry point. `plain` is the entry point as declared before version 3, and
+// `begin` as declared from version 3. `subject` is the resource ID or the type name.
 Answer call_control(const Call& call, DWORD version, auto plain, auto begin, auto subject) {
   if (!plain) return {Error::InvalidFunction};
   const DWORD code = call.control.code;
@@ -193,7 +197,7 @@ Answer call_control(const Call& call, DWORD version, auto plain, auto begin, aut
                    static_cast<PRES_CTL_CTX>(call.number), &continues);
   if (continues) status = open.await();
 
-  // Without a buffer a program asks for the size alone.
+  // A size larger than the buffer is an error, unless the caller passed no buffer to query the size.
   const bool claims_too_much = status == ERROR_SUCCESS && output.size() != 0 && size > output.size();
   if (claims_too_much || output.is_overrun())
     callbacks::warn(call.handle, Rule::OutputSize, name_of(call.entry) + " returned more data than its buffer holds");
@@ -261,7 +265,8 @@ void Dll::load(const Call& call) {
                printable(file_) + " exports neither Startup nor StartupEx. Put CLUSAPI_RESOURCE_EXPORT before it."};
 }
 
-// A DLL that has both keeps Startup for older systems.
+// Starts a resource type and stores its function table. Prefers StartupEx, because a DLL that exports both keeps
+// Startup only for older systems.
 Answer Dll::startup(const Call& call) {
   if (loaded_.status != Error::None) return loaded_;
   const Wide type(call.type);

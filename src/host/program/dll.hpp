@@ -1,6 +1,6 @@
 #pragma once
-// The resource DLL: turns a Call into the call of an entry point, in the form of the DLL's version. Any number of
-// threads may be in it.
+// The loaded resource DLL. Executes a Call by invoking the entry point with the signature of the DLL's Resource API
+// version. Thread-safe.
 #include <resapi.h>
 
 #include <map>
@@ -26,12 +26,12 @@ class Dll {
   Answer open(const Call& call, const CLRES_FUNCTION_TABLE& table);
 
   const std::string file_, cluster_;
-  PSTARTUP_ROUTINE startup_ = nullptr;  // these three are written before the first Startup
+  PSTARTUP_ROUTINE startup_ = nullptr;  // load() sets these three members before the first Startup call
   PSTARTUP_EX_ROUTINE startup_ex_ = nullptr;
   Answer loaded_;
 
   Mutex mutex_;
-  std::map<std::string, CLRES_FUNCTION_TABLE> tables_;  // by folded type; zeros behind the DLL's version
+  std::map<std::string, CLRES_FUNCTION_TABLE> tables_;  // by case-folded type name; entries of later versions are null
   std::map<Handle, Opened> opened_;
 };
 

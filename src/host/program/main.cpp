@@ -1,4 +1,4 @@
-// clushost: loads one resource DLL, and does with it what the program that has started it asks. See host/host.hpp.
+// clushost: loads one resource DLL, and calls it as the parent process requests. See host/host.hpp.
 #include <cstdio>
 #include <cstdlib>
 

@@ -33,7 +33,8 @@ void Server::read_requests() {
   with_monitor([](Monitor& monitor) { monitor.ask({Verb::Quit}); });
 }
 
-// No such thread ever ends: Windows would cancel the input and output that the DLL has begun on it.
+// Hands a DLL call to an idle worker thread, or starts a new thread. Workers never exit, because Windows would cancel
+// the I/O that the DLL has started on them.
 void Server::call(const Call& call) {
   if (idle_workers_.empty()) return std::thread(&Server::make_calls, this, call).detach();
   idle_workers_.back()->call = call;

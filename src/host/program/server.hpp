@@ -1,5 +1,6 @@
 #pragma once
-// The threads of a host, around its monitor: one reads requests, one keeps the time, and others call the DLL.
+// Runs the Monitor of a resource host with threads: one reads requests, one runs the timers, and the others call the
+// DLL.
 #include <functional>
 
 #include "base/sync.hpp"
@@ -11,12 +12,13 @@ namespace clus::host {
 
 class Server final : private Monitor::World {
  public:
-  using Callee = std::function<Outcome(const Call&)>;  // calls the DLL
+  using Callee = std::function<Outcome(const Call&)>;  // a function that executes a call in the DLL
 
   Server(Channel& channel, Frames frames) : channel_(channel), frames_(std::move(frames)) {}
   [[noreturn]] void serve(Callee callee, Millis deadlock_ms);
 
-  // Lets any thread use the monitor. Nobody holds the lock while he is in the DLL, so that callbacks never wait for it.
+  // Runs `use` with the monitor locked, from any thread. The lock is never held during a DLL call, so the DLL's
+  // callbacks cannot deadlock.
   template <class Use>
   auto with_monitor(Use use) {
     const Turn turn(*this);
@@ -41,7 +43,7 @@ class Server final : private Monitor::World {
   void read_requests();
   void make_calls(Call first);
 
-  // A thread that waits for its next call.
+  // A worker thread that waits for its next DLL call.
   struct IdleWorker {
     Condition is_needed;
     std::optional<Call> call;

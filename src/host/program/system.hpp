@@ -1,5 +1,5 @@
 #pragma once
-// What the host program asks of the system.
+// The operating system functions of clushost, implemented for POSIX and Windows.
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -9,24 +9,26 @@
 
 namespace clus::host::system {
 
-// Makes this process fit for foreign code. Returns the channel under a number that its children do not inherit.
+// Sets up this process for running a resource DLL: standard streams, and signal or crash handling. Returns a descriptor
+// or handle for the channel that child processes do not inherit.
 std::intptr_t prepare(std::intptr_t channel);
 
 void set_variable(const std::string& name, const std::string& value);
 bool is_orphan();
 
-// Loads exactly this file, after our own resutils. A failure has a cause.
+// Loads this project's resutils library, then the resource DLL `file`, without searching for the file. A failure comes
+// with an error message (cause::keep).
 Result<void*> load(const std::string& file);
 
-// Returns an exported function, or null. `stack_bytes` finds its decorated name on x86.
+// Returns an exported function, or null. `stack_bytes` is the argument size in the x86 decorated name, as in _Name@24.
 using Function = void (*)();
 Function find(void* library, const std::string& name, int stack_bytes);
 Function find_in_clusapi(const char* name);
 
-// Also one that is not valid counts as signalled.
+// Returns whether the event is signalled, without waiting. An invalid handle or descriptor counts as signalled.
 bool is_signalled(Event event);
 
-// Ends this process and all that it has started. Nothing more of the DLL runs, since its threads may hold any lock.
+// Kills this process and its descendants. Runs no cleanup code of the DLL, because the DLL's threads may hold any lock.
 [[noreturn]] void end();
 
 }  // namespace clus::host::system

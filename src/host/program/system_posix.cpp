@@ -31,18 +31,19 @@ std::intptr_t prepare(std::intptr_t channel) {
 #if defined(SYS_close_range)
   syscall(SYS_close_range, kChannel + 1u, ~0u, 0u);
 #endif
-  signal(SIGPIPE, SIG_IGN);  // as on Windows, a write fails instead
+  signal(SIGPIPE, SIG_IGN);  // make writes to a closed pipe fail, as on Windows
   std::setvbuf(stdout, nullptr, _IONBF, 0);
   return kChannel;
 }
 
 void set_variable(const std::string& name, const std::string& value) { setenv(name.c_str(), value.c_str(), 1); }
 
-// The end of the channel tells it sooner, unless a fork of the parent has kept that open.
+// Returns whether the parent process has exited. The channel usually closes sooner, unless a fork of the parent keeps
+// it open.
 bool is_orphan() { return getppid() != first_parent; }
 
 Result<void*> load(const std::string& file) {
-  dlopen("libresutils.so.1", RTLD_NOW);  // by the search path of this program, which a DLL need not know
+  dlopen("libresutils.so.1", RTLD_NOW);  // preload through clushost's search path, which the DLL may lack
   const std::string path = file.starts_with('/') ? file : "./" + file;
   if (void* const library = dlopen(path.c_str(), RTLD_NOW)) return library;
   return cause::keep(from_win32(126), "The resource DLL cannot be loaded: " + printable(dlerror()) + ".");

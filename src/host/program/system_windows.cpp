@@ -13,7 +13,8 @@
 namespace clus::host::system {
 namespace {
 
-// Each C runtime has its own streams. It buffers them in a pipe, and this process ends without flushing.
+// Turns off buffering of stdout and stderr in one C runtime DLL. Each runtime has its own streams and buffers output to
+// a pipe, and this process exits without flushing.
 void unbuffer_streams_of(HMODULE ucrt) {
   if (!ucrt) return;
   const auto stream = reinterpret_cast<void* (*)(unsigned)>(find(ucrt, "__acrt_iob_func", 0));
@@ -25,7 +26,7 @@ void unbuffer_streams_of(HMODULE ucrt) {
 std::wstring full_path(const std::string& file) {
   std::wstring path(32'768, 0);
   path.resize(GetFullPathNameW(to_wide(file).c_str(), static_cast<DWORD>(path.size()), path.data(), nullptr));
-  if (path.find(L'.', path.find_last_of(L'\\')) == path.npos) path += L'.';  // or the loader appends .dll
+  if (path.find(L'.', path.find_last_of(L'\\')) == path.npos) path += L'.';  // stops the loader appending .dll
   return path;
 }
 
@@ -34,7 +35,7 @@ std::wstring full_path(const std::string& file) {
 std::intptr_t prepare(std::intptr_t channel) {
   SetHandleInformation(reinterpret_cast<HANDLE>(channel), HANDLE_FLAG_INHERIT, 0);
   install_crash_handler();
-  const HANDLE job = CreateJobObjectW(nullptr, nullptr);  // stays open as long as the process
+  const HANDLE job = CreateJobObjectW(nullptr, nullptr);  // never closed: closing the job kills the children
   JOBOBJECT_EXTENDED_LIMIT_INFORMATION limits{};
   limits.BasicLimitInformation.LimitFlags = JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE | JOB_OBJECT_LIMIT_BREAKAWAY_OK;
   SetInformationJobObject(job, JobObjectExtendedLimitInformation, &limits, sizeof limits);
@@ -46,20 +47,21 @@ std::intptr_t prepare(std::intptr_t channel) {
 
 void set_variable(const std::string& name, const std::string& value) { _wputenv(to_wide(name + "=" + value).c_str()); }
 
-bool is_orphan() { return false; }  // nobody inherits the parent's end of the channel
+bool is_orphan() { return false; }  // not needed: the channel always closes when the parent exits
 
 Result<void*> load(const std::string& file) {
-  // The one beside this program. The search for the DLL's imports would find that of the system first.
+  // Load the resutils.dll beside this program first. Otherwise the resource DLL's imports would resolve to the system's
+  // copy.
   const HMODULE utilities = LoadLibraryW(L"resutils.dll");
   if (utilities && !GetProcAddress(utilities, "ClusterIsPathOnSharedVolume"))
     std::fputs(
         "clushost: this is the resutils.dll of Wine, whose functions end the process. "
         "Set WINEDLLOVERRIDES=clusapi,resutils=n,b.\n",
         stderr);
-  // Not earlier, because a runtime copies the environment when it is loaded.
+  // Load the C runtime only now, after the environment variables are set, because it copies the environment on load.
   unbuffer_streams_of(LoadLibraryExW(L"ucrtbase.dll", nullptr, LOAD_LIBRARY_SEARCH_SYSTEM32));
   if (const HMODULE library = LoadLibraryExW(full_path(file).c_str(), nullptr, LOAD_WITH_ALTERED_SEARCH_PATH)) {
-    unbuffer_streams_of(GetModuleHandleW(L"ucrtbased.dll"));  // of a Debug build
+    unbuffer_streams_of(GetModuleHandleW(L"ucrtbased.dll"));  // the C runtime of a Debug build
     return static_cast<void*>(library);
   }
   const DWORD error = GetLastError();
