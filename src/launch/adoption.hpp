@@ -1,13 +1,13 @@
 #pragma once
-// Gives the children of a fixture's own process what `clusctl run` gives its command. The fixture owns the object for
-// the time of one test. Threads: one at a time.
+// Gives the child processes of a test fixture the same setup that `clusctl run` gives its command. The fixture owns an
+// Adoption for the duration of one test. Not thread-safe.
 #include "launch/children.hpp"
 
 namespace clus::launch {
 
-// While it lives, the programs that this process starts by its own means get our libraries, provided that the caller
-// sets the variables of setup(). The process itself keeps its name and its libraries. A program that outlives this
-// object keeps running, with those libraries. A process has one at a time.
+// While an Adoption exists, the programs that this process starts load our cluster libraries, provided that the caller
+// sets the environment variables of setup(). This process keeps its own computer name and libraries. Programs that
+// outlive the object keep running with our libraries. Only one Adoption may exist per process.
 class Adoption {
  public:
   explicit Adoption(const Installation& installation);
@@ -20,7 +20,7 @@ class Adoption {
  private:
   ChildSetup setup_;
 #if defined(_WIN32)
-  void (*adopt_)(int) = nullptr;  // in clusapi_preload.dll
+  void (*adopt_)(int) = nullptr;  // ClusapiAdoptChildren of clusapi_preload.dll
 #else
   std::string link_folder_;
 #endif

@@ -7,7 +7,8 @@
 
 namespace clus::launch {
 
-// The links are not in the state folder, because they may have to outlive it.
+// Creates a temporary folder for the links to our libraries. The links are not in the state folder, because programs
+// that outlive that folder may still need them.
 Adoption::Adoption(const Installation& installation) {
   for (const std::string& parent : {config::variable_called("TMPDIR"), std::string("/tmp")}) {
     std::string folder = parent + "/clusapi-libraries-XXXXXX";
@@ -19,7 +20,7 @@ Adoption::Adoption(const Installation& installation) {
 Adoption::~Adoption() {
   try {
     if (!link_folder_.empty() && processes_marked_by({link_folder_}).empty()) std::filesystem::remove_all(link_folder_);
-  } catch (const std::exception&) {  // a few links stay in the temporary folder
+  } catch (const std::exception&) {  // harmless: a few links remain in the temporary folder
   }
 }
 

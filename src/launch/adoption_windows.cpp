@@ -6,7 +6,8 @@
 namespace clus::launch {
 namespace {
 
-// management/preload/hooks.cpp reads the variable. Its value keeps it from affecting a child that another thread starts.
+// Loads the preload DLL so that it hooks only process creation. A variable selects that mode (see
+// management/preload/hooks.cpp). The value is this process's ID, so a child that inherits the variable ignores it.
 HMODULE load_hooks_for_children(const std::string& file) {
   constexpr wchar_t kVariable[] = L"CLUSCTL_FIXTURE_PROCESS";
   SetEnvironmentVariableW(kVariable, std::to_wstring(GetCurrentProcessId()).c_str());

@@ -24,7 +24,7 @@ Status Agent::start(const std::string& clusctl, const std::string& computer, con
   std::vector<std::string> words{clusctl, "__agent", "--as", computer, "--lifeline", lifeline_, "--"};
   words.insert(words.end(), command.begin(), command.end());
   std::error_code error;
-  std::filesystem::remove(path_from(lifeline_), error);  // a killed test may have left it
+  std::filesystem::remove(path_from(lifeline_), error);  // a killed test may have left a stale file
   process_ = start_in_background(words, output_, error);
   if (!process_) return cause::keep(Error::InvalidParameter, "Cannot start " + clusctl + ": " + error.message());
   for (bool has_ended = false; !has_ended; sleep_us(kAgentPoll_us)) {

@@ -1,9 +1,9 @@
 #pragma once
-// A program that a fixture runs in the background, on a simulated computer.
+// An Agent is a program that a test fixture runs in the background, on a simulated computer.
 //
-// `clusctl __agent` runs it as `clusctl exec` would. The two sides share one file, the lifeline: clusctl creates it when
-// the program has started, and kills the program and its descendants when the file or this process is gone.
-// Threads: one at a time.
+// `clusctl __agent` runs the program as `clusctl exec` would. clusctl creates a file, the lifeline, when the program
+// has started. It kills the program and its descendants when that file is deleted or this process exits. Not
+// thread-safe.
 #include <cstdint>
 #include <filesystem>
 #include <memory>
@@ -17,25 +17,25 @@ namespace clus::launch {
 
 class BackgroundProcess;
 
-inline constexpr int kKilledStatus = 137;  // as after SIGKILL, on every system
+inline constexpr int kKilledStatus = 137;  // exit status of a killed program: 128 + SIGKILL, also on Windows
 
 class Agent {
  public:
-  // `files` is a path in UTF-8, to which it appends the extensions of its files.
+  // `files` is the UTF-8 path prefix of the agent's files, FILES.runs (the lifeline) and FILES.log (the output).
   explicit Agent(const std::string& files);
   ~Agent();
 
-  // Returns when the program has started, so that it sees every later power loss. Call it once, before the others.
-  // Fails with InvalidParameter and the message of clusctl.
+  // Starts the program and waits until it runs, so that any later simulated power loss affects the program. Call this
+  // once, before the other methods. Fails with InvalidParameter and clusctl's error message.
   Status start(const std::string& clusctl, const std::string& computer, const std::vector<std::string>& command);
 
-  // Returns nothing while it runs.
+  // Returns the program's exit status, or nullopt while the program runs.
   std::optional<std::uint32_t> exit_status();
 
-  // Returns the last MiB of its standard output and standard error.
+  // Returns the last MiB of the program's combined standard output and standard error.
   std::string output() const;
 
-  // Returns when the program and its descendants have ended.
+  // Kills the program and its descendants, and waits until they have ended.
   void stop();
 
  private:

@@ -1,7 +1,7 @@
 #pragma once
-// What an Agent asks of the system.
+// The operating system process behind an Agent, implemented for POSIX and Windows.
 //
-// The Agent owns the object, and calls it from one thread at a time. Destroying it ends the process only on Windows.
+// Not thread-safe. Destroying a BackgroundProcess kills the process only on Windows.
 #include <cstdint>
 #include <filesystem>
 #include <memory>
@@ -11,7 +11,8 @@
 
 namespace clus::launch {
 
-// Call neither function once poll() has returned a status, because the system reuses process IDs.
+// A child process that can be polled for its exit status, or killed. Call neither method after poll() has returned a
+// status, because the system reuses process IDs.
 class BackgroundProcess {
  public:
   virtual ~BackgroundProcess() = default;
@@ -19,7 +20,8 @@ class BackgroundProcess {
   virtual void kill() = 0;
 };
 
-// Starts a program by its full path, without input and with all its output in a file. Returns null with an error.
+// Starts a program, given by its full path, with no input and with all output redirected to the file `output`. On
+// failure, returns null and sets `error`.
 std::unique_ptr<BackgroundProcess> start_in_background(const std::vector<std::string>& words,
                                                        const std::filesystem::path& output, std::error_code& error);
 

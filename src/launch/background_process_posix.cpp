@@ -17,7 +17,7 @@ class PosixProcess final : public BackgroundProcess {
     int status = 0;
     const pid_t ended = waitpid(id_, &status, WNOHANG);
     if (ended == 0) return std::nullopt;
-    if (ended < 0) return kUnknown;  // the test ignores SIGCHLD, or has waited for any child
+    if (ended < 0) return kUnknown;  // already reaped: the test ignores SIGCHLD or has called wait()
     return WIFSIGNALED(status) ? kSignalBase + WTERMSIG(status) : WEXITSTATUS(status);
   }
 

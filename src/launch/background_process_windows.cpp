@@ -12,7 +12,7 @@ using OwnedHandle = std::unique_ptr<void, decltype(&CloseHandle)>;
 
 OwnedHandle owned(HANDLE handle) { return {handle == INVALID_HANDLE_VALUE ? nullptr : handle, CloseHandle}; }
 
-// Its job ends it with this process.
+// A child process in a job object, which kills the child and its descendants when this process exits.
 class WindowsProcess final : public BackgroundProcess {
  public:
   explicit WindowsProcess(const PROCESS_INFORMATION& suspended) : process_(owned(suspended.hProcess)) {
@@ -52,7 +52,8 @@ OwnedHandle open_inheritable(const wchar_t* path, DWORD access, DWORD dispositio
 
 }  // namespace
 
-// The program inherits only its streams. Otherwise it would keep the test's pipes open.
+// Starts the program so that it inherits only its standard streams. Other inherited handles would keep the test's pipes
+// open.
 std::unique_ptr<BackgroundProcess> start_in_background(const std::vector<std::string>& words,
                                                        const std::filesystem::path& output, std::error_code& error) {
   std::wstring line;

@@ -39,7 +39,7 @@ std::string name_of_gap(const std::u8string& file) {
   return printable(name.substr(0, valid_utf8(name)));
 }
 
-// PowerShell ignores the case of a command.
+// Joins the names with commas. Names that differ only in case are listed once, because PowerShell commands ignore case.
 std::string list_of_gaps(const std::set<std::string>& names) {
   std::string list;
   std::set<std::string> listed;

@@ -8,7 +8,8 @@
 namespace clus::launch {
 namespace {
 
-// Windows ignores the case of a DLL's name. For DllImport("NAME"), .NET on Linux looks for libNAME.so as it is spelled.
+// Creates a link to the library for each common spelling of its name. Windows ignores the case of DLL names, but for
+// DllImport("NAME"), .NET on Linux looks for libNAME.so with the exact spelling.
 void link_spellings(const std::filesystem::path& library, std::initializer_list<const char*> spellings) {
   if (!exists(library)) return;
   for (const char* spelling : spellings) {
@@ -19,8 +20,9 @@ void link_spellings(const std::filesystem::path& library, std::initializer_list<
   }
 }
 
-// Any descendant may get CLUSAPI_COMPUTER_NAME or call a shutdown program, so all load this library. LD_PRELOAD cannot
-// quote a path, but it searches LD_LIBRARY_PATH.
+// Adds the hook library to LD_PRELOAD for all descendants, since any of them may get CLUSAPI_COMPUTER_NAME or run a
+// shutdown program. LD_PRELOAD cannot quote special characters, so a library with those in its path is named without a
+// folder and found through LD_LIBRARY_PATH.
 void preload_hooks(const std::filesystem::path& library, const std::filesystem::path& folder, ChildSetup& setup) {
   if (!exists(library)) {
     setup.warnings.push_back(library.string() + " is missing, so programs keep the host's name and can shut it down.");
@@ -32,12 +34,12 @@ void preload_hooks(const std::filesystem::path& library, const std::filesystem::
     create_symlink(library, folder / library.filename());
   }
   setup.prepend("LD_PRELOAD", is_plain ? library : library.filename());
-  setup.prepend("ASAN_OPTIONS", "verify_asan_link_order=0");  // for a program with default options of its own
+  setup.prepend("ASAN_OPTIONS", "verify_asan_link_order=0");  // lets ASan programs start with a preload
 }
 
-// A setuid program ignores LD_PRELOAD, so only its parent can see "sudo reboot". A fixture's own process and a Go
-// program have no hooks, so a shell goes in between.
-// The same holds for the programs of Windows under WSL.
+// Puts shell script wrappers for sudo and similar programs, and for Windows programs under WSL, first in PATH. Those
+// programs ignore LD_PRELOAD, so only a hooked parent can intercept "sudo reboot". A fixture's own process and Go
+// programs have no hooks, but the wrapper's shell has.
 void interpose_shell(const std::filesystem::path& folder, ChildSetup& setup) {
   const auto interpose = [&](const std::string& name, const std::string& program) {
     create_directory(folder);

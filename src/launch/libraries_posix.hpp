@@ -1,5 +1,5 @@
 #pragma once
-// The Linux part of prepare_children(). The caller owns the folder of links, and deletes it. Threads: any.
+// The Linux part of prepare_children(). The caller owns and deletes the folder of library links. Thread-safe.
 #include <filesystem>
 
 #include "launch/children.hpp"
@@ -8,8 +8,9 @@ namespace clus::launch {
 
 bool is_under_wsl();
 
-// Adds libclusapi-preload.so to LD_PRELOAD, and puts the cluster libraries first in LD_LIBRARY_PATH. That names a new
-// folder with links to them, so that other libraries beside them replace nothing. A failure is a warning.
+// Adds libclusapi-preload.so to LD_PRELOAD, and prepends `folder` to LD_LIBRARY_PATH. `folder` gets links to just the
+// cluster libraries, so that other libraries installed beside them override nothing. A failure adds a warning to
+// `setup`.
 void offer_libraries(const Installation& installation, const std::filesystem::path& folder, ChildSetup& setup);
 
 }  // namespace clus::launch

@@ -12,7 +12,7 @@
 namespace clus::launch {
 namespace {
 
-// Returns a value with its variables expanded. Empty: there is none.
+// Returns a registry string with its environment variables expanded, or an empty string if the value is missing.
 std::string text_in_registry(HKEY hive, const wchar_t* key, const wchar_t* name) {
   constexpr DWORD kLongestVariable = 32'768;
   std::u16string text(kLongestVariable, u'\0');
@@ -21,8 +21,9 @@ std::string text_in_registry(HKEY hive, const wchar_t* key, const wchar_t* name)
   return to_utf8(text.c_str()).value_or("");
 }
 
-// Windows PowerShell joins the user's folders and the machine's only while the variable is unset, or has its value of
-// the registry. So whoever changes the variable must join them. See GetModulePath in open-source PowerShell.
+// Returns the module path that Windows PowerShell would use. PowerShell joins the user's and the machine's folders only
+// if PSModulePath is unset or equals the registry value, so code that changes the variable must join them itself. See
+// GetModulePath in open-source PowerShell.
 std::string module_path_of_windows_powershell() {
   constexpr wchar_t kVariable[] = L"PSModulePath";
   const std::string inherited = config::variable_called("PSModulePath");
@@ -43,7 +44,7 @@ std::string module_path_of_windows_powershell() {
 
 std::string module_path_with(const std::string& hook) {
   std::filesystem::path module = path_from(hook).parent_path();
-  if (module.filename() != "FailoverClusters") module = module.parent_path();  // it was the folder of a version
+  if (module.filename() != "FailoverClusters") module = module.parent_path();  // skip a version subfolder
   if (module.filename() != "FailoverClusters") return {};
   const std::u8string parent = module.parent_path().u8string();
   std::string ours = kListSeparator + std::string(parent.begin(), parent.end()), path;

@@ -1,5 +1,5 @@
 #pragma once
-// Paths and lists of paths, as they stand in environment variables. Pure.
+// Helpers for paths and path lists in environment variables. They do no I/O.
 #include <filesystem>
 #include <string>
 

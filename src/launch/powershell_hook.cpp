@@ -14,7 +14,7 @@ constexpr char kHookFile[] = "FailoverClusters.Startup.dll";
 
 bool is_hook_set() { return config::variable_called("DOTNET_STARTUP_HOOKS").find(kHookFile) != std::string::npos; }
 
-// Empty: there is no such file.
+// Returns the full path of a file, or an empty path if the file does not exist.
 std::filesystem::path real_path_of(const std::filesystem::path& file) {
 #if defined(_WIN32)
   const std::u8string text = file.u8string();
@@ -26,7 +26,7 @@ std::filesystem::path real_path_of(const std::filesystem::path& file) {
 #endif
 }
 
-// PowerShell adds these to PSModulePath only when it has started. Source: Microsoft, "about_PSModulePath".
+// Returns the module folders that PowerShell adds to PSModulePath at startup. Source: Microsoft, "about_PSModulePath".
 std::vector<std::filesystem::path> default_module_folders() {
   std::vector<std::filesystem::path> folders;
   const auto add = [&](const char* variable, const char* below) {
@@ -44,7 +44,8 @@ std::vector<std::filesystem::path> default_module_folders() {
   return folders;
 }
 
-// A module may have a subfolder for each version. PowerShell loads the highest.
+// Returns the subfolder with the module's highest version, which PowerShell would load, or `module` itself if no
+// version subfolder has the startup hook.
 std::filesystem::path newest_version_in(const std::filesystem::path& module) {
   std::pair<std::vector<unsigned>, std::filesystem::path> newest{{}, module};
   std::error_code error;
@@ -64,14 +65,15 @@ std::filesystem::path newest_version_in(const std::filesystem::path& module) {
 std::string missing_powershell_hook(const Installation& installation) {
   if (is_hook_set()) return {};
 
-  // clusctl is in the module itself, or in an installation. Elsewhere, its parent folder may be anybody's.
+  // Search clusctl's own folder, which may be the module. Search the parent only if clusctl is in an installation's bin
+  // folder, because any other parent folder may be writable by other users.
   const std::filesystem::path own = real_path_of(path_from(installation.clusctl)).parent_path();
   std::vector<std::filesystem::path> folders;
   if (!own.empty()) folders.push_back(own);
   if (own.filename() == "bin") {
     const std::filesystem::path prefix = own.parent_path();
     folders.push_back(prefix / CLUS_POWERSHELL_FOLDER / "FailoverClusters");
-    if (prefix.filename() == "x64" || prefix.filename() == "x86")  // the zip has one module for both
+    if (prefix.filename() == "x64" || prefix.filename() == "x86")  // the .zip shares one module between x64 and x86
       folders.push_back(prefix.parent_path() / CLUS_POWERSHELL_FOLDER / "FailoverClusters");
   }
   std::istringstream module_path(config::variable_called("PSModulePath"));

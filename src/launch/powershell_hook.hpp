@@ -1,17 +1,17 @@
 #pragma once
-// Finds the installed PowerShell module. These functions only read files and variables. Threads: any.
+// Finds the installed PowerShell module. These functions only read files and environment variables. Thread-safe.
 #include "launch/children.hpp"
 
 namespace clus::launch {
 
-// Returns the PowerShell module's startup hook. In DOTNET_STARTUP_HOOKS, it gives every PowerShell 7 the commands for
-// simulated computers, such as Restart-Computer, without an import.
+// Returns the path of the PowerShell module's .NET startup hook. Listed in DOTNET_STARTUP_HOOKS, the hook gives every
+// PowerShell 7 the commands for simulated computers, such as Restart-Computer, without an import.
 //
-// The module is the one that belongs to clusctl, or else the first that PowerShell finds. The result is empty if that variable
-// has the hook already, or there is no module: no .NET program starts while it names a missing file.
+// Prefers the module installed with clusctl, then the first in PowerShell's search path. Returns an empty string if the
+// variable already has the hook, or if there is no module: a missing hook file stops every .NET program from starting.
 std::string missing_powershell_hook(const Installation& installation);
 
-// Returns whether the variable has the hook, or will get it.
+// Returns whether DOTNET_STARTUP_HOOKS already has the module's startup hook, or the hook can be found and added.
 bool has_powershell_hook(const Installation& installation);
 
 }  // namespace clus::launch

@@ -1,5 +1,5 @@
 #pragma once
-// Finds the descendants of a test by their environment, which they keep when they leave its session or lose their parent.
+// Finds the descendants of a test by their environment, which survives a new session or the loss of the parent process.
 #include <sys/types.h>
 
 #include <string>
@@ -7,8 +7,8 @@
 
 namespace clus::launch {
 
-// Returns the other processes that started with one of these strings in their environment. A null character precedes
-// and follows each variable.
+// Returns the IDs of the other processes whose initial environment contains one of the strings in `marks`. A null
+// character precedes and follows each variable, so a mark can match a whole variable.
 std::vector<pid_t> processes_marked_by(const std::vector<std::string>& marks);
 
 }  // namespace clus::launch

@@ -1,11 +1,11 @@
 #pragma once
-// The arguments of a Windows command line.
+// Quotes arguments for a Windows command line.
 #include <string>
 
 namespace clus::launch {
 
-// Quotes an argument by the rules of the C runtime: backslashes are doubled where a quote follows. `escape` goes before
-// an inner quote.
+// Quotes an argument by the rules of the C runtime: backslashes before a quote are doubled. `escape` is the character
+// to put before an embedded quote.
 inline std::wstring in_quotes(const std::wstring& argument, wchar_t escape) {
   std::wstring text = L"\"";
   std::size_t backslashes = 0;
