@@ -1,16 +1,16 @@
 #pragma once
-// What a certificate says, for those who do not link OpenSSL.
+// The fields of an X.509 certificate, for code that does not link OpenSSL.
 #include <string>
 
 #include "base/clock.hpp"
 
 namespace clus::net {
 
-// All empty: there is no certificate.
+// The main fields of an X.509 certificate. All are empty if there is no certificate.
 struct CertificateFacts {
-  std::string name{};    // of its holder
-  std::string issuer{};  // the name of the authority that has signed it
-  std::string serial{};  // hexadecimal digits, in capitals
+  std::string name{};    // common name of the subject
+  std::string issuer{};  // common name of the certificate authority
+  std::string serial{};  // serial number in uppercase hexadecimal
   Millis expires_ms = 0;
 };
 

@@ -1,15 +1,15 @@
 #pragma once
-// Further addresses of hosts, in other networks. They hold for all connections of this process.
+// Fallback addresses, at which hosts can be reached over other networks. They apply to all connections of this process.
 #include <map>
 #include <string>
 #include <vector>
 
 namespace clus::net {
 
-using Fallbacks = std::map<std::string, std::vector<std::string>>;  // numeric addresses, by host
+using Fallbacks = std::map<std::string, std::vector<std::string>>;  // numeric IP addresses, by host name
 
-// A new connection tries them after the host's own addresses. A connection to such a host breaks after two seconds in
-// which its packets do not arrive, so that the next one can take another way.
+// Replaces the fallback addresses, which new connections try after a host's own addresses. On Linux, a connection to a
+// host with fallbacks breaks after two seconds without acknowledgment, so that a reconnect can use another network.
 void set_fallbacks(const Fallbacks& fallbacks);
 
 }  // namespace clus::net

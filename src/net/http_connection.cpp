@@ -26,7 +26,7 @@ namespace asio = boost::asio;
 namespace http = boost::beast::http;
 
 constexpr std::size_t kReadSize = 64u << 10;
-constexpr std::chrono::milliseconds kHeadStart{250};  // of an address, before the next is tried beside it
+constexpr std::chrono::milliseconds kHeadStart{250};  // delay before also trying the host's next address
 
 std::string request_text(http::verb verb, const Address& to, std::string_view target, const Headers& headers,
                          std::string_view body) {
@@ -40,7 +40,7 @@ std::string request_text(http::verb verb, const Address& to, std::string_view ta
   return std::move(text).str().append(body);
 }
 
-// A program that this one starts would keep the connection open beyond its end.
+// Makes the socket non-inheritable. A child process would otherwise keep the connection open after this process exits.
 void keep_from_children(Socket& socket) {
 #if defined(_WIN32)
   SetHandleInformation(reinterpret_cast<HANDLE>(static_cast<SOCKET>(socket.native_handle())), HANDLE_FLAG_INHERIT, 0);
@@ -49,7 +49,8 @@ void keep_from_children(Socket& socket) {
 #endif
 }
 
-// The kernel gives up on data or one keepalive that the other machine does not take. A lease leaves no time for a second.
+// Makes the kernel break the connection when data or a single keepalive stays unacknowledged for about two seconds.
+// Waiting for a second keepalive would let a lease expire.
 void break_when_silent([[maybe_unused]] Socket& socket) {
 #if defined(TCP_USER_TIMEOUT)
   constexpr int kOn = 1, kEverySecond = 1, kSilence_ms = 1'900;
@@ -65,7 +66,8 @@ void break_when_silent([[maybe_unused]] Socket& socket) {
 
 }  // namespace
 
-// Each operation is started asynchronously and then awaited, because only so it can have a deadline.
+// The implementation of HttpConnection. Each operation is started asynchronously and then awaited, because Asio's
+// synchronous calls cannot have a deadline.
 class HttpConnection::Stream {
  public:
   explicit Stream(Address address) : address_(std::move(address)), name_(text_of(address_)) {}
@@ -120,7 +122,7 @@ class HttpConnection::Stream {
     Answer result{parser_->get().result_int(), std::move(parser_->get().body())};
     if (result.status == kProcessing) {
       expect_answer();
-      parse();  // it may have come together with this
+      parse();  // the final response may already be in the buffer
       if (error_) return fail().error();
       return result;
     }
@@ -160,7 +162,7 @@ class HttpConnection::Stream {
 
   void close() noexcept {
     if (transport_) transport_->close();
-    do {  // what was under way ends at once, and refers to this object
+    do {  // run the handler of the cancelled operation now, because it refers to this object
       io_.restart();
     } while (!done_ && io_.run_one() != 0);
     done_ = true;
@@ -193,9 +195,10 @@ class HttpConnection::Stream {
     return ends;
   }
 
-  // Connects `socket`, and returns to which end. An end that is silent does not keep the next from being tried.
+  // Connects `socket` to the first endpoint that accepts, and returns that endpoint's index. The attempts are staggered
+  // and overlap, so an unresponsive endpoint does not block the others.
   Result<std::size_t> reach_any(const Endpoints& ends, Deadline deadline, Socket& socket) {
-    struct Race {  // the attempts that lose end after this function
+    struct Race {  // shared with the handlers, because losing attempts complete after this function returns
       std::size_t failed = 0;
       error_code error = asio::error::host_not_found;
       std::optional<std::size_t> winner;
@@ -244,7 +247,7 @@ class HttpConnection::Stream {
 
   void expect_answer() {
     parser_.emplace();
-    parser_->body_limit(std::numeric_limits<std::uint64_t>::max());  // Beast 1.74 takes "none" as exceeded
+    parser_->body_limit(std::numeric_limits<std::uint64_t>::max());  // Beast 1.74 treats "no limit" as exceeded
     parser_->eager(true);
     searched_ = 0;
   }
@@ -259,7 +262,8 @@ class HttpConnection::Stream {
     return [this](error_code result, std::size_t count) { finish(result, count); };
   }
 
-  // Takes what comes next of the answer. A read that is late goes on, and the next call waits for it.
+  // Reads and parses the next part of the response. After a timeout the read stays pending, and the next call resumes
+  // it.
   Status read_some(Deadline deadline, const bool* woken = nullptr) {
     if (!reading_) {
       start();
@@ -269,7 +273,7 @@ class HttpConnection::Stream {
     if (!await(deadline, woken)) return Error::WaitTimeout;
     reading_ = false;
     buffer_.commit(count_);
-    if (error_ == asio::error::eof && parser_->got_some()) parser_->put_eof(error_);  // the end of some answers
+    if (error_ == asio::error::eof && parser_->got_some()) parser_->put_eof(error_);  // EOF can end a response
     if (!error_) parse();
     return error_ ? fail() : Status{};
   }
@@ -286,7 +290,8 @@ class HttpConnection::Stream {
     }
   }
 
-  // A server that does not want the whole request answers before it closes the connection.
+  // Reads the response after a failed write. A server that rejects a request may respond and close the connection
+  // before the request is fully sent.
   Status read_refusal(Deadline deadline) {
     while (!parser_->is_done()) {
       const Status read = read_some(deadline);
@@ -296,17 +301,18 @@ class HttpConnection::Stream {
     return {};
   }
 
-  // Returns whether the operation has ended, with or without an error.
+  // Waits for the current operation until the deadline or a wake(). Returns whether the operation completed, even with
+  // an error.
   bool await(Deadline deadline, const bool* woken = nullptr) {
     while (!done_ && (woken == nullptr || !*woken) && run_one(deadline)) {
     }
     return done_;
   }
 
-  // Returns whether anything has happened in time.
+  // Runs one completion handler, waiting until the deadline at most. Returns whether a handler ran.
   bool run_one(Deadline deadline) {
     io_.restart();
-    return io_.run_one_until(deadline) != 0 || io_.poll_one() != 0;  // the former does nothing when it is too late
+    return io_.run_one_until(deadline) != 0 || io_.poll_one() != 0;  // poll_one() covers an expired deadline
   }
 
   Status give_up() {
@@ -321,14 +327,14 @@ class HttpConnection::Stream {
 
   const Address address_;
   const std::string name_;
-  std::vector<asio::ip::address> resolved_;  // of the host, at the last connect
+  std::vector<asio::ip::address> resolved_;  // the host's IP addresses at the last connect
   asio::io_context io_{1};
   std::unique_ptr<Transport> transport_;
   boost::beast::flat_buffer buffer_;
   std::optional<http::response_parser<http::string_body>> parser_;
-  std::size_t searched_ = 0;  // so much of the body holds no end of a line
+  std::size_t searched_ = 0;  // length of the body prefix that is known to contain no line break
   bool connected_ = false, reading_ = false, done_ = true, woken_ = false;
-  error_code error_;  // of the last operation, with the bytes that it moved
+  error_code error_;  // result of the last operation; count_ is the number of bytes transferred
   std::size_t count_ = 0;
 };
 

@@ -17,7 +17,8 @@ using Deadline = Clock::time_point;
 
 using Headers = std::vector<std::pair<std::string, std::string>>;
 
-// The status of a heartbeat, see Limits::tells_progress. The answer itself is still to be read.
+// HTTP status 102, which the server sends as a heartbeat (see Limits::tells_progress). The final response follows
+// later.
 inline constexpr unsigned kProcessing = 102;
 
 struct Answer {
@@ -25,16 +26,16 @@ struct Answer {
   std::string body;
 };
 
-// One connection, kept for the next request. An error closes it, and connect() opens it again; only answer() and line()
-// that are late leave it open and can be called again. Not shared between threads, except for wake().
+// A keep-alive connection to an HTTP server. An error closes the connection, and connect() reopens it. The exception is
+// a timeout in answer() or line(), which can then be called again. Not thread-safe, except for wake().
 //
-// Errors, each but the first with a cause where there is more to say:
+// Errors; all but WaitTimeout may come with a message (cause::keep):
 //   WaitTimeout           the deadline has passed
-//   HostNodeNotAvailable  nobody listens, or the name is unknown
-//   MutualAuthFailed      the server has no certificate that the own side trusts, or one for another host
-//   AccessDenied          the server refuses the own certificate, or the permissions of the Unix socket refuse this user.
-//                         A refused certificate may show only when the answer is read: connect() does not wait for that.
-//   ReadFault             the connection broke, or the other side speaks something else
+//   HostNodeNotAvailable  no server listens at the address, or the host name is unknown
+//   MutualAuthFailed      the server's certificate is not trusted, or is for another host
+//   AccessDenied          the server rejects the client certificate, or this user may not use the Unix socket. A
+//                         rejected certificate may be reported only when the response is read, not by connect().
+//   ReadFault             the connection broke, or the server uses another protocol
 class HttpConnection {
  public:
   explicit HttpConnection(Address address);
@@ -45,37 +46,39 @@ class HttpConnection {
   const Address& address() const noexcept;
   bool connected() const noexcept;
 
-  // Does nothing when it is connected. Of the addresses of a name it takes the first that answers.
+  // Connects to the server, unless already connected. If the host name has several addresses, the first to accept wins.
   Status connect(Deadline deadline);
 
-  // Sends a request with a JSON body over the open connection. Its answer is read either whole or line by line. After
-  // an error the other side has not got the whole request. It may answer before it has: then this succeeds.
+  // Sends a POST request with a JSON body over the open connection. Read the response with answer() or line(). After an
+  // error, the server has not received the whole request. If the server responds before reading the whole request, this
+  // succeeds.
   Status post(std::string_view target, const Headers& headers, const std::string& body, Deadline deadline);
 
-  Status get(std::string_view target, Deadline deadline, const std::string& body = {});  // the same with GET
+  Status get(std::string_view target, Deadline deadline, const std::string& body = {});  // like post(), but sends GET
 
   Result<Answer> answer(Deadline deadline);
 
-  // The next line of an answer that goes on, without its end. HttpServer sends an empty one as a heartbeat.
-  // WaitTimeout: none came in time, or wake() was called. NoMoreItems: the answer has ended.
+  // Returns the next line of a streamed response, without the line break. HttpServer sends empty lines as heartbeats.
+  // Fails with WaitTimeout at the deadline or after wake(), and with NoMoreItems when the response has ended.
   Result<std::string> line(Deadline deadline);
 
-  // From any thread: an answer() or line() that waits, or else the next that would, returns WaitTimeout at once.
+  // Makes a blocked answer() or line(), or else the next that would block, return WaitTimeout. Any thread may call
+  // this.
   void wake();
 
   void close() noexcept;
-  int descriptor() noexcept;  // of the socket; -1: there is none
+  int descriptor() noexcept;  // the socket's descriptor, or -1 if not connected
 
  private:
   class Stream;
   std::unique_ptr<Stream> stream_;
 };
 
-// Connects if need be, sends a request, and waits for its whole answer.
+// Connects if necessary, sends a POST request, and waits for the complete response.
 Result<Answer> ask_over(HttpConnection& connection, std::string_view target, const std::string& body,
                         Deadline deadline);
 
-// The same over a connection of its own.
+// Opens a new connection, sends a POST request, waits for the complete response, and closes the connection.
 Result<Answer> ask_once(const Address& address, std::string_view target, const std::string& body, Deadline deadline);
 
 }  // namespace clus::net

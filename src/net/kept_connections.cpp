@@ -16,7 +16,7 @@ Result<Answer> KeptConnections::ask(const Address& address, std::string_view tar
     cause::forget();
     answer = ask_over(connection, target, body, deadline);
   }
-  if (answer && connection.connected()) {  // a late answer would be taken for that to the next request
+  if (answer && connection.connected()) {  // after a timeout, a late response would confuse the next request
     const std::lock_guard lock(mutex_);
     idle_.push_back(std::move(line));
   }

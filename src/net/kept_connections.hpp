@@ -1,6 +1,6 @@
 #pragma once
-// Connections for requests that recur and may be sent twice. A handshake of TLS costs both sides many times what a
-// request does. Threads: any.
+// A pool of keep-alive connections for recurring requests that are safe to send twice. A TLS handshake costs both sides
+// far more than a request. Thread-safe.
 #include <mutex>
 #include <vector>
 
@@ -10,10 +10,12 @@ namespace clus::net {
 
 class KeptConnections {
  public:
-  // A connection that is older is closed at the next request to any address. Its name may lead elsewhere by then.
+  // `oldest` is the maximum age of a connection, since its host name may later resolve to another address. Older
+  // connections are closed at the next request to any address.
   explicit KeptConnections(Clock::duration oldest = std::chrono::minutes(1)) : oldest_(oldest) {}
 
-  // As ask_once(). If the other side has closed the kept connection, the request is sent again over a new one.
+  // Sends a POST request over a pooled or new connection, and waits for the response. If the server has closed the
+  // pooled connection, sends the request again over a new connection.
   Result<Answer> ask(const Address& address, std::string_view target, const std::string& body, Deadline deadline);
 
  private:
@@ -25,7 +27,7 @@ class KeptConnections {
   Line take(const Address& address);
 
   const Clock::duration oldest_;
-  std::mutex mutex_;  // of what follows
+  std::mutex mutex_;  // guards idle_
   std::vector<Line> idle_;
 };
 

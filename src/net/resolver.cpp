@@ -22,10 +22,11 @@ struct Found {
   std::map<std::string, boost::asio::ip::address> preferred;
 };
 
-// Programs have none. So they take no lock for a numeric host, which a fork() could leave locked.
+// Only the daemon sets fallbacks. This flag lets client programs resolve a numeric host without taking the mutex, which
+// a fork() could leave locked.
 constinit std::atomic<bool> has_any_fallbacks{false};
 
-// Never destroyed: a thread may still look something up when the process ends.
+// Returns the process-wide address cache. The cache is never destroyed, because a lookup thread may still run at exit.
 Found& found_so_far() {
   static auto* const found = new Found;
   return *found;

@@ -1,5 +1,6 @@
 #pragma once
-// Looks up host names with a deadline, which the system's resolver lacks. A machine that is cut off loses its name server, too.
+// Resolves host names with a deadline, which the system's resolver lacks. A machine that is cut off from the network
+// also loses its name server.
 #include "net/transport.hpp"
 
 #include <boost/asio/ip/address.hpp>
@@ -8,12 +9,13 @@
 
 namespace clus::net {
 
-// A name is looked up in a thread, which may outlast the call. When that takes half of the time that is left, or fails, the last
-// addresses that were found for the name count. The host's fallbacks follow them.
+// Returns a host's IP addresses, followed by its fallback addresses. The lookup runs on a thread that may outlast the
+// call. If the lookup fails or takes half of the remaining time, the last known addresses are used.
 std::vector<boost::asio::ip::address> resolve(const std::string& host, std::chrono::steady_clock::time_point deadline,
                                               error_code& error);
 
-// Puts this address first in what resolve() returns for the name from now on.
+// Makes resolve() list `address` first among the addresses that the host name resolves to. Fallback addresses stay
+// last.
 void prefer(const std::string& host, const boost::asio::ip::address& address);
 
 bool has_fallbacks(const std::string& host);

@@ -1,7 +1,7 @@
 #pragma once
-// How the bytes of one connection travel: over a socket as they are, or inside TLS. Only sources below src/net include
-// this. Whoever needs no TLS does not link OpenSSL.
-#include <utility>  // Asio 1.74 forgets it
+// The byte stream of one connection: a plain socket, or TLS. Only sources under src/net include this file. Programs
+// that need no TLS do not link OpenSSL.
+#include <utility>  // Asio 1.74 needs this header but does not include it
 
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/generic/stream_protocol.hpp>
@@ -15,11 +15,12 @@
 
 namespace clus::net {
 
-using Socket = boost::asio::generic::stream_protocol::socket;  // TCP or Unix
+using Socket = boost::asio::generic::stream_protocol::socket;  // a TCP or Unix socket
 using boost::system::error_code;
 
-// At most one handshake, or one read and one write, is under way. Each calls `done` once, from the socket's
-// io_context and never from within the function. close() ends them with an error.
+// An asynchronous byte stream over a plain socket, and the base class for TLS. At most one handshake, or one read and
+// one write, may be pending. Each operation calls `done` once, from the socket's io_context and never inline. close()
+// completes pending operations with an error.
 class Transport {
  public:
   using Done = std::function<void(error_code, std::size_t)>;
@@ -29,20 +30,20 @@ class Transport {
   Transport(const Transport&) = delete;
   Transport& operator=(const Transport&) = delete;
 
-  // Makes the connection ready for reading and writing.
+  // Performs the TLS handshake, if any, after which the connection is ready for reading and writing.
   virtual void shake_hands(Done done);
 
-  // Some bytes, at least one.
+  // Read or write at least one byte, and pass the number of bytes to `done`.
   virtual void read_some(boost::asio::mutable_buffer bytes, Done done);
   virtual void write_some(boost::asio::const_buffer bytes, Done done);
 
-  // Names the error that a call ends with after `failure`, and keeps its cause. `where` is the other side.
+  // Maps an I/O failure to an Error, and records an error message if more is known. `where` is the peer's address.
   virtual Error explain(error_code failure, const std::string& where) const;
 
-  // The certificate that the other side has shown in the handshake.
+  // Returns the certificate that the peer presented in the handshake; empty without TLS.
   virtual CertificateFacts peer_certificate() const { return {}; }
 
-  // Tells the other side that nothing more comes. It may still send.
+  // Shuts down the sending direction of the socket. The peer can still send.
   void finish_writing() noexcept;
   void close() noexcept;
   int descriptor() noexcept { return static_cast<int>(socket_.native_handle()); }
@@ -55,7 +56,7 @@ class Tls {
  public:
   virtual ~Tls() = default;
 
-  // `host` is what the certificate of the server has to be for.
+  // Wraps a socket in the client side of TLS. The server's certificate must match `host`.
   virtual std::unique_ptr<Transport> to_server(Socket socket, const std::string& host) const = 0;
   virtual std::unique_ptr<Transport> to_client(Socket socket) const = 0;
 };

@@ -1,6 +1,6 @@
 #pragma once
-// What the network module gives the library: one HttpConnection. On Windows each of the two has a C++ runtime of its own, so
-// neither memory nor exceptions pass between them. A change of this file needs a new number in the name of the entry.
+// The interface between the library and the loadable network module. On Windows each has its own C++ runtime, so
+// neither memory ownership nor exceptions may cross. After changing this file, increment the number in kOpenChannel.
 #include <cstddef>
 #include <cstdint>
 
@@ -8,17 +8,17 @@
 
 namespace clus::net {
 
-// Errors and threads: as of HttpConnection.
+// One HTTP connection in the network module. HttpConnection documents the errors and the threading rules.
 class Channel {
  public:
-  // Connects if need be, and sends a request. After an error the other side has not got it.
+  // Connects if necessary, and sends a request. After an error, the server has not received the whole request.
   virtual Error send(const char* target, const char* body, std::size_t size, std::int64_t timeout_ms) noexcept = 0;
 
-  // Waits for the answer. IoPending: a heartbeat has come instead. Unavailable: the server has too many clients.
-  // IncompatibleVersions: it does not know the request.
+  // Waits for the response. Returns IoPending if a heartbeat arrives instead, Unavailable if the server has too many
+  // clients, and IncompatibleVersions if the server does not know the request.
   virtual Error receive(std::int64_t timeout_ms) noexcept = 0;
 
-  // Returns the body of the answer, or the cause of the error. Valid until the next call.
+  // Returns the response body, or the error message after a failure. The text is valid until the next call.
   virtual const char* text(std::size_t* size) noexcept = 0;
 
   virtual void wake() noexcept = 0;
@@ -29,7 +29,8 @@ class Channel {
   ~Channel() = default;
 };
 
-// Texts are UTF-8; those that do not apply are empty. Null: there is not enough memory.
+// The network module's entry point, which creates a Channel. Strings are UTF-8, and empty if unused. Returns null if
+// out of memory.
 using OpenChannel = Channel*(const char* host, std::uint16_t port, const char* certificate_file,
                              const char* socket) noexcept;
 inline constexpr char kOpenChannel[] = "clusapi_open_channel_1";

@@ -1,5 +1,6 @@
 #pragma once
-// Connections for the library, which links no network code: a program with the embedded engine never loads any.
+// Opens connections for the library, which links no network code. The network module is loaded on demand, so a program
+// that uses the embedded engine never loads it.
 #include <memory>
 #include <string>
 
@@ -20,8 +21,8 @@ inline std::string_view text_of(net::Channel& channel) {
   return {text, size};
 }
 
-// Loads the module the first time, best from beside the library. It stays until the process ends, as OpenSSL does.
-// BadConfiguration, with a cause: it is missing.
+// Creates a channel to `address`. The first call loads the network module, preferably from the library's folder; like
+// OpenSSL, the module is never unloaded. Fails with BadConfiguration and a message if the module cannot be loaded.
 Result<OwnedChannel> open_channel(const Address& address, const std::string& certificate_file);
 
 }  // namespace clus::net

@@ -17,7 +17,7 @@ Deadline in(std::int64_t time_ms) { return Clock::now() + std::chrono::milliseco
 class HttpChannel final : public Channel {
  public:
   HttpChannel(Address address, const std::string& certificate) {
-    unusable_ = told([&] {
+    unusable_ = run_guarded([&] {
       if (const int failure = start_sockets(); failure != 0)
         return cause::keep(Error::NoSystemResources,
                            "Cannot initialize Winsock: error " + std::to_string(failure) + ".");
@@ -35,8 +35,8 @@ class HttpChannel final : public Channel {
 
   Error send(const char* target, const char* body, std::size_t size, std::int64_t timeout_ms) noexcept override {
     if (!http_) return unusable_;
-    return told([&] {
-      const ProcessIdentity identity;  // creating a socket opens a device
+    return run_guarded([&] {
+      const ProcessIdentity identity;  // creating a socket opens a device, so suspend any impersonation
       const Deadline deadline = in(timeout_ms);
       if (const Status connected = http_->connect(deadline); !connected) return connected.error();
       return http_->post(target, {{"Content-Type", "application/octet-stream"}}, {body, size}, deadline).error();
@@ -45,7 +45,7 @@ class HttpChannel final : public Channel {
 
   Error receive(std::int64_t timeout_ms) noexcept override {
     if (!http_) return unusable_;
-    return told([&] {
+    return run_guarded([&] {
       auto answer = http_->answer(in(timeout_ms));
       if (!answer) return answer.error();
       if (answer->status != 200) return error_of(*answer);
@@ -62,7 +62,7 @@ class HttpChannel final : public Channel {
   void wake() noexcept override {
     try {
       if (http_) http_->wake();
-    } catch (const std::bad_alloc&) {  // the next heartbeat wakes it
+    } catch (const std::bad_alloc&) {  // the next heartbeat wakes the waiting thread anyway
     }
   }
 
@@ -80,9 +80,9 @@ class HttpChannel final : public Channel {
                                   std::to_string(answer.status) + ": " + answer.body);
   }
 
-  // Runs `body`, and leaves the cause of its error in text_.
+  // Runs `body` and converts exceptions to an Error. After a failure, text_ holds the error message.
   template <class Body>
-  Error told(const Body& body) noexcept {
+  Error run_guarded(const Body& body) noexcept {
     text_.clear();
     try {
       cause::forget();
@@ -92,7 +92,7 @@ class HttpChannel final : public Channel {
     } catch (const std::exception& e) {
       try {
         text_ = std::string("The network module failed: ") + e.what();
-      } catch (const std::bad_alloc&) {  // the error says it
+      } catch (const std::bad_alloc&) {  // no memory for a message; return only the error code
       }
       return Error::NoSystemResources;
     }

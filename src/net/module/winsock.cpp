@@ -5,7 +5,7 @@
 #include <boost/asio/detail/socket_types.hpp>
 #include <boost/asio/detail/winsock_init.hpp>
 
-// Asio starts Winsock from a global object, unless this one is made before it.
+// Stop Asio from starting Winsock in a global constructor. The object below must be constructed before Asio's.
 #if defined(_MSC_VER)
 #pragma warning(disable : 4073)
 #pragma init_seg(lib)
@@ -18,7 +18,7 @@ namespace clus::net {
 
 int start_sockets() noexcept {
   WSADATA data{};
-  return ::WSAStartup(MAKEWORD(2, 2), &data);  // it only counts when it is called again
+  return ::WSAStartup(MAKEWORD(2, 2), &data);  // repeated calls only increment a reference count
 }
 
 }  // namespace clus::net

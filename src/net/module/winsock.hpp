@@ -1,9 +1,9 @@
 #pragma once
-// Winsock must not be started or ended while a library is loaded or unloaded: under the loader's lock both can hang.
+// Starts Winsock explicitly. Starting or stopping Winsock while a DLL loads or unloads can hang on the loader lock.
 
 namespace clus::net {
 
-// Starts Winsock for the rest of the process. Returns 0, or its error.
+// Starts Winsock for the rest of the process's lifetime. Returns 0 or a Winsock error code.
 #if defined(_WIN32)
 int start_sockets() noexcept;
 #else

@@ -9,7 +9,7 @@
 namespace clus::net {
 
 void Connection::disconnect() {
-  tell([](Session& session) { session.close(); });
+  post_unless_gone([](Session& session) { session.close(); });
 }
 
 bool Connection::gone() const {
@@ -21,7 +21,7 @@ void Connection::when_gone(std::function<void()> action) {
   {
     const std::lock_guard lock(mutex_);
     if (!gone_) {
-      farewells_.push_back(std::move(action));
+      when_gone_actions_.push_back(std::move(action));
       return;
     }
   }
@@ -34,7 +34,7 @@ void Connection::post(std::function<void(Session&)> message) {
   });
 }
 
-bool Connection::tell(std::function<void(Session&)> message) {
+bool Connection::post_unless_gone(std::function<void(Session&)> message) {
   const std::lock_guard lock(mutex_);
   if (!gone_) post(std::move(message));
   return !gone_;
@@ -60,7 +60,7 @@ std::string Connection::take_lines() {
 void Connection::leave() {
   const std::lock_guard lock(mutex_);
   gone_ = true;
-  for (auto& action : farewells_) {
+  for (auto& action : when_gone_actions_) {
     boost::asio::post(handlers_, [action = std::move(action)] {
       try {
         action();
@@ -69,7 +69,7 @@ void Connection::leave() {
       }
     });
   }
-  farewells_.clear();
+  when_gone_actions_.clear();
 }
 
 }  // namespace clus::net

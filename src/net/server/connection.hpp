@@ -1,5 +1,6 @@
 #pragma once
-// What handlers hold of a session. It outlives the session, which belongs to the thread that moves the bytes.
+// The thread-safe handle through which request handlers reach a client's Session. A Connection can outlive its Session,
+// which belongs to the I/O thread.
 #include "net/transport.hpp"
 
 #include <boost/asio/thread_pool.hpp>
@@ -30,28 +31,28 @@ class Connection final : public Caller {
   bool gone() const override;
   void when_gone(std::function<void()> action) override;
 
-  // Runs `message` on the session's thread. Returns false when the session has ended.
-  bool tell(std::function<void(Session&)> message);
+  // Runs `message` on the session's I/O thread. Returns false if the session has ended.
+  bool post_unless_gone(std::function<void(Session&)> message);
 
-  // Adds a line to those that the session takes when its client has read the ones before. Returns false when the
-  // session has ended, or ends now because there are too many.
+  // Queues a line of a streamed response. Returns false if the session has ended, or is being closed because the client
+  // has left too much unread.
   bool add_line(std::string_view text);
   std::string take_lines();
 
-  // The session ends.
+  // Marks the client as gone, and posts the when_gone() actions. The session calls this when it closes.
   void leave();
 
  private:
   void post(std::function<void(Session&)> message);
 
   mutable std::mutex mutex_;
-  bool gone_ = false;  // then neither the thread nor the handlers may be there any more
+  bool gone_ = false;  // once set, thread_ and handlers_ may no longer exist
   const std::weak_ptr<Session> session_;
   const boost::asio::any_io_executor thread_;
   boost::asio::thread_pool& handlers_;
   const std::size_t most_unread_;
-  std::string lines_;  // as chunks of HTTP
-  std::vector<std::function<void()>> farewells_;
+  std::string lines_;  // queued response lines, encoded as HTTP chunks
+  std::vector<std::function<void()>> when_gone_actions_;
   const Peer peer_;
 };
 

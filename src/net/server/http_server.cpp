@@ -34,15 +34,15 @@ using asio::ip::tcp;
 
 namespace {
 
-constexpr std::chrono::milliseconds kPause{100};  // when the system has no more sockets
+constexpr std::chrono::milliseconds kPause{100};  // delay before retrying a failed accept, as when out of sockets
 
 Error refuse(const Address& where, const std::string& why) {
   return cause::keep(Error::BadConfiguration, "Cannot listen on " + text_of(where) + ": " + why +
                                                   ". Stop the program that uses it, or choose another address.");
 }
 
-// A port can be taken again at once after a server has ended, and never while one listens. What says so on Linux would
-// let a second server take the port on Windows.
+// Binds and listens so that the port is reusable right after a server exits, but never while a server listens. Windows
+// needs SO_EXCLUSIVEADDRUSE, because there SO_REUSEADDR would let a second server take the port.
 void listen_at(tcp::acceptor& acceptor, const tcp::endpoint& end, error_code& error) {
 #if defined(_WIN32)
   acceptor.set_option(asio::detail::socket_option::boolean<SOL_SOCKET, SO_EXCLUSIVEADDRUSE>(true));
@@ -57,7 +57,7 @@ void listen_at(tcp::acceptor& acceptor, const tcp::endpoint& end, error_code& er
 
 using Local = asio::local::stream_protocol;
 
-// The system finds out within 10 seconds that the machine of a client is out of reach.
+// Sets TCP_NODELAY, and keepalives that detect an unreachable client machine within 10 seconds.
 void watch_over(tcp::socket& socket) {
   const auto set = [&](int level, int name, int value) {
     ::setsockopt(socket.native_handle(), level, name, &value, sizeof value);
@@ -70,7 +70,8 @@ void watch_over(tcp::socket& socket) {
   set(IPPROTO_TCP, TCP_USER_TIMEOUT, 10'000);
 }
 
-// The name is read now, because the process may have ended by the time somebody asks.
+// Returns the credentials of a Unix socket's client. Reads the process name right away, because the process may exit
+// before a handler asks.
 std::optional<Peer> peer_of(Local::socket& socket) {
   ucred other{};
   socklen_t size = sizeof other;
@@ -82,8 +83,8 @@ std::optional<Peer> peer_of(Local::socket& socket) {
   return peer;
 }
 
-// A server that died leaves its socket behind. Nobody else can connect before the permissions are set, because the file
-// takes them from the socket.
+// Listens on a Unix socket, replacing a stale socket file of a dead server. The file gets mode 0600 from the socket at
+// bind(), so other users never have a chance to connect.
 void open_socket(Local::acceptor& acceptor, const std::string& path, error_code& error) {
   const Local::endpoint end(path);
   Local::socket other(acceptor.get_executor());
@@ -120,7 +121,7 @@ class HttpServer::Core {
     if (!error) listen_at(*acceptor, end, error);
     if (error) return refuse({address, port}, error.message());
     const std::uint16_t taken = acceptor->local_endpoint().port();
-    open_door(acceptor, [this](tcp::socket socket) {
+    start_accepting(acceptor, [this](tcp::socket socket) {
       error_code gone;
       const auto from = socket.remote_endpoint(gone);
       if (gone) return;
@@ -145,18 +146,19 @@ class HttpServer::Core {
       const tcp::endpoint end(entry.endpoint().address(), port);
       const auto acceptor = std::make_shared<tcp::acceptor>(io_);
       acceptor->open(end.protocol(), error);
-      if (error == asio::error::address_family_not_supported && found.size() > 1) continue;  // a system without IPv6
+      if (error == asio::error::address_family_not_supported && found.size() > 1) continue;  // no IPv6 on this system
       if (error) return refuse(where, error.message());
-      if (end.protocol() == tcp::v6()) acceptor->set_option(asio::ip::v6_only(true));  // the other half has its own
+      if (end.protocol() == tcp::v6()) acceptor->set_option(asio::ip::v6_only(true));  // IPv4 gets a separate acceptor
       listen_at(*acceptor, end, error);
       if (error) return refuse(where, error.message());
       port = acceptor->local_endpoint().port();
-      open_door(acceptor, [this, tls = where.tls](tcp::socket socket) {
+      start_accepting(acceptor, [this, tls = where.tls](tcp::socket socket) {
         error_code gone;
         const auto from = socket.remote_endpoint(gone);
         if (gone) return;
         watch_over(socket);
-        // Now: the handshake that follows shows that the client's port has not changed hands before.
+        // Look up the socket's owner before the handshake. A successful handshake then proves that the client's port
+        // had not been reused by another process.
         const auto owner = owner_of_client(socket.native_handle());
         receive(tls->to_client(Socket(std::move(socket))),
                 {.origin = text_of({from.address().to_string(), from.port()}), .socket_owner = owner});
@@ -170,11 +172,11 @@ class HttpServer::Core {
     error_code error;
     try {
       open_socket(*acceptor, where.socket, error);
-    } catch (const boost::system::system_error& e) {  // the path is too long
+    } catch (const boost::system::system_error& e) {  // the socket path is too long
       error = e.code();
     }
     if (error) return refuse(where, error.message());
-    open_door(acceptor, [this](Local::socket socket) {
+    start_accepting(acceptor, [this](Local::socket socket) {
       if (auto peer = peer_of(socket))
         receive(std::make_unique<Transport>(Socket(std::move(socket))), *std::move(peer));
     });
@@ -195,9 +197,9 @@ class HttpServer::Core {
     if (!thread_.joinable()) return;
     asio::post(io_, [this] {
       stopping_ = true;
-      for (const auto& close : doors_) close();
+      for (const auto& close : acceptor_closers_) close();
       for (const std::string& path : paths_) std::remove(path.c_str());
-      for (const auto& session : std::list(strangers_)) session->close();
+      for (const auto& session : std::list(unadmitted_)) session->close();
       for (const auto& session : std::set(callers_)) session->close();
       work_.reset();
     });
@@ -211,16 +213,16 @@ class HttpServer::Core {
       try {
         io_.run();
         return;
-      } catch (const std::exception& e) {  // there is no memory for what one of the clients wants
+      } catch (const std::exception& e) {  // typically out of memory while serving a client; keep serving the others
         log::error(std::string("A connection failed: ") + e.what());
       }
     }
   }
 
   template <class Acceptor, class Welcome>
-  void open_door(std::shared_ptr<Acceptor> acceptor, Welcome welcome) {
+  void start_accepting(std::shared_ptr<Acceptor> acceptor, Welcome welcome) {
     asio::post(io_, [this, acceptor = std::move(acceptor), welcome = std::move(welcome)] {
-      doors_.push_back([acceptor] {
+      acceptor_closers_.push_back([acceptor] {
         error_code ignored;
         acceptor->close(ignored);
       });
@@ -245,15 +247,17 @@ class HttpServer::Core {
         });
   }
 
-  // Who comes is a stranger at first. Too many of them push out the one that has been silent for longest, so they
-  // cannot keep others from showing their certificates.
+  // Starts a session for a new connection. If too many sessions await admission, closes the oldest, so that idle
+  // connections cannot block the handshakes of real clients.
   void receive(std::unique_ptr<Transport> transport, Peer peer) {
-    if (strangers_.size() >= around_.limits.connections) std::shared_ptr(strangers_.front())->close();
-    strangers_.push_back(std::make_shared<Session>(around_, std::move(transport), io_.get_executor(), std::move(peer)));
-    strangers_.back()->start();
+    if (unadmitted_.size() >= around_.limits.connections) std::shared_ptr(unadmitted_.front())->close();
+    unadmitted_.push_back(
+        std::make_shared<Session>(around_, std::move(transport), io_.get_executor(), std::move(peer)));
+    unadmitted_.back()->start();
   }
 
-  // Where anybody is let in, anybody could hold all places and keep the others out.
+  // Closes the oldest connection that is not streaming a response. Without authentication, one client could otherwise
+  // occupy all connections.
   void push_out_oldest_caller() {
     std::shared_ptr<Session> oldest;
     for (const auto& session : callers_) {
@@ -268,7 +272,7 @@ class HttpServer::Core {
     if (callers_.size() >= around_.limits.connections) return false;
     const std::lock_guard lock(mutex_);
     callers_.insert(session.shared_from_this());
-    strangers_.remove(session.shared_from_this());
+    unadmitted_.remove(session.shared_from_this());
     return true;
   }
 
@@ -276,7 +280,7 @@ class HttpServer::Core {
     const auto kept = session.shared_from_this();
     const std::lock_guard lock(mutex_);
     callers_.erase(kept);
-    strangers_.remove(kept);
+    unadmitted_.remove(kept);
   }
 
 #if defined(_WIN32)
@@ -286,13 +290,13 @@ class HttpServer::Core {
   asio::io_context io_{1};
   asio::executor_work_guard<asio::io_context::executor_type> work_{io_.get_executor()};
 
-  // Of the thread alone.
+  // Only the I/O thread uses the members of this group.
   bool stopping_ = false, is_open_to_all_ = false;
-  std::vector<std::function<void()>> doors_;  // each closes one
+  std::vector<std::function<void()>> acceptor_closers_;  // each function closes one acceptor
   std::vector<std::string> paths_;
-  std::list<std::shared_ptr<Session>> strangers_;  // the oldest first
+  std::list<std::shared_ptr<Session>> unadmitted_;  // sessions that are not admitted yet, oldest first
 
-  mutable std::mutex mutex_;  // for the thread when it changes what follows, and for others who read that
+  mutable std::mutex mutex_;  // guards callers_; the I/O thread, its only writer, may read without the lock
   std::set<std::shared_ptr<Session>> callers_;
 
   std::thread thread_;

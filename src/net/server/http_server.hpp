@@ -1,9 +1,9 @@
 #pragma once
-// A server for HTTP/1.1. Over TCP it serves nobody without a certificate; over a Unix socket it knows the user. On
-// loopback it can serve anybody, and the handler then decides. Windows has only that.
+// An HTTP/1.1 server. listen() requires a client certificate over TCP, and identifies the user over a Unix socket. The
+// server can also listen without TLS, and then the handler must authorize requests. Windows supports only that mode.
 //
-// One thread moves the bytes of all connections, so a client that is slow or silent keeps nobody waiting. Handlers
-// run on other threads and may block. Each connection has one request at a time.
+// One I/O thread serves all connections without blocking, so a slow or silent client delays nobody. Handlers run on
+// other threads and may block. Each connection has one request at a time.
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -20,58 +20,60 @@
 
 namespace clus::net {
 
-// A client that exceeds a limit gets the HTTP status that is named here, with a text, and its connection ends.
-// Without a status the connection ends at once.
+// The limits and settings of an HttpServer. A client that exceeds a limit is disconnected, after an error response if
+// the limit's comment names an HTTP status.
 struct Limits {
-  // 413: the body of a request is longer.
+  // Maximum size of a request body (status 413).
   std::size_t request_bytes = 16u << 20;
 
-  // 503: so many clients are connected. As many more connections may wait for their handshake; then the oldest of
-  // these ends.
+  // Maximum number of connected clients (status 503). As many connections again may be in their handshake; beyond that,
+  // the oldest of those is closed.
   std::size_t connections = 500;
 
-  // 408: a request has not arrived so long after its first byte. A client that reads nothing of its answer for so
-  // long is cut off.
+  // Time allowed for a request to arrive after its first byte (status 408). A client that reads nothing of a response
+  // for this long is disconnected.
   std::chrono::milliseconds arrival{30'000};
 
-  // For the handshake of TLS.
+  // Time allowed for the TLS handshake.
   std::chrono::milliseconds handshake{5'000};
 
-  // Lines that a client has not read yet.
+  // Maximum size of the streamed response lines that are queued for a slow client.
   std::size_t unread_bytes = 64u << 20;
 
-  // No limit: an answer in lines gets an empty one when there was no other for so long.
+  // Heartbeat interval: a streamed response gets an empty line after being idle for this long.
   std::chrono::milliseconds heartbeat{1'000};
 
-  // No limit: until its answer begins, a request gets "102 Processing" as a heartbeat.
+  // Whether to send "102 Processing" as a heartbeat until a response begins.
   bool tells_progress = false;
 
-  // No limit: so many handlers run at once, and other requests wait for them.
+  // Number of handler threads. Further requests wait for a free thread.
   unsigned handlers = 8;
 
-  // No limit: further lines for the head of every answer, each with its "\r\n".
+  // Extra header lines for every response, each ending with "\r
+  // ".
   std::string headers{};
 };
 
-// Who is at the other end of a connection.
+// The identity of the client at the other end of a connection.
 struct Peer {
-  std::string origin{};  // "127.0.0.1:40312", or "user 1000" of a Unix socket
+  std::string origin{};  // for logs: "127.0.0.1:40312", or "user 1000" on a Unix socket
   std::chrono::steady_clock::time_point since = std::chrono::steady_clock::now();
 
-  // Over TCP.
+  // The client's certificate, on a TLS connection.
   CertificateFacts certificate{};
 
-  // Over a Unix socket.
+  // The client's user ID, on a Unix socket. The next three members are also set only for Unix sockets.
   std::optional<std::uint32_t> user{};
-  std::int32_t process = 0;             // which has connected; 0: it is outside the server's namespace
-  std::string program{};                // what that calls itself; empty: not known
-  std::vector<std::uint32_t> groups{};  // of that process, with its own
+  std::int32_t process = 0;             // the client's PID; 0 if outside the server's PID namespace
+  std::string program{};                // process name from /proc/PID/comm; empty if unknown
+  std::vector<std::uint32_t> groups{};  // the client's supplementary and primary group IDs
 
-  // Over TCP from IPv4's loopback: the user who has made the client's socket.
+  // The user ID that owns the client's socket, on a TLS connection over IPv4 loopback.
   std::optional<std::uint32_t> socket_owner{};
 };
 
-// The connection of a client. All functions may be called from any thread, also after the server has gone.
+// A client's connection, as request handlers see it. Any thread may call the methods, even after the server is
+// destroyed.
 class Caller {
  public:
   virtual ~Caller() = default;
@@ -80,32 +82,33 @@ class Caller {
   const std::string& name() const noexcept { return peer().certificate.name; }
   std::optional<std::uint32_t> user() const noexcept { return peer().user; }
 
-  // Ends the connection soon, without an answer to a request that is under way.
+  // Closes the connection asynchronously. A request in progress gets no response.
   virtual void disconnect() = 0;
 
-  // A client has gone when it has closed the connection or died, or when its machine has been out of reach for 10
-  // seconds. It may be silent for as long as it likes.
+  // Returns whether the connection has ended, for example because the client closed it or died, or its machine was
+  // unreachable for 10 seconds. An idle client never times out.
   virtual bool gone() const = 0;
 
-  // Runs `action` once, on a thread of the handlers. When the client has gone already, it runs at once on this thread.
+  // Runs `action` once on a handler thread when the connection ends. If it has already ended, runs `action` immediately
+  // on the calling thread.
   virtual void when_gone(std::function<void()> action) = 0;
 };
 
 struct Request {
-  std::string method;  // GET or POST
+  std::string method;  // "GET" or "POST"
   std::string target;
   std::string body;
   std::shared_ptr<Caller> caller;
-  std::string host{}, origin{}, authorization{};  // these headers; empty without
+  std::string host{}, origin{}, authorization{};  // values of these HTTP headers; empty if absent
 };
 
 inline constexpr char kJson[] = "application/json";
 
 class Connection;
 
-// The answer to one request: either answer(), or any number of lines and then end(). The handler may keep it and
-// answer later, from any thread but from one at a time. Its destruction ends an answer in lines, and answers 500 when
-// there was none.
+// Sends the response to one request: either with answer(), or streamed with line() and end(). The handler may keep the
+// Reply and respond later from any thread, one thread at a time. The destructor ends a streamed response, or sends
+// status 500 if nothing was sent.
 class Reply {
  public:
   explicit Reply(std::shared_ptr<Connection> connection) : connection_(std::move(connection)) {}
@@ -115,14 +118,14 @@ class Reply {
 
   void answer(unsigned status, std::string body, const char* type = kJson);
 
-  // Sends a line of text, which has no line end in it. Begin with an empty one if the first may take long: heartbeats
-  // follow it. Returns false when the client has gone.
+  // Sends one line of a streamed response. `text` must not contain a line break. If the first line may take long, send
+  // an empty line first to start the heartbeats. Returns false if the client is gone.
   bool line(std::string_view text);
 
   void end();
 
  private:
-  std::shared_ptr<Connection> connection_;  // null: the answer is complete
+  std::shared_ptr<Connection> connection_;  // null once the response is complete
   bool begun_ = false;
 };
 
@@ -131,27 +134,28 @@ class HttpServer {
   using Handler = std::function<void(Request request, Reply reply)>;
 
   explicit HttpServer(Handler handler, const Limits& limits = {});
-  ~HttpServer();  // stops
+  ~HttpServer();  // calls stop()
   HttpServer(const HttpServer&) = delete;
   HttpServer& operator=(const HttpServer&) = delete;
 
-  // Adds a place where clients reach it, and returns its port: port 0 takes a free one. An empty host means all
-  // addresses of the machine. A Unix socket is for this user alone until the caller changes its permissions, and
-  // replaces one that is left of a server that died. Errors, each with a cause: InvalidParameter (TCP without
-  // certificates), BadConfiguration.
+  // Starts listening on a TCP port with TLS, or on a Unix socket, and returns the port. Port 0 picks a free port, and
+  // an empty host means all local addresses. A Unix socket replaces a stale socket file, and only this user can connect
+  // until the caller changes the permissions. Fails with InvalidParameter (TCP without certificates) or
+  // BadConfiguration.
   Result<std::uint16_t> listen(const Address& where);
 
-  // The same for a port of 127.0.0.1, without TLS. Every user of the machine can connect. So one connection too many
-  // ends the oldest that gets no answer in lines.
+  // Starts listening on 127.0.0.1 without TLS, and returns the port. Every local user can connect, so at the connection
+  // limit the server closes the oldest connection that is not streaming a response.
   Result<std::uint16_t> listen_on_loopback(std::uint16_t port);
 
-  // The same for any numeric address: everybody who reaches it can connect.
+  // Starts listening on a numeric IP address without TLS, and returns the port. Anyone who can reach the address can
+  // connect.
   Result<std::uint16_t> listen_without_tls(const std::string& address, std::uint16_t port);
 
-  // Returns those who are connected now, and have passed their handshake.
+  // Returns the connected clients that have completed their handshake.
   std::vector<std::shared_ptr<Caller>> callers() const;
 
-  // Ends all connections, and waits for the handlers that run.
+  // Closes all connections, and waits for the running handlers.
   void stop();
 
  private:

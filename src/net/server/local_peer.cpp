@@ -13,7 +13,8 @@
 namespace clus::net {
 namespace {
 
-// Returns the TCP socket with these two ends, or else one that listens at the first. See sock_diag(7).
+// Asks the kernel for the TCP socket with local address `own` and remote address `other`. If there is none, the result
+// may be a socket that listens on `own`. See sock_diag(7).
 std::optional<inet_diag_msg> find_socket(const sockaddr_in& own, const sockaddr_in& other) {
   struct {
     nlmsghdr header;
@@ -57,7 +58,6 @@ std::vector<std::uint32_t> groups_of_client(int socket) {
   return groups;
 }
 
-// The kernel names root as the owner of a socket that its process has closed. Such a one has no inode.
 std::optional<std::uint32_t> owner_of_client(int socket) {
   sockaddr_in server{}, client{};
   socklen_t server_size = sizeof server, client_size = sizeof client;
@@ -66,6 +66,7 @@ std::optional<std::uint32_t> owner_of_client(int socket) {
       ntohl(client.sin_addr.s_addr) >> IN_CLASSA_NSHIFT != IN_LOOPBACKNET)
     return std::nullopt;
   const auto found = find_socket(client, server);
+  // Ignore a socket that its process has closed. That socket has no inode, and the kernel reports root as the owner.
   if (!found || found->idiag_state != TCP_ESTABLISHED || found->idiag_inode == 0) return std::nullopt;
   return found->idiag_uid;
 }

@@ -14,9 +14,9 @@ using std::chrono::milliseconds;
 namespace {
 
 constexpr std::size_t kChunkSize = 16u << 10;
-constexpr std::size_t kAhead = 64u << 10;       // a client that sends so much before it has its answer has to wait
-constexpr std::size_t kWriteSize = 256u << 10;  // the time limit is for each
-constexpr milliseconds kGoodbye{5'000};         // for a refused client to read why
+constexpr std::size_t kReadAheadLimit = 64u << 10;  // reading pauses when this many bytes are unparsed
+constexpr std::size_t kWriteSize = 256u << 10;      // maximum size of one write; the timeout applies per write
+constexpr milliseconds kCloseTimeout{5'000};        // time for a client to read the last response before the close
 
 }  // namespace
 
@@ -28,21 +28,22 @@ Session::Session(Surroundings& around, std::unique_ptr<Transport> transport, asi
       input_(kChunkSize),
       timer_(thread_) {}
 
-// ---- the client comes and goes -------------------------------------------------------------------------------------
+// ---- connecting and closing ----------------------------------------------------------------------------------------
 
 void Session::start() {
   within(around_.limits.handshake, &Session::close);
   transport_->shake_hands([self = shared_from_this()](error_code error, std::size_t) {
     if (self->state_ == State::Closed) return;
     if (!error) return self->welcome();
-    if (error != asio::error::connection_reset)  // so ends a probe of another daemon
+    if (error != asio::error::connection_reset)  // do not log other daemons' probes, which end with a reset
       log::info("A connection from " + self->peer_.origin + " was refused: " + error.message());
     self->transport_->finish_writing();
     self->drain();
   });
 }
 
-// The other side gets to read the alert of TLS that says why it is refused. After a close it might not.
+// Discards incoming bytes until the client closes. Closing at once could keep the client from reading the TLS alert
+// that explains the rejection.
 void Session::drain() {
   transport_->Transport::read_some(asio::buffer(input_), [self = shared_from_this()](error_code error, std::size_t) {
     if (error) return self->close();
@@ -72,7 +73,7 @@ void Session::close() {
 // ---- requests ------------------------------------------------------------------------------------------------------
 
 void Session::read() {
-  if (reading_ || state_ == State::Closed || arrived_.size() >= kAhead) return;
+  if (reading_ || state_ == State::Closed || arrived_.size() >= kReadAheadLimit) return;
   reading_ = true;
   transport_->read_some(asio::buffer(input_), [self = shared_from_this()](error_code error, std::size_t size) {
     self->reading_ = false;
@@ -89,7 +90,7 @@ void Session::parse() {
       parser_.emplace();
       parser_->body_limit(around_.limits.request_bytes);
       parser_->eager(true);
-      invited_ = false;
+      is_expect_checked_ = false;
       within(around_.limits.arrival, &Session::too_late);
     }
     error_code error;
@@ -99,8 +100,8 @@ void Session::parse() {
       return refuse(413, "The request is longer than " + std::to_string(around_.limits.request_bytes) + " bytes.");
     if (error && error != http::error::need_more) return refuse(400, "This is not an HTTP/1.1 request.");
     if (parser_->is_done()) return hand_over();
-    if (parser_->is_header_done() && !invited_) {
-      invited_ = true;
+    if (parser_->is_header_done() && !is_expect_checked_) {
+      is_expect_checked_ = true;
       if (boost::beast::iequals(parser_->get()[http::field::expect], "100-continue")) {
         waiting_ += "HTTP/1.1 100 Continue\r\n\r\n";
         flush();
@@ -141,7 +142,8 @@ void Session::hand_over() {
 
 void Session::too_late() { refuse(408, "Timed out reading the request."); }
 
-// What still comes is thrown away, so that the client gets to read the answer.
+// Sends an error response and then closes the connection. Further input is read and discarded, so that no TCP reset
+// keeps the client from reading the response.
 void Session::refuse(unsigned status, std::string_view why) {
   log::info("A request from " + peer_.origin + " was refused: " + std::string(why));
   state_ = State::Answering;
@@ -151,7 +153,7 @@ void Session::refuse(unsigned status, std::string_view why) {
   read();
 }
 
-// ---- answers -------------------------------------------------------------------------------------------------------
+// ---- responses -----------------------------------------------------------------------------------------------------
 
 void Session::head(unsigned status, std::string_view framing, const char* type) {
   waiting_.append("HTTP/1.1 ").append(std::to_string(status)).append(" ");
@@ -222,7 +224,8 @@ void Session::write() {
                          });
 }
 
-// All that there is to say for now is said.
+// Called when all queued output is written. Schedules a heartbeat if the response is incomplete; otherwise starts
+// closing the connection or parses the next request.
 void Session::written() {
   if (state_ != State::Answering) return;
   if (!complete_) return plan_beat();
@@ -230,7 +233,7 @@ void Session::written() {
     state_ = State::Leaving;
     arrived_.clear();
     transport_->finish_writing();
-    within(kGoodbye, &Session::close);
+    within(kCloseTimeout, &Session::close);
   } else {
     state_ = State::Arriving;
     within({}, nullptr);
@@ -241,14 +244,15 @@ void Session::written() {
 
 // ---- time ----------------------------------------------------------------------------------------------------------
 
-// There is one limit at a time: this replaces the one before. Without an action there is none.
+// Sets the session's only timer to call `action` after `time`, replacing the previous setting. A null action cancels
+// the timer.
 void Session::within(milliseconds time, void (Session::*action)()) {
-  const std::uint64_t number = ++timed_;
+  const std::uint64_t number = ++timer_generation_;
   timer_.cancel();
   if (action == nullptr) return;
   timer_.expires_after(time);
   timer_.async_wait([self = shared_from_this(), number, action](error_code error) {
-    if (!error && number == self->timed_ && self->state_ != State::Closed) (*self.*action)();
+    if (!error && number == self->timer_generation_ && self->state_ != State::Closed) (*self.*action)();
   });
 }
 

@@ -1,11 +1,11 @@
 #pragma once
-// One connection of a client, from its handshake to its end. Everything here runs on the thread of its socket.
+// The server side of one client connection, from handshake to close. All methods run on the I/O thread.
 //
 //   handshake --> arriving --> answering --+--> leaving --> closed
 //                    ^                     |
 //                    +---------------------+
 //
-// There is always a read under way, which tells when the client has gone.
+// A read stays pending to detect a disconnect, unless the client has sent too much ahead of its response.
 #include "net/transport.hpp"
 
 #include <boost/asio/steady_timer.hpp>
@@ -22,13 +22,13 @@
 
 namespace clus::net {
 
-// What the sessions of one server share.
+// The state that all sessions of one server share.
 struct Surroundings {
   const HttpServer::Handler handler;
   const Limits limits;
   boost::asio::thread_pool handlers;
-  std::function<bool(Session&)> admit;  // after the handshake. False: there are too many
-  std::function<void(Session&)> leave;  // it has ended
+  std::function<bool(Session&)> admit;  // called after the handshake; false if the server is full
+  std::function<void(Session&)> leave;  // called when a session has closed
 };
 
 class Session : public std::enable_shared_from_this<Session> {
@@ -37,13 +37,13 @@ class Session : public std::enable_shared_from_this<Session> {
 
   void start();
   void close();
-  std::shared_ptr<Caller> caller() const { return connection_; }  // from any thread, once it is admitted
+  std::shared_ptr<Caller> caller() const { return connection_; }  // thread-safe once the session is admitted
   bool sends_lines() const { return state_ == State::Answering && in_lines_; }
 
-  // The answer to the request that has come last.
+  // Sends the complete response to the current request.
   void answer(unsigned status, std::string_view body, const char* type = kJson);
-  void go_on();    // there are lines
-  void cut_off();  // they are not read
+  void go_on();    // sends the queued lines of a streamed response
+  void cut_off();  // disconnects a client that does not read its response
   void end();
 
  private:
@@ -72,17 +72,18 @@ class Session : public std::enable_shared_from_this<Session> {
   State state_ = State::Handshake;
 
   bool reading_ = false;
-  std::vector<char> input_;  // of the read under way
-  std::string arrived_;      // and not looked at
+  std::vector<char> input_;  // buffer of the pending read
+  std::string arrived_;      // received bytes that are not parsed yet
   std::optional<boost::beast::http::request_parser<boost::beast::http::string_body>> parser_;
-  bool invited_ = false;  // to send the body of its request
+  bool is_expect_checked_ = false;  // whether "Expect: 100-continue" was checked for this request
 
-  bool writing_ = false, in_lines_ = false, complete_ = false, last_ = false;  // the answer; the last one, too
-  std::string output_, waiting_;  // of the write under way, and for the next
-  std::size_t sent_ = 0;          // of output_
+  // Whether a write is pending, and whether the response is streamed, fully queued, and the last on this connection.
+  bool writing_ = false, in_lines_ = false, complete_ = false, last_ = false;
+  std::string output_, waiting_;  // bytes being written, and bytes queued for the next write
+  std::size_t sent_ = 0;          // bytes of output_ already written
 
   boost::asio::steady_timer timer_;
-  std::uint64_t timed_ = 0;  // a timer that was set again is not the one that went off
+  std::uint64_t timer_generation_ = 0;  // counts the times the timer was set, so that a stale expiry is ignored
 };
 
 }  // namespace clus::net

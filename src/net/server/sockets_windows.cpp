@@ -24,7 +24,8 @@ StartedSockets::~StartedSockets() {
 
 }  // namespace clus::net
 
-// Asio calls these two. If they were imported, every start of the program would load mswsock.dll.
+// Asio calls AcceptEx and GetAcceptExSockaddrs. These wrappers load them on demand, because importing them would load
+// mswsock.dll at every program start.
 
 BOOL WINAPI AcceptEx(SOCKET listening, SOCKET accepted, PVOID buffer, DWORD cb_data, DWORD cb_local, DWORD cb_remote,
                      LPDWORD cb_received, LPOVERLAPPED overlapped) {
@@ -34,7 +35,7 @@ BOOL WINAPI AcceptEx(SOCKET listening, SOCKET accepted, PVOID buffer, DWORD cb_d
   return FALSE;
 }
 
-// Only called after AcceptEx has succeeded.
+// Forwards to mswsock.dll without a null check, because Asio calls this only after AcceptEx has succeeded.
 VOID WINAPI GetAcceptExSockaddrs(PVOID buffer, DWORD cb_data, DWORD cb_local, DWORD cb_remote, sockaddr** local,
                                  LPINT local_size, sockaddr** remote, LPINT remote_size) {
   static const auto real = clus::net::function_of_mswsock<LPFN_GETACCEPTEXSOCKADDRS>("GetAcceptExSockaddrs");

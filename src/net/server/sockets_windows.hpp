@@ -1,9 +1,9 @@
 #pragma once
-// What a server needs of Windows. A program that serves nobody starts without it.
+// Winsock setup for the HTTP server. A program that runs no server skips this setup.
 
 namespace clus::net {
 
-// Has to be there before the first socket, and until after the last.
+// Keeps Winsock started. An instance must exist before the first socket is created, and outlive the last socket.
 class StartedSockets {
  public:
   StartedSockets();

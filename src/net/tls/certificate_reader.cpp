@@ -29,7 +29,7 @@ std::string digits_of(const ASN1_INTEGER* number) {
   return digits;
 }
 
-// A time that cannot be read has passed.
+// Converts an ASN.1 time to milliseconds since 1970. An invalid time gives 0, so the certificate counts as expired.
 Millis millis_of(const ASN1_TIME* time) {
   const std::unique_ptr<ASN1_TIME, decltype(&ASN1_TIME_free)> epoch(ASN1_TIME_set(nullptr, 0), ASN1_TIME_free);
   if (!epoch) throw std::bad_alloc();
@@ -53,7 +53,7 @@ CertificateFacts facts_in_pem(const std::string& text) {
   if (!input) throw std::bad_alloc();
   const std::unique_ptr<X509, decltype(&X509_free)> certificate(
       PEM_read_bio_X509(input.get(), nullptr, nullptr, nullptr), X509_free);
-  ERR_clear_error();  // else the next connection of this thread would be blamed
+  ERR_clear_error();  // a leftover OpenSSL error would be attributed to this thread's next connection
   return facts_of_certificate(certificate.get());
 }
 

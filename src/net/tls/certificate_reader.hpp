@@ -1,5 +1,5 @@
 #pragma once
-// Reads the facts of a certificate. It verifies nothing.
+// Extracts the name, issuer, serial number and expiry of an X.509 certificate, without verifying the certificate.
 #include <string>
 
 #include "net/certificate_facts.hpp"
@@ -8,9 +8,9 @@ struct x509_st;  // OpenSSL's X509
 
 namespace clus::net {
 
-CertificateFacts facts_of_certificate(const x509_st* certificate);  // which may be null
+CertificateFacts facts_of_certificate(const x509_st* certificate);  // null gives empty fields
 
-// Reads the first certificate of a PEM text, if there is one.
+// Returns the fields of the first certificate in PEM text, or empty fields if there is no certificate.
 CertificateFacts facts_in_pem(const std::string& text);
 
 }  // namespace clus::net

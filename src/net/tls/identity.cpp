@@ -51,7 +51,7 @@ Error refused_server(long reason, const std::string& where) {
   }
 }
 
-// An alert of TLS by which the other side refuses a certificate, or its absence.
+// Returns whether an OpenSSL reason code is a TLS alert by which the peer rejects our certificate, or requires one.
 bool refuses_certificate(int reason) {
   switch (reason) {
     case SSL_R_SSLV3_ALERT_BAD_CERTIFICATE:
@@ -78,7 +78,7 @@ class TlsTransport final : public Transport {
     if (side == ssl::stream_base::client) SSL_set_min_proto_version(stream_.native_handle(), TLS1_2_VERSION);
   }
 
-  // The server has to be this host.
+  // Requires the server's certificate to match `host`, which is a host name or an IP address.
   void expect(const std::string& host) {
     SSL* const handle = stream_.native_handle();
     if (parse_ip(host)) {
@@ -150,7 +150,7 @@ Result<std::shared_ptr<const Tls>> make_tls(const Identity& identity, const Iden
   const auto context = std::make_shared<ssl::context>(ssl::context::tls);
   SSL_CTX* const handle = context->native_handle();
   SSL_CTX_set_min_proto_version(handle, TLS1_3_VERSION);
-  SSL_CTX_set_cipher_list(handle, "ECDHE+AESGCM:ECDHE+CHACHA20");  // of TLS 1.2, those that TLS 1.3 has kept
+  SSL_CTX_set_cipher_list(handle, "ECDHE+AESGCM:ECDHE+CHACHA20");  // limits TLS 1.2 to TLS 1.3's ciphers
   SSL_CTX_set_options(handle, SSL_OP_NO_RENEGOTIATION);
   SSL_CTX_set_session_cache_mode(handle, SSL_SESS_CACHE_OFF);
   SSL_CTX_set_num_tickets(handle, 0);

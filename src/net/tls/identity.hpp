@@ -1,6 +1,6 @@
 #pragma once
-// Who one side of a TLS connection is, and whom it trusts. A server demands TLS 1.3. A client also takes
-// TLS 1.2, at which etcd 3.5.7 and older stop.
+// The certificate, private key and trusted authorities of one side of a TLS connection. Servers require TLS 1.3.
+// Clients also accept TLS 1.2, the highest version that etcd 3.5.7 and older support.
 #include <memory>
 #include <string>
 
@@ -9,17 +9,18 @@
 
 namespace clus::net {
 
-// PEM text.
+// The credentials of one side of a TLS connection, as PEM text.
 struct Identity {
-  std::string authorities;  // they sign the certificates that the other side may have
-  std::string certificate;  // of this side, and those between it and its authority; empty: a client that has none
-  std::string key;          // of the certificate
+  std::string authorities;  // the CA certificates that are trusted to sign the peer's certificate
+  std::string certificate;  // own certificate and any intermediates; empty for a client without a certificate
+  std::string key;          // the certificate's private key
 };
 
-// For Address::tls. BadConfiguration, with a cause: something is missing, malformed or does not belong together.
+// Creates a TLS context for Address::tls. Fails with BadConfiguration and a message if a part is missing or malformed,
+// or the key does not match the certificate.
 Result<std::shared_ptr<const Tls>> make_tls(const Identity& identity);
 
-// The same from files, which may be one that has everything, the own certificate first.
+// The paths of the PEM files for load_tls(). All three may name one file, which must have its own certificate first.
 struct IdentityFiles {
   std::string authorities, certificate, key;
 };

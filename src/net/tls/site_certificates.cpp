@@ -21,11 +21,12 @@
 namespace clus::net {
 namespace {
 
-// A machine without a battery starts in 1970.
+// Certificates are valid from 1970, because a machine without a clock battery boots with that date.
 constexpr const char* kBegin = "19700101000000Z";
 constexpr const char* kNever = "99991231235959Z";
 
-// The same for ever: they give the names and keys of the authorities, by which all certificates are verified.
+// Never change these strings. The authorities' names and keys are derived from them, so existing certificates would
+// become invalid.
 constexpr std::string_view kMachines = "machines", kPrograms = "programs", kReaders = "readers";
 constexpr std::string_view kLocal = "local programs";
 
@@ -41,7 +42,7 @@ using Owned = std::unique_ptr<T, Free<free>>;
 using Key = Owned<EVP_PKEY, EVP_PKEY_free>;
 using Certificate = Owned<X509, X509_free>;
 
-// Nothing here can fail but for want of memory.
+// Throws if an OpenSSL call failed. The calls in this file can fail only for lack of memory.
 template <class T>
 T require(T result) {
   if (!result) throw std::runtime_error(std::string("OpenSSL fails: ") + ERR_reason_error_string(ERR_get_error()));
@@ -104,7 +105,7 @@ void extend(X509* certificate, X509* issuer, int kind, const char* value) {
   require(X509_add_ext(certificate, extension.get(), -1));
 }
 
-// Version 3, without extensions and signature.
+// Creates an unsigned X.509 v3 certificate for a public key and name, without extensions or expiry.
 Certificate blank(EVP_PKEY* holder, const std::string& name) {
   Certificate certificate(require(X509_new()));
   require(X509_set_version(certificate.get(), X509_VERSION_3));
@@ -124,7 +125,7 @@ Authority authority(const SiteKey& secret, std::string_view purpose) {
   const auto seed = derive(secret, purpose, 32);
   Authority made;
   made.key.reset(require(EVP_PKEY_new_raw_private_key(EVP_PKEY_ED25519, nullptr, seed.data(), seed.size())));
-  std::string name = "clusapi site ";  // tells sites apart in messages, and the authorities of one that changes its key
+  std::string name = "clusapi site ";  // the hash below distinguishes sites, and the old and new key of a site
   boost::algorithm::hex_lower(derive(secret, "name", 4), std::back_inserter(name));
   name.append(", ").append(purpose);
   made.certificate = blank(made.key.get(), name);
@@ -144,7 +145,8 @@ std::string authorities(const SiteKeys& keys, std::string_view purpose) {
   return text;
 }
 
-// In the words of OpenSSL's configuration. Nothing: a host is neither a name nor an address.
+// Formats the hosts as a subjectAltName value for OpenSSL. Returns nullopt if a host is neither a DNS name nor an IP
+// address.
 std::optional<std::string> alternative_names(const std::vector<std::string>& hosts) {
   std::string text;
   for (const std::string& host : hosts) {

@@ -63,7 +63,7 @@ Result<SiteKeys> read_site_keys(const std::string& path) {
     return refuse(Error::AccessDenied, path,
                   "is accessible to other users. Make the daemon's user its owner, with mode 0600; if others may have "
                   "read it, create a new key.");
-  std::string text(1u << 16, '\0');  // more than anybody needs
+  std::string text(1u << 16, '\0');  // 64 KiB is more than any real key file needs
   const ssize_t size = ::read(*file, text.data(), text.size());
   if (size < 0)
     return refuse(Error::BadConfiguration, path, std::string("cannot be read: ") + std::strerror(errno) + ".");

@@ -1,9 +1,9 @@
 #pragma once
-// The secret that makes machines one site. Everybody who has it can act as any machine of the site.
+// The site key: the secret that all machines of a site share. Anyone who has the key can act as any of those machines.
 //
-// Its file has one key on each line, 32 bytes as 64 hexadecimal digits; a line that begins with # is a comment. The
-// first key signs and all are trusted. So a key is changed in three steps: add the new one below the old on all
-// machines, move it to the top on all, and remove the old one.
+// The key file has one 32-byte key per line, as 64 hexadecimal digits; a line that begins with # is a comment. The
+// first key signs, and all keys are trusted. So a key is rotated in three steps, each on all machines: add the new key
+// below the old, move the new key to the top, and remove the old key.
 #include <array>
 #include <cstdint>
 #include <string>
@@ -14,15 +14,15 @@
 namespace clus::net {
 
 using SiteKey = std::array<std::uint8_t, 32>;
-using SiteKeys = std::vector<SiteKey>;  // at least one
+using SiteKeys = std::vector<SiteKey>;  // never empty; the first key signs certificates
 
-// Writes a new key to a new file that only this user can read. Errors, each with a cause: AlreadyExists, WriteFault.
+// Creates a key file with a new random key, readable only by this user. Fails with AlreadyExists or WriteFault.
 Status create_site_key(const std::string& path);
 
-// Errors, each with a cause:
-//   FileNotFound      there is no such file
-//   AccessDenied      others could read it, or this user cannot
-//   BadConfiguration  it has no key, or a line that is none
+// Reads the keys from a site key file. Errors, each with a message:
+//   FileNotFound      the file does not exist
+//   AccessDenied      other users can access the file, or this user cannot
+//   BadConfiguration  the file has no key, or has a malformed line
 Result<SiteKeys> read_site_keys(const std::string& path);
 
 }  // namespace clus::net
