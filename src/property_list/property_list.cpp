@@ -40,13 +40,13 @@ std::u16string units_in(std::string_view data) {
   return units;
 }
 
-// Returns whether these are whole units of UTF-16, the last of which is the first terminator.
+// Returns whether `data` is exactly one valid UTF-16 string with its terminator.
 bool is_one_text(std::string_view data) {
   const std::u16string text = text_in(data);
   return data.size() == 2 * (text.size() + 1) && number_in(data.substr(data.size() - 2)) == 0 && to_utf8(text);
 }
 
-// No text at all is one terminator, or two.
+// Returns whether `data` is a valid UTF-16 multi-string. An empty multi-string may have one terminator or two.
 bool are_texts(std::string_view data) {
   const std::u16string units = units_in(data), end(std::min<std::size_t>(units.size(), 2), u'\0');
   return data.size() % 2 == 0 && units.ends_with(end) && to_utf8(units);
@@ -75,7 +75,7 @@ Result<ListedProperty> take_property(std::string_view& bytes, bool strict) {
 }
 
 Result<std::vector<ListedProperty>> read_list(std::string_view bytes, bool strict, std::size_t most) {
-  constexpr std::size_t kLeast = 12;  // bytes of a property, whatever it is
+  constexpr std::size_t kLeast = 12;  // lower bound for the size of a property, in bytes
   const auto count = next_number(bytes);
   if (!count || *count > (bytes.size() - 4) / kLeast) return Error::InsufficientBuffer;
   if (*count > most) return Error::NoSystemResources;
@@ -145,7 +145,7 @@ Result<ListedValue> take_value(std::string_view& bytes) {
 }
 
 bool is_well_formed(const ListedValue& value) {
-  if (value.data.empty()) return true;  // a value that is taken away
+  if (value.data.empty()) return true;  // an empty value deletes or resets the property
   if (const std::size_t size = number_size(value.format())) return value.data.size() == size;
   if (is_text(value.format())) return is_one_text(value.data);
   return value.format() != format::kTextList || are_texts(value.data);

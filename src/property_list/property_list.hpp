@@ -1,7 +1,7 @@
 #pragma once
-// Property lists, as control codes carry them: a count, then for each property its name, one or more values and an end
-// mark. A value is its syntax, the bytes it has, and these, filled up to a multiple of four. Pure.
-// Lists of real clusters have one more end mark behind the last property, which no page mentions. So have ours.
+// Reads and writes the property lists of control codes. A list is a count, then for each property a name, one or more
+// values and an end mark. A value is a syntax, a byte count and the data, padded to a multiple of four bytes. Windows
+// clusters add an undocumented end mark after the last property, and so does this writer.
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -13,13 +13,13 @@
 
 namespace clus::property_list {
 
-// CLUSTER_PROPERTY_FORMAT.
+// The values of CLUSTER_PROPERTY_FORMAT.
 namespace format {
 inline constexpr std::uint32_t kBinary = 1, kNumber = 2, kText = 3, kExpandText = 4, kTextList = 5, kBigNumber = 6;
 inline constexpr std::uint32_t kSigned = 7, kExpandedText = 8, kBigSigned = 10, kWord = 11, kTime = 12;
 }  // namespace format
 
-// CLUSPROP_SYNTAX: the type in the high word, the format in the low one.
+// Values of CLUSPROP_SYNTAX, which has the type in the high word and the format in the low word.
 namespace syntax {
 inline constexpr std::uint32_t kEndMark = 0, kName = 0x0004'0003, kListValue = 0x0001'0000, kClass = 0x0002'0002;
 inline constexpr std::uint32_t kExpandedText = kListValue | format::kExpandedText, kWord = kListValue | format::kWord;
@@ -27,7 +27,7 @@ inline constexpr std::uint32_t kExpandedText = kListValue | format::kExpandedTex
 
 struct ListedValue {
   std::uint32_t syntax = 0;
-  std::string data;  // as it stands in the list, without what fills it up
+  std::string data;  // the value's bytes, without padding
 
   std::uint32_t format() const { return syntax & 0xFFFF; }
   bool operator==(const ListedValue&) const = default;
@@ -43,46 +43,47 @@ struct ListedProperty {
 
 std::string write_property_list(const std::vector<ListedProperty>& properties);
 
-// Writes one property with its end mark, as it stands in a list.
+// Serializes one property with its end mark, without the count that begins a list.
 std::string write_property(const ListedProperty& property);
 
-// Writes values without a name, with an end mark behind them.
+// Serializes a value list: unnamed values, followed by an end mark.
 std::string write_value_list(const std::vector<ListedValue>& values);
 
 // ---- reading --------------------------------------------------------------------------------------------------------
 
-// Reads a list that is to be stored, and ignores what follows its last property.
-//   InsufficientBuffer  it ends too early, or counts more than there is
-//   InvalidData         it is not what is said above; a name is empty, no UTF-16, without its terminator or there twice;
-//                       a value is not well formed
-//   NoSystemResources   it counts more than `most` properties
+// Parses and validates a property list that is going to be stored. Ignores bytes after the last property. Errors:
+//   InsufficientBuffer  the list is truncated, or has fewer properties than its count
+//   InvalidData         the structure or a value is malformed, or a name is empty, invalid UTF-16, unterminated or
+//                       repeated
+//   NoSystemResources   the count exceeds `most`
 Result<std::vector<ListedProperty>> read_property_list(std::string_view bytes, std::size_t most = SIZE_MAX);
 
-// Reads a list that is only to be looked at. A name ends at its first terminator and may come twice, and a value may
-// have any bytes.
+// Parses a property list leniently, for lookups rather than storing. A name ends at its first terminator and may be
+// repeated, and the data of values is not validated.
 Result<std::vector<ListedProperty>> read_any_property_list(std::string_view bytes);
 
-// Reads values of any bytes, up to an end mark or the end.
+// Parses a value list up to an end mark or the end of the input, without validating the data.
 Result<std::vector<ListedValue>> read_value_list(std::string_view bytes);
 
-// These remove from `bytes` what they read: a value with what fills it up, or values with their end mark.
+// Parse one value with its padding, or a value list with its end mark, and advance `bytes` past what was parsed.
 Result<ListedValue> take_value(std::string_view& bytes);
 Result<std::vector<ListedValue>> take_value_list(std::string_view& bytes);
 
 // ---- the bytes of a value -------------------------------------------------------------------------------------------
 
-// Returns whether a value has the bytes that its format has, or none at all.
+// Returns whether a value's data is valid for its format. Empty data is always valid.
 bool is_well_formed(const ListedValue& value);
 
-// Returns the bytes that a number of this format has; 0 for a format that is no number.
+// Returns the size in bytes of a numeric format, or 0 for other formats.
 std::size_t number_size(std::uint32_t value_format);
-bool is_text(std::uint32_t value_format);  // one text, in any of its three formats
+bool is_text(std::uint32_t value_format);  // true for SZ, EXPAND_SZ and EXPANDED_SZ
 
-std::string text_bytes(std::string_view utf8);                  // UTF-16LE, with the terminator
-std::string texts_bytes(const std::vector<std::string>& utf8);  // each with its terminator, and one more
+std::string text_bytes(std::string_view utf8);                  // encodes as null-terminated UTF-16LE
+std::string texts_bytes(const std::vector<std::string>& utf8);  // encodes as a MULTI_SZ
 std::string number_bytes(std::uint64_t number, std::size_t size = 4);
 
-// These take any bytes. A text ends at its first terminator; the texts end where only terminators follow.
+// Decode a value's data, and accept malformed input. A string ends at its first terminator; a multi-string ends where
+// only terminators follow.
 std::uint64_t number_in(std::string_view data);
 std::u16string text_in(std::string_view data);
 std::vector<std::u16string> texts_in(std::string_view data);

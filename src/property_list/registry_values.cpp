@@ -33,7 +33,7 @@ std::string terminated_data(std::uint32_t type, std::string data) {
   if (type == kRegText || type == kRegExpandText) {
     std::size_t size = 0;
     while (size + 2 <= data.size() && data.compare(size, 2, kTerminator) != 0) size += 2;
-    if (size + 1 == data.size()) return data;  // half a character, so no string
+    if (size + 1 == data.size()) return data;  // ends with half a UTF-16 unit, so this is not a string
     data.resize(size);
     return data += kTerminator;
   }

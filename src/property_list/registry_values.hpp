@@ -1,28 +1,29 @@
 #pragma once
-// How a value of a property list stands in the registry, and back. Pure.
+// Converts between property list values and cluster registry values.
 #include "property_list/property_list.hpp"
 
 namespace clus::property_list {
 
 struct StoredValue {
-  std::uint32_t type = 0;  // REG_SZ and so on
+  std::uint32_t type = 0;  // a registry type such as REG_SZ
   std::string data;
   bool operator==(const StoredValue&) const = default;
 };
 
-// A format that the registry has no type for takes one that it has: LONG and WORD that of a number, LARGE_INTEGER and
-// FILETIME that of a big one, and all that is unknown that of bytes.
+// Returns the registry type that stores a property format. LONG and WORD use REG_DWORD, LARGE_INTEGER and FILETIME use
+// REG_QWORD, and unknown formats use REG_BINARY.
 std::uint32_t registry_type_of(std::uint32_t value_format);
 std::uint32_t format_of_registry_type(std::uint32_t type);
 
-// InvalidData: its syntax is not that of a property's value.
+// Converts a property value to a registry value. Fails with InvalidData if the syntax is not CLUSPROP_TYPE_LIST_VALUE.
 Result<StoredValue> stored_value(const ListedValue& value);
 
-// Returns the data of a stored string or multi-string as every reader takes it: a string ends at its first terminator,
-// and missing terminators are added. Other data, and none, stays as it is.
+// Normalizes the data of a stored string or multi-string: cuts a string at its first terminator, and adds missing
+// terminators. Empty data and other types are returned unchanged.
 std::string terminated_data(std::uint32_t type, std::string data);
 
-// Lists a value that no table knows, whatever a program has put there. What is not what its type says is told as bytes.
+// Converts a registry value that no property table describes to a property value. Data that is invalid for its registry
+// type is listed as binary.
 ListedValue listed_as_stored(std::uint32_t type, std::string data);
 
 }  // namespace clus::property_list
