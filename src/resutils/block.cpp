@@ -6,7 +6,8 @@ namespace {
 bool is_pointer(const Item& item) { return property_list::number_size(item.Format) == 0; }
 bool has_size_member(const Item& item) { return is_pointer(item) && !property_list::is_text(item.Format); }
 
-// Members are copied as bytes, because a block may be packed.
+// Stores a pointer member, and the size that follows it for binary and multi-string data. Uses memcpy, because the
+// block may be packed.
 void put_pointer(BYTE* block, const Item& item, void* pointer, DWORD cb) {
   std::memcpy(block + item.Offset, &pointer, sizeof pointer);
   if (has_size_member(item)) std::memcpy(block + item.Offset + sizeof pointer, &cb, sizeof cb);

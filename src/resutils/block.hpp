@@ -1,24 +1,26 @@
 #pragma once
-// Parameter blocks: a caller's structure that has the values of a table's properties as its members.
+// Accesses parameter blocks: the caller's structures whose members hold the values of a property table's properties.
 #include "resutils/table.hpp"
 
 namespace clus::resutils {
 
-// Returns the data of a member. A null pointer is none.
+// Returns the bytes of the block member for `item`. A null pointer member gives an empty string.
 std::string member_of(const BYTE* block, const Item& item);
 
-// Returns what a member points to; null for a number.
+// Returns the pointer in the block member for `item`, or null if the member is a number.
 void* pointer_of(const BYTE* block, const Item& item);
 
-// Makes a member that is a pointer null, and frees nothing.
+// Sets a pointer member of the block to null, without freeing the memory.
 void forget_pointer(BYTE* block, const Item& item);
 
-// Changes members all together. Only add() can fail, for want of memory, and it leaves the block alone.
+// Updates several members of a parameter block, all or nothing. add() may throw std::bad_alloc but does not touch the
+// block, and apply() cannot fail.
 class BlockChange {
  public:
-  explicit BlockChange(BYTE* block) : block_(block) {}  // null: nothing is changed
+  explicit BlockChange(BYTE* block) : block_(block) {}  // with a null block, add() and apply() do nothing
 
-  // A member that has this data keeps its pointer, which other threads may be using.
+  // Stages new data for a member. A pointer member whose data is unchanged keeps its pointer, which other threads may
+  // be using.
   void add(const Item& item, const std::string& data);
   void apply() noexcept;
 
@@ -32,7 +34,7 @@ class BlockChange {
   std::vector<Member> members_;
 };
 
-// Frees what a member points to, unless that is the table's own default.
+// Frees the memory of a pointer member, unless it points to the table's default value, and sets the member to null.
 void free_member(BYTE* block, const Item& item);
 
 }  // namespace clus::resutils

@@ -1,5 +1,5 @@
 #pragma once
-// Calls a callback for which the SDK names no calling convention.
+// Calls the callbacks for which the SDK specifies no calling convention, so that on x86 they may be cdecl or stdcall.
 #include <cstdint>
 
 #include "base/callback.hpp"
@@ -9,7 +9,8 @@ namespace clus::resutils {
 
 #if defined(__i386__) || defined(_M_IX86)
 
-// A stdcall function takes its arguments off the stack, and a cdecl one does not. So the stack pointer is put back.
+// Calls a cdecl or stdcall function with four arguments. Restores the stack pointer afterwards, because only stdcall
+// functions pop their arguments.
 #if defined(_MSC_VER)
 __declspec(noinline) inline DWORD call_with_four(std::uintptr_t function, const std::uintptr_t* arguments) {
   DWORD result = 0;

@@ -32,7 +32,7 @@ Text text_of(std::string_view bytes) {
 
 Local local_copy(std::string_view bytes) {
   if (bytes.empty()) return nullptr;
-  Local copy(LocalAlloc(LPTR, bytes.size() + 3 * sizeof(WCHAR)));  // an odd byte, and two terminators
+  Local copy(LocalAlloc(LPTR, bytes.size() + 3 * sizeof(WCHAR)));  // room for an odd byte and two terminators
   if (!copy) throw std::bad_alloc();
   std::memcpy(copy.get(), bytes.data(), bytes.size());
   return copy;

@@ -1,5 +1,6 @@
 #pragma once
-// What all exports share: the guard, texts, memory that the caller frees, and answers in the caller's buffers.
+// Helpers for all exported resutils functions: exception guards, string conversion, memory that the caller frees, and
+// output buffers.
 #include <cstring>
 #include <memory>
 #include <new>
@@ -22,7 +23,8 @@ Error error_of(Code code) {
 }
 inline Error last_error() { return from_win32(GetLastError()); }
 
-// Runs the body of an export. No exception leaves the library, and the caller's last error comes back.
+// Runs the body of an exported function. Converts exceptions to errors, and preserves the caller's last error and
+// errno.
 template <class Outcome, class Body>
 Outcome caught(const Body& body) noexcept {
   [[maybe_unused]] const KeptErrno kept{};
@@ -40,13 +42,14 @@ Outcome caught(const Body& body) noexcept {
   return outcome;
 }
 
-// For functions that return a Win32 code. The body returns Status or Error.
+// Runs the body of an exported function that returns a Win32 error code. `body` returns Status or Error.
 template <class Body>
 DWORD guard(const Body& body) noexcept {
   return to_win32(caught<Status>(body).error());
 }
 
-// For functions that return a value, or `failure` with a last error. The body returns Result<T>.
+// Runs the body of an exported function that returns a value. If `body` returns an error, sets the last error and
+// returns `failure`.
 template <class T, class Body>
 T guard_value(T failure, const Body& body) noexcept {
   const auto result = caught<Result<T>>(body);
@@ -61,10 +64,10 @@ using Text = std::basic_string<WCHAR>;
 using TextView = std::basic_string_view<WCHAR>;
 
 Text wide(std::string_view utf8);
-Result<std::string> narrow(TextView text);  // InvalidName: it has an unpaired surrogate
-bool same_name(TextView a, TextView b);     // in any case
+Result<std::string> narrow(TextView text);  // to UTF-8; InvalidName for an unpaired surrogate
+bool same_name(TextView a, TextView b);     // compares without regard to case
 
-// A text as the bytes of a value, with its terminator, and back.
+// Convert between a string and the bytes of a null-terminated property or registry value.
 std::string bytes_of(TextView text);
 Text text_of(std::string_view bytes);
 
@@ -77,10 +80,11 @@ struct LocalFreer {
 };
 using Local = std::unique_ptr<void, LocalFreer>;
 
-// Zeros follow the copy, so that a text or a multi-string always ends. No bytes give null.
+// Copies bytes into LocalAlloc memory, followed by zeros that terminate any string or multi-string. Returns null for
+// empty input.
 Local local_copy(std::string_view bytes);
 
-// Hands a copy and its size to the caller. Either pointer may be null.
+// Stores a LocalAlloc copy of the bytes in *out, and the size in *cb. Either pointer may be null.
 template <class T>
 void give_copy(std::string_view bytes, T** out, DWORD* cb = nullptr) {
   if (out) *out = static_cast<T*>(local_copy(bytes).release());
@@ -91,10 +95,12 @@ inline LPWSTR text_copy(TextView text) { return static_cast<LPWSTR>(local_copy(b
 
 // ---- the caller's buffers -------------------------------------------------------------------------------------------
 
-// Stores a text. *cch is the capacity, and then the size, both with the terminator. MoreData: only the size is stored.
+// Copies a string to the caller's buffer. *cch is the capacity on input and the string's size on output, both including
+// the terminator. If the buffer is too small, sets only *cch and fails with MoreData.
 Status put_text(TextView text, LPWSTR buffer, DWORD* cch);
 
-// Both of these fail with MoreData, if one does. The other one's size is stored even so.
+// Returns the first failure of two results. Both arguments are always evaluated, so each output buffer gets its
+// required size even if the other is too small.
 inline Status both(Status first, Status second) { return first ? second : first; }
 
 }  // namespace clus::resutils

@@ -7,8 +7,8 @@
 
 namespace clus::resutils {
 
-// Returns the value of the first of these formats that the property has.
-// FileNotFound: the list has no such name. InvalidData: the list is malformed, or the property has no such value.
+// Returns the value of the property `name`, trying the formats in order. Fails with FileNotFound if the list lacks the
+// property, and with InvalidData if the list is malformed or no value has one of the formats.
 Result<property_list::ListedValue> find_value(std::string_view list, TextView name,
                                               std::initializer_list<DWORD> formats);
 

@@ -10,7 +10,7 @@ namespace {
 constexpr TextView kNameVariables[] = {CLUSAPI_TEXT("_CLUSTER_NETWORK_HOSTNAME_="),
                                        CLUSAPI_TEXT("_CLUSTER_NETWORK_NAME_=")};
 
-bool tells_network_name(const Text& entry) {
+bool is_network_name_variable(const Text& entry) {
   return std::any_of(std::begin(kNameVariables), std::end(kNameVariables), [&](TextView variable) {
     return same_name(TextView(entry).substr(0, variable.size()), variable);
   });
@@ -19,7 +19,7 @@ bool tells_network_name(const Text& entry) {
 }  // namespace
 
 Environment without_network_name(Environment environment) {
-  std::erase_if(environment, tells_network_name);
+  std::erase_if(environment, is_network_name_variable);
   return environment;
 }
 

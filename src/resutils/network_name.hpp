@@ -1,19 +1,20 @@
 #pragma once
-// The environment in which a program takes the network name of a resource for the name of its computer.
+// Builds the environment that makes a program see a resource's network name as its computer name.
 #include <vector>
 
 #include "resutils/edge.hpp"
 
 namespace clus::resutils {
 
-using Environment = std::vector<Text>;  // NAME=value
+using Environment = std::vector<Text>;  // entries of the form NAME=value
 
 Environment without_network_name(Environment environment);
 
-// DependencyNotFound: the resource depends on no network name.
+// Sets the _CLUSTER_NETWORK_... variables to the network name that the resource depends on. Fails with
+// DependencyNotFound if there is none.
 Result<Environment> with_network_name(Environment environment, HRESOURCE resource);
 
-// An environment as a multi-string, and back.
+// Convert between an Environment and an environment block (a UTF-16 multi-string).
 std::string block_of(const Environment& environment);
 Environment environment_in(std::string_view block);
 

@@ -5,7 +5,7 @@
 namespace clus::resutils {
 namespace {
 
-// Somebody may make the answer longer between two tries.
+// Calls `control` until the output fits the buffer. One retry is not enough, because the output can grow between calls.
 template <class Control>
 Result<std::string> read_answer(const Control& control) {
   for (std::string answer(2048, '\0');;) {

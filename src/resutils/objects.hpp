@@ -1,5 +1,5 @@
 #pragma once
-// Asks the public API about the objects of a cluster, without the buffers and the closing that this takes.
+// Wrappers for the public cluster API that manage buffers and close handles.
 #include <algorithm>
 #include <vector>
 
@@ -22,23 +22,23 @@ struct Closer {
 template <class Handle>
 using Closing = std::unique_ptr<std::remove_pointer_t<Handle>, Closer>;
 
-// Takes what a function has just returned: a handle, or null with a last error.
+// Takes ownership of a handle that an API function has just returned. For a null handle, returns the last error.
 template <class Object>
 Result<Closing<Object*>> opened(Object* handle) {
   if (!handle) return last_error();
   return Closing<Object*>(handle);
 }
 
-// As much as the handle of the cluster allows.
+// Requests as much access as the cluster handle allows.
 inline constexpr DWORD kAnyAccess = MAXIMUM_ALLOWED;
 
 Result<Closing<HCLUSTER>> open_local_cluster();
 Result<Closing<HRESOURCE>> open_resource(HCLUSTER cluster, const Text& name_or_id, DWORD access = kAnyAccess);
 
-// Returns whether an object that was listed has been deleted since.
+// Returns whether `error` means that an enumerated object has since been deleted.
 bool is_gone(Error error);
 
-// Returns the answer to a control code.
+// Sends a control code, and returns the output data.
 Result<std::string> ask(HCLUSTER cluster, DWORD code, std::string input = {});
 Result<std::string> ask(HGROUP group, DWORD code);
 Result<std::string> ask(HRESOURCE resource, DWORD code);
@@ -50,7 +50,8 @@ Result<Text> ask_text(Handle object, DWORD code) {
   return text_of(*answer);
 }
 
-// Returns the first value of a syntax in a list of values, as the structure that it begins with. NotFound: none.
+// Sends a control code that returns a value list, and returns the first value of `syntax` as a Structure. Fails with
+// NotFound if no such value is large enough.
 template <class Structure>
 Result<Structure> ask_structure(HRESOURCE resource, DWORD code, DWORD syntax) {
   const auto answer = ask(resource, code);
@@ -71,15 +72,16 @@ Result<Text> name_of(HGROUP group);
 Result<CLUSGROUP_TYPE> type_of(HGROUP group);
 Result<bool> has_type(HRESOURCE resource, TextView type);
 
-// The resource has the class, and every bit of the subclass.
+// Returns whether the resource has the wanted class and all wanted subclass bits.
 Result<bool> has_class(HRESOURCE resource, const CLUS_RESOURCE_CLASS_INFO& wanted);
 
-// Return the names that an enumeration of these kinds has. A type that is not registered has no resources.
+// Return the names that an enumeration of the object kinds, or of a type's resources, yields. An unregistered resource
+// type gives an empty list.
 Result<std::vector<Text>> names_in(HCLUSTER cluster, DWORD kinds);
 Result<std::vector<Text>> names_in(HRESOURCE resource, DWORD kinds);
 Result<std::vector<Text>> resources_of_type(HCLUSTER cluster, LPCWSTR type);
 
-// Calls `get(buffer, &cch)` until the buffer is large enough for a name.
+// Reads a name by calling `get(buffer, &cch)`, with a larger buffer after each ERROR_MORE_DATA.
 template <class Get>
 Result<Text> read_name(const Get& get) {
   for (Text name(64, 0);;) {

@@ -40,7 +40,7 @@ bool is_valid_path(TextView path) {
   if (is_verbatim(path))
     path.remove_prefix(kVerbatimSize);
   else if (path.size() > 2 && is_separator(path[0]) && is_separator(path[1]))
-    path.remove_prefix(2);  // a server follows
+    path.remove_prefix(2);  // a UNC path: the server name follows
   else if (is_separator(path[0]))
     return path.size() == 1 || (!is_separator(path[1]) && !has_drive(path.substr(1)) && is_valid_path(path.substr(1)));
   if (path.empty() || is_separator(path[0])) return false;

@@ -92,7 +92,7 @@ Status write_values(HKEY key, std::vector<Write> writes, bool force) {
   if (!force) std::erase_if(writes, [&](const Write& write) { return is_stored(key, write); });
   if (writes.empty()) return {};
   Batch batch(key);
-  if (batch.is_refused()) {  // it takes KEY_CREATE_SUB_KEY, which a key for setting values need not have
+  if (batch.is_refused()) {  // a batch needs KEY_CREATE_SUB_KEY; without that right, write one by one
     for (const Write& write : writes)
       if (!write.subkey.empty()) return Error::AccessDenied;
     for (const Write& write : writes)

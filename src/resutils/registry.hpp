@@ -13,21 +13,22 @@ using property_list::StoredValue;
 Result<Closing<HKEY>> open_key(HKEY key, LPCWSTR path, REGSAM rights);
 Result<Closing<HKEY>> create_key(HKEY key, LPCWSTR path, REGSAM rights);
 
-// FileNotFound: there is no such value, or no such subkey. An empty subkey is the key itself.
+// Reads a registry value of `key`, or of `subkey` if that is not empty. Fails with FileNotFound if the value or subkey
+// is missing.
 Result<StoredValue> read_value(HKEY key, LPCWSTR name);
 Result<StoredValue> read_value(HKEY key, const Text& subkey, LPCWSTR name);
 
-// Returns the values of a key as properties. The default value has no name, and is none.
+// Returns the values of a key as properties. Skips the unnamed default value.
 Result<std::vector<property_list::ListedProperty>> read_values(HKEY key);
 
 Status write_value(HKEY key, LPCWSTR name, DWORD type, std::string_view data);
 
-// Commands that happen all together or not at all.
+// A cluster registry batch, whose commands are applied atomically.
 class Batch {
  public:
   explicit Batch(HKEY key);
   void add(CLUSTER_REG_COMMAND command, LPCWSTR name, const StoredValue& value = {});
-  Status commit();  // returns the first error of all
+  Status commit();  // returns the first error from creating, filling or committing the batch
 
   bool is_refused() const { return !batch_ && error_ == Error::AccessDenied; }
 
@@ -38,10 +39,10 @@ class Batch {
 
 struct Write {
   Text subkey, name;
-  std::optional<StoredValue> value;  // none: it is deleted
+  std::optional<StoredValue> value;  // nullopt deletes the value
 };
 
-// Leaves out what is stored already, unless forced. Writes all or nothing, if the rights of the key allow a batch.
+// Applies the writes, skipping unchanged values unless `force` is set. Atomic if the key's access rights allow a batch.
 Status write_values(HKEY key, std::vector<Write> writes, bool force);
 
 }  // namespace clus::resutils

@@ -20,7 +20,8 @@ struct Numbers {
   std::uint64_t fallback = 0, least = 0, most = 0;
 };
 
-// The three structures for numbers of 64 bits have the same layout.
+// Returns the default, minimum and maximum of a numeric property. For 64-bit formats they are in one of three
+// structures with identical layout.
 Numbers numbers_of(const Item& item) {
   if (number_size(item.Format) != 8) return {item.Default, item.Minimum, item.Maximum};
   std::uint64_t found[3] = {};
@@ -28,7 +29,8 @@ Numbers numbers_of(const Item& item) {
   return {found[0], found[1], found[2]};
 }
 
-// Tables of a signed format often lack the flag. Their range then tells how it is meant.
+// Returns whether a number is in the property's range. Tables often omit RESUTIL_PROPITEM_SIGNED for signed formats, so
+// the range also counts as signed if its unsigned minimum exceeds its maximum.
 bool is_allowed(const Item& item, std::uint64_t number) {
   const auto with_sign = [&](std::uint64_t bits) -> std::int64_t {
     if (number_size(item.Format) == 8) return static_cast<std::int64_t>(bits);
@@ -41,12 +43,13 @@ bool is_allowed(const Item& item, std::uint64_t number) {
   return is_in_range(number, range.least, range.most);
 }
 
-// Lists of Windows tell an expandable text twice, and programs write back what they have read.
+// Returns a property's single value, or InvalidData. Also accepts an EXPAND_SZ value followed by its EXPANDED_SZ form,
+// because Windows lists both and programs write back what they have read.
 Result<ListedValue> only_value(const ListedProperty& property) {
   const auto& values = property.values;
-  const bool is_told_twice = values.size() == 2 && values[0].format() == CLUSPROP_FORMAT_EXPAND_SZ &&
-                             values[1].format() == CLUSPROP_FORMAT_EXPANDED_SZ;
-  if (values.size() != 1 && !is_told_twice) return Error::InvalidData;
+  const bool has_expanded_form = values.size() == 2 && values[0].format() == CLUSPROP_FORMAT_EXPAND_SZ &&
+                                 values[1].format() == CLUSPROP_FORMAT_EXPANDED_SZ;
+  if (values.size() != 1 && !has_expanded_form) return Error::InvalidData;
   return values.front();
 }
 

@@ -1,6 +1,6 @@
 #pragma once
-// Property tables: what a row says of its property, and how its value stands in a list and in the registry.
-// The *data* of a property is its bytes as a list has them. Empty data is no value.
+// Property tables: reads, validates and stores the property that each row (Item) describes. A property's "data" is its
+// bytes in property list format. Empty data means that the property has no value.
 #include <map>
 #include <span>
 
@@ -11,32 +11,34 @@ namespace clus::resutils {
 using Item = RESUTIL_PROPERTY_ITEM;
 using Properties = std::vector<property_list::ListedProperty>;
 
-// Returns the rows before the one that ends a table.
+// Returns the rows of a property table, without the terminating row.
 std::span<const Item> items_of(const Item* table);
 
 inline bool has_flag(const Item& item, DWORD flag) { return (item.Flags & flag) != 0; }
 
 std::string default_of(const Item& item);
 
-// Returns whether a number lies in a range. A range of 0 to 0 has every number.
+// Returns whether a number is in an inclusive range. The range 0 to 0 allows every number.
 template <class Number>
 bool is_in_range(Number number, Number least, Number most) {
   return (least == 0 && most == 0) || (least <= number && number <= most);
 }
 
-// Returns the stored data, which may be none. InvalidParameter: what is stored has another type.
+// Returns a property's data from the registry, or empty data if nothing is stored. Fails with InvalidParameter if the
+// stored value has the wrong type or is malformed.
 Result<std::string> read_data(HKEY key, const Item& item);
 
 // Returns the property with its stored value, or else its default.
 Result<property_list::ListedProperty> read_property(HKEY key, const Item& item);
 
-// A text without data is listed as an empty one.
+// Builds the property list entry for `item` with this data. A string property without data becomes an empty string.
 Result<property_list::ListedProperty> listed(const Item& item, std::string data);
 
-// Adds the write that stores or deletes the data, unless the property is kept in memory only.
+// Appends the registry write that stores `data`, or deletes the value if `data` is empty. Skips in-memory properties.
 void add_write(std::vector<Write>& writes, const Item& item, const std::string& data);
 
-// Adds the write of a property that no table has. InvalidData: it has not one value that a key can hold.
+// Appends the registry write for a property that is not in the table. Fails with InvalidData unless the property has
+// one value that the registry can store.
 Status add_write(std::vector<Write>& writes, const property_list::ListedProperty& property);
 
 struct Setting {
@@ -48,11 +50,12 @@ class Table {
  public:
   explicit Table(const Item* table);
 
-  const Item* find(const std::string& name) const;  // null: the table lacks it
+  const Item* find(const std::string& name) const;  // null if the table has no such property
   Properties unknown_of(Properties properties) const;
 
-  // Returns what a list sets of the table's properties.
-  // InvalidParameter: one is read-only, has another format, or is unknown and not allowed. InvalidData: out of range.
+  // Validates a property list against the table, and returns the new data for the table's properties. Fails with
+  // InvalidParameter for a read-only property, a wrong format or a disallowed unknown property, and with InvalidData
+  // for a number out of range.
   Result<std::vector<Setting>> settings_of(const Properties& properties, bool allow_unknown) const;
 
  private:

@@ -12,7 +12,7 @@ DWORD WINAPI ResUtilGetPropertiesToParameterBlock(HKEY hkeyClusterKey, PRESUTIL_
     if (!hkeyClusterKey || !pPropertyTable || !pOutParams) return kBadArguments;
     BlockChange change(pOutParams);
     for (const Item& item : items_of(pPropertyTable)) {
-      if (has_flag(item, RESUTIL_PROPITEM_IN_MEMORY)) continue;  // the block is all that has it
+      if (has_flag(item, RESUTIL_PROPITEM_IN_MEMORY)) continue;  // in-memory properties exist only in the block
       const auto data = read_data(hkeyClusterKey, item);
       if (!data || (data->empty() && bCheckForRequiredProperties && has_flag(item, RESUTIL_PROPITEM_REQUIRED))) {
         if (pszNameOfPropInError) *pszNameOfPropInError = item.Name;
@@ -28,7 +28,8 @@ DWORD WINAPI ResUtilGetPropertiesToParameterBlock(HKEY hkeyClusterKey, PRESUTIL_
 DWORD WINAPI ResUtilDupParameterBlock(LPBYTE pOutParams, LPBYTE pInParams, PRESUTIL_PROPERTY_ITEM pPropertyTable) {
   return guard([&]() -> Status {
     if (!pOutParams || !pInParams || !pPropertyTable || pOutParams == pInParams) return kBadArguments;
-    // The copy may begin with any bytes, and is freed after a failure, too.
+    // Clear the output block's pointers first. The block may be uninitialized, and callers free it even after a
+    // failure.
     for (const Item& item : items_of(pPropertyTable)) forget_pointer(pOutParams, item);
     BlockChange change(pOutParams);
     for (const Item& item : items_of(pPropertyTable)) change.add(item, member_of(pInParams, item));

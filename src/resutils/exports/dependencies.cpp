@@ -1,4 +1,4 @@
-// Finding a resource that another one depends on.
+// The exported functions that search the dependencies of a resource.
 #include <deque>
 #include <set>
 
@@ -13,7 +13,8 @@ namespace {
 
 constexpr Error kNotPresent = from_win32(ERROR_RESOURCE_NOT_PRESENT);
 
-// Returns the nearest dependency that fits. Each is looked at once, however many ways lead to it. NoMoreItems: none.
+// Searches the dependencies of `self` breadth-first, and returns the first for which `fits` is true. Fails with
+// NoMoreItems if there is no match.
 template <class Fits>
 Result<Closing<HRESOURCE>> find_dependency(HCLUSTER cluster, HRESOURCE self, bool recurse, DWORD access,
                                            const Fits& fits) {
@@ -56,7 +57,8 @@ HRESOURCE give_resource(const Find& find) {
   });
 }
 
-// A caller who does not want a property gives neither a buffer nor a size.
+// Copies a string property from the list to the caller's buffer. Does nothing if the caller passed neither buffer nor
+// size.
 Status put_property(std::string_view list, LPCWSTR name, LPWSTR buffer, DWORD* cch) {
   if (!buffer && !cch) return {};
   const auto value = find_value(list, name, {CLUSPROP_FORMAT_SZ});

@@ -1,5 +1,5 @@
-// Encryption with a key that the cluster keeps for a resource, so that every node can decrypt.
-// What is encrypted has these bytes: the number of its format, a random nonce, the cipher text, and the tag.
+// Encrypts data with a key that is stored in a resource's registry key, so that every node can decrypt. The output
+// consists of a format byte, a random nonce, the ciphertext and the authentication tag.
 #include "resutils/os/cipher.hpp"
 #include "resutils/registry.hpp"
 
@@ -18,7 +18,8 @@ constexpr std::size_t kMostToEncrypt = std::size_t{1} << 30U;
 constexpr WCHAR kKeysOfResource[] = CLUSAPI_TEXT("CryptoKeys");
 constexpr Error kNoKey = from_win32(static_cast<DWORD>(NTE_BAD_KEYSET));
 
-// Of two programs that make a key at once, both get the first one's.
+// Creates and stores a random encryption key for a resource. If two programs race, the first key stays and both
+// succeed.
 Status make_key(HRESOURCE resource, LPCWSTR name) {
   os::Key key{};
   if (const Status filled = os::fill_randomly(key); !filled) return filled;
@@ -41,7 +42,8 @@ Result<StoredValue> find_key(HRESOURCE resource, LPCWSTR name, bool may_make) {
   return made ? read_value(of_resource->get(), kKeysOfResource, name) : made.error();
 }
 
-// A condition of a batch would read a backslash as a path.
+// Returns the registry value name for an encryption key. Escapes backslashes, which a batch condition would read as a
+// path.
 Text value_name_of_key(LPCWSTR name) {
   Text escaped;
   for (const WCHAR unit : name ? TextView(name) : TextView()) {
@@ -53,10 +55,10 @@ Text value_name_of_key(LPCWSTR name) {
   return escaped;
 }
 
-// Lets `fill` write the bytes that the caller gets.
+// Allocates `size` bytes, lets `fill` write them, and on success passes the memory to the caller in *out and *cb.
 template <class Fill>
 Status give_filled(std::size_t size, PBYTE* out, PDWORD cb, const Fill& fill) {
-  Local memory(LocalAlloc(LPTR, size + 1));  // an empty result has memory, too
+  Local memory(LocalAlloc(LPTR, size + 1));  // + 1, so that an empty result is not a null pointer
   if (!memory) return Error::NotEnoughMemory;
   if (const Status filled = fill(static_cast<BYTE*>(memory.get())); !filled) return filled;
   *out = static_cast<BYTE*>(memory.release());

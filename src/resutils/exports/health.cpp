@@ -1,4 +1,5 @@
-// Health faults of a cluster. Each is a value of the key ClusterHealth: its name is the id, and its data a property list.
+// The exported functions for cluster health faults. Each fault is a value in the registry key ClusterHealth, with the
+// fault's ID as name and a property list as data.
 #include "resutils/block.hpp"
 
 using namespace clus;
@@ -10,7 +11,7 @@ constexpr Item fault_member(LPCWSTR label, DWORD format, std::size_t offset) {
   return {const_cast<LPWSTR>(label), nullptr, format, {0}, 0, 0, 0, static_cast<DWORD>(offset)};
 }
 
-// A CLUSTER_HEALTH_FAULT is the parameter block of this table.
+// The property table for health faults, with CLUSTER_HEALTH_FAULT as its parameter block.
 constinit Item fault_table[] = {
     fault_member(CLUSTER_HEALTH_FAULT_ID_LABEL, CLUSPROP_FORMAT_SZ, offsetof(CLUSTER_HEALTH_FAULT, Id)),
     fault_member(CLUSTER_HEALTH_FAULT_ERRORTYPE_LABEL, CLUSPROP_FORMAT_DWORD,
@@ -26,7 +27,7 @@ constinit Item fault_table[] = {
 
 BYTE* as_block(CLUSTER_HEALTH_FAULT* fault) { return reinterpret_cast<BYTE*>(fault); }
 
-// FileNotFound: the cluster has never had a fault.
+// Opens the ClusterHealth registry key. With the default `open`, fails with FileNotFound if no fault was ever added.
 Result<Closing<HKEY>> open_faults(HCLUSTER cluster, REGSAM rights, decltype(&open_key) open = open_key) {
   const auto root = opened(GetClusterKey(cluster, rights));
   if (!root) return root.error();
@@ -42,7 +43,8 @@ Result<std::string> list_of_fault(CLUSTER_HEALTH_FAULT* fault) {
   return property_list::write_property_list(properties);
 }
 
-// A value that is no fault is left out.
+// Converts the values of the ClusterHealth key to an array of faults. Skips values that are not valid property lists of
+// a fault.
 Status read_faults(Properties values, CLUSTER_HEALTH_FAULT_ARRAY& out) {
   if (values.empty()) return {};
   out.faults = static_cast<CLUSTER_HEALTH_FAULT*>(LocalAlloc(LPTR, values.size() * sizeof(CLUSTER_HEALTH_FAULT)));

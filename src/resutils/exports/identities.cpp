@@ -1,4 +1,4 @@
-// What an object of a cluster is, and whether two are the same.
+// The exported functions that identify, compare and duplicate cluster objects, and find the core resources.
 #include <cstdio>
 
 #include "resutils/registry.hpp"
@@ -20,7 +20,7 @@ BOOL answer_yes_or_no(const Question& question) {
   return guard_value(false, question) ? TRUE : FALSE;
 }
 
-// Opens an object once more, by its id.
+// Opens a second handle to a group or resource, using the object's ID.
 template <class Handle>
 DWORD duplicate(Handle object, Handle* copy, HCLUSTER(WINAPI* cluster_of)(Handle), DWORD id_code,
                 Handle(WINAPI* open)(HCLUSTER, LPCWSTR, DWORD, DWORD*)) {
@@ -47,7 +47,7 @@ Result<GUID> parse_guid(const Text& text) {
   return guid;
 }
 
-// Empty: the root key has no such value.
+// Returns a string value of the cluster's root registry key, or an empty string if the value is missing.
 Result<Text> root_text(HCLUSTER cluster, LPCWSTR name) {
   const auto root = opened(GetClusterKey(cluster, KEY_QUERY_VALUE));
   const auto value = root ? read_value(root->get(), name) : root.error();
@@ -66,13 +66,14 @@ Result<Text> quorum_resource_name(HCLUSTER cluster) {
   });
 }
 
-// Null: the cluster has no such resource.
+// Opens the resource `name`. Returns a null handle if the name is empty, which means that the cluster has no such
+// resource.
 Result<Closing<HRESOURCE>> open_if_named(HCLUSTER cluster, const Result<Text>& name, DWORD access) {
   if (!name) return name.error();
   return name->empty() ? Closing<HRESOURCE>() : open_resource(cluster, *name, access);
 }
 
-// Returns the resource types that make a role; none for a number that is no role.
+// Returns the resource types that implement a cluster role, or an empty list for an invalid role.
 std::vector<LPCWSTR> types_of_role(CLUSTER_ROLE role) {
   switch (role) {
     case ClusterRoleDHCP:

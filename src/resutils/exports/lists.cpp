@@ -1,4 +1,4 @@
-// Finding a property in a list, and stepping through one.
+// The exported functions that find a property in a property list, or step through the list.
 #include <cstdint>
 
 #include "resutils/find.hpp"
@@ -29,7 +29,8 @@ DWORD find_number(const void* list, DWORD cb, LPCWSTR name, DWORD format, Number
   });
 }
 
-// A text always has its terminator, and a multi-string always has memory.
+// Gives the caller a LocalAlloc copy of a value's data. Strings are always terminated, and an empty multi-string is
+// never a null pointer.
 template <class T>
 void give_value(const property_list::ListedValue& value, T** out, DWORD* cb) {
   const bool is_empty_list = value.format() == CLUSPROP_FORMAT_MULTI_SZ && value.data.empty();
@@ -46,7 +47,7 @@ DWORD find_copy(const void* list, DWORD cb, LPCWSTR name, std::initializer_list<
   });
 }
 
-// Lets `take` have the value at `at`, and moves the list behind the end mark of its property.
+// Validates the value at `at` and passes it to `take`. On success, advances *list and *cb past the property's end mark.
 template <class Take>
 DWORD step(const void* at, DWORD format, LPBYTE* list, DWORD* cb, const Take& take) {
   return guard([&]() -> Status {

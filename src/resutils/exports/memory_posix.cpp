@@ -1,4 +1,4 @@
-// The memory that callers and the library hand to each other, which on Windows is the system's.
+// LocalAlloc and LocalFree for Linux, for the memory that resutils and its callers pass to each other.
 #include <algorithm>
 #include <cstdlib>
 

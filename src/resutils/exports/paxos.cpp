@@ -1,11 +1,11 @@
-// Comparing the tags that tell which copy of a cluster's database is newer.
+// Compares Paxos tags, which determine which copy of the cluster database is newer.
 #include <tuple>
 
 #include "resapi.h"
 
 namespace {
 
-// A tag is written next epoch:epoch:sequence. The times tell apart what is equal in these.
+// Returns the sort key of a Paxos tag: next epoch, epoch and sequence, with the timestamps to break ties.
 auto order_of(const PaxosTagCStruct& tag) {
   return std::tuple(tag.NextEpoch_Value, tag.Epoch_Value, tag.Sequence, tag.NextEpoch_DateTime_ticks,
                     tag.Epoch_DateTime_ticks);

@@ -1,4 +1,4 @@
-// Linux has no services of Windows.
+// Linux stubs of the functions for Windows services. All return ERROR_CALL_NOT_IMPLEMENTED.
 #include "resapi.h"
 
 namespace {

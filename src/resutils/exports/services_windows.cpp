@@ -1,4 +1,4 @@
-// Services of Windows that a resource DLL runs.
+// The exported functions with which a resource DLL starts, stops and configures Windows services.
 #include <algorithm>
 
 #include "resutils/network_name.hpp"
@@ -8,7 +8,7 @@ using namespace clus::resutils;
 
 namespace {
 
-constexpr ULONGLONG kServicePatienceMs = 30'000;  // without a new checkpoint
+constexpr ULONGLONG kServicePatienceMs = 30'000;  // timeout for a service that reports no new checkpoint
 constexpr DWORD kServicePollMs = 50;
 
 struct ServiceCloser {
@@ -18,7 +18,7 @@ struct ServiceCloser {
 };
 using Service = std::unique_ptr<std::remove_pointer_t<SC_HANDLE>, ServiceCloser>;
 
-// Without a manager, it opens that of this computer.
+// Opens a service. If `manager` is null, uses the local service control manager.
 Result<Service> open_service(LPCWSTR name, DWORD access, SC_HANDLE manager = nullptr) {
   if (!name) return Error::InvalidParameter;
   const Service own(manager ? nullptr : OpenSCManagerW(nullptr, nullptr, SC_MANAGER_CONNECT));
@@ -28,7 +28,8 @@ Result<Service> open_service(LPCWSTR name, DWORD access, SC_HANDLE manager = nul
   return service;
 }
 
-// Waits for as long as the service makes progress, and returns the state in which `is_over` has found it.
+// Polls a service until `is_over` accepts its state, and returns that state. Times out if the service stops making
+// progress.
 template <class IsOver>
 Result<DWORD> wait_for_service(SC_HANDLE service, const IsOver& is_over) {
   SERVICE_STATUS last = {};
@@ -52,7 +53,8 @@ Status verify_service(SC_HANDLE service) {
   return is_active ? Error::None : error_of(ERROR_SERVICE_NOT_ACTIVE);
 }
 
-// A service that is starting takes no control yet, so it is asked until it does.
+// Stops a service and waits until it has stopped. Repeats the stop request while the service cannot accept controls, as
+// during its start.
 Status stop_service(SC_HANDLE service) {
   bool is_asked = false;
   const auto is_stopped = [&](DWORD state) -> Result<bool> {
@@ -66,7 +68,7 @@ Status stop_service(SC_HANDLE service) {
   return wait_for_service(service, is_stopped).error();
 }
 
-// Calls `query(buffer, size, &needed)` until the buffer is large enough for a structure with what it points to.
+// Calls `query(buffer, size, &needed)` until the buffer is large enough, and returns the filled buffer.
 template <class Query>
 Result<Local> query_service(const Query& query) {
   for (DWORD size = 1024;;) {
@@ -93,7 +95,8 @@ Status never_restart(SC_HANDLE service) {
   const auto config = query_service([&](BYTE* buffer, DWORD size, DWORD* needed) {
     return QueryServiceConfig2W(service, SERVICE_CONFIG_FAILURE_ACTIONS, buffer, size, needed);
   });
-  if (!config) return config.error() == error_of(ERROR_INVALID_LEVEL) ? Error::None : config.error();  // Wine has none
+  // Wine lacks this query
+  if (!config) return config.error() == error_of(ERROR_INVALID_LEVEL) ? Error::None : config.error();
   auto* const failures = static_cast<SERVICE_FAILURE_ACTIONSW*>(config->get());
   bool restarts = false;
   for (DWORD i = 0; i < failures->cActions; ++i) {
@@ -105,7 +108,8 @@ Status never_restart(SC_HANDLE service) {
                                                                                                : last_error();
 }
 
-// The manager adds the value Environment to the environment of the system. Variables that others have put there stay.
+// Applies `change` to the Environment value in a service's registry key, which the service control manager adds to the
+// system environment. Variables that other software has put in that value are kept.
 template <class Change>
 Status change_environment(LPCWSTR service, const Change& change) {
   constexpr WCHAR kValue[] = L"Environment";
@@ -131,19 +135,21 @@ Status change_environment(LPCWSTR service, const Change& change) {
                                  static_cast<DWORD>(block.size())));
 }
 
-// A process that is to go offline gets a little time to end by itself.
+// Terminates a process and waits for its exit. With `offline`, first allows the process three seconds to exit by
+// itself.
 Status end_process(DWORD id, bool offline) {
   constexpr DWORD kGraceMs = 3000;
   if (id == 0 || id == GetCurrentProcessId()) return Error::InvalidParameter;
   const std::unique_ptr<void, ServiceCloser> process(OpenProcess(PROCESS_TERMINATE | SYNCHRONIZE, FALSE, id));
-  if (!process) return last_error() == Error::InvalidParameter ? Error::None : last_error();  // it has ended
+  if (!process) return last_error() == Error::InvalidParameter ? Error::None : last_error();  // already exited
   if (WaitForSingleObject(process.get(), offline ? kGraceMs : 0) == WAIT_OBJECT_0) return {};
   const Error refused =
-      TerminateProcess(process.get(), 1) ? Error::Timeout : last_error();  // also by one that is ending
+      // Also fails if the process is already exiting.
+      TerminateProcess(process.get(), 1) ? Error::Timeout : last_error();
   return WaitForSingleObject(process.get(), kServicePatienceMs) == WAIT_OBJECT_0 ? Error::None : refused;
 }
 
-// Tells a failure to the log of the resource.
+// Logs a failure to change a service through the resource's LogEvent callback, and returns `code`.
 DWORD logged(DWORD code, PLOG_EVENT_ROUTINE log, RESOURCE_HANDLE resource, LPCWSTR what, LPCWSTR service) {
   if (code != ERROR_SUCCESS && log)
     log(resource, LOG_ERROR, L"The %1 of the service %2 cannot be changed: error %3!u!.\n", what,

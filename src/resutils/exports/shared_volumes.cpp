@@ -1,5 +1,5 @@
-// Paths on cluster shared volumes. Backup programs ask about every file, also where there is no cluster. So the cluster
-// is asked only about a path whose text could lead to a shared volume.
+// The exported functions for paths on Cluster Shared Volumes (CSV). Backup programs call them for every file, even
+// without a cluster, so the cluster is queried only for paths that look like CSV paths.
 #include "resutils/objects.hpp"
 #include "resutils/os/host.hpp"
 #include "resutils/path.hpp"
@@ -9,15 +9,16 @@ using namespace clus::resutils;
 
 namespace {
 
-// Where a shared volume may be mounted.
+// A path prefix that may be the mount point of a Cluster Shared Volume.
 struct Mount {
-  Text as_written;  // the beginning of the caller's path, with a backslash at its end
-  Text as_known;    // as the cluster names it
+  Text as_written;  // the prefix as the caller spelled it, with a trailing backslash
+  Text as_known;    // the prefix in the form that the cluster uses
 };
 
 Text with_backslash(TextView path) { return path.ends_with('\\') ? Text(path) : Text(path).append(1, '\\'); }
 
-// A volume that a path names by its id or its device counts as that of the system, if it has the folder.
+// Returns the prefixes of `path` that could be CSV mount points, judging only by the text. A volume GUID or device name
+// that is followed by ClusterStorage is treated as drive C:.
 std::vector<Mount> possible_mounts(TextView path) {
   constexpr TextView kFolder = CLUSAPI_TEXT("ClusterStorage\\"), kVolume = CLUSAPI_TEXT("Volume{");
   constexpr TextView kDevice = CLUSAPI_TEXT("GLOBALROOT\\");
@@ -36,7 +37,7 @@ std::vector<Mount> possible_mounts(TextView path) {
   return mounts;
 }
 
-// NonCsvPath: the path is on no shared volume.
+// Returns the CSV mount point that contains the path. Fails with NonCsvPath if the path is not on a shared volume.
 Result<Mount> find_mount(const Text& full_path) {
   for (Mount& mount : possible_mounts(full_path)) {
     BOOL is_shared = FALSE;
@@ -53,10 +54,11 @@ struct Volume {
   Closing<HRESOURCE> disk;
 };
 
-// InvalidParameter: the path is on no shared volume.
+// Opens the cluster and the disk resource of the CSV that contains the path. Fails with InvalidParameter if the path is
+// not on a shared volume.
 Result<Volume> open_volume(const Text& full_path) {
   if (possible_mounts(full_path).empty()) return Error::InvalidParameter;
-  auto cluster = open_local_cluster();  // first, so that the library opens its store once
+  auto cluster = open_local_cluster();  // open first, so that find_mount() reuses the open store
   auto mount = find_mount(full_path);
   if (!mount) return mount.error() == Error::NonCsvPath ? Error::InvalidParameter : mount.error();
   const auto id =
@@ -68,7 +70,7 @@ Result<Volume> open_volume(const Text& full_path) {
   return Volume{*std::move(mount), *std::move(cluster), *std::move(disk)};
 }
 
-// Returns \\?\Volume{...}\ .
+// Returns the volume GUID path of a CSV, in the form \\?\Volume{...}\ .
 Result<Text> guid_path_of(const Volume& volume) {
   const auto info = ask_structure<CLUS_CSV_VOLUME_INFO>(
       volume.disk.get(), CLUSCTL_RESOURCE_STORAGE_GET_SHARED_VOLUME_INFO, CLUSPROP_SYNTAX_LIST_VALUE_BINARY);
@@ -76,7 +78,8 @@ Result<Text> guid_path_of(const Volume& volume) {
   return text_of(bytes_at(info->szVolumeName, sizeof info->szVolumeName));
 }
 
-// Stores a path as the functions of Windows do whose place these take.
+// Copies a path to the caller's buffer. Like GetVolumePathName, fails with ERROR_FILENAME_EXCED_RANGE if the buffer is
+// too small.
 Result<BOOL> put_path(const Result<Text>& path, LPWSTR buffer, DWORD cch) {
   if (!path) return path.error();
   if (!put_text(*path, buffer, &cch)) return Error::PathTooLong;
@@ -142,6 +145,6 @@ DWORD WINAPI ClusterClearBackupStateForSharedVolume(LPCWSTR lpszVolumePathName) 
     const Error error =
         error_of(ClusterResourceControl(volume->disk.get(), nullptr, CLUSCTL_RESOURCE_SET_SHARED_VOLUME_BACKUP_MODE,
                                         &mode, sizeof mode, nullptr, 0, nullptr));
-    return error == Error::ResourceNotOnline ? Error::None : error;  // the mode has ended when the disk went offline
+    return error == Error::ResourceNotOnline ? Error::None : error;  // going offline has already ended backup mode
   });
 }

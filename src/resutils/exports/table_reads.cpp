@@ -1,4 +1,4 @@
-// Lists and names of the properties that a table, a key or a parameter block has.
+// The exported functions that list the properties, or property names, of a table, a registry key or a parameter block.
 #include <iterator>
 
 #include "resutils/block.hpp"
@@ -9,7 +9,7 @@ using property_list::ListedProperty;
 
 namespace {
 
-// The buffer of a caller, who is told how many bytes it has got, or how many it needs.
+// A caller's output buffer, with the variables that receive the number of bytes returned or required.
 struct Answer {
   void* buffer;
   DWORD capacity;
@@ -32,7 +32,8 @@ std::string names_of(const Properties& properties) {
   return property_list::texts_bytes(names);
 }
 
-// Answers with what `write` makes of the properties that `read` returns.
+// Implements an exported function that lists properties: checks the arguments, calls `read`, serializes the result with
+// `write`, and fills the caller's buffer.
 template <class Read>
 DWORD answer_with(const Answer& answer, bool has_arguments, const Read& read,
                   std::string (*write)(const Properties&) = property_list::write_property_list) {
@@ -69,7 +70,7 @@ Result<Properties> list_formats(const Item* table) {
   });
 }
 
-// Appends the values of the key that the table lacks.
+// Appends the registry key's values that are not in the property table.
 Result<Properties> with_unknown(Result<Properties> properties, HKEY key, const Item* table) {
   if (!properties) return properties;
   auto values = read_values(key);
@@ -153,10 +154,11 @@ DWORD WINAPI ResUtilAddUnknownProperties(HKEY hkeyClusterKey, PRESUTIL_PROPERTY_
     if (has_list_fitted) {
       const Status answered = Answer{pOutPropertyList, pcbOutPropertyListSize, pcbBytesReturned, pcbRequired}.put(
           property_list::write_property_list(*all));
-      if (!answered) *pcbBytesReturned = size;  // the buffer still holds that list
+      if (!answered) *pcbBytesReturned = size;  // the buffer still holds the caller's original list
       return answered;
     }
-    // The list before has not fitted either.
+    // The previous call's list did not fit in the buffer either, so add the unknown properties to the size that call
+    // required.
     for (const ListedProperty& property : *all)
       *pcbRequired += static_cast<DWORD>(property_list::write_property(property).size());
     return Error::MoreData;

@@ -1,4 +1,4 @@
-// Checking and storing properties, from a list or from a parameter block.
+// The exported functions that validate and store properties from a property list or a parameter block.
 #include "resutils/block.hpp"
 
 using namespace clus;
@@ -17,7 +17,7 @@ Status add_writes(std::vector<Write>& writes, const Properties& properties) {
   return {};
 }
 
-// A backslash in a name leads to a subkey.
+// Converts private properties to registry writes. Backslashes in a property name select a subkey.
 Result<std::vector<Write>> private_writes(const Result<Properties>& properties) {
   if (!properties) return properties.error();
   std::vector<Write> writes;
@@ -33,7 +33,8 @@ Result<std::vector<Write>> private_writes(const Result<Properties>& properties) 
   return writes;
 }
 
-// Without a key nothing is stored. The block changes only if all else has succeeded.
+// Validates a property list against the table, stores the values under `key`, and updates the parameter block. `key`
+// and `block` may be null. The block changes only on success.
 Status set_from_list(HKEY key, const Item* table, bool allow_unknown, const Result<Properties>& properties, bool force,
                      BYTE* block) {
   if (!table) return kBadArguments;
@@ -50,7 +51,7 @@ Status set_from_list(HKEY key, const Item* table, bool allow_unknown, const Resu
   return written;
 }
 
-// Checks what a list has of the table's properties, and adds the writes of the others.
+// Validates the list's properties that are in the table, and appends registry writes for those that are not.
 Status add_unknown_writes(std::vector<Write>& writes, const Table& table, const Result<Properties>& properties) {
   const auto settings = properties ? table.settings_of(*properties, true) : properties.error();
   return settings ? add_writes(writes, table.unknown_of(*properties)) : settings.error();

@@ -1,4 +1,4 @@
-// Texts, paths and environments.
+// The exported functions for strings, paths and environment blocks.
 #include "resutils/os/host.hpp"
 #include "resutils/path.hpp"
 

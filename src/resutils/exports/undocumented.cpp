@@ -1,10 +1,10 @@
-// Functions of which nobody has published what they do.
+// Stubs for the exports of resutils.dll whose behavior is not documented.
 #include "base/unknown_parameters.hpp"
 #include "resapi.h"
 
 DWORD WINAPI ResUtilVerifyShutdownSafe(DWORD, DWORD, PDWORD) { return ERROR_CALL_NOT_IMPLEMENTED; }
 
-// These have no public prototype either. exports.def says which of them x86 exports.
+// The remaining exports have no public prototype. exports.def lists which of them exist on x86.
 
 #if defined(_WIN32)
 #define CLUS_VISIBLE
@@ -18,7 +18,7 @@ DWORD WINAPI ResUtilVerifyShutdownSafe(DWORD, DWORD, PDWORD) { return ERROR_CALL
     return result;                                                      \
   }
 
-// By their names, those with 0 return a BOOL or nothing.
+// The functions that return 0 appear, from their names, to return BOOL or void.
 CLUS_UNKNOWN(ClusterEnumTasks, ERROR_CALL_NOT_IMPLEMENTED)
 CLUS_UNKNOWN(ClusterFileShareCreate, ERROR_CALL_NOT_IMPLEMENTED)
 CLUS_UNKNOWN(ClusterFileShareDelete, ERROR_CALL_NOT_IMPLEMENTED)

@@ -1,4 +1,4 @@
-// Single values of a key of the cluster registry.
+// The exported functions that get and set single cluster registry values.
 #include "resutils/os/host.hpp"
 #include "resutils/registry.hpp"
 
@@ -41,7 +41,8 @@ DWORD set_number(HKEY key, LPCWSTR name, DWORD type, Number number, Number* out)
   });
 }
 
-// The new data may be the caller's old copy.
+// Writes a registry value, and replaces the caller's copy in *out. Copies before freeing, because `data` may point to
+// the old copy.
 template <class T>
 DWORD set_data(HKEY key, LPCWSTR name, DWORD type, const void* data, std::size_t cb, T** out, DWORD* cb_out) {
   return guard([&]() -> Status {

@@ -1,4 +1,4 @@
-// Calling a function of the caller for each resource, group or node.
+// The exported functions that invoke a callback for each resource, group or node.
 #include "resutils/callback.hpp"
 #include "resutils/objects.hpp"
 
@@ -7,7 +7,8 @@ using namespace clus::resutils;
 
 namespace {
 
-// Visits each object but the one that has the name of `self`. Those that are deleted meanwhile are left out.
+// Opens and visits each named object, except `self` and objects that are deleted meanwhile. Stops at the first error;
+// NoMoreItems stops with success.
 template <class Open, class Visit>
 Status walk(const Result<std::vector<Text>>& names, const Result<Text>& self, const Open& open, const Visit& visit) {
   if (!names || !self) return names ? self.error() : names.error();
@@ -33,7 +34,7 @@ Status walk_resources(HCLUSTER cluster, HRESOURCE self, LPCWSTR type, DWORD acce
       [&](const Text& name) { return open_resource(cluster, name, access); }, visit);
 }
 
-// Without a type, every group is visited.
+// Invokes `callback` for each group of the given type, or of any type if `type` is null. Skips `self`.
 DWORD walk_groups(HCLUSTER cluster, HGROUP self, const CLUSGROUP_TYPE* type, LPGROUP_CALLBACK_EX callback,
                   void* parameter) {
   const auto open = [&](const Text& name) -> Result<Closing<HGROUP>> {

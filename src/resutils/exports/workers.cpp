@@ -1,5 +1,5 @@
-// Threads that a resource DLL can ask to end. Its Terminate may run beside its other entry points, so several threads
-// may terminate one worker at once.
+// The ClusWorker functions: worker threads that a resource DLL can ask to exit. The DLL's Terminate can overlap its
+// other entry points, so several threads may terminate one worker at once.
 #include <algorithm>
 #include <atomic>
 #include <chrono>
@@ -13,11 +13,12 @@ using namespace clus::resutils;
 
 namespace {
 
-Mutex handles_mutex;  // guards hThread of every worker; nobody waits for a thread while holding it
+Mutex handles_mutex;  // guards hThread of every worker; never held while waiting for a thread
 
 std::atomic_ref<BOOL> flag_of(PCLUS_WORKER worker) { return std::atomic_ref<BOOL>(worker->Terminate); }
 
-// Null: there is no thread to wait for. The flag is set under the lock, because a create beside this call clears it.
+// Returns a new handle to the worker's thread, or null if there is no thread or it is the calling thread. With
+// `terminate`, sets the Terminate flag under the lock, because a concurrent ClusWorkerCreate clears the flag.
 Result<HANDLE> share_thread_of(PCLUS_WORKER worker, bool terminate) {
   const std::lock_guard lock(handles_mutex);
   if (terminate) flag_of(worker) = TRUE;
@@ -31,7 +32,7 @@ Status wait_for_worker(PCLUS_WORKER worker, bool terminate, DWORD limit_ms) {
   const bool has_ended = os::wait_for_thread(*thread, limit_ms);
   os::close_thread(*thread);
   if (!has_ended) return Error::WaitTimeout;
-  const std::lock_guard lock(handles_mutex);  // another caller may have closed it, or started the worker again
+  const std::lock_guard lock(handles_mutex);  // another caller may have closed or replaced hThread
   if (worker->hThread && os::wait_for_thread(worker->hThread, 0))
     os::close_thread(std::exchange(worker->hThread, nullptr));
   return {};
@@ -71,7 +72,7 @@ DWORD ClusWorkersTerminate(PCLUS_WORKER* ClusWorkers, size_t ClusWorkersCount, D
     const std::span workers(ClusWorkers, ClusWorkersCount);
     if (std::find(workers.begin(), workers.end(), nullptr) != workers.end()) return Error::InvalidParameter;
     for (PCLUS_WORKER worker : workers)
-      if (!WaitOnly) flag_of(worker) = TRUE;  // so that they end side by side
+      if (!WaitOnly) flag_of(worker) = TRUE;  // signal all workers first, so that they exit in parallel
     const auto start = std::chrono::steady_clock::now();
     Status all;
     for (PCLUS_WORKER worker : workers)

@@ -1,5 +1,5 @@
 #pragma once
-// AES-256 in GCM mode and random bytes, by the system's library.
+// AES-256-GCM and random bytes, from the operating system's cryptography library.
 #include <array>
 #include <span>
 
@@ -14,8 +14,9 @@ inline constexpr Error kBadData = from_win32(static_cast<DWORD>(NTE_BAD_DATA));
 
 Status fill_randomly(std::span<BYTE> bytes);
 
-// `out` takes as many bytes as `in` has. Encrypting stores the tag, and decrypting checks it: kBadData.
 enum class Direction { Encrypt, Decrypt };
+// Encrypts or decrypts `in` into `out`, which must be as large. Encrypting stores the authentication tag in `tag`.
+// Decrypting verifies the tag, and fails with kBadData on a mismatch.
 Status run_cipher(Direction direction, const Key& key, const BYTE* nonce, std::span<const BYTE> in, BYTE* out,
                   BYTE* tag);
 

@@ -1,5 +1,5 @@
-// OpenSSL is loaded by the first call that needs it. So programs that encrypt nothing start without it, and the library
-// builds without its headers. The functions are those of its stable interface of version 3.
+// Loads OpenSSL 3 on first use, through its stable ABI. So programs that encrypt nothing run without OpenSSL, and the
+// library builds without its headers.
 #include <dlfcn.h>
 #include <unistd.h>
 
@@ -20,7 +20,7 @@ class OpenSsl {
   }
 
  public:
-  static constexpr int kGetTag = 0x10, kSetTag = 0x11;  // EVP_CTRL_AEAD_...
+  static constexpr int kGetTag = 0x10, kSetTag = 0x11;  // EVP_CTRL_AEAD_GET_TAG and EVP_CTRL_AEAD_SET_TAG
   using NewContext = void*();
   using FreeContext = void(void* context);
   using Cipher = const void*();

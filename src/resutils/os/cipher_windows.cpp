@@ -1,6 +1,6 @@
 #include "resutils/os/cipher.hpp"
 
-#include <bcrypt.h>  // after <windows.h>
+#include <bcrypt.h>  // must be included after <windows.h>
 
 namespace clus::resutils::os {
 namespace {

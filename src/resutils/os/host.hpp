@@ -1,24 +1,25 @@
 #pragma once
-// The files and the environment of the computer.
+// Access to the local file system and environment variables, implemented for POSIX and Windows.
 #include "resutils/network_name.hpp"
 
 namespace clus::resutils::os {
 
-// Returns a path of Windows from its volume on, with backslashes, and without "." and "..". A verbatim path stays as it
-// is, and so does one of Linux.
+// Returns a Windows path in absolute form, with backslashes and without "." and "..". Linux paths and paths that begin
+// with \\?\ are returned unchanged.
 Text full_path(const Text& path);
 
-// Returns where the volume that has a full path is mounted, with a separator at the end. The path need not exist.
+// Returns the mount point of the volume that contains a full path, with a trailing separator. The path need not exist.
 Result<Text> mount_point_of(const Text& path);
 
 bool exists(const Text& path);
 
-// Succeeds for a folder that is there. PathNotFound: its parent is missing. AlreadyExists: it is a file.
+// Creates a folder, or succeeds if the folder exists. Fails with PathNotFound if the parent is missing, and with
+// AlreadyExists if the path is a file.
 Status make_folder(const Text& path);
 
 Environment own_environment();
 
-// Replaces each %NAME% that the environment has.
+// Replaces each %NAME% with the value of that environment variable. Undefined variables are left as they are.
 Result<Text> expand_variables(const Text& text);
 
 }  // namespace clus::resutils::os

@@ -38,7 +38,7 @@ std::string parent_of(const std::string& path) {
   return slash == std::string::npos ? "." : path.substr(0, std::max<std::size_t>(slash, 1));
 }
 
-// Returns the longest beginning of a path that exists, without links.
+// Returns the longest existing prefix of a path, with symbolic links resolved.
 Result<std::string> existing_part(std::string path) {
   for (;; path = parent_of(path)) {
     const std::unique_ptr<char, decltype(&std::free)> real(realpath(path.c_str(), nullptr), std::free);
@@ -76,7 +76,7 @@ Result<Text> mount_point_of(const Text& path) {
   return wide(*folder == "/" ? *folder : *folder + '/');
 }
 
-// Shared volumes are simulated, and a path of Windows names no file here.
+// Always false: callers pass Windows paths on simulated shared volumes, which name no file on Linux.
 bool exists(const Text&) { return false; }
 
 Status make_folder(const Text& path) {
@@ -104,7 +104,7 @@ Result<Text> expand_variables(const Text& text) {
     if (end == Text::npos) break;
     const auto name = narrow(TextView(text).substr(begin + 1, end - begin - 1));
     const char* const value = name ? std::getenv(name->c_str()) : nullptr;
-    if (!value) continue;  // the second sign may begin a name
+    if (!value) continue;  // the closing % may open the next variable
     expanded.append(text, done, begin - done).append(wide(value));
     done = end + 1;
     end = text.find('%', done);

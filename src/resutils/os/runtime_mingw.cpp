@@ -1,11 +1,11 @@
-// The DLL has a C++ runtime of its own, which would keep some memory each time that it is unloaded.
+// A MinGW build of the DLL has its own C++ runtime, which would leak memory on each unload without this DllMain.
 #include <windows.h>
 
 #include <version>
 
 #if defined(__GLIBCXX__)
 namespace __gnu_cxx {
-void __freeres();  // of libstdc++, declared nowhere: frees what it holds ready for throwing when memory is short
+void __freeres();  // in libstdc++, but in no header; frees the emergency pool for exceptions
 }
 
 BOOL WINAPI DllMain(HINSTANCE, DWORD reason, LPVOID process_ends) {

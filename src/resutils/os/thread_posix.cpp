@@ -10,13 +10,14 @@
 namespace clus::resutils::os {
 namespace {
 
-// The thread is detached, so that a worker which nobody terminates leaves no stack behind.
+// The state behind a thread HANDLE. The pthread is detached, so that a worker that nobody waits for does not leak its
+// stack.
 struct Thread {
   PWORKER_START_ROUTINE routine = nullptr;
   PCLUS_WORKER worker = nullptr;
   void* parameter = nullptr;
   pthread_t id{};
-  std::atomic<int> handles{2};  // that of its starter, and its own
+  std::atomic<int> handles{2};  // reference count: initially the creator's handle and the thread itself
   std::mutex mutex{};
   std::condition_variable changed{};
   bool ended = false;  // guarded by mutex
@@ -34,7 +35,8 @@ void end_thread(Thread* thread) {
 }
 
 void* run_thread(void* handle) {
-  const std::unique_ptr<Thread, decltype(&end_thread)> thread(&thread_of(handle), end_thread);  // also at pthread_exit
+  // Also runs on pthread_exit.
+  const std::unique_ptr<Thread, decltype(&end_thread)> thread(&thread_of(handle), end_thread);
   thread->routine(thread->worker, thread->parameter);
   return nullptr;
 }
@@ -57,7 +59,7 @@ void close_thread(HANDLE thread) {
   if (--thread_of(thread).handles == 0) delete &thread_of(thread);
 }
 
-// A later thread may have the id of one that has ended.
+// Returns whether `thread` is the calling thread. Checks that the thread still runs, because pthread IDs are reused.
 bool is_this_thread(HANDLE thread) {
   return pthread_equal(thread_of(thread).id, pthread_self()) && !wait_for_thread(thread, 0);
 }
