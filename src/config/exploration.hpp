@@ -1,11 +1,12 @@
 #pragma once
-// What `clusctl explore` and the library in its command tell each other. They are of one release, so this may change.
+// The protocol between `clusctl explore` and the library in the program that it runs. The command injects one failure,
+// called a disturbance, per run. Both sides have the same version, so the format may change.
 //
-// The library answers in the journal, a file of JSON Lines in the state folder. A line has one of these members:
+// The library reports in the journal, a JSON Lines file in the state folder. Each line has one of these members:
 //   function          a record of the trace, with `object`, `control_code`, the possible `disturbances` and, for a
 //                     buffer that can grow, `capacity` and `size`. Only in a run without a disturbance
-//   truncated         a process has made more than kMostLearnedCalls
-//   disturbed         the chosen call has come; false if the disturbance was not possible then. With the state `folder`,
+//   truncated         a process has made more than kMostLearnedCalls calls
+//   disturbed         the chosen call was reached; false if it could not be disturbed. With the state `folder`,
 //                     the `cluster`, the `nodes` that it has failed, its `faults`, and whether the program is `cut_off`
 //                     After a reboot that fails, `stays_away` is true
 //   action            "shutdown" or "stop" (of its cluster service) for a computer, "offline" or "create" for a role.
@@ -16,16 +17,16 @@
 //   retried           the disturbed function has succeeded for the same object since
 //   spins             a function that has failed `count` times at a place without a pause
 //   used_after_close  the function that got a closed handle
-//   invalid_handle    the function that got another invalid one
+//   invalid_handle    the function that got any other invalid handle
 //   never_closed      as in the trace
 //   snapshot          the clusters of a fixture at its end
-//   processes         1 or -1: one has made its first call, with its `process` and `program`, or has exited
+//   processes         1: a `process` with this `program` has made its first call; -1: a process has exited
 //   fatal             the signal or exception that is about to end a `process`; 0: it has survived
-//   unloads           1: one has unloaded the library instead
+//   unloads           1: a process has unloaded the library instead of exiting
 //   aborted           on Windows, a C runtime has reported a failed assertion
 //
-// A line about a call has its `place`: null, {module, offset}, or {caller, file, line, cmdlet} from an interpreter.
-// A place also has the `operation` for which the call is made, if that is a request of WMI.
+// A line about a call has its `place` (call site): null, {module, offset}, or {caller, file, line, cmdlet} from an
+// interpreter. A place also has the `operation` for which the call is made, if that is a request of WMI.
 #include <charconv>
 #include <optional>
 #include <string>
@@ -34,10 +35,11 @@
 namespace clus::config {
 
 inline constexpr const char* kJournal = "/explore.jsonl";
-inline constexpr const char* kOutageFile = "/explore.outage";  // while it exists, the connection is lost
+// The library simulates a lost connection while this file exists.
+inline constexpr const char* kOutageFile = "/explore.outage";
 inline constexpr std::size_t kMostLearnedCalls = 100'000;
 
-// The disturbances that both sides treat specially.
+// Names of the disturbances (injected failures) that clusctl and the library treat specially.
 inline constexpr std::string_view kLostReply = "lost-reply", kConnectionLost = "connection-lost",
                                   kBufferGrows = "buffer-grows", kNodeRestarts = "node-restarts",
                                   kQuorumLost = "quorum-lost", kDeleted = "deleted", kPhasePrefix = "phase-",
@@ -46,10 +48,10 @@ inline constexpr std::string_view kLostReply = "lost-reply", kConnectionLost = "
                                   kBootFails = "boot-fails", kServiceFails = "service-fails", kPathLost = "path-lost";
 inline constexpr std::string_view kRebootAccidents[] = {kBootFails, kServiceFails, kPathLost};
 
-// What happens at which call. As a text it is FUNCTION:NUMBER:NAME[:OBJECT].
+// A failure to inject, and the API call at which to inject it. The text form is FUNCTION:NUMBER:NAME[:OBJECT].
 struct Disturbance {
   std::string function;
-  std::size_t number = 0;  // from 1, among the calls of the function for this object
+  std::size_t number = 0;  // which call of `function` for `object`, counted from 1
   std::string name, object;
 
   std::string text() const {
@@ -74,11 +76,13 @@ struct Disturbance {
 };
 
 struct ExplorationSetting {
-  std::string folder;                 // CLUSAPI_EXPLORE_FOLDER: only it and those of fixtures may be disturbed
-  std::optional<Disturbance> chosen;  // CLUSAPI_EXPLORE_ONLY
+  // CLUSAPI_EXPLORE_FOLDER: failures are injected only into this state folder and those of test fixtures
+  std::string folder;
+  std::optional<Disturbance> chosen;  // the one failure to inject in this run, from CLUSAPI_EXPLORE_ONLY
 };
 
-// Returns nothing outside of `clusctl explore`, and in a program that has more rights than whoever has started it.
+// Returns the settings that `clusctl explore` passes in the environment. Returns nothing outside of that command, and
+// in a program with raised privileges, such as a setuid program.
 std::optional<ExplorationSetting> exploration_setting();
 
 }  // namespace clus::config

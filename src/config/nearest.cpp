@@ -10,9 +10,9 @@ namespace clus::config {
 
 namespace {
 
-constexpr std::size_t kLongest = 40;  // letters; no known word has as many
+constexpr std::size_t kLongest = 40;  // longer words get no suggestion; every known word is shorter
 
-// Only letters and digits, in lower case: "createMs" is "create_ms".
+// Returns only the word's letters and digits, in lower case, so that "createMs" matches "create_ms".
 std::string bare(std::string_view word) {
   std::string letters;
   for (const char c : word)
@@ -23,8 +23,8 @@ std::string bare(std::string_view word) {
 
 }  // namespace
 
-// `row[i]` is the distance between the first j letters of `to` and the first i of `from`.
 std::size_t edit_distance(std::string_view from, std::string_view to, Swap swap) {
+  // Dynamic programming: `row[i]` is the distance between the first j letters of `to` and the first i of `from`.
   std::vector<std::size_t> before_last, last(from.size() + 1), row(from.size() + 1);
   std::iota(row.begin(), row.end(), std::size_t{0});
   for (std::size_t j = 1; j <= to.size(); ++j) {

@@ -15,8 +15,9 @@ struct Lookalikes {
   const char* remedy;
 };
 
+// first_typographic_quote() relies on the double quotes being the first row.
 constexpr Lookalikes kLookalikes[] = {
-    {u"\u201C\u201D\u201E\u201F\u00AB\u00BB\u2033\uFF02", "a typographic quote", "write \" instead"},  // stays first
+    {u"\u201C\u201D\u201E\u201F\u00AB\u00BB\u2033\uFF02", "a typographic quote", "write \" instead"},
     {u"\u2018\u2019\u201A\u201B\u2039\u203A\u2032\u00B4", "a typographic single quote", "write \" instead"},
     {u"\u00A0\u2007\u202F", "a non-breaking space", "write a plain space instead"},
     {u"\u2002\u2003\u2004\u2005\u2006\u2008\u2009\u200A\u3000", "a typographic space", "write a plain space instead"},

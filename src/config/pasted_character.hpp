@@ -1,5 +1,6 @@
 #pragma once
-// Characters that word processors, mail and web pages put in place of those of ASCII, named for an error message.
+// Finds the characters that word processors, mail and web pages substitute for ASCII, and names them for error
+// messages. All functions take valid UTF-8, and are thread-safe.
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -8,19 +9,17 @@
 namespace clus::config {
 
 struct PastedCharacter {
-  std::string name;    // "a typographic quote (U+201C)"
-  std::string remedy;  // "write \" instead"
+  std::string name;    // for example, "a typographic quote (U+201C)"
+  std::string remedy;  // advice for the user, such as "write - instead"
 };
 
-// All take valid UTF-8. Threads: any.
-
-// Returns the character to which this byte belongs, unless it is ASCII.
+// Describes the character that contains the byte at offset `at`. Returns nothing if that character is ASCII.
 std::optional<PastedCharacter> non_ascii_at(std::string_view text, std::size_t at);
 
-// Ignores the letters of other languages.
+// Describes the first typographic quote, dash, space or other ASCII lookalike in the text. Ignores non-English letters.
 std::optional<PastedCharacter> first_pasted_character(std::string_view text);
 
-// Finds only double quotes: a single one is a common apostrophe.
+// Describes the first typographic double quote in the text. Ignores single quotes, which are common as apostrophes.
 std::optional<PastedCharacter> first_typographic_quote(std::string_view text);
 
 }  // namespace clus::config

@@ -29,7 +29,7 @@ std::u16string units_of(std::string_view bytes, Order order) {
   return units;
 }
 
-// Behind the text or comment that begins at `at`; the end when it has none.
+// Returns the offset just past the JSON string that begins at `at`, or the input's size if the string is unterminated.
 std::size_t behind_text(std::string_view json, std::size_t at) {
   for (++at; at < json.size() && json[at] != '"'; ++at)
     if (json[at] == '\\') ++at;
@@ -50,7 +50,8 @@ std::string utf8_as_saved(std::string_view bytes) {
   std::string text(bytes);
   if (const auto order = utf16_order(bytes)) {
     auto decoded = to_utf8(units_of(bytes, *order));
-    text = decoded && bytes.size() % 2 == 0 ? std::move(*decoded) : std::string("\xFF");  // no text in any encoding
+    // Malformed UTF-16 becomes the byte 0xFF, which is invalid in UTF-8, too.
+    text = decoded && bytes.size() % 2 == 0 ? std::move(*decoded) : std::string("\xFF");
   }
   if (text.starts_with(kMark)) text.erase(0, kMark.size());
   for (std::size_t at = text.find('\r'); at != std::string::npos; at = text.find('\r', at + 1))
@@ -72,8 +73,8 @@ void blank_non_ascii_in_comments(std::string& json) {
 }
 
 void drop_last_commas(std::string& json) {
-  std::size_t comma = std::string::npos;  // what comes behind it is not known yet
-  char before = '[';                      // the last character that counts: a comma ends an element, or is a mistake
+  std::size_t comma = std::string::npos;  // offset of a comma that may turn out to be trailing
+  char before = '[';                      // the previous character outside of whitespace and comments
   for (std::size_t at = 0; at < json.size();) {
     const char c = json[at];
     if (c == ' ' || c == '\t' || c == '\r' || c == '\n') {

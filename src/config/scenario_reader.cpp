@@ -54,7 +54,7 @@ Error read_status(const JsonCursor& at) {
   return from_win32(named != 0 ? named : at.code(1));
 }
 
-// Appends an entry of scenario.nodes, unless it has no effect.
+// Parses one fault of the configuration key scenario.nodes, and appends it to `entries` unless it has no effect.
 void read_node_fault(const JsonCursor& at, std::vector<faults::Fault>& entries) {
   faults::Fault fault{.kind = faults::Kind::Phase};
   bool has_effect_key = false, already_member = false;
@@ -86,10 +86,10 @@ void read_node_fault(const JsonCursor& at, std::vector<faults::Fault>& entries) 
   if (fault.delay_ms.value_or(0) != 0 || fault.has_outcome()) entries.push_back(fault);
 }
 
-// Refuses names that are invalid, or that repeat an earlier one.
+// Validates the node or resource names of one list: rejects empty names, invisible characters and duplicates.
 class Names {
  public:
-  // Returns the folded name. `label` selects the part of it that counts.
+  // Validates a name, and returns its case-folded lookup key. `label` extracts the part of the name to compare.
   std::string key(const std::string& name, const JsonCursor& at, std::string_view (*label)(std::string_view)) {
     const std::string_view counts = label(name);
     if (counts.empty()) at.refuse("has an empty name; expected a name or \"*\"");
@@ -132,7 +132,8 @@ std::vector<Phase> phases_of_all_calls() {
   return {all.begin(), all.end()};
 }
 
-// An entry without a call applies to every call that has its phase.
+// Returns the setup calls to which an entry of scenario.phases applies: the call that it names, or else every call that
+// has its phase. A delay after the return applies only to CreateCluster.
 std::vector<std::string_view> calls_of_entry(const faults::Fault& entry) {
   if (!entry.name.empty()) return {entry.name};
   if (entry.step == faults::Step::Return) return {faults::kCreate};

@@ -1,12 +1,13 @@
 #pragma once
-// Reads the key "scenario" of the configuration file. This file owns its syntax; setup/phase_faults.hpp owns what its
-// entries do to a setup call. docs/reference/configuration.md
+// Parses the key "scenario" of the configuration file, which defines injected faults (docs/reference/configuration.md).
+// setup/phase_faults.hpp applies these faults to setup calls.
 #include "config/config.hpp"
 #include "config/json_cursor.hpp"
 
 namespace clus::config {
 
-// The cursor keeps the first refusal. The places of `scenario.mentions` still lack the name of the file.
+// Parses the JSON object at `at` into `scenario`. The cursor records the first error. The locations in
+// `scenario.mentions` do not yet include the file name.
 void read_scenario(const JsonCursor& at, Scenario& scenario);
 
 }  // namespace clus::config

@@ -2,7 +2,8 @@
 
 namespace clus::config {
 
-// Marks the log's warnings about unmatched names of the scenario, which `clusctl run` replaces with its own.
+// The prefix of log warnings about node or resource names in the configured scenario that match no object. `clusctl
+// run` recognizes these warnings by it, and prints its own instead.
 inline constexpr char kScenarioLogTag[] = "[scenario] ";
 
 }  // namespace clus::config

@@ -1,5 +1,6 @@
 #pragma once
-// Where a program finds the daemons of a site. The daemon takes its own places from here, too.
+// The paths and ports by which a program reaches the clusnode daemons of a multi-machine site. The daemon uses them,
+// too.
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -10,13 +11,14 @@ namespace clus::config {
 
 inline constexpr std::uint16_t kDaemonPort = 3343;
 
-// Below the root folder of a machine.
+// Paths relative to the machine's root folder.
 inline constexpr char kMachineConfiguration[] = "etc/clusapi/clusapi.json";
 inline constexpr char kDaemonFolder[] = "run/clusapi";
 
-// In the daemon's folder. The certificate is for programs under Wine, which has no Unix sockets.
+// File names in the daemon's folder. The certificate lets programs under Wine, which has no Unix sockets, use TCP.
 inline constexpr char kDaemonSocket[] = "socket", kCopyFolder[] = "state", kLocalCertificate[] = "local.pem";
-inline constexpr char kNameFile[] = "name", kClockFile[] = "clock";  // of the machine; of the site, as a ClockSetting
+// Files in the daemon's folder that hold the machine's name, and the site's ClockSetting.
+inline constexpr char kNameFile[] = "name", kClockFile[] = "clock";
 
 struct Endpoint {
   std::string host;
@@ -24,21 +26,21 @@ struct Endpoint {
   bool operator==(const Endpoint&) const = default;
 };
 
-// Reads "n1", "n1:3343", "fd00::1" or "[fd00::1]:3343".
+// Parses a host with an optional port: "n1", "n1:3343", "fd00::1" or "[fd00::1]:3343".
 std::optional<Endpoint> parse_endpoint(std::string_view text);
 
 struct Site {
-  // Of a program elsewhere.
+  // The daemons to which a remote client connects.
   std::vector<Endpoint> machines{};
   std::string certificate{};
 
-  // Of the daemon of this machine, when no machines are named.
+  // The folder of the local daemon. It is used if `machines` is empty.
   std::string folder{};
   std::uint16_t port = kDaemonPort;
-  std::string machine_name{};  // as that folder says; empty: it does not
+  std::string machine_name{};  // this machine's name, read from the daemon's folder; empty if unknown
 
-  bool simulates_nodes = false;      // in the clusters that this program creates
-  bool simulates_resources = false;  // there, also on machines that have a runner
+  bool simulates_nodes = false;      // new clusters get simulated nodes instead of machines
+  bool simulates_resources = false;  // new clusters get simulated resources even if their machines can run real ones
 };
 
 }  // namespace clus::config

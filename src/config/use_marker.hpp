@@ -1,6 +1,6 @@
 #pragma once
-// Lets `clusctl run` find out whether its command opened the state folder: it creates an empty subfolder, which the
-// next program that opens the state folder removes. Unlike a file, it is not held open by virus scanners.
+// Lets `clusctl run` find out whether its command opened the state folder. clusctl creates an empty marker folder
+// there, and the library removes the marker on opening. A marker file could be held open by virus scanners.
 #include <string>
 
 namespace clus::config {

@@ -22,7 +22,7 @@ constexpr char kSeparators[] = "/";
 constexpr std::string_view kNameLetters = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz_";
 
 struct PathVariable {
-  std::string written, name;  // a parameter of a batch file has no name
+  std::string written, name;  // such as "%TEMP%" and "TEMP"; `name` is empty for a batch parameter like %~dp0
   bool is_of_this_system = false;
 };
 
@@ -38,26 +38,28 @@ bool is_word_letter(char letter) {
   return static_cast<unsigned char>(letter) >= 0x80 || kNameLetters.find(letter) != kNameLetters.npos;
 }
 
-// Returns whether the text between the percent signs at `begin` and `end` is meant as a variable, although none has
-// that name. In %Y-%m, %Y%m%d, %C3%BC and 5%of 10% it is not.
+// Guesses whether the text between the percent signs at `begin` and `end` is meant as an environment variable, although
+// no such variable is set. Returns false for texts like %Y-%m, %Y%m%d, %C3%BC and "5%of 10%".
 bool looks_like_variable(const std::string& path, std::size_t begin, std::size_t end) {
   const std::string name = path.substr(begin + 1, end - begin - 1), rest = path.substr(end + 1);
   if (name.find_first_of("\\/") != std::string::npos) return false;
   if ((begin == 0 || is_separator_at(path, begin - 1)) && (rest.empty() || is_separator_at(rest, 0))) return true;
   const bool is_plain = begins_name(name) && name.find_first_not_of(std::string(kNameLetters) + "()") == name.npos;
-  if (!name_at_start(rest).empty()) return is_plain && name.size() >= 3;  // otherwise the next code begins
+  // If letters or digits follow, a short name is probably a date or URL code, as in %Y%m.
+  if (!name_at_start(rest).empty()) return is_plain && name.size() >= 3;
   const auto is_of_name = [](char letter) { return is_word_letter(letter) || letter == '.' || letter == '-'; };
   return is_plain || (name.size() >= 3 && is_word_letter(name[0]) && std::ranges::all_of(name, is_of_name));
 }
 
-// Finds %~dp0 and the other forms of a parameter in a batch file.
+// Parses a batch file parameter, such as %~dp0, at the start of the text.
 std::optional<PathVariable> batch_parameter(const std::string& text) {
   const std::size_t last = text.find_first_not_of("adfnpstxzADFNPSTXZ", 2);
   if (!text.starts_with("%~") || last == std::string::npos || text[last] < '0' || text[last] > '9') return std::nullopt;
   return PathVariable{text.substr(0, last + 1), {}, false};
 }
 
-// On Windows, any text up to the next percent sign is a name if such a variable is set (ExpandEnvironmentStringsW).
+// Parses %NAME% or a batch parameter at offset `at`. On Windows, any text up to the next percent sign is a name if that
+// variable is set, as in ExpandEnvironmentStringsW.
 std::optional<PathVariable> percent_variable(const std::string& path, std::size_t at) {
   const std::size_t end = path.find('%', at + 1);
   const std::string name = end == std::string::npos ? std::string() : path.substr(at + 1, end - at - 1);
@@ -67,7 +69,7 @@ std::optional<PathVariable> percent_variable(const std::string& path, std::size_
   return !name.empty() && looks_like_variable(path, at, end) ? std::optional(variable) : std::nullopt;
 }
 
-// `text` begins with $. Also finds those of PowerShell and of MSBuild: $env:NAME and $(NAME).
+// Parses a variable at the start of `text`: $NAME, ${NAME}, PowerShell's $env:NAME or MSBuild's $(NAME).
 std::optional<PathVariable> dollar_variable(const std::string& text) {
   const bool is_bracketed = text.starts_with("${") || text.starts_with("$(");
   std::string_view inner = std::string_view(text).substr(is_bracketed ? 2 : 1);
@@ -75,7 +77,8 @@ std::optional<PathVariable> dollar_variable(const std::string& text) {
   if (is_of_powershell) inner.remove_prefix(4);
   if (is_bracketed ? inner.empty() || !is_word_letter(inner[0]) : !begins_name(inner)) return std::nullopt;
   const char closing = text[1] == '{' ? '}' : ')';
-  const std::string after_name = closing + std::string(":#%=?+/\\");  // a shell's operators, as in ${NAME:-default}
+  // The name ends at the closing bracket, or at a shell operator as in ${NAME:-default}.
+  const std::string after_name = closing + std::string(":#%=?+/\\");
   const std::string name(is_bracketed ? inner.substr(0, inner.find_first_of(after_name)) : name_at_start(inner));
   if (name.find_first_not_of("0123456789") == std::string::npos) return std::nullopt;
   const std::size_t last = is_bracketed ? text.find(closing) : text.size() - inner.size() + name.size() - 1;
@@ -83,14 +86,16 @@ std::optional<PathVariable> dollar_variable(const std::string& text) {
   return PathVariable{written, name, !kIsWindows && (written == '$' + name || written == "${" + name + '}')};
 }
 
-// On Windows, a $ within a name is a letter, as in \\server\c$ and \\wsl$.
+// Parses the variable that begins at offset `at`, if any. On Windows, a $ inside a file name is an ordinary character,
+// as in \\server\c$ and \\wsl$.
 std::optional<PathVariable> variable_at(const std::string& path, std::size_t at) {
   if (path[at] == '%') return percent_variable(path, at);
   const bool is_letter = kIsWindows && at > 0 && !is_separator_at(path, at - 1);
   return path[at] == '$' && !is_letter ? dollar_variable(path.substr(at)) : std::nullopt;
 }
 
-// `literal` is the file or folder whose existence would make the variable a part of its name.
+// Returns the variable's value, or throws RefusedPath. The error message suggests creating the path `literal` if no
+// variable was meant.
 std::string value_of(const PathVariable& variable, const std::string& literal, const std::string& base) {
   std::string value = variable.is_of_this_system ? variable_called(variable.name) : std::string();
   if (!value.empty()) return value;
@@ -113,8 +118,8 @@ bool begins_with_home(const std::string& path) {
   return path.starts_with('~') && (path.size() == 1 || path.find_first_of(kSeparators) == 1);
 }
 
-// A variable in an existing folder's name is part of that name, as in C:\$Recycle.Bin. That does not hold for the first
-// name: released versions have created folders such as %ProgramData%.
+// Expands the variables in a path, except in the name of an existing folder such as C:\$Recycle.Bin. A variable at the
+// very start is always expanded, because older versions created folders literally named %ProgramData%.
 std::string with_variables_expanded(const std::string& path, const std::string& base) {
   std::string expanded;
   for (std::size_t at = 0; at < path.size();) {
