@@ -1,6 +1,6 @@
 #pragma once
-// Phases that no node answers usually pass at once. The driver of a machine may name some that it wants to answer itself,
-// late or with a failure. The machine then asks kNoNode when such a phase has begun, and does its work after the answer.
+// Lets the caller of a setup state machine delay or fail the cluster-wide phases, which otherwise pass at once. For the
+// selected phases, the machine emits AskNode with kNoNode, and does the phase's work only after the answer.
 #include <cstdint>
 #include <optional>
 #include <set>
@@ -17,7 +17,8 @@ class Checks {
   bool has(Phase phase) const { return phases_.contains(phase); }
   bool is_open() const { return open_.has_value(); }
 
-  // Asks about the phase if the driver wants that. Returns whether it has asked. One question is open at a time.
+  // Emits an AskNode effect if the phase is one of the selected phases, and returns whether it did. Only one such
+  // request is outstanding at a time.
   bool put(Effects& out, Phase phase) {
     if (!has(phase)) return false;
     open_ = phase;
@@ -25,7 +26,8 @@ class Checks {
     return true;
   }
 
-  // Returns the phase that is answered; nothing for an answer that is late.
+  // Accepts the answer to the outstanding request, and returns that request's phase. Returns nothing for a stale
+  // answer.
   std::optional<Phase> hear(const NodeAnswered& answer) {
     return answer.ask == ask_ ? std::exchange(open_, std::nullopt) : std::nullopt;
   }

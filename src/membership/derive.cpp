@@ -22,7 +22,7 @@ Electorate electorate_of(const ClusterFacts& cluster) {
   return votes;
 }
 
-// Counts the present votes: those of the witness, and of the nodes for which `is_present` holds.
+// Returns the total votes, and the votes present: those of a working witness and of nodes that satisfy `is_present`.
 template <class IsPresent>
 Tally votes_present(const ClusterFacts& cluster, const IsPresent& is_present) {
   Tally sum = tally({}, {cluster.witness.configured && cluster.witness_votes, cluster.witness.up});
@@ -69,7 +69,7 @@ class Derivation {
     bool has_witness_owner = false, is_forced = false;
   };
 
-  // Returns the first node of the best partition; null: there is none.
+  // Selects the partition that is best suited to run the cluster, and returns its first node. Null if there is none.
   const NodeFacts* choose_partition(Among among) const {
     const Partition empty{.votes = votes_present(cluster_, [](const NodeFacts&) { return false; })};
     std::vector<Partition> all(2, empty);
@@ -97,7 +97,8 @@ class Derivation {
 
   bool is_force() const { return occasion_.kind == Kind::Force && !cluster_.has_site_votes; }
 
-  // A forced cluster does not rely on a witness that may yet fail to start.
+  // Returns the witness, counted as up only if it is online. Forced quorum must not rely on a witness that may yet fail
+  // to start.
   Witness proven_witness() const {
     return {cluster_.witness.configured, cluster_.witness.up && cluster_.is_witness_online};
   }
@@ -112,14 +113,15 @@ class Derivation {
     cluster_.witness_votes = votes.witness;
   }
 
-  // Counts by count() or recount(), and takes the resulting votes. Returns whether the members have quorum.
+  // Reassigns the votes with `how`, which is count() or recount(). Returns whether the members have quorum.
   bool renew_votes(decltype(&count) how, const VoteRules& rules) {
     if (are_votes_counted(cluster_))
       take_votes(how(electorate_of(cluster_), attendance_of(cluster_), cluster_.witness, rules).votes);
     return members_decide(cluster_);
   }
 
-  // Ends a forced quorum at a majority. Until then, the votes only show that the members are the whole cluster.
+  // Ends forced quorum if the members have a majority of all node weights. Otherwise gives the votes to the members
+  // alone.
   void conclude_force() {
     cluster_.is_forced = !has_majority_of_weights();
     if (cluster_.is_forced)
@@ -138,7 +140,8 @@ class Derivation {
     for (NodeFacts& node : cluster_.nodes)
       if (!is_in_chosen(node) && std::exchange(node.is_member, false)) has_any_left = true;
     if (!has_any_left && (occasion_.kind == Kind::Nodes || occasion_.kind == Kind::Force)) return true;
-    // The last voter was evicted or removed. Without any votes, every partition could go on.
+    // If the last voter was evicted or removed, give the members votes. With no votes, every partition would have
+    // quorum.
     if (votes_of_members(cluster_).total == 0) give_votes_to_members();
     if (renew_votes(occasion_.kind == Kind::Decision ? &recount : &count, cluster_.rules)) return true;
     result_.quorum_lost = votes_of_members(cluster_);
@@ -146,7 +149,7 @@ class Derivation {
   }
 
   void admit_newcomers() {
-    if (chosen_ == nullptr) chosen_ = choose_partition(Among::Started);  // the first node of an empty cluster
+    if (chosen_ == nullptr) chosen_ = choose_partition(Among::Started);  // an empty cluster gets its first node
     bool has_any_come = false;
     for (NodeFacts& node : cluster_.nodes)
       if (!node.is_member && is_in_chosen(node) && !is_quarantined(node)) has_any_come = node.is_member = true;
@@ -186,7 +189,8 @@ class Derivation {
     for (NodeFacts& node : cluster_.nodes) node.is_split_off = node.is_split_off != side_of_members;
   }
 
-  // A quarter of the nodes may be quarantined, and one in any case.
+  // Records each member that left without a graceful stop, and quarantines nodes that reach the failure threshold. At
+  // most a quarter of the nodes can be in quarantine, or one node in a smaller cluster.
   void count_losses() {
     const QuarantineRules& rules = cluster_.quarantine;
     auto room = std::max<std::ptrdiff_t>(std::ssize(cluster_.nodes) / 4, 1) -
@@ -210,7 +214,7 @@ class Derivation {
   ClusterFacts& cluster_ = result_.cluster;
   const Occasion occasion_;
   std::vector<bool> was_member_;
-  const NodeFacts* chosen_ = nullptr;  // a node of the partition that has the members
+  const NodeFacts* chosen_ = nullptr;  // any node of the partition whose nodes are the members
 };
 
 }  // namespace

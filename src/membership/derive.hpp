@@ -1,14 +1,14 @@
 #pragma once
-// Derives the members of a cluster from facts. Pure, and linear in the nodes. docs/design/architecture.md#membership
-// draws the states of a node.
+// Computes a cluster's members, votes and quorum. The functions are pure, and linear in the number of nodes.
+// docs/design/architecture.md#membership has the state diagram of a node.
 //
-// Started nodes that reach each other are a partition: one for each side of a split, and one for each node without a
+// Started nodes that reach each other form a partition: one for each side of a split, and one for each node without a
 // link. Only the nodes of one partition are members.
 //
-//   1. Survive  The earlier members of a partition go on if they have a majority of the earlier votes. Its other nodes
-//               join them, unless they are quarantined. A member that has left without being stopped counts as lost.
-//   2. Form     Otherwise quorum is lost, and nobody enforces a quarantine. A partition with a majority of those votes,
-//               or by force, forms the cluster again.
+//   1. Survive  The previous members in a partition continue if they have a majority of the previous votes. Its other
+//               nodes join, unless they are quarantined. A member that left without a graceful stop counts as failed.
+//   2. Form     Otherwise quorum is lost, and quarantine is not enforced. A partition with a majority of those votes,
+//               or a forced one, forms the cluster again.
 //   3. Wait     Otherwise the votes are frozen. The largest partition with links is up, without quorum.
 //
 // A forced quorum ignores the votes: one member is enough, until the members have a majority of all weights.
@@ -23,24 +23,24 @@
 
 namespace clus::membership {
 
-// What has changed since the last conclusions.
+// The event for which derive() recomputes the membership.
 struct Occasion {
   enum class Kind : std::uint8_t {
-    Nodes,     // power, services, links, sides or the time
-    Witness,   // it has failed, or may work again
-    Decision,  // the cluster has agreed to it, so it is enough that the new votes have a majority
-    Force      // a cluster without quorum is to run as a minority
+    Nodes,     // a node's power, service or connectivity changed, or time passed
+    Witness,   // the witness failed, or may be working again
+    Decision,  // the cluster agreed to a change, so a majority of the new votes is enough
+    Force      // an administrator forces quorum without a majority
   };
   Kind kind = Kind::Nodes;
-  std::uint32_t forced_node = 0;  // whose partition that is; 0: the best one
+  std::uint32_t forced_node = 0;  // with Force: a node of the partition to force; 0 selects the best partition
 };
 
 struct Derived {
-  ClusterFacts cluster{};  // with the new conclusions, from which absence_of() tells the reasons
+  ClusterFacts cluster{};  // the input, with updated membership, votes and quorum
   std::vector<std::uint32_t> came{}, gone{};
-  std::vector<std::uint32_t> lost{};  // those of `gone` that have failed while the cluster went on
+  std::vector<std::uint32_t> lost{};  // nodes that left without a graceful stop while the cluster kept quorum
 
-  // The earlier votes with which quorum was lost, and regained. Both can happen at once.
+  // Set if quorum was lost or regained, with the vote count at that moment. One event can cause both.
   std::optional<Tally> quorum_lost{}, quorum_regained{};
 };
 
@@ -49,10 +49,11 @@ Derived derive(ClusterFacts facts, Occasion occasion = {});
 // Returns whether the members have quorum: a majority of the present votes, or one member while quorum is forced.
 bool members_decide(const ClusterFacts& cluster);
 
-// Returns whether the same members could have other votes, had they come and gone in another order.
+// Returns whether the current votes depend on the order in which nodes joined and left, and so cannot be recomputed
+// from the current members.
 bool votes_depend_on_history(const ClusterFacts& cluster);
 
-// Returns whether the cluster would neither lose its quorum nor its last vote.
+// Returns whether the cluster would keep its quorum, and its last vote, if derive() were applied to these facts.
 bool survives(const ClusterFacts& facts, Occasion occasion);
 
 }  // namespace clus::membership

@@ -1,5 +1,5 @@
 #pragma once
-// What decides who is a member of a cluster, and what was concluded from it last. derive.hpp has the rules.
+// The inputs and the last results of computing a cluster's membership. derive.hpp has the rules.
 #include <cstdint>
 #include <vector>
 
@@ -8,30 +8,30 @@
 
 namespace clus::membership {
 
-// The power of a node's computer, and its cluster service.
+// The state of a node's cluster service, including whether its computer has power.
 enum class Service : std::uint8_t {
   Off,
-  Stopped,   // the computer runs
-  Joining,   // it starts for the first time: until `due_ms`, or else until its setup call says so
-  Retrying,  // that has failed, and is tried again at `due_ms`
+  Stopped,   // the computer is on, but the cluster service is not running
+  Joining,   // the service is starting, until `due_ms` or until the setup call completes the join
+  Retrying,  // the node is down, and tries to join at `due_ms`
   Started
 };
 
 struct NodeFacts {
   std::uint32_t number = 0;
   Service service = Service::Started;
-  bool is_cleared = false;    // its computer has forgotten the cluster, so it cannot be started
-  bool has_link = true;       // one of its networks for cluster traffic works
-  bool is_split_off = false;  // its side of a split. derive() leaves it false on the side of the members
+  bool is_cleared = false;    // the computer has lost its cluster configuration, so the node cannot start
+  bool has_link = true;       // at least one of the node's networks for cluster traffic works
+  bool is_split_off = false;  // the node's side of a network split; after derive(), false on the members' side
   std::uint32_t weight = 1;
   Millis quarantined_until_ms = 0, isolated_until_ms = 0;
-  std::vector<Millis> losses_ms{};  // since its last quarantine, the oldest first
+  std::vector<Millis> losses_ms{};  // when the node failed since its last quarantine, oldest first
 
-  // Conclusions.
+  // This field and the following ones are outputs of derive().
   bool is_member = true;
-  bool awaits_network = false;  // it is started, and does not reach the members
+  bool awaits_network = false;  // the node's service is started, but cannot reach the members
   std::uint32_t vote = 1;
-  Millis due_ms = 0;  // its next deadline; 0: none
+  Millis due_ms = 0;  // when the node next tries to join, or its quarantine ends; 0 for never
 
   bool operator==(const NodeFacts&) const = default;
 };
@@ -41,26 +41,27 @@ inline bool are_connected(const NodeFacts& a, const NodeFacts& b) {
 }
 
 struct QuarantineRules {
-  std::uint32_t threshold = 0;  // losses within an hour; 0: no node is quarantined
+  std::uint32_t threshold = 0;  // failures within an hour that quarantine a node; 0 disables quarantine
   Millis duration_ms = 0;
 };
 
 struct ClusterFacts {
-  std::vector<NodeFacts> nodes{};  // by number
+  std::vector<NodeFacts> nodes{};  // sorted by node number
   Witness witness{};
-  bool is_witness_online = false;  // one that is offline or starting is up, too, until it fails
+  // The witness resource is Online. `witness.up` is weaker: it can also hold while the resource is starting.
+  bool is_witness_online = false;
   std::uint32_t witness_owner = 0;
   VoteRules rules{};
-  bool has_site_votes = false;  // etcd has counted: the votes are given, and one member is enough
+  bool has_site_votes = false;  // etcd decides quorum, so derive() keeps the given votes, and one member is enough
   QuarantineRules quarantine{};
   Millis now_ms = 0;
 
-  // Conclusions.
+  // These fields are outputs of derive().
   bool has_quorum = true, witness_votes = false, is_forced = false;
 };
 
-// Why a node is no member. If several reasons apply, it is the first. Lost stands for Off where the node is a machine,
-// of which the cluster knows no more.
+// Why a node is not an active member. If several reasons apply, the first is reported. Lost replaces Off for a real
+// machine, whose power state the cluster does not know.
 enum class Absence : std::uint8_t {
   None,
   Cleared,
@@ -75,10 +76,10 @@ enum class Absence : std::uint8_t {
 };
 
 Absence absence_of(const NodeFacts& node, Millis now_ms);
-const char* name_of(Absence absence);   // as in JSON
-const char* in_words(Absence absence);  // a sentence about a node that is down; empty: there is no more to say
+const char* name_of(Absence absence);   // returns the name used in JSON output
+const char* in_words(Absence absence);  // returns a sentence that says why a node is down; may be empty
 
-// Returns the times of those losses that still count toward quarantine.
+// Returns the times of the node's failures in the last hour, which count toward quarantine.
 std::vector<Millis> recent_losses(const NodeFacts& node, Millis now_ms);
 
 }  // namespace clus::membership
