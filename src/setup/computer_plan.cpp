@@ -10,7 +10,8 @@ namespace {
 
 using membership::NodeIndex;
 
-// A computer without adapters is like the first one that has some.
+// Adds the computers' networks and adapters to the plan. A computer without described adapters copies the adapters, but
+// not the addresses, of the first accepted computer that has any.
 void plan_networks(const model::Validation& found, model::Plan& plan) {
   for (const model::FoundNetwork& each : found.networks) {
     const model::Subnet& subnet = each.subnet;
@@ -31,7 +32,8 @@ void plan_networks(const model::Validation& found, model::Plan& plan) {
   }
 }
 
-// The address takes the prefix of the smallest network that contains it.
+// Assigns a cluster IP address to the smallest network that contains it. Returns a defect if there is no such network,
+// or if it is unsuitable.
 std::optional<model::Defect> place_address(const std::vector<model::FoundNetwork>& networks, model::Address& address) {
   const IpAddress ip = parse_ip(address.text).value_or(IpAddress{});
   const model::FoundNetwork* home = nullptr;
@@ -90,7 +92,8 @@ bool names_described_computer(model::Transaction& tx, const model::Plan& plan) {
 
 using Violations = std::map<Refusals::key_type, Violation>;
 
-// Outside strict mode, the resources warn of their addresses when they start.
+// Returns the node names and cluster addresses of the request that conflict with the described computers. Addresses are
+// checked only in strict mode; otherwise their resources warn when they start.
 Violations contradictions_in(model::Transaction& tx, const CreateRequest& request, const model::Plan& plan) {
   Violations found;
   for (const auto& [node, violation] : model::violations_of_node_names(tx, request.nodes))

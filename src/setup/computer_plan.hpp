@@ -1,5 +1,5 @@
 #pragma once
-// What a CreateCluster learns from the described computers before it begins.
+// Validates the simulated computers that a test has described, and adds their facts to the plan of a CreateCluster.
 #include <map>
 #include <utility>
 
@@ -11,19 +11,19 @@
 
 namespace clus::setup {
 
-// The phases that will fail, each with the position of its node or address, or else kNoNode.
+// The setup phases that are going to fail, with the reasons. The key has the index of the node or address, or kNoNode.
 using Refusals = std::map<std::pair<Phase, membership::NodeIndex>, model::Defect>;
 
 struct Findings {
   Refusals refusals{};
-  bool has_account = false;        // the domain has one with the name of the cluster
-  bool is_domain_assumed = false;  // see model/state/computers/assumed_domain.hpp
+  bool has_account = false;        // the domain already has a computer account with the cluster's name
+  bool is_domain_assumed = false;  // the cluster's domain comes only from a distinguished name in the request
 };
 
 std::vector<model::DiskId> configured_disks(const config::Config& config);
 
-// Gives the plan the domain, release, networks and disks of its computers, if any is described. They can outvote the
-// request's default domain.
+// Adds the domain, Windows release, networks and disks of the described computers to the plan, and returns the phases
+// that are going to fail. The computers' domain can override the request's default domain.
 Result<Findings> plan_with_computers(model::Context context, const config::Config& config, const CreateRequest& request,
                                      model::Plan& plan);
 

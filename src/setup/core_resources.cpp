@@ -11,23 +11,27 @@ namespace clus::setup {
 namespace {
 
 struct CoreFaults {
-  std::vector<faults::Fault> of_starts;  // for the first start only
-  std::map<std::size_t, Error> omitted;  // resources that are not created: each address by its position, then the name
+  std::vector<faults::Fault> of_starts;  // faults that fail only the first start of a core resource
+
+  // Why resources are not created, by address index. The index after the last address stands for the name resource.
+  std::map<std::size_t, Error> omitted;
 };
 
-// A fault of ClusterGroupOnline fails the name, which comes online last.
+// Triggers the injected faults of the phases that create and start the core resources. A fault in ClusterGroupOnline
+// fails the name resource, which comes online last.
 Result<CoreFaults> trigger_core_faults(model::Context context, PhaseFaults& injected, const model::Plan& plan) {
   CoreFaults core;
   const bool has_name = plan.name_resource != model::NameResource::None;
   for (const auto& [phase, address, steps] :
        membership::closing_phases(static_cast<std::uint32_t>(plan.addresses.size()), has_name)) {
     const bool is_of_resource = membership::is_phase_of_resource(phase), is_of_address = address != membership::kNoNode;
-    if (!is_of_resource && injected.predict(phase).has_outcome()) break;  // the call will not get further
+    // A fault will fail the call in this phase, so the faults of later phases must not be consumed.
+    if (!is_of_resource && injected.predict(phase).has_outcome()) break;
     if (!is_of_resource || (!is_of_address && !has_name)) continue;
     const std::string& id = is_of_address ? plan.address_ids[address] : plan.name_resource_id;
     const faults::Effect effect = injected.trigger_ahead(context, phase).effect;
     if (effect.status == Error::None) continue;
-    if (!effect.is_injected()) return effect.status;  // the store has failed
+    if (!effect.is_injected()) return effect.status;  // a store error, not an injected fault
     if (effect.prevents_creation)
       core.omitted[is_of_address ? address : plan.addresses.size()] = effect.status;
     else
@@ -37,7 +41,8 @@ Result<CoreFaults> trigger_core_faults(model::Context context, PhaseFaults& inje
   return core;
 }
 
-// A single name cannot exist without an address, so it is omitted with the last one.
+// Marks the resources in the plan whose creation failed. A Network Name needs an address, so it is omitted if all
+// addresses are.
 void omit_resources(model::Plan& plan, std::map<std::size_t, Error>& omitted) {
   if (omitted.empty()) return;
   const std::size_t name = plan.addresses.size();
@@ -48,7 +53,7 @@ void omit_resources(model::Plan& plan, std::map<std::size_t, Error>& omitted) {
   plan.declines_name = true;
 }
 
-// A scenario may name the addresses of a create as a released version did.
+// Lets scenario faults that use an older version's name for a cluster address resource apply to its current name.
 faults::Simulation with_present_names(faults::Simulation simulation, const model::Plan& plan) {
   const std::vector<faults::Fault> scenario = simulation.scenario;
   const auto is_named = [&](const std::string& name) {
@@ -73,7 +78,7 @@ Result<std::vector<Error>> complete_with_core_resources(const Environment& envir
                                                         const std::vector<model::PlannedMember>& members,
                                                         std::vector<faults::Fault>& consumed) {
   model::Context context = environment.model();
-  // No fault makes a runner fail. In a real cluster, it only ends the phase.
+  // Injected faults do not affect real resources. In a real cluster, they only fail the reported phase.
   Result<CoreFaults> core = plan.is_real ? CoreFaults() : trigger_core_faults(context, injected, plan);
   if (!core) return core.error();
   omit_resources(plan, core->omitted);

@@ -1,6 +1,6 @@
 #pragma once
-// The last commit of a creation, which creates the cluster's addresses and name and starts them. Their phases are reported
-// after it, so this file triggers the faults of these phases ahead of time. The model owns the rows.
+// The last commit of CreateCluster, which creates and starts the cluster's IP address and name resources. Their setup
+// phases are reported only after that commit, so the injected faults of these phases are triggered here, in advance.
 #include <vector>
 
 #include "model/cluster/attempt.hpp"
@@ -9,9 +9,9 @@
 
 namespace clus::setup {
 
-// Returns the status of each address, and then that of the name. In a real cluster it returns none, because the runners
-// report them later. Marks the resources in `plan` that a fault keeps from being created. `consumed` is as in
-// model::complete().
+// Makes the last commit of CreateCluster, and returns the start status of each address and then of the name. For a real
+// cluster the list is empty, because its resources start asynchronously. Marks the resources in `plan` whose creation a
+// fault prevents. `consumed` receives the faults that the starts consumed, for a rollback.
 Result<std::vector<Error>> complete_with_core_resources(const Environment& environment, PhaseFaults& injected,
                                                         model::Plan& plan,
                                                         const std::vector<model::PlannedMember>& members,

@@ -17,7 +17,7 @@ namespace {
 using membership::Change;
 using membership::Committed;
 
-// Returns when the cluster counts as created, if the call completes now.
+// Returns the creation time to store if the call completes now, backdated by the plan's age.
 Millis creation_time(const Environment& environment, const model::Plan& plan) {
   return environment.clock.now() - plan.age_ms;
 }
@@ -75,7 +75,8 @@ const model::Defect* CreateCall::refusal_at(Phase phase, membership::NodeIndex o
   return found == refusals_.end() ? nullptr : &found->second;
 }
 
-// A node that belongs elsewhere is refused whether or not it can be reached to say so.
+// Returns the error for a setup step that is known to fail without contacting the node. For example, a node of another
+// cluster is rejected even if it is unreachable.
 std::optional<Error> CreateCall::known_answer(const membership::AskNode& ask) const {
   if (ask.step == Phase::ValidateNodeState && !environment_.is_administrator) return Error::AccessDenied;
   const bool is_of_address = ask.step == Phase::CreateIPAddressResources;
@@ -85,9 +86,10 @@ std::optional<Error> CreateCall::known_answer(const membership::AskNode& ask) co
   return Error::NodeAlreadyMember;
 }
 
-// ---- commits ---------------------------------------------------------------------------------------------------------
+// ---- Commits to the store -------------------------------------------------------------------------------------------
 
-// Condemn and Undo are the rollback, and Condemn is needed only after Complete. model/cluster/attempt.hpp says what each writes.
+// Makes the commit that the state machine requests; model/cluster/attempt.hpp describes each. Condemn and Undo are the
+// rollback, and Condemn is needed only after Complete.
 Committed CreateCall::commit(const membership::Commit& commit) {
   const auto model = environment_.model();
   switch (commit.change) {
@@ -127,11 +129,11 @@ Committed CreateCall::complete(const membership::Commit& commit) {
   return {commit.change, Error::None, std::move(*statuses)};
 }
 
-// The last commit has stored its own time, but phases and callbacks follow it. They cost another commit only
-// if they were slow.
 void CreateCall::store_end_time() const {
   constexpr Millis kNegligible_ms = 100;
   const Millis created_ms = creation_time(environment_, plan_);
+  // The last commit already stored a creation time. Make another commit only if the later phases and callbacks were
+  // slow.
   if (created_ms - plan_.created_ms < kNegligible_ms) return;
   if (const Status stored = model::set_creation_time(environment_.model(), plan_.cluster_id, created_ms); !stored)
     log::warning("the creation time of cluster " + plan_.name +
@@ -145,7 +147,8 @@ void CreateCall::start_late_nodes() const {
                  " will come up later than their fault says: " + error_in_words(started.error()));
 }
 
-// A member that is not up gets the time at which it joins by itself, or tries to.
+// Returns the node states to store with a commit. A node that is not up gets the time at which it joins, or next tries
+// to.
 std::vector<model::PlannedMember> CreateCall::planned(const membership::Commit& commit) const {
   const Millis now_ms = environment_.clock.now(), rejoin_ms = environment_.config.timeouts.rejoin_ms;
   std::vector<model::PlannedMember> members;
@@ -160,7 +163,7 @@ std::vector<model::PlannedMember> CreateCall::planned(const membership::Commit& 
   return members;
 }
 
-// ---- reports and causes ----------------------------------------------------------------------------------------------
+// ---- Texts for progress reports and errors --------------------------------------------------------------------------
 
 std::string CreateCall::object_of(const membership::Report& report) const {
   switch (report.phase) {

@@ -1,6 +1,6 @@
 #pragma once
-// Carries out the plan of one CreateCluster. The state machine of membership/form.hpp decides when there is quorum, and when
-// to roll back. This class owns the plan, makes the commits that the machine asks for, and explains a failure.
+// Executes the plan of one CreateCluster. The state machine in membership/form.hpp decides when there is quorum, and
+// when to roll back. This class makes the commits that the machine requests, and explains a failure.
 #include <set>
 #include <string>
 #include <vector>
@@ -14,19 +14,20 @@ namespace clus::setup {
 
 class CreateCall final : public Call {
  public:
-  // `plan` comes from prepare(); its ids are chosen here.
+  // Takes the plan from prepare(), and generates the IDs of its objects.
   CreateCall(const Environment& environment, NodeLink& link, model::Plan plan, Progress progress,
              PhaseFaults injected = {}, const Findings& findings = {});
 
   const model::Plan& plan() const { return plan_; }
 
-  // After a success: makes the wait before AddClusterNode count from now.
+  // After a successful creation, sets the cluster's creation time to now. The wait before AddClusterNode counts from
+  // it.
   void store_end_time() const;
 
-  // After a success: makes the delays of late nodes count from now.
+  // After a successful creation, starts the delays of the nodes that an injected fault makes join late.
   void start_late_nodes() const;
 
-  // After a failure: sets its cause, unless a lower layer has done that.
+  // After a failed creation, sets the error text for the caller, unless a lower layer has a better one.
   void explain() const;
 
  protected:
@@ -40,7 +41,7 @@ class CreateCall final : public Call {
   std::string cluster_id() const override { return plan_.cluster_id; }
 
  private:
-  std::string why(Error status) const;  // the cause; empty: a lower layer knows
+  std::string why(Error status) const;  // returns the error text; empty if a lower layer supplies it
   const model::Defect* refusal_at(Phase phase, membership::NodeIndex object) const;
   membership::Committed complete(const membership::Commit& commit);
   std::vector<model::PlannedMember> planned(const membership::Commit& commit) const;
@@ -48,8 +49,8 @@ class CreateCall final : public Call {
   model::Plan plan_;
   Refusals refusals_;
   bool is_domain_assumed_;
-  std::set<std::size_t> taken_;          // nodes that could not be reserved
-  std::vector<faults::Fault> consumed_;  // by the first starts; a rollback restores them
+  std::set<std::size_t> taken_;          // indexes of nodes that another cluster or setup call already has
+  std::vector<faults::Fault> consumed_;  // faults that the first resource starts consumed; a rollback restores them
   bool is_reserved_ = false, has_late_nodes_ = false;
   membership::Form machine_;
 };

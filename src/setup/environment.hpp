@@ -1,5 +1,5 @@
 #pragma once
-// What a setup call works on. The caller owns all of it, and keeps it alive for as long as the call.
+// The dependencies of a setup call, such as CreateCluster. The caller owns them, and keeps them alive during the call.
 #include "base/guid.hpp"
 #include "config/config.hpp"
 #include "model/transaction.hpp"
@@ -13,11 +13,11 @@ struct Environment {
   Random& random;
   const Clock& clock;
   const config::Config& config;
-  const faults::Simulation* simulation = nullptr;  // of resources; null: as in model::Context
-  model::Transaction* whole = nullptr;             // the same
-  bool of_machines = false;                        // the nodes of the call are machines of the site
-  bool is_real = false;                            // so is its cluster; the calls find that out by themselves
-  bool is_administrator = true;                    // the caller, of the nodes that it creates or adds
+  const faults::Simulation* simulation = nullptr;  // timing and faults of simulated resources; may be null
+  model::Transaction* whole = nullptr;             // if not null, the enclosing transaction that the call's writes join
+  bool of_machines = false;                        // the nodes are real machines, not simulated computers
+  bool is_real = false;                            // the cluster runs real resources; set by the setup call itself
+  bool is_administrator = true;                    // the caller is an administrator of the nodes to be joined
 
   model::Context model() const {
     return {.store = store,

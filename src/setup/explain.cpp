@@ -10,7 +10,7 @@
 namespace clus::setup {
 namespace {
 
-// The name of the cluster that has the node; empty when it is not known here.
+// Returns the name of the cluster to which the node belongs, or an empty string if that is unknown.
 std::string cluster_of(model::Context context, const std::string& node) {
   const auto host = model::find_host(context, node);
   if (!host || !*host) return {};
@@ -18,7 +18,8 @@ std::string cluster_of(model::Context context, const std::string& node) {
   return view ? view->name : std::string();
 }
 
-// Empty: it was not the machine's own answer.
+// Explains a failure by the machine's state: unknown, unreachable, or running an incompatible version. Empty if that
+// state does not explain it.
 std::string describe_machine(model::Context context, const Failure& failure) {
   if (failure.status == Error::RpcServerUnavailable)
     return "The site did not say whether " + failure.node + " is there. See \"clusnode status\".";
@@ -38,7 +39,8 @@ std::string describe_failed_phase(const Failure& failure) {
   return "Node " + failure.node + " failed in setup phase " + phase + status;
 }
 
-// Empty: the machine is not alive, or has no objection with this status to joining a real cluster.
+// Explains why a running machine cannot join a real cluster. Empty if the machine is down, or if the reason does not
+// match the failure's status.
 std::string describe_real_machine(model::Context context, const Failure& failure) {
   const auto presence = model::find_presence(context, failure.node);
   if (!presence || !presence->alive) return {};

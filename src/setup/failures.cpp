@@ -6,11 +6,12 @@
 namespace clus::setup {
 
 void Failures::record(const membership::Report& report, const std::string& object) {
-  const bool has_index = report.node != membership::kNoNode;  // of a node, or of an address
+  const bool has_index = report.node != membership::kNoNode;  // the report is about one node or one IP address
   const std::string node = has_index && report.phase != Phase::CreateIPAddressResources ? object : std::string();
   const Failure failure{node, report.phase, report.status, faults_.last_injection(report.phase, node)};
 
-  // A call that fails ends the phases of other nodes with Aborted or Timeout. That must not hide what has failed it.
+  // A failing call ends the phases of its other nodes with Aborted or Timeout. These must not hide the original
+  // failure.
   if (failure.is_injected()) {
     if (report.mark == Mark::End) last_.insert_or_assign(report.status, failure);
   } else if (report.status == Error::Aborted && report.severity == Severity::Warning) {
@@ -19,7 +20,7 @@ void Failures::record(const membership::Report& report, const std::string& objec
     last_.insert_or_assign(report.status, Failure{object, report.phase, report.status, failure.injection});
   }
 
-  // A phase of the cluster also fails because an earlier phase has, and then has the origin of that one.
+  // If a cluster-wide phase fails only because an earlier phase did, log the injected fault of that earlier phase.
   std::string origin = origin_in_log(failure);
   if (const Failure* const earlier = last_with(report.status); origin.empty() && !has_index && earlier)
     origin = origin_in_log(*earlier);

@@ -1,6 +1,6 @@
 #pragma once
-// Records and logs the phases of one setup call that did not succeed, so that its result can be traced to a node or a
-// fault. The call owns this record, and passes it each report that is a warning or fatal.
+// Records and logs the failed phases of one setup call, so that the call's error can be traced to a node or an injected
+// fault. The call passes in each progress report whose severity is Warning or Fatal.
 #include <map>
 #include <optional>
 #include <string>
@@ -14,25 +14,26 @@ class Failures {
  public:
   Failures(const Environment& environment, const PhaseFaults& faults) : environment_(environment), faults_(faults) {}
 
-  // `object` is the name that the progress callback gets.
+  // Records and logs a failed phase. `object` is the object name that the progress callback receives.
   void record(const membership::Report& report, const std::string& object);
 
   bool has_fatal() const { return first_fatal_.has_value(); }
 
-  // Returns the last failure with a status that a node or a fault has caused; null: there is none.
+  // Returns the last failure with this status that a node or an injected fault caused, or null.
   const Failure* last_with(Error status) const;
 
-  // These two are about that failure. Without one, they return false and an empty text.
+  // Returns whether the last failure with this status was injected. False if there was no such failure.
   bool is_injected(Error status) const;
+  // Returns the error text for the last failure with this status. Empty if there was no such failure.
   std::string cause_of(Error status) const;
 
-  // Returns the result of the call for the log: the status, with the phase, the node and the fault that have caused it.
+  // Returns a log text for the call's result: the status, and the phase, node and injected fault that caused it.
   std::string summary(Error status) const;
 
  private:
   struct Fatal {
     Error status;
-    std::string place;  // " in phase 100 (ValidateNodeState) of N1", with its origin
+    std::string place;  // log text such as " in phase 100 (ValidateNodeState) of N1, by fault 3"
   };
 
   const Environment& environment_;

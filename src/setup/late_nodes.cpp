@@ -10,7 +10,7 @@ namespace {
 
 using model::PlannedMember;
 
-// Returns how many of the members that are up can be late.
+// Returns how many of the nodes that are up can be delayed without losing the majority.
 std::size_t spare_nodes(const model::Plan& plan, const std::vector<PlannedMember>& members) {
   const auto up = static_cast<std::size_t>(std::ranges::count(members, NodeState::Up, &PlannedMember::state));
   const std::size_t needed = membership::majority_of(static_cast<std::uint32_t>(plan.nodes.size()));
@@ -21,7 +21,7 @@ bool is_asked_to_be_late(const PhaseFaults& injected, const model::Plan& plan, c
   return member.state == NodeState::Up && injected.predict_return(plan.nodes[member.node]) != 0;
 }
 
-// Returns how long the call may go on after its last commit.
+// Returns an upper bound for how long CreateCluster can continue after its last commit.
 Millis remaining_time(const config::Config& config, const PhaseFaults& injected, const model::Plan& plan) {
   Millis time_ms = config.timeouts.create_ms + config.scenario.pace_ms;
   const auto addresses = static_cast<std::uint32_t>(plan.addresses.size());
@@ -62,7 +62,7 @@ bool hold_back_late_nodes(const Environment& environment, PhaseFaults& injected,
     ++late;
     member.state = NodeState::Down;
     member.joins_for_ms = (delay_ms + 1) / 2;
-    // This time applies only if the caller dies in the remaining phases.
+    // A fallback, in case the caller dies in the remaining phases. Otherwise start_late_nodes() replaces this time.
     member.due_ms = environment.clock.now() + remaining_time(config, injected, plan) + member.joins_for_ms;
   }
   return late != 0;

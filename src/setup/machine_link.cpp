@@ -26,10 +26,12 @@ class MachineLink final : public WaitingLink {
     membership::Event event = timers_->next();
     auto* const answer = std::get_if<membership::NodeAnswered>(&event);
     const auto asked = answer != nullptr && answer->status == Error::None ? asked_.find(answer->node) : asked_.end();
-    if (asked != asked_.end() && asked->second.ask == answer->ask) {  // else it is late, or the call's own
+    // Check the machine only for the node's latest request, not for stale answers or those that the call itself
+    // supplied.
+    if (asked != asked_.end() && asked->second.ask == answer->ask) {
       const Question& question = asked->second;
       answer->status = machine_answer(context_, question.node, question.step);
-      // The copy may not have what happened just before the call.
+      // The local replica may lag, so catch up once per call before reporting a machine as unreachable.
       if (answer->status == Error::NodeUnreachable && !std::exchange(has_caught_up_, true) && context_.store.catch_up())
         answer->status = machine_answer(context_, question.node, question.step);
     }
@@ -46,7 +48,7 @@ class MachineLink final : public WaitingLink {
   const model::Context context_;
   const std::unique_ptr<WaitingLink> timers_;
   bool has_caught_up_ = false;
-  std::map<membership::NodeIndex, Question> asked_;  // last, of each node: answers to earlier questions do not count
+  std::map<membership::NodeIndex, Question> asked_;  // the latest request to each node; older answers are stale
 };
 
 }  // namespace
@@ -55,7 +57,8 @@ Error machine_answer(model::Context context, const std::string& machine, Phase s
   const auto presence = model::find_presence(context, machine);
   if (!presence) return Error::RpcServerUnavailable;
   const bool cleans_up = step == Phase::CleanupNode || step == Phase::FailureCleanup;
-  if (cleans_up && presence->arrived == 0) return Error::None;  // nothing is left of one that is not in the site
+  // A machine that is not part of the site has nothing to clean up.
+  if (cleans_up && presence->arrived == 0) return Error::None;
   if (!presence->alive) return Error::NodeUnreachable;
   return cleans_up || presence->alive->format == model::kSiteFormat ? Error::None : Error::IncompatibleVersions;
 }

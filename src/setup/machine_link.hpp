@@ -1,6 +1,6 @@
 #pragma once
-// The machines of a site as nodes. Where the injected faults let a phase pass, the machine's alive key answers.
-// In a real cluster, real_cluster.hpp then checks that answer with the machine's runner.
+// Answers the setup phases of nodes that are real machines. A phase that no injected fault fails is decided by the
+// machine's heartbeat key in the store. In a real cluster, real_cluster.hpp then makes further checks.
 #include <memory>
 
 #include "setup/environment.hpp"
@@ -8,11 +8,13 @@
 
 namespace clus::setup {
 
-// Returns what a machine says to a step. NodeUnreachable: it has no alive key. IncompatibleVersions. RpcServerUnavailable: the site
-// cannot tell. The calls themselves find out whether it is in a cluster, because they reserve it.
+// Returns the result of a setup step on a machine, judged by its heartbeat key: NodeUnreachable without the key,
+// IncompatibleVersions for another site format, or RpcServerUnavailable if the store cannot be read. Membership in
+// another cluster is not checked here; reserving the node detects it.
 Error machine_answer(model::Context context, const std::string& machine, Phase step);
 
-// Returns the link to the kind of nodes that the environment names.
+// Returns the link through which a setup call queries its nodes: real machines or simulated nodes, as `environment`
+// says.
 std::unique_ptr<WaitingLink> make_link(const Environment& environment);
 
 }  // namespace clus::setup

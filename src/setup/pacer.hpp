@@ -1,6 +1,6 @@
 #pragma once
-// Spreads scenario.pace_ms over the percentages of one setup call, which owns this. A pause postpones the timers of the
-// link and the delays of the faults, so it causes no timeout.
+// Slows a setup call down so that it takes scenario.pace_ms from 0 to 100 percent. Each pause also postpones the call's
+// timers and injected delays, so it causes no timeout.
 #include <cstdint>
 
 #include "setup/node_link.hpp"
@@ -8,14 +8,15 @@
 
 namespace clus::setup {
 
-// The callback learns so often that a phase continues.
+// The interval between progress callbacks while a phase continues.
 inline constexpr Millis kProgressInterval_ms = 1'000;
 
 class Pacer {
  public:
   Pacer(Millis pace_ms, NodeLink& link, PhaseFaults& faults) : pace_ms_(pace_ms), link_(link), faults_(faults) {}
 
-  // Pauses for the time between the last percentage and this one. Calls `report_progress` after each interval.
+  // Sleeps for the share of the total time between the previous percentage and `percent`. Calls `report_progress` every
+  // kProgressInterval_ms meanwhile.
   template <class ReportProgress>
   void advance_to(std::uint32_t percent, const ReportProgress& report_progress) {
     Millis left_ms = pace_ms_ * percent / 100 - pace_ms_ * percent_ / 100;

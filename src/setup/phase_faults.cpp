@@ -24,7 +24,7 @@ std::vector<Fault> phase_faults_among(std::vector<Fault> all, std::string_view c
   return all;
 }
 
-// Selects the entries of scenario.nodes that apply to a phase of a node.
+// Returns a predicate for the scenario.nodes faults that apply to this phase.
 faults::Applies node_entries_at(Phase phase) {
   if (phase == Phase::FailureCleanup) phase = Phase::CleanupNode;
   return [phase](const Fault& entry) {
@@ -33,7 +33,7 @@ faults::Applies node_entries_at(Phase phase) {
   };
 }
 
-// Returns whether a call that succeeds has a phase for this entry of scenario.nodes.
+// Returns whether a scenario.nodes fault applies to any phase that a successful call of this kind goes through.
 bool is_node_entry_of(std::string_view call, const Fault& entry) {
   return std::ranges::any_of(faults::phases_of(call), [&](const faults::CallPhase& each) {
     return each.is_of_node && each.phase != Phase::FailureCleanup && node_entries_at(each.phase)(entry);
@@ -50,7 +50,7 @@ Error status_of(const faults::Effect& effect) { return effect.hangs ? Error::Nod
 
 }  // namespace
 
-// ---- reading the lists -----------------------------------------------------------------------------------------------
+// ---- Loading faults from the configuration and the store ------------------------------------------------------------
 
 PhaseFaults::PhaseFaults(std::string_view call, const config::Scenario& scenario)
     : call_(call), scenario_(&scenario), has_faults_(scenario.has_setup_faults()) {
@@ -95,12 +95,12 @@ PhaseFaults::Entries& PhaseFaults::NodeEntries::for_phase(Phase phase) {
   return std::ranges::any_of(own.left, node_entries_at(phase)) ? own : of_all;
 }
 
-// Selects the stored faults, and the entries of scenario.phases, that apply.
+// Returns a predicate for the stored faults and scenario.phases faults that apply to this phase and node.
 faults::Applies PhaseFaults::at(Phase phase, const std::string& node) const {
   return [call = call_, phase, node](const Fault& fault) { return faults::is_at_phase(fault, call, phase, node); };
 }
 
-// ---- injecting -------------------------------------------------------------------------------------------------------
+// ---- Injecting faults into phases -----------------------------------------------------------------------------------
 
 Injection PhaseFaults::trigger(model::Context context, Phase phase, const std::string& node) {
   if (!has_faults_) return {};
@@ -168,7 +168,7 @@ void PhaseFaults::trigger_entries(Entries& entries, const faults::Applies& appli
   faults::use_up(entries.left, applies);
 }
 
-// ---- predicting ------------------------------------------------------------------------------------------------------
+// ---- Predicting the effect of faults without consuming them ---------------------------------------------------------
 
 std::set<Phase> PhaseFaults::phases() const {
   std::set<Phase> all;
@@ -196,8 +196,6 @@ Error PhaseFaults::lasting_error(const config::Scenario& scenario, const std::st
   return NodeEntries(scenario, node).lasting_error(membership::kCreateSteps);
 }
 
-// The time is the rest of the running delay, plus the delays of the phases to come. An error that scenario.nodes still
-// has for the node makes the share of that list at least `rejoin_ms`. A lasting error makes it exactly that.
 Millis PhaseFaults::time_to_join(const std::string& node, Phase phase, Millis now_ms, Millis rejoin_ms) const {
   const auto found = last_.find({phase, node});
   if (found == last_.end()) return 0;
@@ -206,6 +204,8 @@ Millis PhaseFaults::time_to_join(const std::string& node, Phase phase, Millis no
   const Millis running_ms = std::max<Millis>(last.due_ms + paused_ms_ - now_ms, 0);
   const Millis running_of_node_ms = std::min(running_ms, last.node_delay_ms);
 
+  // The result is the rest of the running delay, plus the delays of the later phases. If scenario.nodes still has an
+  // error for the node, that key contributes at least `rejoin_ms`, or exactly `rejoin_ms` if the error is permanent.
   Millis time_ms = running_ms - running_of_node_ms;
   for (const Phase later : rest.subspan(1)) time_ms += predict(later, node).delay_ms.value_or(0);
 
@@ -237,7 +237,7 @@ faults::Effect PhaseFaults::NodeEntries::predict(std::span<const Phase> phases) 
   return sum;
 }
 
-// ---- explaining ------------------------------------------------------------------------------------------------------
+// ---- Reporting which faults were injected ---------------------------------------------------------------------------
 
 Injection PhaseFaults::last_injection(Phase phase, const std::string& node) const {
   const auto found = last_.find({phase, node});

@@ -1,15 +1,15 @@
 #pragma once
-// The fault engine of setup: every injected error or delay of a phase enters a call through one of the functions
-// trigger...(). Each call owns one engine, which remembers what it has injected. docs/guides/fault-injection.md
+// Injects errors and delays into the phases of a setup call (docs/guides/fault-injection.md). Each call owns one
+// PhaseFaults, which remembers what its trigger functions have injected.
 //
-// A phase triggers three lists in this order. Their delays add up, and the first error ends the search.
+// A phase checks three sources in this order. Their delays add up, and the first error ends the search.
 //
-//   stored faults     Their counts are in the store. The call reads them when it begins, and turns to the store again only
-//                     in a phase for which it knows one: that one may have been cleared or consumed since.
-//   scenario.phases   Its counts begin anew with each call.
-//   scenario.nodes    The node's own entries, or in a phase for which it has none, those of "*". Each node has its own
-//                     counts. They apply to every phase of a node but EvictNode, and CleanupNode covers FailureCleanup.
-//                     An entry without a phase applies to all of them, but gives a cleanup no status.
+//   stored faults     Their counts are in the store. The call reads them when it begins, and again only in a phase that
+//                     had a fault, because another program may have cleared or consumed it.
+//   scenario.phases   Configured faults, whose counts restart with each call.
+//   scenario.nodes    The node's own entries, or those of "*" in a phase for which it has none. Each node has its own
+//                     counts. CleanupNode also covers FailureCleanup. An entry without a phase applies to all node
+//                     phases except EvictNode, and to a cleanup only if the entry has no status.
 #include <deque>
 #include <map>
 #include <set>
@@ -26,10 +26,12 @@
 
 namespace clus::setup {
 
-// What the faults do to one phase of a node, or of the cluster.
+// The error and delay injected into one setup phase of a node or of the cluster.
 struct Injection {
-  faults::Effect effect{};  // `hangs`: the node is to be unreachable, and the status is NodeUnreachable
-  std::string key{};  // of the last list of the scenario that added to it, as "scenario.nodes.N2"; empty: none did
+  faults::Effect effect{};  // if `effect.hangs` is set, the status is NodeUnreachable
+
+  // The last configuration key that contributed a fault, such as "scenario.nodes.N2". Empty if none did.
+  std::string key{};
 
   Millis delay_ms() const { return effect.delay_ms.value_or(0); }
 };
@@ -38,74 +40,81 @@ class PhaseFaults {
  public:
   PhaseFaults() = default;  // injects nothing
 
-  // Takes only the faults of the scenario, which must outlive this. `call` is faults::kCreate or one of its kin.
+  // Uses only the faults of the configured scenario, which must outlive this object. `call` names the setup call, such
+  // as faults::kCreate.
   PhaseFaults(std::string_view call, const config::Scenario& scenario);
 
-  // Also reads the stored faults, from one key. `cluster` is the name for a create, and else the id.
+  // Loads a call's faults from both the scenario and the store. `cluster` is the cluster's name for CreateCluster, and
+  // otherwise its ID.
   static Result<PhaseFaults> read(model::Context context, std::string_view call, const std::string& cluster,
                                   const config::Scenario& scenario);
 
-  // Returns whether read() would find no stored fault for a create, within a transaction over keys::kSeq.
+  // Returns whether the store has no phase faults for creating a cluster of this name. `tx` must guard keys::kSeq.
   static bool has_none_for_create(model::Transaction& tx, const std::string& name);
 
-  // Returns the error with which the scenario keeps a member from joining later. Entries with a count are over by then.
+  // Returns the error with which the scenario fails a node's attempts to join after CreateCluster has returned, or
+  // None. Only entries that trigger always are considered.
   static Error lasting_error(const config::Scenario& scenario, const std::string& node);
 
-  // Injects into a phase of a node, or without a node, of the cluster. Each use of a stored fault is a commit of its own.
-  // When the store fails, its error is the status, and no fault is named.
+  // Triggers the faults of a node's phase, or of a cluster-wide phase if `node` is empty. Consuming a stored fault
+  // takes a separate commit. If that commit fails, the store's error becomes the status, without a fault number.
   Injection trigger(model::Context context, Phase phase, const std::string& node = {});
 
-  // Does the same for a phase whose work is done before it is reported. Its next trigger() returns this injection.
+  // Triggers the faults of a cluster-wide phase in advance, because its work is done before it is reported. The next
+  // trigger() for the phase returns the same injection.
   Injection trigger_ahead(model::Context context, Phase phase);
 
-  // Consumes the faults of Step::Return. Returns how long after the call the node is to come up; 0: it is not late.
+  // Consumes the node's Step::Return faults. Returns how long after CreateCluster's return the node comes up; 0 for no
+  // delay.
   Millis trigger_return(model::Context context, const std::string& node);
 
-  // Extends the delays that are running, because the call pauses for so long.
+  // Extends all running injected delays by the time for which the call pauses.
   void postpone(Millis pause_ms) { paused_ms_ += pause_ms; }
 
-  // Returns the phases that stored faults and scenario.phases name.
+  // Returns the phases for which the store or scenario.phases has a fault.
   std::set<Phase> phases() const;
 
-  // Returns what these two would inject, as far as the call knows, and consumes nothing.
+  // Returns what the stored faults and scenario.phases would inject into a phase. Consumes no fault, and does not
+  // reread the store.
   faults::Effect predict(Phase phase, const std::string& node = {}) const;
 
-  // Returns what trigger_return() would, as far as the call knows, and consumes nothing.
+  // Returns the delay that trigger_return() would yield. Consumes no fault, and does not reread the store.
   Millis predict_return(const std::string& node) const;
 
-  // Returns how long a node that a create leaves in `phase` still needs to join.
+  // Returns how much longer injected faults keep a node from joining, if CreateCluster leaves it in `phase`.
   Millis time_to_join(const std::string& node, Phase phase, Millis now_ms, Millis rejoin_ms) const;
 
-  // Returns what the last trigger() of the phase has injected.
+  // Returns what the last trigger() for this phase and node injected.
   Injection last_injection(Phase phase, const std::string& node) const;
 
-  // Returns what to add to the cause of a timeout, after a space; empty: nothing was injected.
+  // Returns sentences to append to a timeout's error text that point to the injected faults. The text begins with a
+  // space, and is empty if nothing was injected.
   std::string hint_at_timeout() const;
 
-  // Logs a warning for each entry of the scenario that could apply to this kind of call, and was not triggered.
+  // Logs a warning for each scenario fault that could apply to this kind of call, but was never triggered.
   void warn_of_unreached() const;
 
  private:
-  // A list of the scenario, without the entries that are consumed.
+  // The faults of one configuration key, such as scenario.phases, that are not yet consumed.
   struct Entries {
     std::string key;
     std::vector<faults::Fault> left;
   };
 
-  // One node's copy of scenario.nodes.
+  // One node's private copy of its scenario.nodes faults and of those for "*", so that each node has its own counts.
   struct NodeEntries {
     NodeEntries(const config::Scenario& scenario, const std::string& node);
     Entries& for_phase(Phase phase);
     Error lasting_error(std::span<const Phase> phases) const;
-    faults::Effect predict(std::span<const Phase> phases) const;  // all their delays, and their first error
+    faults::Effect predict(std::span<const Phase> phases) const;  // returns the phases' total delay and first error
 
     Entries own, of_all;
   };
 
   struct Triggered {
     Injection injection{};
-    Millis due_ms = 0;         // when its delay ends, without the pauses of the call
-    Millis node_delay_ms = 0;  // the last part of that delay, which scenario.nodes has added
+    Millis due_ms = 0;         // when the injected delay ends, not counting the call's pauses
+    Millis node_delay_ms = 0;  // the final part of the injected delay, which scenario.nodes added
   };
 
   faults::Applies at(Phase phase, const std::string& node) const;
@@ -116,17 +125,18 @@ class PhaseFaults {
   std::string_view call_;
   std::string cluster_;
   const config::Scenario* scenario_ = nullptr;
-  bool has_faults_ = false;  // when the call began
+  bool has_faults_ = false;  // any fault existed when the call began
 
   std::vector<faults::Fault> stored_;
   Entries of_phases_;
-  std::map<std::string, NodeEntries> of_nodes_;  // of the nodes that have triggered a phase
+  std::map<std::string, NodeEntries> of_nodes_;  // by node name; added at a node's first phase
 
   std::map<Phase, std::deque<Triggered>> ahead_;
   std::map<std::pair<Phase, std::string>, Triggered> last_;
-  std::map<std::string, std::vector<faults::Fault>> unreached_;  // by their keys
+  // Scenario faults that have not triggered yet, by configuration key.
+  std::map<std::string, std::vector<faults::Fault>> unreached_;
   Millis paused_ms_ = 0;
-  bool has_stored_delay_ = false, has_scenario_delay_ = false;  // one has triggered
+  bool has_stored_delay_ = false, has_scenario_delay_ = false;  // whether a delay from each source has triggered
 };
 
 }  // namespace clus::setup

@@ -9,7 +9,8 @@
 namespace clus::setup {
 namespace {
 
-// Returns whether the cluster is to be real. IncompatibleVersions: it would be, and the site is not ready for that.
+// Returns whether the new cluster will run real resources. Fails with IncompatibleVersions if it would, but some
+// machine's daemon is too old.
 Result<bool> decide_real(const Environment& environment, const model::Plan& plan) {
   if (!environment.of_machines || environment.config.clusnode.simulates_resources) return false;
   const auto is_real = model::any_has_runner(environment.model(), plan.nodes);
@@ -26,22 +27,21 @@ bool refuses_address(const Findings& findings) {
 }  // namespace
 
 Result<Prepared> prepare(const Environment& environment, const CreateRequest& request) {
-  // 1. The request by itself: the name, the management point, the nodes and the addresses. validate.cpp
-  //    The API has already checked what it needs to read a request: the structure, the number of nodes, and COM.
+  // 1. Validate the request by itself: name, management point, nodes and addresses (validate.cpp).
   auto plan = validate(request, environment.config.strict_mode(), environment.config.cloud);
   if (!plan) return plan.error();
 
-  // 2. The site, if the cluster is to be real.
+  // 2. Decide whether the cluster will run real resources, and if so, check that all daemons support that.
   const auto is_real = decide_real(environment, *plan);
   if (!is_real) return is_real.error();
   plan->is_real = *is_real;
 
-  // 3. What earlier calls have left must not keep the name or a node taken. recover.cpp
+  // 3. Clean up after abandoned setup calls, so that their leftovers do not block the name or a node (recover.cpp).
   if (const Status recovered = recover(environment); !recovered) return recovered.error();
   if (const Status freed = free_if_cleaned(environment, plan->nodes); !freed) return freed.error();
 
-  // 4. The simulated computers, their networks and their domain. computer_plan.cpp
-  //    These refusals, and a missing administrator, end their phases later, in CreateCall::known_answer().
+  // 4. Validate the simulated computers, their networks and their domain (computer_plan.cpp).
+  // CreateCall::known_answer() reports any rejection later, in its setup phase.
   Result<Findings> findings = environment.of_machines
                                   ? Findings()
                                   : plan_with_computers(environment.model(), environment.config, request, *plan);
@@ -51,7 +51,7 @@ Result<Prepared> prepare(const Environment& environment, const CreateRequest& re
   findings->is_domain_assumed = !has_domain && !plan->domain.empty();
   plan->is_refused = refuses_address(*findings);
 
-  // The first commit of the call finds out whether another cluster has the name or a node.
+  // Whether another cluster has the name or a node is not checked here, but by the call's first commit.
   return Prepared{std::move(*plan), std::move(*findings)};
 }
 

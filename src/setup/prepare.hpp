@@ -1,9 +1,7 @@
 #pragma once
-// Decides whether a CreateCluster may begin, and what it is to make. prepare() owns the order of the checks; the files that
-// it names own their rules.
+// Validates a CreateCluster request, and plans the cluster. prepare() defines the order of the checks.
 //
-// Before that, src/api/cluster has only read the caller's structure. It refuses what cannot be read, such as a null pointer
-// or too many nodes, and a thread without COM.
+// src/api/cluster has already rejected unreadable requests (a null pointer, too many nodes) and threads without COM.
 #include "model/state/objects/plan.hpp"
 #include "setup/computer_plan.hpp"
 #include "setup/environment.hpp"
@@ -12,12 +10,13 @@
 namespace clus::setup {
 
 struct Prepared {
-  model::Plan plan;  // without its ids
+  model::Plan plan;  // object IDs are generated later, by CreateCall
   Findings findings;
 };
 
-// An error here ends the call before its first report. A computer, address or account that is refused is no error yet, but
-// a finding: as on Windows, the callback must see the phase that fails.
+// Validates a CreateCluster request, and returns its plan. An error ends the call before any progress report. A
+// rejected computer, address or account is returned in `findings` instead: as on Windows, the callback must see its
+// phase fail.
 Result<Prepared> prepare(const Environment& environment, const CreateRequest& request);
 
 }  // namespace clus::setup

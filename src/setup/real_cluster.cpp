@@ -30,7 +30,7 @@ Result<Environment> for_cluster(Environment environment, const std::string& clus
   return environment;
 }
 
-// ---- answers ---------------------------------------------------------------------------------------------------------
+// ---- Checking phase results on the real machines --------------------------------------------------------------------
 
 void RealCluster::expect(const membership::AskNode& ask, const std::string& node) {
   expected_.insert_or_assign(ask.node, Expected{ask, node});
@@ -41,7 +41,7 @@ std::optional<membership::Event> RealCluster::confirm(const membership::Event& e
   const auto* const answer = std::get_if<membership::NodeAnswered>(&event);
   if (!answer || answer->status != Error::None) return event;
   const auto expected = expected_.find(answer->node);
-  if (expected == expected_.end() || expected->second.ask.ask != answer->ask) return event;  // it is outdated
+  if (expected == expected_.end() || expected->second.ask.ask != answer->ask) return event;  // a stale answer
 
   const auto& [ask, node] = expected->second;
   const auto status = node.empty() ? answer_of_core_resource(ask.step) : answer_of_machine(ask.step, node);
@@ -68,8 +68,8 @@ std::optional<Error> RealCluster::answer_of_core_resource(Phase phase) {
   return start.outcome;
 }
 
-// Returns whether the starts have ended. All resources are judged together, once restarts and failovers are over, so
-// that they stay as they are reported.
+// Polls the core resources, and returns whether their starts have ended or timed out. The results are read together,
+// after all restarts and failovers, so that they still hold when they are reported.
 bool RealCluster::poll_starts() {
   if (!starts_.empty()) return true;
   auto starts = model::look_at_starts(environment_.model(), plan_->cluster_id, plan_->core_group_id);
@@ -92,12 +92,13 @@ bool RealCluster::poll_starts() {
   return true;
 }
 
-// ---- remarks ---------------------------------------------------------------------------------------------------------
+// ---- Additional messages for the progress callback ------------------------------------------------------------------
 
 std::vector<RealCluster::Remark> RealCluster::remarks_before(const membership::Report& report,
                                                              const Failures& failures) const {
   if (report.mark != Mark::End || report.severity == Severity::Fatal) return {};
-  if (plan_ && report.phase == Phase::ClusterGroupOnline) return remarks_on_quorum();  // it has no phase of its own
+  // Quorum has no setup phase of its own, so report it at the end of the last phase.
+  if (plan_ && report.phase == Phase::ClusterGroupOnline) return remarks_on_quorum();
   std::string why = report.severity == Severity::Warning ? why_warning(report, failures) : std::string();
   if (why.empty()) return {};
   return {{Severity::Warning, std::move(why), report.status}};

@@ -1,6 +1,6 @@
 #pragma once
-// The answers of the runners to a setup call on a real cluster. The call owns this, and passes every event through
-// confirm(). The faults and the link answer first; where they let a phase pass, the runners have the last word:
+// Checks the phases of a setup call against the machines of a cluster that runs real resources. The call passes every
+// event through confirm(). If neither an injected fault nor the node link has failed a phase, these rules apply:
 //
 //   a phase of a join                             the machine must be fit to join a real cluster
 //   CleanupNode                                   waits until the machine has stopped its resources
@@ -19,12 +19,12 @@
 
 namespace clus::setup {
 
-// Returns the environment for a call that changes this cluster.
+// Returns a copy of `environment` whose `is_real` says whether this cluster runs real resources.
 Result<Environment> for_cluster(Environment environment, const std::string& cluster_id);
 
 class RealCluster {
  public:
-  // A sentence for the progress callback.
+  // An additional message for the progress callback.
   struct Remark {
     Severity severity;
     std::string text;
@@ -33,20 +33,21 @@ class RealCluster {
 
   RealCluster(const Environment& environment, NodeLink& link) : environment_(environment), link_(link) {}
 
-  // Names the creation whose core resources are waited for. Both must outlive the last event.
+  // Sets the CreateCluster whose core resources confirm() waits for. Both arguments must outlive the last confirm().
   void follow_creation(const model::Plan& plan, const membership::Form& form) {
     plan_ = &plan;
     form_ = &form;
   }
 
-  // Remembers the last question to a node, or without a node, to the cluster.
+  // Records the latest request to a node, or to the cluster if `node` is empty, so that confirm() can match its answer.
   void expect(const membership::AskNode& ask, const std::string& node);
 
-  // Returns the event, with the runners' status if it is an answer. Returns nothing while they have none: the link then
-  // delivers the event again.
+  // Passes an event through, but replaces the status of a successful answer with the result on the real machines.
+  // Returns nothing while that result is pending; the link then delivers the event again after a delay.
   std::optional<membership::Event> confirm(const membership::Event& event);
 
-  // Returns what precedes a report: why its phase ends as a warning, and at the end of a creation, the state of the quorum.
+  // Returns the messages to send to the progress callback before `report`: why its phase ends with a warning, or, at
+  // the end of CreateCluster, the state of the quorum.
   std::vector<Remark> remarks_before(const membership::Report& report, const Failures& failures) const;
 
  private:
@@ -65,11 +66,13 @@ class RealCluster {
   NodeLink& link_;
   std::map<membership::NodeIndex, Expected> expected_;
   Millis poll_interval_ms_ = 0;  // grows with each poll
-  bool is_late_ = false;         // the deadline of the call has passed
 
-  const model::Plan* plan_ = nullptr;  // null: the call is no creation
+  // The setup call's deadline has passed.
+  bool is_late_ = false;
+
+  const model::Plan* plan_ = nullptr;  // null unless the call is a CreateCluster
   const membership::Form* form_ = nullptr;
-  std::vector<model::Prospect> starts_;  // once they have ended: of each address, then of the name
+  std::vector<model::Prospect> starts_;  // start results of each address and then of the name; empty while pending
 };
 
 }  // namespace clus::setup

@@ -23,10 +23,11 @@ namespace {
 
 constexpr std::int64_t kWaitForHistory_ms = 250;
 
-// The names that rows of the store have shown.
+// Collects the node and resource names that occur in rows of the store.
 class SeenNames {
  public:
-  // Takes the row of a cluster. Returns the prefix of its resources; empty: the row is another one.
+  // Records a cluster's row, and returns the key prefix of the cluster's resources. Returns an empty string for other
+  // rows.
   std::string see_cluster(const store::Kv& row) {
     if (!row.key.starts_with(model::keys::kClusters)) return {};
     const auto cluster = model::decode(row.value);
@@ -35,7 +36,8 @@ class SeenNames {
     return clusters_.try_emplace(model::keys::reg_objects(id, model::ObjectKind::Resource)).first->first;
   }
 
-  // Takes the row of a node, or of a resource whose cluster it has seen. It passes over all others.
+  // Records the name in the row of a node, or of a resource whose cluster see_cluster() has recorded. Ignores other
+  // rows.
   void see(const store::Kv& row) {
     if (row.key.starts_with(model::keys::kHosts) || row.key.starts_with(model::keys::kAskedNodes)) {
       if (const auto host = model::decode(row.value)) nodes_.emplace(model::name_key(host->name), host->name);
@@ -61,7 +63,7 @@ class SeenNames {
   }
 
  private:
-  // The addresses that a create has made, as far as their former names depend on them.
+  // The address resources that CreateCluster made, from which the names that older versions gave them are derived.
   struct CoreAddresses {
     std::set<std::string> ids;
     model::Plan plan;
@@ -77,8 +79,8 @@ class SeenNames {
       former_names_.insert(fold_case(former));
   }
 
-  std::map<std::string, CoreAddresses> clusters_;         // by the prefix of their resources
-  std::map<std::string, std::string> nodes_, resources_;  // as they are spelled, by their folded names
+  std::map<std::string, CoreAddresses> clusters_;         // by the key prefix of the cluster's resources
+  std::map<std::string, std::string> nodes_, resources_;  // case-folded name -> original spelling
   std::set<std::string> former_names_;
   bool has_cluster_ = false;
 };
@@ -104,7 +106,7 @@ Status see_present(store::Store& store, SeenNames& seen) {
   return see_rows_below(store, std::string(model::keys::kHosts), seen);
 }
 
-// What is not there any more was there before a change. History that the store has forgotten adds nothing.
+// Collects the names of deleted and renamed objects from the change log after `since`, as far as the log reaches.
 void see_history(store::Store& store, store::Revision since, SeenNames& seen) {
   const auto newest = newest_revision(store);
   if (!newest || *newest <= since) return;
@@ -170,7 +172,7 @@ void ScenarioNames::warn_of_unmatched() noexcept {
   try {
     for (const std::string& line : unmatched_names(scenario_, store_, since))
       if (log::is_news(line)) log::warning(config::kScenarioLogTag + line);
-  } catch (...) {  // a warning is no reason for anything to fail
+  } catch (...) {  // a failure to warn must not fail the caller
   }
 }
 

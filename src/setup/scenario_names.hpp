@@ -1,7 +1,7 @@
 #pragma once
-// Finds the names of a scenario that match nothing. A node or a resource may come long after the file was read, and may go
-// again. So the names are judged at the end, by what the store has then and by its history. A scenario without names costs
-// nothing.
+// Finds node and resource names in the configured fault scenario that match no object, and so are probably typos.
+// Objects come and go after the file is read, so the names are checked at the end, against the store and its change
+// log. A scenario without names costs nothing.
 #include <string>
 #include <vector>
 
@@ -12,22 +12,25 @@ namespace clus::setup {
 
 inline constexpr store::Revision kEmptyStore = 1;
 
-// Returns a line for each name that no node or resource of the store has had after revision `since`. Names are not judged
-// while there has been no node, or no cluster, to compare them with. A store that fails yields no line.
+// Returns a warning for each name in the scenario that no node or resource has had since revision `since`. Node names
+// are not checked until a node has existed, nor resource names until a cluster has. Returns no warnings if the store
+// cannot be read.
 std::vector<std::string> unmatched_names(const config::Scenario& scenario, store::Store& store, store::Revision since);
 
-// A setup call that fails may have written nothing of its nodes. Puts those that the scenario names into the history.
+// Records in the store's change log which of the scenario's nodes a failed setup call was given, so that their names do
+// not count as unmatched. The call itself may have written nothing about them.
 void note_nodes_asked_for(const config::Scenario& scenario, store::Store& store, const std::vector<std::string>& nodes);
 
-// The names of a scenario for as long as a program has the store open.
+// Tracks the period in which a program has the store open, to warn of scenario names that matched no object during it.
 class ScenarioNames {
  public:
   ScenarioNames(const config::Scenario& scenario, store::Store& store);
 
-  // Warns in the log of those that have matched nothing since this was made.
+  // Logs a warning for each scenario name that has matched no node or resource since this object was constructed.
   void warn_of_unmatched() noexcept;
 
-  // Leaves the warnings to the caller. Returns the revision at which this was made; 0: there is nothing to judge.
+  // Disables warn_of_unmatched(), so that the caller can warn instead. Returns the store's revision at construction, or
+  // 0 if there is nothing to check.
   store::Revision hand_over();
 
  private:
