@@ -31,8 +31,8 @@ bool is_of_other_cluster(const store::Kv& row, const std::string& cluster_id) {
   return !record || record->text(value::kCluster) != cluster_id;
 }
 
-// The cluster's own row comes last, so that nobody finds half of a copy. The index of addresses is not copied, so the
-// global seq must not say that it is complete.
+// Reads the rows of a cluster, and the global rows that it needs. The cluster's own row comes last, so that a partial
+// copy stays invisible.
 Result<CopiedRows> read_rows_to_copy(store::Store& source, const std::string& cluster_id) {
   auto answer =
       source.txn({.then = {store::Range{std::string(keys::kSeq)}, store::Range{std::string(keys::kLastFault)},
@@ -45,11 +45,12 @@ Result<CopiedRows> read_rows_to_copy(store::Store& source, const std::string& cl
     for (store::Kv& row : std::get<store::RangeResult>(response).kvs)
       if (!is_of_other_cluster(row, cluster_id)) rows.push_back(std::move(row));
   if (rows.empty() || rows.back().key != keys::cluster(cluster_id)) return Error::RpcServerUnavailable;
+  // The index of IP addresses is not copied, so overwrite the value that marks it as complete.
   if (rows.front().key == keys::kSeq) rows.front().value = "copied";
   return rows;
 }
 
-// Returns the name of the cluster.
+// Removes all references to real machines and resource DLLs from a cluster's row. Returns the cluster's name.
 Result<std::string> mark_as_simulated(store::Kv& row) {
   auto cluster = decode(row.value);
   if (!cluster) return Error::DatabaseCorrupt;
@@ -66,7 +67,7 @@ Status write_copied_rows(store::Store& target, CopiedRows rows) {
   return write_rows(target, std::move(rows), {{.key = std::string(keys::kSeq)}});
 }
 
-// The ids of the resources that wait for a runner or a timer, by the ids of their groups.
+// Group ID -> IDs of the group's resources that are real, pending, stuck or waiting for a timer.
 using WaitingResources = std::map<std::string, std::vector<std::string>>;
 
 WaitingResources waiting_resources_in(const CopiedRows& rows, const std::string& cluster_id) {

@@ -6,16 +6,16 @@
 
 namespace clus::model {
 
-// Copies the cluster as it is at one moment, with all its ids. Nothing in the copy waits for a machine, a resource DLL
-// or a timer: its nodes and resources are simulated, it has no faults, and what was pending has started again at once.
-// Each error has its cause. ObjectAlreadyExists: the target is not empty. InvalidState: the create has not ended.
+// Copies a consistent snapshot of a cluster, with its IDs, into an empty store. The copy has simulated nodes and
+// resources and no injected faults, and its pending resources restart at once. Fails with ObjectAlreadyExists if the
+// target is not empty, and with InvalidState while the cluster is being created or destroyed.
 Status copy_cluster(store::Store& source, const std::string& cluster_id, Context target);
 
-// Copies every row as it is. ObjectAlreadyExists: the target is not empty.
+// Copies all rows of a store unchanged. Fails with ObjectAlreadyExists if the target is not empty.
 Status copy_store(store::Store& source, store::Store& target);
 
-// Writes any number of rows, in several transactions. ObjectAlreadyExists: `claim`, which guards the first, does not hold,
-// or the target has another generation than the given one.
+// Writes any number of rows, in as many transactions as needed. Fails with ObjectAlreadyExists if the guards in `claim`
+// fail in the first transaction, or if the target store was replaced and no longer has the given `generation`.
 Status write_rows(store::Store& target, std::vector<store::Kv> rows, std::vector<store::Guard> claim,
                   store::Generation generation = 0);
 

@@ -14,7 +14,8 @@ namespace {
 
 store::Range whole_store() { return {std::string(1, '\0'), std::string(1, '\0')}; }
 
-// The row of a program outlives it.
+// Returns whether a row stands for something that works only in the state folder itself, not in a copy. A program's row
+// outlives the program, so it counts only while the program runs.
 bool needs_the_folder(store::Owners& owners, const store::Kv& row) {
   if (row.key.starts_with(keys::kPrograms)) {
     const auto is_alive = owners.held(row.key.substr(keys::kPrograms.size()));
@@ -25,7 +26,8 @@ bool needs_the_folder(store::Owners& owners, const store::Kv& row) {
 
 Error folder_has_changed() { return cause::keep(Error::Busy, "Another program has changed the state folder."); }
 
-// Returns the revision of the reservation.
+// Reserves the new cluster in the state folder, provided that the global scope still has the revision `of_clusters`.
+// Returns the reservation's revision.
 Result<store::Revision> reserve_for_draft(Context folder, const Attempt& attempt, const std::string& name,
                                           store::Revision of_clusters) {
   const Status reserved = run(folder, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
@@ -44,7 +46,7 @@ Result<store::Revision> reserve_for_draft(Context folder, const Attempt& attempt
 
 struct Draft::Difference {
   std::string cluster_id, name;
-  std::vector<store::Kv> ahead;  // rows that nobody reads while the cluster is reserved
+  std::vector<store::Kv> ahead;  // rows that can be written early: nobody reads them while the cluster is only reserved
   store::Txn last;
 };
 
@@ -71,7 +73,8 @@ store::Revision Draft::revision_of(const std::string& key) const {
   return found == revisions_.end() ? 0 : found->second;
 }
 
-// The nodes come last, because removing a cluster changes the computers of its nodes.
+// Returns the changes made in `memory`, split into early writes and the final transaction. Node rows go into the final
+// transaction, because a rollback that found them would change the nodes' computers.
 Result<Draft::Difference> Draft::compare(store::Store& memory) const {
   auto all = memory.range(whole_store());
   if (!all) return all.error();
@@ -113,7 +116,9 @@ Status Draft::publish(store::Store& memory, Context folder, store::Owners& owner
   if (!reserved) return reserved.error();
   found->last.generation = generation_;
   found->last.guards.push_back({.key = std::string(keys::kSeq), .number = *reserved});
-  const std::string addresses(keys::kAddresses);  // these two can change without that scope
+  // IP addresses and registered resource DLLs can change without a change of the global scope, so guard them
+  // separately.
+  const std::string addresses(keys::kAddresses);
   found->last.guards.push_back(
       {.key = addresses, .end = store::prefix_end(addresses), .cmp = store::Guard::Cmp::Lt, .number = copied_ + 1});
   found->last.guards.push_back({.key = kOfferedDlls});
@@ -123,7 +128,7 @@ Status Draft::publish(store::Store& memory, Context folder, store::Owners& owner
   if (published && published->succeeded) return {};
   {
     const cause::Interlude of_the_failure;
-    (void)undo_create(folder, attempt.id, attempt.cluster_id);  // or else the next program does
+    (void)undo_create(folder, attempt.id, attempt.cluster_id);  // if this fails, the next program rolls back
   }
   return published || written.error() == Error::ObjectAlreadyExists ? folder_has_changed() : published.error();
 }

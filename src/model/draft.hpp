@@ -1,12 +1,12 @@
 #pragma once
-// A copy of a state folder in memory, in which one new cluster is built by many small changes, and then published.
+// An in-memory copy of a state folder's store, in which one new cluster is built by many small changes, and then
+// published atomically.
 //
-// Others see the whole cluster or none of it. Publishing begins as CreateCluster does, with an attempt and a cluster
-// that is only reserved, so any release removes the rows of a publisher that was killed. The last transaction makes
-// the cluster visible and durable. It fails if the rows that the draft has changed, or what all clusters share
-// (the global scope, and the addresses), have changed in the folder meanwhile.
+// Publishing first reserves the cluster as CreateCluster does, so any library version cleans up after a killed
+// publisher. The last transaction makes the cluster visible and durable. It fails if another program has meanwhile
+// changed a row that the draft changed, the global scope, or the IP addresses in use.
 //
-// The session that buffers owns the draft and both stores. It is not shared between threads.
+// Not thread-safe. The caller owns the draft and both stores.
 #include <map>
 #include <string>
 
@@ -17,23 +17,24 @@ namespace clus::model {
 
 class Draft {
  public:
-  // Fills `memory`, which is empty. InvalidState: the folder has setup calls, programs on computers, resource DLLs or
-  // faults of a creation, which only work in the folder itself.
+  // Copies the state folder's store into the empty store `memory`. Fails with InvalidState if the folder has running
+  // setup calls, programs on simulated computers, resource DLLs or CreateCluster faults, none of which work on a copy.
   static Result<Draft> begin(store::Store& folder, store::Owners& owners, store::Store& memory);
 
-  // Busy: others have changed the folder. InvalidState: the draft has not exactly one new cluster.
-  // The folder then has nothing of the draft.
+  // Writes the new cluster from `memory` into the state folder. Fails with Busy after a conflicting change, and with
+  // InvalidState unless `memory` has exactly one new cluster. A failure leaves nothing of the draft in the folder.
   Status publish(store::Store& memory, Context folder, store::Owners& owners) const;
 
  private:
   struct Difference;
   Result<Difference> compare(store::Store& memory) const;
-  store::Revision revision_of(const std::string& key) const;  // in the folder; 0: the row was missing
+  // Returns the revision that the row had in the state folder at begin(), or 0 if it was missing.
+  store::Revision revision_of(const std::string& key) const;
 
   std::map<std::string, store::Revision> revisions_;
-  store::Generation generation_ = 0;  // of the folder
-  store::Revision copied_ = 0;        // of the folder
-  store::Revision filled_ = 0;        // of the memory
+  store::Generation generation_ = 0;  // detects that the state folder was replaced after begin()
+  store::Revision copied_ = 0;        // the state folder's revision at begin()
+  store::Revision filled_ = 0;        // the in-memory store's revision after the copy; later rows are changes
 };
 
 }  // namespace clus::model

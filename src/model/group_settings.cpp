@@ -89,8 +89,8 @@ class SettingsReader {
   const std::string& cluster_id_;
   PresentValues present_;
   const DependencyGraph of_groups_, of_resources_;
-  std::vector<std::string> keys_;             // of the registry, below the groups and resources; sorted
-  std::map<std::string, std::string> nodes_;  // names by number
+  std::vector<std::string> keys_;             // sorted store keys of all registry subkeys of groups and resources
+  std::map<std::string, std::string> nodes_;  // node number -> node name
 };
 
 }  // namespace

@@ -1,5 +1,6 @@
 #pragma once
-// What has been set on all groups and their resources, at one moment. The API tells the same in forty calls for each group.
+// Reads the settings of all groups and resources in one consistent snapshot. Through the public API, that would take
+// about forty calls per group.
 #include <string>
 #include <vector>
 
@@ -10,21 +11,21 @@ namespace clus::model {
 
 struct ObjectSettings {
   std::string id, name;
-  std::vector<ListedProperty> common{}, own{};  // writable properties; one that is missing has its default
-  std::vector<std::string> owners{};            // preferred or possible ones; none if none are set
-  bool has_keys = false;                        // in the registry, other than Parameters
+  std::vector<ListedProperty> common{}, own{};  // writable common and private properties; a missing one has its default
+  std::vector<std::string> owners{};            // a group's preferred or a resource's possible owners; empty if not set
+  bool has_keys = false;                        // the object has registry subkeys other than Parameters
 };
 
 struct ResourceSettings : ObjectSettings {
   std::string type{};
   ResourceState state = ResourceState::Offline;
-  std::string dependencies{};  // an expression over ids
+  std::string dependencies{};  // the dependency expression, with resource IDs
 };
 
 struct GroupSettings : ObjectSettings {
   std::uint32_t type = 0;
   std::string owner{};
-  bool has_providers = false;  // it depends on groups or sets
+  bool has_providers = false;  // the group depends on other groups or group sets
   std::vector<ResourceSettings> resources{};
 };
 

@@ -34,7 +34,8 @@ void add_warning(Health& health, const char* kind, const std::string& object, co
   health.findings.push_back({Urgency::Warning, kind, object, text});
 }
 
-// Returns for each resource whether the group needs it online. That leaves out the witness, and other subnets.
+// Returns for each resource whether it should be online. Excludes the witness, and resources on standby, such as the
+// address of another subnet.
 std::vector<bool> expected_online(const failover::Group& group) {
   std::vector<bool> expected = failover::on_standby(group);
   for (std::size_t i = 0; i < expected.size(); ++i)
@@ -42,7 +43,7 @@ std::vector<bool> expected_online(const failover::Group& group) {
   return expected;
 }
 
-// Returns whether resources depend on it, and all of them are online by an alternative.
+// Returns whether the resource has dependents, and each of them has an online provider in the same "or" dependency.
 bool has_working_alternative(const failover::Group& group, std::size_t resource) {
   const auto is_online = [&](std::size_t each) { return group.resources[each].state == ResourceState::Online; };
   bool is_needed = false;
@@ -116,7 +117,9 @@ class RoleExaminer {
   }
 
  private:
-  // A failed probe counts as an obstacle, unless the agent's files may be on a disk that another agent mounts first.
+  // Reports resources that an OCF agent's probe found, or may have found, running on the wrong node. A failed probe
+  // also marks the node as unable to start the resource, unless the agent's files may be on a disk that another agent
+  // mounts.
   void examine_probes(const failover::Group& group) {
     for (const AgentProbes& probes : probes_) {
       for (std::size_t i = 0; i < group.resources.size(); ++i) {
@@ -135,7 +138,8 @@ class RoleExaminer {
     }
   }
 
-  // An address stays online when no other node would do better, as behind a switch that drops everything.
+  // Returns why clients cannot reach the group although its addresses are online, or an empty string. An address stays
+  // online if no other node would do better, as behind a switch that drops all traffic.
   std::string why_unreachable(const failover::Group& group) {
     const std::string owner = name_of_node(group.place.owner());
     std::string why;
@@ -156,7 +160,7 @@ class RoleExaminer {
     return {};
   }
 
-  // A mode that is forgotten would hide the next outage.
+  // Warns of a real resource in maintenance mode, because a forgotten maintenance mode would hide the next outage.
   void examine_maintenance(const failover::Resource& resource) {
     const auto row = view_.is_real ? tx_.read(keys::run_resource(view_.id, resource.id)) : std::nullopt;
     if (row && maintenance_switches_in(*row) % 2 == 1)
@@ -171,7 +175,8 @@ class RoleExaminer {
     return why.empty() ? "Resource " + in_quotes(it.name) + " is not online yet." : why;
   }
 
-  // Returns why a node that the planner would choose could not run the group; empty: it could.
+  // Returns why a node that failover would choose could not run the group: it lacks an allowlist or a network. Empty if
+  // it could.
   std::string hidden_obstacle(const failover::Group& group, const failover::Node& node) {
     if (view_.is_real && !shift_of(tx_, node.name)) return " " + node.name + " has no allowlist.";
     const std::vector<bool> standby = failover::on_standby(group, node.number);
@@ -183,7 +188,7 @@ class RoleExaminer {
     return {};
   }
 
-  // The same, as the node's runner reports it.
+  // Returns why the group could not start on a node, according to that node's own readiness checks. Empty if it could.
   std::string reported_obstacle(const failover::Group& group, const failover::Node& node) {
     const Readiness& readiness = readiness_[node.number];
     if (!readiness.shift.empty() && readiness.shift != shift_of(tx_, node.name).value_or(Shift{}).id)
@@ -247,7 +252,8 @@ class RoleExaminer {
                                ".");
   }
 
-  // Tests of simulated clusters expect OK after a failover.
+  // Warns if a real group has reached its FailoverThreshold. Simulated clusters are exempt, because their tests expect
+  // OK after a failover.
   void examine_failovers_left(const failover::Group& group) {
     const failover::World& world = hosting_.world();
     if (!view_.is_real || failover::may_fail_over(group, world.nodes.size(), world.now_ms)) return;
@@ -257,7 +263,8 @@ class RoleExaminer {
                     " it keeps trying.");
   }
 
-  // The planner does not know what runners report, so in a real cluster each standby counts.
+  // Warns if the group has no node to fail over to. In a real cluster, also warns of each unready standby node, because
+  // failover ignores readiness and may choose any of them.
   void examine_standbys(const failover::Group& group) {
     const failover::World& world = hosting_.world();
     std::string obstacles;
@@ -290,7 +297,7 @@ class RoleExaminer {
   Hosting hosting_;
   Prospects prospects_;
   std::optional<std::vector<ProbingAddress>> probing_;
-  std::map<failover::NodeNumber, Readiness> readiness_;  // of the nodes that run
+  std::map<failover::NodeNumber, Readiness> readiness_;  // by node; only running nodes report readiness
   std::vector<AgentProbes> probes_;
 };
 
@@ -322,7 +329,8 @@ void examine_node_votes(Context context, const ClusterView& view, Health& health
     add_warning(health, "quorum", view.name, "The cluster loses quorum if " + essential + " fails.");
 }
 
-// The interfaces of a node that is down are Unavailable.
+// Warns of failed and unreachable network interfaces. The interfaces of a down node are Unavailable, and so not
+// reported.
 Status examine_interfaces(Context context, const std::string& cluster_id, Health& health) {
   const auto interfaces = list_cluster(context, cluster_id, list::kInterfaces);
   if (!interfaces) return interfaces.error();

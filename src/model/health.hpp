@@ -1,6 +1,6 @@
 #pragma once
-// What is wrong with a cluster, for `clusctl health`, `clusnode status` and the daemon's metrics. It only reads.
-// docs/operations/monitoring.md
+// Finds a cluster's problems for `clusctl health`, `clusnode status` and the daemon's metrics, without changing
+// anything. See docs/operations/monitoring.md.
 #include <cstddef>
 #include <string>
 #include <vector>
@@ -9,23 +9,23 @@
 
 namespace clus::model {
 
-// The numbers are the exit codes of a monitoring plug-in. Critical: clients miss a service that should be there, or
-// its data is in danger.
+// The severity of a finding. The values are the exit codes of a Nagios plug-in. Critical means that a service is
+// unavailable to clients, or that its data is at risk.
 enum class Urgency { Ok = 0, Warning = 1, Critical = 2 };
-const char* name_of(Urgency urgency);  // in capitals
+const char* name_of(Urgency urgency);  // returns "OK", "WARNING" or "CRITICAL"
 
 struct HealthFinding {
   Urgency urgency = Urgency::Warning;
-  std::string kind{};    // one word, for programs
-  std::string object{};  // the name of what it is about
-  std::string text{};    // whole sentences
+  std::string kind{};    // a machine-readable category, such as "quorum"
+  std::string object{};  // the name of the affected node, role, resource or other object
+  std::string text{};    // the message for the operator, in whole sentences
 };
 
 struct Health {
-  std::string cluster{};                  // its name
+  std::string cluster{};                  // the cluster's name
   std::vector<HealthFinding> findings{};  // the most urgent first
   std::size_t nodes = 0, nodes_up = 0;
-  std::size_t roles = 0, roles_online = 0;  // groups of which something should be online, and those that serve
+  std::size_t roles = 0, roles_online = 0;  // groups that should be online, and how many of them serve clients
 
   Urgency urgency() const { return findings.empty() ? Urgency::Ok : findings.front().urgency; }
 };

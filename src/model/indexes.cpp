@@ -12,7 +12,7 @@ namespace clus::model {
 namespace {
 
 constexpr char kDrainedFrom[] = "drained from ";
-constexpr std::size_t kLongestTerm = 3 * kMaxObjectName;  // bytes of UTF-8; the registry functions take longer texts
+constexpr std::size_t kLongestTerm = 3 * kMaxObjectName;  // in UTF-8 bytes; the registry API can store longer names
 
 template <ObjectKind Kind>
 std::string keys_of_objects(std::string_view cluster_id) {
@@ -59,7 +59,8 @@ Terms set_terms(const Record& set) {
   return terms;
 }
 
-// Each entry repeats the name of the value. One that is too long for an id belongs to no object.
+// Returns the provider IDs in a row's dependency expression. Skips a value whose name is too long to be an object's ID,
+// because each index entry would repeat that name.
 Terms provider_terms(const Record& row) {
   constexpr std::size_t kLongestId = 64;
   if (row.values.empty() || row.values.front().name.size() > kLongestId) return {};
@@ -71,7 +72,7 @@ Terms provider_terms(const Record& row) {
 std::string Index::entries(std::string_view cluster_id) const { return keys::all_of_cluster(cluster_id) + name + '/'; }
 
 std::string Index::entries(std::string_view cluster_id, std::string_view term) const {
-  constexpr std::size_t kLongestFolded = 2 * kLongestTerm;  // folding may lengthen a name
+  constexpr std::size_t kLongestFolded = 2 * kLongestTerm;  // case folding may lengthen a name
   return entries(cluster_id).append(term.substr(0, kLongestFolded)) + '\0';
 }
 

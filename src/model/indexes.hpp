@@ -1,6 +1,6 @@
 #pragma once
-// The stored indexes of a cluster. An index finds rows by their terms, such as the groups of a node by its number.
-// Transaction maintains all of them at each commit, and answers from them: see Transaction::find().
+// The secondary indexes that are stored with a cluster. An index maps terms to rows, such as a node number to the
+// node's groups. Transaction updates all indexes at each commit, and queries them in Transaction::find().
 #include <span>
 #include <string>
 #include <string_view>
@@ -11,62 +11,67 @@
 
 namespace clus::model {
 
-// The values of a group's run-time row that are indexed. state/objects/objects.hpp names the others.
+// Names of the indexed values in a group's run-time row. state/objects/objects.hpp has the other value names.
 namespace value {
 inline constexpr char kOwner[] = "Owner", kAway[] = "Away", kDrainedFrom[] = "DrainedFrom", kFailedOn[] = "FailedOn";
 inline constexpr char kOnlineSince[] = "OnlineSince";
 }  // namespace value
 
-inline constexpr char kNodeWeight[] = "NodeWeight";  // value of the key of a node
+inline constexpr char kNodeWeight[] = "NodeWeight";  // a value in a node's registry key
 
-// CLUSGROUP_TYPE
+// Values of the Windows enumeration CLUSGROUP_TYPE.
 inline constexpr std::uint32_t kGroupTypeCore = 1, kGroupTypeStorage = 2, kGroupTypeSharedVolume = 4;
 
-// The keys right below the root that hold dependency expressions: of resources, and of groups and group sets.
+// The top-level registry keys that hold the dependency expressions of resources, and of groups and group sets.
 inline constexpr char kResourceDependencies[] = "Dependencies", kGroupDependencies[] = "GroupDependencies";
 
 using Terms = std::vector<std::string>;
 
 struct Index {
-  const char* name = nullptr;                                  // the prefix of its entries within the cluster
-  std::string (*rows)(std::string_view cluster_id) = nullptr;  // returns the prefix of the rows that it indexes
+  const char* name = nullptr;  // the key prefix of the index's entries, relative to the cluster
+  std::string (*rows)(std::string_view cluster_id) = nullptr;  // returns the key prefix of the indexed rows
   Terms (*terms)(const Record& row) = nullptr;
-  bool is_counted = false;  // it also stores how many rows have each term
+  bool is_counted = false;  // the index also stores how many rows have each term
 
-  std::string entries(std::string_view cluster_id) const;  // prefix
-  std::string entries(std::string_view cluster_id,
-                      std::string_view term) const;       // prefix; the rest of a row's key follows
-  std::string counts(std::string_view cluster_id) const;  // prefix; a term follows
+  std::string entries(std::string_view cluster_id) const;  // returns the key prefix of all entries of the index
+
+  // Returns the key prefix of one term's entries. Each entry continues with the end of the indexed row's key.
+  std::string entries(std::string_view cluster_id, std::string_view term) const;
+  std::string counts(std::string_view cluster_id) const;  // returns the key prefix of the per-term row counts
 };
 
 namespace indexes {
 
-// Run-time rows of groups.
-extern const Index kByOwner;      // the number of the node
-extern const Index kByCondition;  // these terms:
+// Indexes the run-time rows of groups by the number of their owner node.
+extern const Index kByOwner;
+// Indexes the run-time rows of groups by the terms kNotOnline, kAway, drained_from() and failed_on().
+extern const Index kByCondition;
 inline constexpr char kNotOnline[] = "not online", kAway[] = "away";
 std::string drained_from(std::uint32_t node);
 std::string failed_on(std::uint32_t node);
-std::string of_drained_groups(std::string_view cluster_id);  // the prefix of the entries of drained_from()
+// Returns the key prefix of the index entries of all drained groups, whichever node they were drained from.
+std::string of_drained_groups(std::string_view cluster_id);
 
-// Keys of objects.
-extern const Index kWeightlessNodes;  // "0"
-extern const Index kGroupsByType;     // CLUSGROUP_TYPE, of the three above
-extern const Index kGroupsByClass;    // anti-affinity class
-extern const Index kResourcesByType;  // folded
-extern const Index kRulesByGroup;     // id
-extern const Index kSetsByGroup;      // id, and these terms:
+extern const Index kWeightlessNodes;  // nodes whose NodeWeight is 0, under the term "0"
+extern const Index kGroupsByType;     // only core, storage and CSV groups, by CLUSGROUP_TYPE
+extern const Index kGroupsByClass;    // groups by anti-affinity class name
+extern const Index kResourcesByType;  // resources by case-folded type name
+extern const Index kRulesByGroup;     // affinity rules by the IDs of their groups
+extern const Index kSetsByGroup;      // group sets by the IDs of their groups, and by kGlobal and kWaitsElsewhere
 inline constexpr char kGlobal[] = "global", kWaitsElsewhere[] = "elsewhere";
 
-// Dependency expressions that stand in rows of their own, by the ids that they name.
+// These index dependency expressions by the IDs of their providers. They cover only expressions stored in separate
+// rows.
 extern const Index kResourcesByProvider, kGroupsByProvider;
 
-// All of the above, in the order in which they are rebuilt. A change of them needs a new version in signature.cpp.
+// Returns all indexes except the name indexes, in the order in which they are rebuilt. Changing them requires a new
+// kIndexVersion in signature.cpp.
 std::span<const Index* const> rebuilt();
 
-// Keys of objects by their folded names. Every release maintains these, so they are always complete.
+// Returns the indexes of objects by case-folded name. Every library version maintains these, so they are always
+// complete.
 std::span<const Index> of_names();
-const Index* by_name(ObjectKind kind);  // null: the kind has none
+const Index* by_name(ObjectKind kind);  // returns the name index of a kind of object, or null if it has none
 
 }  // namespace indexes
 }  // namespace clus::model

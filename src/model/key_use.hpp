@@ -1,14 +1,14 @@
 #pragma once
-// What a key of keys.hpp is for, as far as a store that is nearly full has to know.
+// Classifies store keys by purpose, so that a nearly full store can decide which writes to accept.
 #include <string_view>
 
 namespace clus::model::keys {
 
 enum class Use {
-  Data,       // the registry with its objects, and whatever is not known
-  Running,    // states, the agenda and calls that are under way: they grow only with the number of objects
-  Index,      // the transaction derives these from other rows, which are judged instead
-  Signature,  // every change writes these, and replaces what the last one wrote
+  Data,       // the cluster registry with its objects, and all unknown keys
+  Running,    // run-time state, timers and running calls, which grow only with the number of objects
+  Index,      // index entries; the capacity check looks at the indexed rows instead
+  Signature,  // sequence keys, which every commit overwrites, so they do not grow
 };
 
 Use use_of(std::string_view key);

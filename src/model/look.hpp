@@ -1,5 +1,5 @@
 #pragma once
-// Reads something of a cluster as it stands at one moment.
+// A helper for reading a value from a consistent snapshot of one cluster.
 #include <string>
 #include <utility>
 
@@ -8,7 +8,8 @@
 
 namespace clus::model {
 
-// Returns what `read`, a function from Transaction& to Result<T>, returns.
+// Runs `read` in a read-only transaction over the cluster, and returns its result. `read` maps Transaction& to
+// Result<T>.
 template <class T, class Read>
 Result<T> look(Context context, const std::string& cluster_id, Read&& read) {
   T found{};

@@ -1,5 +1,6 @@
 #pragma once
-// The kinds of objects, and their holders: the keys below the root of the registry whose subkeys are the objects.
+// The kinds of cluster objects, and their holders. A holder is the top-level registry key, such as "Groups", that has
+// one subkey per object.
 #include <cstddef>
 #include <iterator>
 #include <string>
@@ -10,13 +11,13 @@ namespace clus::model {
 enum class ObjectKind { Cluster, Node, Group, Resource, ResourceType, Network, Interface, GroupSet, AffinityRule };
 
 struct HolderName {
-  const char* name;         // as the registry shows it
-  std::string_view folded;  // as the keys of the store spell it
+  const char* name;         // as spelled in the cluster registry
+  std::string_view folded;  // in upper case, as spelled in store keys
 };
 
-// In the order of ObjectKind. Stored clusters depend on these names.
+// The top-level registry key of each ObjectKind, in the enum's order. These names are part of the stored format.
 inline constexpr HolderName kHolderNames[] = {
-    {"", ""},  // the cluster has no holder: its key is the root
+    {"", ""},  // ObjectKind::Cluster uses the registry's root key
     {"Nodes", "NODES"},
     {"Groups", "GROUPS"},
     {"Resources", "RESOURCES"},

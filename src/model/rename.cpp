@@ -9,7 +9,7 @@
 namespace clus::model {
 namespace {
 
-// What else goes by the old name.
+// A callback that updates other objects that refer to the renamed object by its old name.
 using Follow = void (*)(Transaction& tx, const std::string& cluster_id, const std::string& old_name,
                         const std::string& new_name);
 

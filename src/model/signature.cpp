@@ -6,7 +6,7 @@ namespace clus::model {
 namespace {
 
 constexpr std::size_t kRandomBytes = sizeof(std::uint64_t);
-constexpr char kIndexVersion = 1;  // of the table in indexes.cpp
+constexpr char kIndexVersion = 1;  // raise this when the indexes in indexes.cpp change
 
 }  // namespace
 

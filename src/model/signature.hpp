@@ -1,6 +1,6 @@
 #pragma once
-// The value of a scope's row. Every library that commits a change writes eight random bytes there. This one adds how
-// far the indexes of the scope are complete, so the commit of a library that does not maintain them invalidates them.
+// The signature that each commit writes to the sequence key of its scope: eight random bytes, followed by how far the
+// scope's indexes are complete. Older libraries write only the random bytes, so their commits invalidate the indexes.
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -13,8 +13,8 @@ namespace clus::model {
 struct Coverage {
   static constexpr std::size_t kAll = 255;
 
-  std::size_t complete = kAll;  // the first so many of indexes::rebuilt()
-  std::string next{};           // the one after them covers its rows before this, a key without their prefix
+  std::size_t complete = kAll;  // how many indexes are complete, in the order of indexes::rebuilt()
+  std::string next{};           // the row key, without its prefix, at which the first incomplete index resumes
 
   bool covers(std::size_t index, std::string_view row) const {
     return index < complete || (index == complete && row < next);
@@ -23,7 +23,7 @@ struct Coverage {
 
 std::string make_signature(Random& random);
 
-// Without a coverage, the entries in the store mean nothing.
+// Appends the index coverage to a commit's signature. A signature without coverage marks the stored indexes as invalid.
 std::string with_coverage(std::string signature, const std::optional<Coverage>& coverage);
 std::optional<Coverage> coverage_in(std::string_view value);
 

@@ -49,7 +49,8 @@ class SnapshotReader {
       const std::uint32_t number = number_at(key);
       const std::string& name = nodes_[number] = row(keys::reg(id_, node_path(number))).text("NodeName");
       const bool is_up = node.number(value::kState) == static_cast<std::uint32_t>(NodeState::Up);
-      const Kind of_pause = is_up ? Kind::Setting : Kind::State;  // no program can resume a node that is down
+      // No program can resume a node that is down, so its paused flag then counts as state, not as a setting.
+      const Kind of_pause = is_up ? Kind::Setting : Kind::State;
       facts_.push_back({of_pause, "node " + name, node.number(value::kPaused) != 0 ? "paused" : "active"});
       facts_.push_back({Kind::State, "the state of node " + name, is_up ? "Up" : "Down"});
     }
@@ -91,7 +92,7 @@ class SnapshotReader {
     return std::to_string(crc_32(with_names(data)));
   }
 
-  // An id that no object has is dropped.
+  // Replaces each object ID in the text with the object's name. Removes GUIDs that belong to no object.
   std::string with_names(const std::string& text) const {
     constexpr std::size_t kIdLength = 36, kFirstDash = 8;
     std::string named;
@@ -111,7 +112,7 @@ class SnapshotReader {
   Transaction& tx_;
   const std::string& id_;
   std::map<std::uint32_t, std::string> nodes_;
-  std::map<std::string, std::string> names_;  // by folded id
+  std::map<std::string, std::string> names_;  // case-folded object ID -> object name
   std::vector<SnapshotFact> facts_;
 };
 
@@ -137,7 +138,7 @@ std::vector<std::string> roles_running_on(Transaction& tx, const std::string& cl
   return names;
 }
 
-// Returns the facts after the node has handed its vote over and left, as in NodePower::stop_service().
+// Returns the membership after a graceful stop of the node, with its vote handed over as in NodePower::stop_service().
 membership::ClusterFacts after_stop(membership::ClusterFacts facts, std::uint32_t node) {
   for (membership::NodeFacts& each : facts.nodes)
     if (each.number == node) each.service = membership::Service::Stopped;

@@ -1,5 +1,6 @@
 #pragma once
-// A cluster as facts that can be compared with those of another run: names replace ids, and registry values are hashed.
+// Describes a cluster as a list of facts that can be compared between test runs: names replace IDs, and registry values
+// are hashed.
 #include <map>
 #include <string>
 #include <vector>
@@ -9,7 +10,8 @@
 namespace clus::model {
 
 struct SnapshotFact {
-  // A State can change by itself after a failure. Only a program changes the others. A Hash means nothing to a reader.
+  // State facts can change by themselves after a failure; Setting and Hash facts change only through a program. A Hash
+  // is only for comparison, not for display.
   enum class Kind { State, Setting, Hash };
   Kind kind = Kind::State;
   std::string subject, value;
@@ -17,13 +19,13 @@ struct SnapshotFact {
 
 Result<std::vector<SnapshotFact>> read_snapshot(Context context, const std::string& cluster_id);
 
-// What it would mean to take a node down now.
+// The consequences of taking a node down now.
 struct NodeImpact {
-  std::vector<std::string> roles;              // that run there, and are neither starting nor failed
-  std::map<std::string, std::string> unready;  // other nodes, each with a predicate such as "is down"
+  std::vector<std::string> roles;              // roles that run on the node, and are neither starting nor failed
+  std::map<std::string, std::string> unready;  // other nodes that are not ready, with a reason such as "is down"
   std::vector<std::string> leaving;            // other nodes that are still up, but are shutting down
   bool is_up = false;
-  bool loses_quorum = false;  // once those nodes have left, too
+  bool loses_quorum = false;  // quorum is lost if this node and all `leaving` nodes go down
 };
 
 Result<NodeImpact> read_node_impact(Context context, const std::string& cluster_id, const std::string& node);

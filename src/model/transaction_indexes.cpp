@@ -11,9 +11,9 @@
 namespace clus::model {
 namespace {
 
-constexpr std::size_t kRebuiltPerCommit = 1'024;  // rows
+constexpr std::size_t kRebuiltPerCommit = 1'024;  // the most rows that one commit indexes during a rebuild
 
-// Sorted, each once. A row that is missing or damaged has none.
+// Returns a row's index terms, sorted and unique. A missing or corrupt row has none.
 Terms terms_in(const Index& index, std::optional<std::string_view> bytes, decltype(&decode) read = decode) {
   const auto row = bytes ? read(*bytes) : std::nullopt;
   Terms terms = row ? index.terms(*row) : Terms();
@@ -22,14 +22,15 @@ Terms terms_in(const Index& index, std::optional<std::string_view> bytes, declty
   return terms;
 }
 
-// Most changes of a row leave its terms alone. Finding that out without two checksums pays off for a large one.
+// Returns true if a row is large and a change leaves its index terms as they were. This fast path skips two checksums,
+// and applies to most changes.
 bool keeps_terms_of_large_row(const Index& index, std::string_view before, std::string_view after) {
   constexpr std::size_t kLarge = 1'024;
   return after.size() >= kLarge &&
          terms_in(index, before, decode_unverified) == terms_in(index, after, decode_unverified);
 }
 
-// Beyond indexes::rebuilt() for an index of names.
+// Returns the position of an index in indexes::rebuilt(), or the size of that list for a name index.
 std::size_t place_of(const Index& index) {
   const auto all = indexes::rebuilt();
   return static_cast<std::size_t>(std::ranges::find(all, &index) - all.begin());
@@ -41,7 +42,8 @@ std::int64_t count_in(std::string_view digits) {
   return count;
 }
 
-// Clang 14 cannot compile std::ranges::subrange of libstdc++.
+// Returns the map's entries whose keys begin with `prefix`. Avoids libstdc++'s std::ranges::subrange, which Clang 14
+// cannot compile.
 template <class Map>
 auto range_below(const Map& map, const std::string& prefix) {
   struct Range {
@@ -59,8 +61,8 @@ struct Transaction::IndexChange {
   const Index& index;
   const std::string& cluster_id;
   const std::string rows = index.rows(cluster_id);
-  std::map<std::string, int> entries{};          // 1: added, -1: removed
-  std::map<std::string, std::int64_t> counts{};  // by term
+  std::map<std::string, int> entries{};          // by entry key: 1 if added, -1 if removed
+  std::map<std::string, std::int64_t> counts{};  // by term: the change in the number of rows
 
   std::string_view row_at(std::string_view key) const { return key.substr(rows.size()); }
 
@@ -80,9 +82,10 @@ struct Transaction::IndexChange {
   }
 };
 
-// ---- reading --------------------------------------------------------------------------------------------------------
+// ---- Querying the indexes -------------------------------------------------------------------------------------------
 
-// A scope that nobody has written has no rows.
+// Returns how far a scope's stored indexes are complete, or nothing if they are invalid. A scope that was never written
+// has no rows, and so counts as complete.
 std::optional<Coverage> Transaction::stored_coverage(const std::string& scope) {
   const Row* const seq = stored(scope);
   return seq ? coverage_in(seq->value) : Coverage{};
@@ -100,7 +103,8 @@ bool Transaction::is_complete(const Index& index, const std::string& cluster_id)
   return coverage && place < coverage->complete;
 }
 
-// The index in memory, from all stored rows.
+// Builds an in-memory index by scanning all stored rows, once per transaction. Used while the stored index is
+// incomplete.
 const Transaction::KeysByTerm& Transaction::scanned(const Index& index, const std::string& cluster_id) {
   const auto [scan, is_new] = scans_.try_emplace(index.entries(cluster_id));
   if (!is_new) return scan->second;
@@ -111,7 +115,7 @@ const Transaction::KeysByTerm& Transaction::scanned(const Index& index, const st
   return scan->second;
 }
 
-// The same from the rows that this transaction has written.
+// Returns an in-memory index of the rows that this transaction has written.
 const Transaction::KeysByTerm& Transaction::written(const Index& index, const std::string& cluster_id) {
   const auto [scan, is_new] = scans_of_writes_.try_emplace(index.entries(cluster_id));
   if (!is_new) return scan->second;
@@ -149,8 +153,8 @@ Rows Transaction::find(const Index& index, const std::string& cluster_id, const 
   Rows rows;
   for (std::string& key : keys) {
     auto row = read(key);
-    if (row && std::ranges::any_of(index.terms(*row), is_wanted))  // an entry has only the start of a long term
-      rows.emplace_back(std::move(key), *std::move(row));
+    // Index entries truncate long terms, so check the row's full terms.
+    if (row && std::ranges::any_of(index.terms(*row), is_wanted)) rows.emplace_back(std::move(key), *std::move(row));
   }
   return rows;
 }
@@ -169,7 +173,7 @@ std::map<std::string, std::int64_t> Transaction::count(const Index& index, const
   return change.counts;
 }
 
-// ---- maintaining ----------------------------------------------------------------------------------------------------
+// ---- Updating the indexes at commit ---------------------------------------------------------------------------------
 
 void Transaction::follow_writes(IndexChange& change, const std::function<bool(std::string_view)>& is_covered) {
   if (!erased_prefixes_.empty() && !erased(change.index.entries(change.cluster_id))) {
@@ -194,7 +198,8 @@ void Transaction::follow_writes(IndexChange& change, const std::function<bool(st
   }
 }
 
-// Indexes up to `room` stored rows from `next` on, as they are before this commit. Returns whether they were the last.
+// Adds up to `room` stored rows, starting at `next`, to the index, and updates both arguments. Ignores this
+// transaction's writes. Returns whether the index is now complete.
 bool Transaction::rebuild(IndexChange& change, std::string& next, std::size_t& room) {
   const auto found =
       look_up({.key = change.rows + next, .end = store::prefix_end(change.rows), .limit = room, .uncounted = true});
@@ -223,8 +228,9 @@ void Transaction::put_down(const IndexChange& change) {
   }
 }
 
-// The first commit after that of an older library clears the indexes, and each further one rebuilds a part of them. So
-// no commit takes long, other writers cannot undo the progress, and libraries that write by turns rebuild nothing.
+// Updates a cluster's indexes for this commit, and returns how far they are complete. After an older library's commit,
+// the first commit clears the indexes, and each further commit rebuilds a part. So no commit takes long, and old and
+// new libraries that write in turn waste no rebuilding.
 Coverage Transaction::keep_rebuilt_indexes(const std::string& cluster_id) {
   auto coverage = stored_coverage(keys::seq(cluster_id));
   if (!coverage) {

@@ -1,11 +1,11 @@
 #pragma once
-// An order among the transactions of several machines. Without it, a long one would lose against short ones for ever.
+// Orders conflicting transactions of several machines, so that short transactions cannot starve a long one.
 //
-// A transaction that has lost twice writes a ticket, which names its scopes. Whoever is about to change one of these scopes first
-// waits for the tickets that were there before. The commit erases the ticket. A ticket that keeps somebody waiting for longer than
-// it has asked for is erased by that one: its program may have died. If it lives, it takes another for twice the time.
+// A transaction that has lost two conflicts writes a ticket that names its scopes. Before changing one of these scopes,
+// others wait for all earlier tickets. The commit erases the ticket. A waiter erases a ticket that exceeds its
+// requested time, because its owner may have died. An owner that is alive then takes a new ticket for twice the time.
 //
-// Tickets only say who tries. The guards of a transaction keep it correct whatever becomes of them.
+// Tickets only provide fairness. A transaction's guards keep it correct in any case.
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -25,10 +25,11 @@ class Turn {
   Turn(const Turn&) = delete;
   Turn& operator=(const Turn&) = delete;
 
-  // Returns when the next run may begin.
+  // Waits for earlier tickets on the same scopes before the transaction's next attempt. Takes a ticket first if
+  // `lost_runs`, the number of conflicts so far, is at least two.
   Status await(int lost_runs);
 
-  const std::string& ticket() const noexcept { return ticket_; }  // its key; empty: it has none
+  const std::string& ticket() const noexcept { return ticket_; }  // returns the ticket's store key; empty if none
   void ticket_is_erased() noexcept { ticket_.clear(); }
 
  private:
@@ -40,7 +41,7 @@ class Turn {
   Random& random_;
   const std::vector<std::string>& scopes_;
   std::string ticket_;
-  std::uint32_t time_ms_ = 0;  // that the ticket has asked for
+  std::uint32_t time_ms_ = 0;  // how long the ticket asks other writers to wait
 };
 
 }  // namespace clus::model

@@ -27,7 +27,8 @@ namespace clus::model {
 namespace {
 
 constexpr char kAccessPointValue[] = "AdminAccessPoint", kNameResourceValue[] = "ClusterNameResource";
-constexpr char kPartialSuccess[] = "PartialSuccess", kOmittedAddresses[] = "OmittedAddresses";  // in the cluster's row
+// Values in the cluster's row that record what CreateCluster left incomplete.
+constexpr char kPartialSuccess[] = "PartialSuccess", kOmittedAddresses[] = "OmittedAddresses";
 
 void write_access_point(Transaction& tx, const std::string& cluster_id, ManagementPoint kind,
                         const std::string& new_resource_id) {
@@ -46,15 +47,15 @@ void plan_address(Context context, const Record& network, const Subnet& subnet, 
   plan.address_ids.push_back(make_guid(context.clock, context.random));
 }
 
-// An empty cluster has only the networks that its first nodes are going to use.
+// Returns the networks that can get a cluster address: those that have nodes, or all networks if none has any.
 Rows networks_for_addresses(Transaction& tx, const std::string& cluster_id) {
   Rows networks = networks_with_nodes(tx, cluster_id);
   return networks.empty() ? tx.list(keys::reg_objects(cluster_id, ObjectKind::Network)) : networks;
 }
 
-// The addresses are leased when their resources come online.
+// Plans a DHCP address resource on each client network. Each gets its lease when it comes online.
 void plan_leased_addresses(Transaction& tx, Plan& plan) {
-  constexpr std::uint32_t kClientsBit = 2;  // of CLUSTER_NETWORK_ROLE
+  constexpr std::uint32_t kClientsBit = 2;  // the CLUSTER_NETWORK_ROLE bit for client access
   for (const auto& [key, network] : networks_for_addresses(tx, plan.cluster_id)) {
     const auto subnet = subnet_of(network);
     if (subnet && (number_of(network, ObjectKind::Network, "Role") & kClientsBit) != 0)
@@ -62,7 +63,8 @@ void plan_leased_addresses(Transaction& tx, Plan& plan) {
   }
 }
 
-// An address that the user has added stands for a missing one of its subnet. Returns whether there was one.
+// Removes one entry from `missing` whose subnet contains `address`, which the user has added in its place. Returns
+// whether there was such an entry.
 bool replace_missing(std::map<std::string, std::string>& missing, const std::string& address) {
   const auto ip = parse_ip(address);
   const auto found = std::ranges::find_if(missing, [&](const auto& each) {
@@ -74,7 +76,8 @@ bool replace_missing(std::map<std::string, std::string>& missing, const std::str
   return true;
 }
 
-// Returns the address, or nothing, for a lease, if the address is in use or belongs to a described computer or a gateway.
+// Returns `address` if it is free. If it is in use, or belongs to a described computer or a gateway, warns and returns
+// an empty string, which requests DHCP.
 std::string address_if_free(Transaction& tx, const std::string& address) {
   AddressBook book(tx);
   const auto has_it = [&](const AddressHolder& holder) { return has_or_gets(tx, holder); };
@@ -87,10 +90,10 @@ std::string address_if_free(Transaction& tx, const std::string& address) {
   return {};
 }
 
-// Plans the addresses that the creation has omitted. Those that exist are in the plan with is_omitted, so that they are
-// not written again. Their `v6` only tells address_resource_name() whether the plain name is taken.
+// Plans the address resources that CreateCluster omitted. Existing ones enter the plan with `is_omitted`, so that they
+// are not written again; their `v6` only shows address_resource_name() whether the plain name is taken.
 void plan_addresses_of_creation(Transaction& tx, const Record& cluster, Plan& plan) {
-  std::map<std::string, std::string> missing;  // each with its prefix length
+  std::map<std::string, std::string> missing;  // address -> "ADDRESS/PREFIX"
   for (const std::string& each : cluster.list(kOmittedAddresses)) missing[each.substr(0, each.find('/'))] = each;
   for (const std::string& id :
        tx.read(keys::reg_group(plan.cluster_id, plan.core_group_id)).value_or(Record{}).list("Contains")) {
@@ -113,7 +116,7 @@ void plan_addresses_of_creation(Transaction& tx, const Record& cluster, Plan& pl
   }
 }
 
-// `name_id` is that of the name resource, if it exists.
+// Plans the name and address resources that the access point lacks. `name_id` is the existing name resource, or empty.
 Plan plan_missing_resources(Transaction& tx, const std::string& cluster_id, const Record& cluster,
                             const AccessPoint& wanted, const std::string& name_id) {
   Plan plan;
@@ -141,7 +144,7 @@ Status check_missing_resources(Transaction& tx, const Plan& plan) {
   return {};
 }
 
-// The name needs any one of its addresses. What the user has added to its dependency stays.
+// Makes the name resource depend on any one of the planned addresses, and keeps the dependencies that the user added.
 void depend_on_addresses(Transaction& tx, const Plan& plan) {
   DependencyGraph graph(tx, plan.cluster_id, kResourceDependencies);
   Dependency dependency = graph.of(plan.name_resource_id);
@@ -168,13 +171,14 @@ void add_missing_resources(Transaction& tx, const Plan& plan) {
   touch_holder(tx, plan.cluster_id, ObjectKind::Resource);
 }
 
-// CreateClusterNameAccount has its own code for an account that is in the way.
+// Searches for the computer account of a new cluster name. Any conflicting account yields ObjectAlreadyExists, the
+// error that CreateClusterNameAccount uses for it.
 AccountSearch search_name_account(Transaction& tx, const std::string& cluster_id, const std::string& name,
                                   const std::string& domain) {
   AccountSearch found = search_account(tx, name, cluster_id);
   const bool is_simulated = tx.read(keys::cluster(cluster_id)).value_or(Record{}).number(value::kOfMachines) == 0;
-  const bool is_own_node =
-      tx.read(keys::host(name)).value_or(Record{}).text(value::kCluster) == cluster_id;  // InvalidName
+  // Using the name of one of the cluster's own nodes is not an account conflict: the rename fails with InvalidName.
+  const bool is_own_node = tx.read(keys::host(name)).value_or(Record{}).text(value::kCluster) == cluster_id;
   const auto violation = violation_of_claim(found.holders, {"CreateClusterNameAccount", name, domain, cluster_id});
   if (found.refusal == Error::None && is_simulated && !is_own_node && violation &&
       tx.context().strict.refuse(*violation) != Error::None)
@@ -183,8 +187,8 @@ AccountSearch search_name_account(Transaction& tx, const std::string& cluster_id
   return found;
 }
 
-// Returns the domain that the cluster has with this access point; empty: none. Outside strict mode, a cluster whose
-// account would be outside its nodes' domain keeps what it has.
+// Returns the DNS domain that the cluster will have with this access point; empty for none. If the account would be
+// outside the nodes' domain, fails in strict mode, and otherwise returns the current domain.
 Result<std::string> domain_with(Transaction& tx, const std::string& cluster_id, const AccessPoint& wanted) {
   constexpr char kCall[] = "CreateClusterNameAccount";
   const StrictMode& strict = tx.context().strict;
@@ -237,7 +241,8 @@ Status take_name_and_account(Transaction& tx, const std::string& cluster_id, con
   return renamed.error() == Error::ResourcePropertiesStored ? Status() : renamed;
 }
 
-// A repair by other means leaves the mark in the cluster's row.
+// Returns whether the access point that CreateCluster left incomplete still needs repair. The PartialSuccess mark alone
+// is not enough, because a manual repair does not clear it.
 bool is_still_partial(Transaction& tx, const std::string& cluster_id, const Record& cluster,
                       const std::string& name_id) {
   if (cluster.number(kPartialSuccess) == 0) return false;

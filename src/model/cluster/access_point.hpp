@@ -1,5 +1,5 @@
 #pragma once
-// The access point of a cluster that runs: its name resource with the addresses, and whether the name has an account.
+// Changes the administrative access point of an existing cluster: its name resource, IP addresses and computer account.
 #include <string>
 #include <vector>
 
@@ -12,32 +12,36 @@ namespace clus::model {
 struct AccessPoint {
   std::string name;
   ManagementPoint kind = ManagementPoint::Cno;
-  NameResource resource = NameResource::NetworkName;  // for a cluster that has none yet
-  std::string domain{};                               // in the name as the caller has given it; empty: none
+  NameResource resource = NameResource::NetworkName;  // the type of name resource to create, if the cluster has none
+  std::string domain{};                               // the DNS domain in the caller's cluster name; may be empty
 };
 
-// Records in the row of a new cluster what give_access_point() can complete. `statuses`: of the core resources.
+// Marks a new cluster's row if core resources were omitted or failed to start, so that give_access_point() can repair
+// them. `statuses` has their start results.
 void note_partial_success(const Plan& plan, const std::vector<Error>& statuses, Record& cluster);
 
 // What the caller of give_access_point() has to bring online.
 struct AccessPointStart {
-  std::string group_id{};     // empty: nothing
-  std::string resource_id{};  // empty: the whole group
+  std::string group_id{};     // empty if nothing has to be started
+  std::string resource_id{};  // empty to start the whole group
 };
 
-// Gives the cluster this access point, and renames it as rename_cluster() does. A cluster without a name resource gets
-// one, which is offline. A single name gets the addresses of the creation, or else a leased one on each network for clients.
-// An access point that the creation has left incomplete gets its missing addresses. A cluster without a domain takes that
-// of the name, or else of its computers. NoSuchDomain: in strict mode, the account does not fit the nodes' domain.
-// ObjectAlreadyExists: the name has an account already, or is to get none and exists; or another resource is called
-// like a new one. NetworkNotFound: no network is for clients. AccessDenied: the account cannot be created.
+// Implements CreateClusterNameAccount: gives the cluster this access point, and renames it as rename_cluster() does.
+// Creates a missing name resource, offline, and the addresses that CreateCluster omitted. A Network Name without any
+// gets a DHCP address on each client network. A cluster without a domain takes that of the name, or else of its
+// computers.
+//
+// NoSuchDomain: in strict mode, the account does not fit the nodes' domain. ObjectAlreadyExists: the cluster already
+// has an account or this kind of access point, or the account or a resource name is taken. NetworkNotFound: there is no
+// client network. AccessDenied: the account cannot be created.
 Result<AccessPointStart> give_access_point(Context context, const std::string& cluster_id, const AccessPoint& wanted);
 
-// Searches for the account that give_access_point() would use. NoSuchDomain as there.
+// Searches for the computer account that give_access_point() would use. In strict mode, fails with NoSuchDomain if the
+// account does not fit the nodes' domain.
 Result<AccountSearch> search_account(Context context, const std::string& cluster_id, const AccessPoint& wanted);
 
-// The name stays, and its account is deleted or disabled.
-// refusal::kNoAccessPoint: there is no name. NoSuchDomain: it has no account.
+// Makes the cluster name DNS-only, and deletes or disables its computer account. Fails with refusal::kNoAccessPoint if
+// the cluster has no name resource, and with NoSuchDomain if it has no account.
 Status remove_name_account(Context context, const std::string& cluster_id, bool deletes);
 
 }  // namespace clus::model

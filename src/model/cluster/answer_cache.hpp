@@ -1,9 +1,9 @@
 #pragma once
-// Answers that take many rows to compute and that monitors ask again and again, such as the state of a large group.
-// Like every cache it knows nothing about writers: any change of the store ends all its answers. So an answer must
-// depend on the rows alone, and not on the clock or the caller. Errors are not kept.
+// Caches query results that take many rows to compute and that monitors poll, such as the state of a large group. Any
+// change of the store invalidates all results, so a result must depend only on rows, not on the clock or the caller.
+// Errors are not cached.
 //
-// The ViewCache of a cluster owns it. Any thread may ask; `read` runs without the lock.
+// Each cluster's ViewCache owns one. Thread-safe; `read` runs without the lock.
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -17,10 +17,12 @@ namespace clus::model {
 
 class AnswerCache {
  public:
-  // `question` names the answer, and always has the same T. `read` returns a Result<std::shared_ptr<const T>>.
+  // Returns the cached result for the key `question`, or else calls `read` and caches its result. A key must always be
+  // used with the same T.
   template <class T, class Read>
   Result<std::shared_ptr<const T>> get(const store::Store& store, const std::string& question, const Read& read) {
-    const std::uint64_t count = store.change_count();  // before the read, so that a change during it ends the answer
+    // Take the count before reading, so that a concurrent change invalidates the result.
+    const std::uint64_t count = store.change_count();
     std::unique_lock lock(mutex_);
     if (const auto known = answers_.find(question); known != answers_.end() && count == change_count_)
       return std::static_pointer_cast<const T>(known->second);
@@ -35,7 +37,7 @@ class AnswerCache {
   }
 
  private:
-  Mutex mutex_;  // of the following
+  Mutex mutex_;  // guards change_count_ and answers_
   std::uint64_t change_count_ = 0;
   std::map<std::string, std::shared_ptr<const void>> answers_;
 };

@@ -21,9 +21,9 @@ namespace {
 
 constexpr char kRejoinInterval[] = "RejoinEvery";
 constexpr Millis kNoComeback = std::numeric_limits<Millis>::max();
-constexpr int kWitnessTriesReplayed = 1'000;  // that each use up a fault
+constexpr int kWitnessTriesReplayed = 1'000;  // the most fault-consuming witness restarts that are replayed singly
 
-// Returns the time of the first try after `end_ms`, of those that follow one at `at_ms` at equal intervals.
+// Returns the time of the first retry after `end_ms`, given an attempt at `at_ms` and a retry every `interval_ms`.
 Millis first_try_after(Millis end_ms, Millis at_ms, Millis interval_ms) {
   const Millis step_ms = std::max<Millis>(interval_ms, 1);
   return at_ms + (std::max<Millis>(end_ms - at_ms, 0) / step_ms + 1) * step_ms;
@@ -63,7 +63,8 @@ bool Comebacks::apply_first(Transaction& tx, Millis until_ms) {
   return true;
 }
 
-// Without such a fault, the nodes that are due together also join together.
+// If the cluster has an injected StartService fault, finishes the reboot of one due node, and returns whether it did.
+// Without such a fault, nodes that are due together join together.
 bool Comebacks::finish_faulty_boot(Transaction& tx, const Rows& nodes, Millis until_ms, Millis at_ms) const {
   if (!contains(faulty_functions(tx.read(keys::cluster(cluster_id_)).value_or(Record{})), faults::kStartFunction))
     return false;
@@ -77,7 +78,8 @@ bool Comebacks::finish_faulty_boot(Transaction& tx, const Rows& nodes, Millis un
   return false;
 }
 
-// What waits for a clock that has been set back since is due at once.
+// Returns when the row's next timer is due, or kNoComeback. If the clock was set back after the row was written, the
+// timer is due by `until_ms` at the latest.
 Millis Comebacks::due_in(const Record& row, Millis until_ms) const {
   const Millis due_ms = power::first_timer(row, time_in(row, value::kDue));
   if (due_ms == 0) return kNoComeback;
@@ -92,9 +94,10 @@ Millis Comebacks::witness_due(Transaction& tx, Millis until_ms) const {
 void Comebacks::try_node(MembershipRows& members, std::uint32_t number, const Record& row, Millis at_ms) const {
   using membership::Service;
   membership::NodeFacts* const node = members.find(number);
-  if (node == nullptr) return;  // the transaction has failed
+  if (node == nullptr) return;  // a store read has failed, which fails the transaction
   members.touch(*node);
-  if (node->service != Service::Joining && node->service != Service::Retrying) return;  // its quarantine ends
+  // In any other state, the timer only ends a quarantine, which the caller's reconcile_at() handles.
+  if (node->service != Service::Joining && node->service != Service::Retrying) return;
   if (node->service == Service::Retrying && row.find(power::kJoinsFor)) {
     node->service = Service::Joining;
     node->due_ms = at_ms + time_in(row, power::kJoinsFor);
@@ -111,7 +114,8 @@ void Comebacks::try_node(MembershipRows& members, std::uint32_t number, const Re
   node->due_ms = first_try_after(context_.clock.now(), at_ms, interval_ms);
 }
 
-// A try that has failed, and has used up no fault, fails again until a node comes.
+// Tries to restart the failed witness. A failure that consumed no injected fault would repeat until a node joins, so
+// the retries up to then are skipped.
 void Comebacks::retry_witness(Transaction& tx, Millis at_ms) {
   const auto faults_before = tx.read_bytes(keys::faults(cluster_id_));
   MembershipRows members(tx, cluster_id_);

@@ -1,6 +1,6 @@
 #pragma once
-// The tries of nodes and of the witness to come back by themselves, and the steps of shutdown.hpp. Their times stand in
-// their rows, not on the agenda.
+// Applies the timers of nodes and of the witness: attempts to rejoin or restart, and the steps of a shutdown or reboot.
+// These timers are stored in the node and quorum rows, not in the groups' timer queue.
 #include <string>
 
 #include "model/cluster/outage.hpp"
@@ -8,17 +8,18 @@
 
 namespace clus::model {
 
-// Keeps in the row of a node how often it tries to join. A node without that goes by the program that looks.
+// Stores the interval between a node's attempts to join. Without it, the configuration of the reading program applies.
 void put_rejoin_interval(Record& node_row, Millis again_ms);
 
-// Serves the transactions of one settle(), and must not outlive its arguments.
+// Applies a cluster's due node and witness timers during one settle() call. Must not outlive its constructor's
+// arguments.
 class Comebacks {
  public:
   Comebacks(Context context, const std::string& cluster_id, Millis again_ms, const Rejoin& rejoin)
       : context_(context), cluster_id_(cluster_id), again_ms_(again_ms), rejoin_(rejoin) {}
 
-  // Makes the earliest tries that are due by `until_ms`, as of their time. Returns whether any was due. A try that fails
-  // stands for all later ones up to now that would fail alike.
+  // Applies the earliest timers that are due by `until_ms`, as of their due time, and returns whether there were any.
+  // After a failed attempt, skips the retries up to now that would fail in the same way.
   bool apply_first(Transaction& tx, Millis until_ms);
 
  private:
@@ -33,7 +34,7 @@ class Comebacks {
   const std::string& cluster_id_;
   const Millis again_ms_;
   const Rejoin& rejoin_;
-  Millis nodes_due_ms_ = 0;  // no node is due earlier, so their rows need not be read for every moment of the agenda
+  Millis nodes_due_ms_ = 0;  // lower bound of all node timers; avoids rereading the node rows for each group timer
   int witness_tries_ = 0;
 };
 

@@ -59,7 +59,7 @@ Result<ComputerStatus> change_computer(Context context, const std::string& name,
   }
 }
 
-// Commits the change, and then lets the groups of its cluster react.
+// Commits a change to a computer and, if it is a node, applies the resulting group changes, such as failovers.
 Status operate(Context context, const std::string& name, const ComputerChange& change) {
   const auto before = change_computer(context, name, change);
   return before && before->node != 0 ? and_settle({}, context, before->cluster_id) : Status(before.error());
@@ -89,7 +89,7 @@ Status set_power(Transaction& tx, const ComputerStatus& status, bool on) {
   return {};
 }
 
-// For a computer that is no node.
+// Shuts down or reboots a computer that is not a cluster node.
 void go_down_alone(Transaction& tx, Computer computer, bool restarts, bool takes_time) {
   computer.is_off = !restarts || takes_time;
   if (restarts) computer.off_until_ms = computer.booted_ms = tx.context().clock.now() + (takes_time ? kReboot_ms : 0);
@@ -97,14 +97,14 @@ void go_down_alone(Transaction& tx, Computer computer, bool restarts, bool takes
   count_shutdown(tx, computer.name, true);
 }
 
-// A computer that leaves its cluster during the drain of a shutdown has nothing left to wait for.
+// Completes the shutdown of a computer that leaves its cluster while draining, because no roles remain to wait for.
 void finish_shutdown(Transaction& tx, const ComputerStatus& status) {
   if (!status.is_shutting_down) return;
   const Record row = tx.read(keys::run_node(status.cluster_id, status.node)).value_or(Record{});
   go_down_alone(tx, status.computer, row.number(power::kRestarts) != 0, true);
 }
 
-// The programs of a node that drains keep running, so its shutdown is counted only when it goes down.
+// Shuts down or reboots a computer.
 Status shut_down(Context context, const std::string& name, bool restarts) {
   return operate_if_on(context, name, [&](Transaction& tx, const ComputerStatus& status) {
     const bool takes_time = power_takes_time(context);
@@ -113,6 +113,8 @@ Status shut_down(Context context, const std::string& name, bool restarts) {
       return Status();
     }
     write_computer(tx, status.computer);
+    // Counting a shutdown ends the computer's programs. A draining node keeps them running, and is counted when it goes
+    // down.
     if (!takes_time) count_shutdown(tx, status.computer.name, true);
     power_of(tx, status).shut_down(restarts);
     return Status();
@@ -127,7 +129,7 @@ bool has_same_adapters(const Computer& wanted, const Computer& actual) {
   return wanted.adapters.size() == actual.adapters.size();
 }
 
-// Returns what a computer in a cluster cannot change. Null: nothing.
+// Returns the name of a property in `wanted` that cannot change while the computer is in a cluster, or null.
 const char* contradiction_of_node(const Computer& wanted, const ComputerStatus& now) {
   if (!wanted.has_feature) return "clustering feature";
   if (now.node == 0) return nullptr;
@@ -137,7 +139,8 @@ const char* contradiction_of_node(const Computer& wanted, const ComputerStatus& 
   return wanted.adapters.empty() || has_same_adapters(wanted, actual) ? nullptr : "adapters";
 }
 
-// A node whose domain is not described counts as being in that of its cluster. Only an account makes that binding.
+// Returns a computer's status with the properties that its cluster imposes. A node without a described domain is bound
+// to the cluster's domain only if the cluster has a computer account.
 ComputerStatus binding_status(Transaction& tx, const ComputerStatus& described) {
   ComputerStatus status = Inventory(tx).full_status(described.computer.name);
   if (!has_account(access_point_in(tx.read(keys::reg(status.cluster_id, "")).value_or(Record{}))))
@@ -172,7 +175,7 @@ void set_free(Transaction& tx, const ComputerStatus& status, bool is_off) {
   if (status.node != 0) set_addresses(tx, {status.cluster_id, computer.name, {}}, {});
 }
 
-// The computer is on afterwards.
+// Removes a computer's cluster configuration, marks its node as cleared, and leaves the computer switched on.
 Status forget_configuration(Transaction& tx, const ComputerStatus& status) {
   const Computer& computer = status.computer;
   set_free(tx, status, false);
@@ -193,7 +196,8 @@ struct LeavingComputer {
   bool is_reached = true;
 };
 
-// Returns whether the computer needs rows of its own from now on.
+// Returns whether a computer that leaves its cluster keeps a stored record. It does if a test has described it,
+// or in strict mode if it is unreachable.
 bool keeps_facts(Transaction& tx, const LeavingComputer& leaving) {
   const bool is_described = leaving.computer.is_described;
   if (leaving.is_reached) return is_described;
@@ -201,7 +205,8 @@ bool keeps_facts(Transaction& tx, const LeavingComputer& leaving) {
                                      is_described ? Circumstance::DescribedComputer : Circumstance::None);
 }
 
-// Returns the computers of a cluster's nodes, or none if all are up and nobody has described any.
+// Returns the simulated computers of a cluster's nodes. Returns none if all nodes are up and no test has described a
+// computer, because nothing then has to be stored.
 std::vector<LeavingComputer> leaving_computers(Transaction& tx, const std::string& cluster_id) {
   std::vector<LeavingComputer> all;
   const auto is_up = [](const auto& row) { return state_of(row.second) == NodeState::Up; };
@@ -269,10 +274,10 @@ Status switch_cluster_service(Context context, const std::string& name, bool on)
 
 Status shut_computer_down(Context context, const std::string& name) { return shut_down(context, name, false); }
 
-// The second commit only spares the caller the wait for the node's timer.
 Status reboot_computer(Context context, const std::string& name) {
   const Status begun = shut_down(context, name, true);
   if (!begun || power_takes_time(context)) return begun;
+  // An instant reboot: finish the boot now, so that the caller need not wait for the node's timer.
   return operate(context, name, [](Transaction& tx, const ComputerStatus& status) {
     if (status.is_starting && power_of(tx, status).is_booting()) power_of(tx, status).finish_boot();
     return Status();
@@ -310,7 +315,8 @@ Cleanup part_with_computer(Transaction& tx, const std::string& cluster_id, std::
   const bool is_reached = !status.computer.is_off && is_reachable(tx, cluster_id, number);
   remember_former_node(tx, name, status.computer.booted_ms);
   const bool is_kept = keeps_facts(tx, {status.computer, is_reached});
-  if (status.cluster_id != cluster_id) return Cleanup::Possible;  // any program can write NodeName
+  // Any program can overwrite NodeName in the registry, so the name may stand for a computer outside this cluster.
+  if (status.cluster_id != cluster_id) return Cleanup::Possible;
   if (is_kept) write_leaving(tx, cluster_id, {status.computer, is_reached});
   finish_shutdown(tx, status);
   if (is_reached) return Cleanup::Possible;

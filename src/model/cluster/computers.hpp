@@ -1,15 +1,15 @@
 #pragma once
-// What a test does to simulated computers, and what becomes of one that leaves its cluster.
+// The operations of tests on simulated computers, and the cleanup of a computer that leaves its cluster.
 //
-//            create, add                    evicted or destroyed while out of reach
+//            create, add                    evicted or destroyed while unreachable
 //   free  ----------------->  a node  ------------------------------------------------>  stale
 //    ^ ^   evict, destroy      |  |                                                        |
 //    | '-----------------------'  | clear, reinstall: its node stays listed, and Down      | clear, reinstall
 //    '----------------------------+--------------------------------------------------------'
 //
-// Power is independent of that. A change makes the computer a described one, and repeating it has no effect. Each
-// is decided in one commit; shutdown.hpp has the steps that follow.
-// InvalidState, with a cause: a setup call is working on the computer, or it is a machine of a site.
+// Power is independent of these states. Most operations store a row for the computer, which makes it "described".
+// Each is decided in one commit; shutdown.hpp has the later steps. Operations fail with InvalidState while a setup call
+// is working on the computer, or if it is a real machine.
 #include <functional>
 #include <set>
 #include <string>
@@ -18,46 +18,53 @@
 
 namespace clus::model {
 
-// `edit` may run several times, and cannot switch the power. InvalidState: the change contradicts the computer's node.
 using ComputerEdit = std::function<Status(Computer&)>;
+
+// Changes the description of a simulated computer. `edit` may run several times, and cannot switch the power. Fails
+// with InvalidState if the change conflicts with the computer's cluster membership.
 Status edit_computer(Context context, const std::string& name, const ComputerEdit& edit);
 
-// A node loses power without warning, and starts its cluster service when it gets power.
+// Switches a simulated computer on or off. A node loses power abruptly, and starts its cluster service at power-on.
 Status switch_computer(Context context, const std::string& name, bool on);
 
-// Stops it even at the cost of quorum, and does not describe the computer. RpcServerUnavailable: the computer is off.
+// Starts or stops a computer's cluster service, even if that costs quorum. Fails with RpcServerUnavailable if the
+// computer is off.
 Status switch_cluster_service(Context context, const std::string& name, bool on);
 
-// The cluster service stops gracefully. RpcServerUnavailable: the computer is off.
+// Shuts a computer down, and stops its cluster service gracefully. Fails with RpcServerUnavailable if it is already
+// off.
 Status shut_computer_down(Context context, const std::string& name);
 Status reboot_computer(Context context, const std::string& name);
 
-// The computer forgets its cluster. A cluster that all have forgotten is erased, and leaves its account behind.
-// RpcServerUnavailable: the computer is off.
+// Removes a computer's cluster configuration, like Clear-ClusterNode. Clearing the last node erases the cluster, but
+// leaves its computer account. Fails with RpcServerUnavailable if the computer is off.
 Status clear_computer(Context context, const std::string& name);
 
-// Switches it off, clears it, and switches it on.
+// Simulates a reinstallation: cuts the computer's power, removes its cluster configuration, and switches it on.
 Status reinstall_computer(Context context, const std::string& name);
 
-// Makes the computer forget its cluster. The caller marks the node as cleared.
+// Removes the cluster configuration from a node's computer. The caller must mark the node as cleared.
 void free_computer_of_node(Transaction& tx, const std::string& cluster_id, std::uint32_t number, bool is_off);
 
 enum class Cleanup {
   Possible,
-  Assumed,     // the computer is out of reach, but the leniency "missed-cleanup" frees it all the same
-  Impossible,  // it is out of reach
-  ByName,      // it has forgotten this cluster, so the cleanup hits the one that it has now
+  Assumed,     // the computer is unreachable, but is freed anyway: it is not described, and strict mode is off
+  Impossible,  // the computer is unreachable, and keeps its stale cluster configuration
+  ByName,      // the computer was already cleared, so the cleanup affects whichever cluster it is in now
 };
 
-// Gives a simulated computer back what its node has held. Call it before the node is erased, and with the scope
-// keys::kSeq. A computer that misses its cleanup becomes stale; otherwise the caller frees it.
+// Prepares a simulated computer for the eviction of its node: copies the node's state back to the computer's own row,
+// and returns whether cleanup is possible. A computer that misses its cleanup is marked stale; otherwise the caller
+// frees it. Call this before erasing the node, in a transaction that guards keys::kSeq.
 Cleanup part_with_computer(Transaction& tx, const std::string& cluster_id, std::uint32_t number,
                            const std::string& name);
 
-// Does that for the computers of a cluster that is being erased. A creation that is rolled back leaves no former nodes.
+// Does the work of part_with_computer() for all nodes of a cluster that is being erased. In the rollback of a creation,
+// the computers are not remembered as former nodes.
 void part_with_computers(Transaction& tx, const std::string& cluster_id, bool is_rollback);
 
-// Returns the folded names of those that will become stale, and warns of those that would on Windows.
+// Returns the case-folded names of the computers that would miss their cleanup in DestroyCluster. Warns if other
+// computers would miss it only on Windows.
 Result<std::set<std::string>> computers_out_of_reach(Context context, const std::string& cluster_id);
 
 }  // namespace clus::model

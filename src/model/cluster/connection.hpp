@@ -8,24 +8,25 @@
 namespace clus::model {
 
 struct Connection {
-  // A later node with the same number is another one.
+  // Identifies a node. `serial` distinguishes it from a later node that reuses its number.
   struct Node {
-    std::uint32_t number = 0, serial = 0;  // 0: none
+    std::uint32_t number = 0, serial = 0;  // both are 0 if there is no such node
     std::string name{};
 
     bool is(const NodeView* node) const { return node != nullptr && node->serial == serial; }
   };
 
-  Node host{};                // on which the program runs
-  Node server{};              // that it has opened
-  bool follows_name = false;  // it has opened the cluster's name, so the owner of the core group serves it
-  std::string played{};       // the computer as which a thread has opened it, if any
+  Node host{};                // the node on which the program runs
+  Node server{};              // the node to which the program has connected
+  bool follows_name = false;  // opened by cluster or role name, so the connection follows the core group's owner
+  std::string played{};       // the simulated computer as which the opening thread acted, if any
 
   bool depends_on_nodes() const { return host.number != 0 || server.number != 0; }
 
   enum class Obstacle { None, ServerDown, HostCutOff };
 
-  // The two nodes are those that have the numbers now, or null.
+  // Returns what breaks the connection, if anything. `host_now` and `server_now` are the nodes that currently have the
+  // numbers of `host` and `server`, or null.
   Obstacle obstacle(const NodeView* host_now, const NodeView* server_now, const Serials& cut_off) const {
     if (server.number != 0 && !(server.is(server_now) && server_now->runs())) return Obstacle::ServerDown;
     if (host.number == 0 || (host.is(host_now) && host_now->runs())) return Obstacle::None;

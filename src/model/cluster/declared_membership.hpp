@@ -1,5 +1,5 @@
 #pragma once
-// Sets the facts of several nodes at once, as a cluster file describes them.
+// Sets the states and votes of several simulated nodes at once, as declared in a cluster file for `clusctl apply`.
 #include <cstdint>
 #include <optional>
 #include <set>
@@ -15,9 +15,9 @@ inline constexpr std::uint32_t kMostDeclaredLosses = 1'000;
 
 struct DeclaredNode {
   std::uint32_t number = 0;
-  std::optional<membership::Service> service{};  // nothing: the service keeps its state
+  std::optional<membership::Service> service{};  // if empty, the cluster service keeps its state
   bool is_split_off = false, is_quarantined = false, is_cleared = false;
-  std::uint32_t losses = 0;  // that count toward quarantine
+  std::uint32_t losses = 0;  // the number of recent failures that count toward quarantine
 };
 
 struct DeclaredVotes {
@@ -25,9 +25,10 @@ struct DeclaredVotes {
   bool witness = false;
 };
 
-// A new quarantine or loss begins now. A node that goes down by this is not counted as lost. Without `votes` the members
-// elect. A forced quorum ends at once if they are a majority. NodeNotFound. NotSupported: the cluster is real.
-// InvalidState: the cluster would lose its quorum.
+// Applies the declared node states and votes in one commit. New quarantines and failures are dated now, and a node that
+// this takes down does not count as failed. Without `votes`, the votes are recomputed. Forced quorum ends at once if
+// the members have a majority. Fails with NodeNotFound, with NotSupported for a real cluster, and with InvalidState if
+// quorum would be lost or a cleared node restored.
 Status declare_membership(Context context, const std::string& cluster_id, const std::vector<DeclaredNode>& nodes,
                           const std::optional<DeclaredVotes>& votes, std::optional<bool> is_forced);
 

@@ -1,13 +1,14 @@
 #pragma once
-// A member that its create has left behind goes on by itself, and meets the faults of that create.
+// A node that did not come up during CreateCluster keeps trying to join, and that call's injected faults still apply to
+// it.
 #include <string>
 
 #include "model/transaction.hpp"
 
 namespace clus::model {
 
-// Returns whether a lasting fault fails one of the node's steps. A counted fault does not: how often a node has tried would
-// depend on who looks.
+// Returns whether a permanent injected fault fails one of the node's join phases. Faults with a count are ignored,
+// because the number of attempts would depend on when programs read the cluster.
 bool is_kept_from_joining(Transaction& tx, const std::string& cluster_id, const std::string& node);
 
 }  // namespace clus::model

@@ -36,7 +36,7 @@ class Layout {
 
   Status lay(const std::vector<std::string>& reserved) {
     if (const Status known = check_kept_networks(); !known) return known;
-    write_hosts();  // without addresses, so that two nodes can exchange theirs
+    write_hosts();  // first release all node addresses, so that two nodes can swap them
     write_networks();
     if (const Status taken = take_given_addresses(); !taken) return taken;
     for (const std::string& address : reserved) book_.add(address, {cluster_id_, {}, {}});
@@ -116,8 +116,9 @@ class Layout {
     return true;
   }
 
-  // As in setup, the NAT adapters of several nodes may have one address. Across clusters, that takes a described
-  // computer: otherwise one file was probably applied under two names.
+  // Returns whether an interface may share an address that other nodes have, and warns if so. The NAT adapters of
+  // several nodes can have one address. Across clusters, the computer must be described; otherwise one cluster file was
+  // probably applied under two names.
   bool share_with_nodes(const DeclaredInterface& declared) {
     const auto ip = parse_ip(declared.address);
     if (!ip) return false;
@@ -132,7 +133,8 @@ class Layout {
     return true;
   }
 
-  // Those that are asked for go before those that interfaces have.
+  // Reserves the explicitly declared addresses first, and then the current addresses of the other interfaces, if still
+  // free.
   Status take_given_addresses() {
     for (const DeclaredNetwork& network : networks_)
       for (const DeclaredInterface& each : network.interfaces) {
@@ -172,9 +174,9 @@ class Layout {
   const std::string& cluster_id_;
   std::vector<DeclaredNetwork> networks_;
   AddressBook book_;
-  std::map<std::string, Member> nodes_;                           // by their folded names
-  std::map<std::pair<std::string, std::string>, Record> stored_;  // interfaces, by the ids of node and network
-  std::set<std::string> names_;                                   // of the interfaces that are declared, folded
+  std::map<std::string, Member> nodes_;                           // by case-folded node name
+  std::map<std::pair<std::string, std::string>, Record> stored_;  // existing interfaces, by node and network ID
+  std::set<std::string> names_;                                   // case-folded interface names assigned so far
 };
 
 }  // namespace

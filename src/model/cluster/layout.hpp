@@ -1,6 +1,6 @@
 #pragma once
-// What a cluster finds when it is set up, and no function of the API changes: its simulated networks, the interfaces of
-// its nodes, and which resources are its core.
+// Sets the parts of a simulated cluster that no cluster API function can change: its networks, its nodes' interfaces,
+// and which resources are core resources.
 #include <string>
 #include <vector>
 
@@ -11,24 +11,25 @@ namespace clus::model {
 
 struct DeclaredInterface {
   std::string node, adapter;
-  std::string address;  // empty: the one that it has, or else a free one
+  std::string address;  // if empty, the interface keeps its address, or else gets a free one
 
-  bool is_described = false;  // the caller is about to describe the computer
+  bool is_described = false;  // the caller is about to store a description of the node's simulated computer
 };
 
 struct DeclaredNetwork {
-  std::string id;  // empty: it is new. Otherwise name and subnet are those that it has
+  std::string id;  // empty for a new network; otherwise `name` and `subnet` must match the existing one
   std::string name;
   Subnet subnet;
   std::vector<DeclaredInterface> interfaces;
 };
 
-// Gives the cluster exactly these networks and interfaces. No interface gets one of the `reserved` addresses by itself.
-// Each error has its cause. InvalidRequest: the cluster is real. NodeNotFound. NetworkNotFound. AddressInUse.
+// Gives the cluster exactly these networks and interfaces. The `reserved` addresses are never chosen as free addresses.
+// Fails with NodeNotFound, NetworkNotFound, AddressInUse, or InvalidRequest for a real cluster.
 Status declare_networks(Context context, const std::string& cluster_id, const std::vector<DeclaredNetwork>& networks,
                         const std::vector<std::string>& reserved);
 
-// Makes a resource a core resource, or an ordinary one. A core resource of a type of names is the name of the cluster.
+// Sets or clears a resource's core flag. A network name resource that becomes core also becomes the cluster's name
+// resource.
 Status set_core(Context context, const std::string& cluster_id, const std::string& resource_id, bool is_core);
 
 }  // namespace clus::model

@@ -14,13 +14,15 @@ namespace {
 
 using Why = NodeChange::Why;
 
-// Of a node that is not up, while its machine is there.
+// Returns Why::Came if a down node should come up: its machine is present with a new boot mark, and no timer is
+// pending.
 std::optional<Why> judge_return(const Record& row, const Presence& presence) {
   const bool waits = state_of(row) == NodeState::Down && row.big(value::kDue) == 0;
   return waits && row.text(value::kBoot) != presence.boot_mark ? std::optional(Why::Came) : std::nullopt;
 }
 
-// A runner may open its shift before the daemon has told of the new boot.
+// Returns the change for an up node from the state of its machine's lease (`shift`). The lease can begin before the
+// daemon reports the new boot, so a new boot under the known lease is only recorded.
 std::optional<Why> judge_by_shift(const Record& row, const Shift& shift, bool is_same_boot) {
   const std::string known = shift_id_in(row);
   if (!shift.takes_orders()) return Why::ShiftEnded;
@@ -46,7 +48,8 @@ std::vector<NodeChange> next_changes(Transaction& tx, const ClusterView& view, c
   std::vector<NodeChange> come, gone, staying;
   for (const NodeView& node : view.nodes) {
     const auto row = tx.read(keys::run_node(view.id, node.number));
-    if (!row || serial_in(*row, node.number) != node.serial) continue;  // evicted since the view was read
+    // Skip a node that was evicted after the view was read.
+    if (!row || serial_in(*row, node.number) != node.serial) continue;
     const auto why = judge_node(node.name, *row, presence_of_node(tx, node.name, view.is_real), is_lost);
     if (why) (*why == Why::Came ? come : stays_up(*why) ? staying : gone).push_back({&node, *why});
   }
@@ -74,15 +77,15 @@ void note_shifts(Transaction& tx, Context context, const ClusterView& view, cons
   }
 }
 
-// Returns the changes that have taken place. A node without a network does not come; its row notes the boot, so that it is not
-// tried again.
+// Brings the nodes up or takes them down, and returns the changes that took effect. A node without a network does not
+// come up; its row records the boot, so that it is not tried again.
 std::vector<NodeChange> apply_changes(Transaction& tx, Context context, const std::string& cluster_id,
                                       const std::vector<NodeChange>& changes) {
   const bool come = changes.front().why == Why::Came;
   MembershipRows rows(tx, cluster_id);
   for (const NodeChange& change : changes) {
     membership::NodeFacts* const node = rows.find(change.node->number);
-    if (node == nullptr) return {};  // the transaction has failed
+    if (node == nullptr) return {};  // a store read has failed, which fails the transaction
     if (!come || !rows.start(*node)) rows.lose_machine(*node);
   }
   reconcile(rows, context);

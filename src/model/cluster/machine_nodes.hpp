@@ -1,22 +1,22 @@
 #pragma once
-// Nodes that are machines of a site follow their alive keys.
+// Brings nodes that are real machines up and down according to their heartbeat keys:
 //
-//   row                        alive key                  the node
+//   node's row                 heartbeat key              the node
 //   Up                         missing for long enough    goes down
-//   Up                         of another boot            goes down, and comes up in the next step
-//   Down                       stands                     comes up
-//   Down by take_nodes_down()  of the same boot           stays
-//   Down, with no network      stands                     stays, and comes up when it has one: see membership/derive.hpp
-//   Joining, or with a time    any                        stays: its setup call, or settle(), decides
+//   Up                         from another boot          goes down, and comes up in the next step
+//   Down                       present                    comes up
+//   Down by take_nodes_down()  from the same boot         stays down
+//   Down, with no network      present                    comes up once it has a network: see membership/derive.hpp
+//   Joining, or with a timer   any                        is left to its setup call, or to settle()
 //
-// In a real cluster, a node whose machine has a shift follows that instead.
+// In a real cluster, the lease (Shift) of the machine's resource runner takes precedence, if there is one:
 //
-//   row                        shift                      the node
+//   node's row                 lease                      the node
 //   Up                         closed                     goes down
-//   Up                         another one                goes down, and comes up in the next step
-//   Up without a shift         open                       stays, and notes it
-//   Up with a shift            gone: there is no runner   stays; its real resources fail
-//   Down                       open                       comes up, with the same exceptions as above
+//   Up                         a different lease          goes down, and comes up in the next step
+//   Up without a lease         open                       stays up, and records the lease
+//   Up with a lease            gone: there is no runner   stays up; its real resources fail
+//   Down                       open                       comes up, with the exceptions of the first table
 #include <functional>
 #include <string>
 #include <vector>
@@ -25,20 +25,23 @@
 
 namespace clus::model {
 
-// Returns whether a machine without an alive key has been so for long enough. `arrived`: as in Presence.
+// A predicate: whether a machine's heartbeat key has been missing for long enough to declare it lost. `arrived` is the
+// revision at which the machine last created that key.
 using IsLost = std::function<bool(const std::string& machine, store::Revision arrived)>;
 
 struct NodeChange {
-  enum class Why { Came, Lost, Rebooted, ShiftEnded, Noted, RunnerLeft };  // it stays up by the last two
+  // With Noted and RunnerLeft, the node stays up.
+  enum class Why { Came, Lost, Rebooted, ShiftEnded, Noted, RunnerLeft };
   const NodeView* node;
   Why why;
 };
 
-// Returns the next step for the nodes of a view: those that come up, or else those that go down, or else those that stay.
-// So votes that are there count before any are lost. It reads once, and asks no other machine.
+// Compares the nodes with their machines' heartbeats and leases, and returns the next batch of changes: nodes that come
+// up, or else nodes that go down, or else nodes that stay up. This order adds votes before any are lost. Reads only the
+// local replica.
 Result<std::vector<NodeChange>> compare_with_machines(Context context, const ClusterView& view, const IsLost& is_lost);
 
-// Takes that step, with what follows for votes and groups, and returns it.
+// Commits and returns the changes that compare_with_machines() finds, and updates votes and groups accordingly.
 Result<std::vector<NodeChange>> follow_machines(Context context, const ClusterView& view, const IsLost& is_lost);
 
 }  // namespace clus::model

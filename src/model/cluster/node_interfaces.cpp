@@ -17,12 +17,12 @@
 namespace clus::model {
 namespace {
 
-// Returns 0 if the value is not a number.
+// Returns the number of the interface's node, or 0 if the stored value is not a number.
 std::uint32_t node_of_interface(const Record& record) {
   return static_cast<std::uint32_t>(std::strtoul(record.text("Node").c_str(), nullptr, 10));
 }
 
-// Makes the network go if the addition of this node is rolled back.
+// Assigns a network to a node, so that a rollback of that node's addition erases the network.
 void hand_network_over(Transaction& tx, const std::string& cluster_id, std::uint32_t node, const std::string& id) {
   auto row = tx.read(keys::run_node(cluster_id, node));
   if (!row) return;
@@ -36,7 +36,8 @@ std::string former_node_key(const std::string& cluster_id, const std::string& no
   return keys::all_of_cluster(cluster_id) + "former/" + name_key(node);
 }
 
-// Returns the ids of the networks that share no node with one of `own`, or else with one of the first node's.
+// Returns the IDs of the networks at other locations: those that share no node with some network in `own`. If `own` is
+// empty, the first node's networks are used.
 std::set<std::string> networks_of_other_sites(Transaction& tx, const std::string& cluster_id,
                                               std::vector<std::string> own) {
   std::map<std::uint32_t, std::vector<std::string>> by_node;
@@ -53,10 +54,11 @@ std::set<std::string> networks_of_other_sites(Transaction& tx, const std::string
   return others;
 }
 
-// Each has the adapter that another node has on its network, or else the next free one.
+// Returns the default interfaces of a node without described adapters. Each takes the adapter name that another node
+// uses on its network, or else the next free name.
 std::vector<Interface> usual_interfaces(Transaction& tx, const std::string& cluster_id, const Rows& networks,
                                         std::vector<std::string> former) {
-  std::map<std::string, Record> examples;  // by the id of the network
+  std::map<std::string, Record> examples;  // one existing interface per network ID
   std::set<std::string> nodes_met;
   read_objects_until(tx, cluster_id, ObjectKind::Interface, [&](const Record& record) {
     if (examples.emplace(record.text("Network"), record).second) nodes_met.insert(record.text("Node"));
@@ -81,7 +83,8 @@ std::vector<Interface> usual_interfaces(Transaction& tx, const std::string& clus
   return interfaces;
 }
 
-// Returns the id of the adapter's network, which may be new. `next` counts the names that were tried.
+// Returns the ID of the network with the adapter's subnet, and creates it if needed. `next` is the counter for default
+// network names.
 std::string find_or_add_network(Transaction& tx, const std::string& cluster_id, const Rows& networks,
                                 const Adapter& adapter, std::size_t& next) {
   for (const auto& [key, network] : networks)

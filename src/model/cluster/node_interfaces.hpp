@@ -1,5 +1,5 @@
 #pragma once
-// The interfaces of a simulated node that is added, and what remains of its networks when it leaves.
+// Creates the network interfaces of a simulated node that is added, and cleans up its networks when it leaves.
 #include <string>
 #include <vector>
 
@@ -8,18 +8,20 @@
 
 namespace clus::model {
 
-// Writes an interface for each adapter, and a network for each new subnet, which it notes in `node`. Returns the addresses.
+// Creates an interface for each adapter, and a network for each new subnet, which is recorded in `node`. Returns the
+// interfaces' addresses.
 //
-// Without adapters, the node is on every network that has nodes. If networks share no node, they are at different sites,
-// and the node joins those of its former site, or else of the first node.
+// Without adapters, the node joins every network that has nodes. Networks that share no node count as different
+// locations; the node then joins those of its former location, or else of the first node.
 std::vector<std::string> add_interfaces(Transaction& tx, const std::string& cluster_id, NodeRow& node,
                                         const std::vector<Adapter>& adapters);
 
-// Erases the networks that add_interfaces() wrote for a node whose addition is rolled back. Its interfaces are gone by
-// then. A network stays if an address names it, or for as long as another addition that uses it is not rolled back.
+// Erases the networks that add_interfaces() created for a node whose addition is rolled back. The node's interfaces
+// must already be erased. A network stays while an address resource or another node uses it.
 void take_back_networks(Transaction& tx, const std::string& cluster_id, const Record& node_row);
 
-// Notes the networks of an evicted node, whose interfaces are gone, unless a new node would get the same ones.
+// Records an evicted node's networks, so that it returns to them if it is added again. Records nothing if a new node
+// would get the same networks. The node's interfaces must already be erased.
 void remember_networks(Transaction& tx, const std::string& cluster_id, const std::string& node,
                        const std::vector<std::string>& network_ids);
 

@@ -11,7 +11,8 @@
 namespace clus::model {
 namespace {
 
-// An add or an eviction that is under way keeps its number, because it is undone or ended by that number.
+// Returns the lowest unused node number. A running addition or eviction keeps its number reserved, because its rollback
+// or completion refers to it.
 std::uint32_t lowest_free_number(Transaction& tx, const std::string& cluster_id) {
   std::vector<std::uint32_t> taken;
   const std::string rows = keys::run_nodes(cluster_id);
@@ -33,7 +34,8 @@ void forget_value(Transaction& tx, const std::string& key, Record record, const 
   tx.write(key, record);
 }
 
-// It happens now and not in the eviction, because a released version may have made that.
+// Removes all references to an evicted node whose number is being reused. This cannot be left to the eviction, which an
+// older library may have performed.
 void forget_former_node(Transaction& tx, Context context, const std::string& cluster_id, std::uint32_t number) {
   Hosting hosting(tx, context, cluster_id);
   hosting.raise({.kind = GroupEvent::Kind::OwnerGone, .nodes = {number}});
@@ -46,9 +48,9 @@ void forget_former_node(Transaction& tx, Context context, const std::string& clu
 
 }  // namespace
 
-// NextNode goes on counting, because released versions take it as the next number.
 NewNumber take_node_number(Transaction& tx, Context context, const std::string& cluster_id, Record cluster) {
   const NewNumber taken{lowest_free_number(tx, cluster_id), cluster.number(value::kNextNode, 1)};
+  // Keep NextNode increasing, because older libraries use it as the next node number.
   cluster.set_number(value::kNextNode, taken.serial + 1);
   tx.write(keys::cluster(cluster_id), cluster);
   if (taken.number != taken.serial) forget_former_node(tx, context, cluster_id, taken.number);

@@ -1,5 +1,5 @@
 #pragma once
-// The numbers of nodes, which callers know as their ids. A node gets the lowest one that is free.
+// Allocates node numbers, which the API shows as node IDs. A new node gets the lowest free number.
 #include <cstdint>
 #include <string>
 
@@ -9,11 +9,11 @@ namespace clus::model {
 
 struct NewNumber {
   std::uint32_t number = 0;
-  std::uint32_t serial = 0;  // see serial_in()
+  std::uint32_t serial = 0;  // unique in the cluster's lifetime, unlike `number`, which can be reused
 };
 
-// Takes a number for a new node, and makes the cluster forget whoever had it before. `cluster` is its row, which is
-// written. The transaction has the scope of the cluster and the global one.
+// Allocates a number for a new node, and removes all references to an evicted node that had it. Also writes `cluster`,
+// the cluster's row. The transaction must guard both the cluster and the global scope.
 NewNumber take_node_number(Transaction& tx, Context context, const std::string& cluster_id, Record cluster);
 
 }  // namespace clus::model

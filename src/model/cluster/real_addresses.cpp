@@ -8,7 +8,8 @@
 namespace clus::model {
 namespace {
 
-// Subnets may lie within each other. The one that the caller has named comes first, and then the smallest.
+// Returns the network for an address, or null. Subnets can be nested, so it prefers the exact subnet that the caller
+// specified, and then the smallest.
 const Plan::Network* network_around(const std::vector<Plan::Network>& networks, const Address& address) {
   const auto ip = parse_ip(address.text);
   const Plan::Network* best = nullptr;

@@ -1,13 +1,13 @@
 #pragma once
-// The address resources with which a real cluster is created.
+// Creates the core IP address resources of a new real cluster.
 #include "model/state/objects/plan.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
 
-// Does what write_resources() does, on the networks that the cluster has. An address gets the network that contains it,
-// and the prefix of that. One that lies in none names no network. If there are others, it does not move the group
-// when it fails, because no node can have it.
+// Writes the plan's resources like write_resources(), but gives each address the existing network that contains it, and
+// that network's prefix. An address outside all networks gets none. If there are other addresses, its failure does not
+// move the group, because no node could host it.
 void write_real_resources(Transaction& tx, Plan plan);
 
 }  // namespace clus::model

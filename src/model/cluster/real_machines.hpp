@@ -1,5 +1,5 @@
 #pragma once
-// What the setup calls of a real cluster need to know of the machines of the site.
+// Queries about the site's machines, for creating and changing a cluster that runs real resources.
 #include <string>
 #include <vector>
 
@@ -8,20 +8,22 @@
 
 namespace clus::model {
 
-// Returns whether any of these machines has a runner, running or not.
+// Returns whether a runner, the process that runs real resources, has a lease record for any of these machines. The
+// runner need not be running.
 Result<bool> any_has_runner(Context context, const std::vector<std::string>& machines);
 
 Result<bool> is_real_cluster(Context context, const std::string& cluster_id);
 
-// IncompatibleVersions, with a cause that names them: machines of the site ran an older daemon when they were last seen.
-// That would let everybody change a real cluster.
+// Fails with IncompatibleVersions, and names the machines, if any machine of the site last ran a daemon too old for
+// real clusters. Such a daemon would let any user change a real cluster.
 Status check_daemons(Context context);
 
-// Returns why a machine that is alive cannot join a real cluster. IncompatibleVersions: its daemon is too old.
-// NodeUnreachable: its shift is closed, or it has not published its interfaces yet.
+// Returns why a running machine cannot join a real cluster: IncompatibleVersions if its daemon is too old, or
+// NodeUnreachable if its lease has ended or it has not yet published its interfaces.
 Objection objection_to_joining(Context context, const std::string& machine);
 
-// Returns the names of the locks that the open shift of a machine has: what it still runs.
+// Returns the names of the locks held under a machine's current lease, which stand for the resources that it still
+// runs.
 Result<std::vector<std::string>> locks_of_machine(Context context, const std::string& machine);
 
 }  // namespace clus::model

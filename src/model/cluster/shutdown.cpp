@@ -18,7 +18,8 @@
 namespace clus::model {
 namespace {
 
-// A fixed interval makes the end of a drain independent of when anybody looks.
+// How often a shutdown checks its drain. A fixed interval makes the end time independent of when programs read the
+// cluster.
 constexpr Millis kBetweenDrainChecks_ms = 1'000;
 
 }  // namespace
@@ -37,7 +38,7 @@ NodePower::NodePower(Transaction& tx, Context context, std::string cluster_id, s
 void NodePower::set_service(membership::Service service, Millis due_ms) {
   MembershipRows rows(tx_, cluster_id_);
   membership::NodeFacts* const node = rows.find(number_);
-  if (node == nullptr) return;  // the transaction has failed
+  if (node == nullptr) return;  // a store read has failed, which fails the transaction
   node->service = service;
   node->due_ms = due_ms;
   reconcile(rows, context_);
@@ -49,12 +50,12 @@ void NodePower::set_service(membership::Service service, Millis due_ms) {
 
 void NodePower::cut_power() { set_service(membership::Service::Off); }
 
-// The others take over its vote, if that keeps the cluster running.
 void NodePower::stop_service() {
   MembershipRows rows(tx_, cluster_id_);
   membership::NodeFacts* const node = rows.find(number_);
   if (node == nullptr || node->service == membership::Service::Stopped) return;
   node->service = membership::Service::Stopped;
+  // Hand the node's vote over to the other nodes, if that lets the cluster keep quorum.
   const membership::Occasion handover{membership::Occasion::Kind::Decision};
   reconcile(rows, context_, membership::survives(rows.facts(), handover) ? handover : membership::Occasion{});
 }
@@ -115,7 +116,7 @@ void NodePower::check_drain() {
 faults::Effect NodePower::meet_faults_of(const char* function) {
   const std::string name = tx_.read(keys::reg(cluster_id_, node_path(number_))).value_or(Record{}).text("NodeName");
   faults::Effect effect = StoredFaults(tx_, cluster_id_).meet_call({function, {}, name, {name}});
-  if (effect.loses_reply) effect.status = Error::None;  // nobody waits for one
+  if (effect.loses_reply) effect.status = Error::None;  // a reboot has no caller whose reply could be lost
   if (effect.has_outcome())
     tx_.warn_when_done("Node " + name + " does not return from its reboot: " + function + " failed with " +
                        error_in_words(effect.status) + ". " + faults::origin_of(effect));

@@ -1,16 +1,16 @@
 #pragma once
-// How a simulated node stops, shuts down and starts. Each function belongs in one transaction over its cluster, and
-// stores what has to follow as a timer that any reader applies. So an operation is whole even if its caller dies, as
-// the caller of a reboot does who runs on that node.
+// Stops, shuts down and starts a simulated node. Each function runs in one transaction, and stores the later steps as
+// timers that any reader applies. So an operation completes even if its caller dies, as a program does that reboots its
+// own node.
 //
 //               shut down             drained, or               restart: after                after
 //   Up  ----->  Up, and draining ---> ShutdownTimeout... ---> Off  -- kReboot_ms -->  starting -- kServiceStart_ms --> Up
 //
-// The times and the drain apply only if power_takes_time(). Otherwise the roles are lost with the node, and it is due
-// back a millisecond later, so that observers still see it leave.
+// The times and the drain apply only if power_takes_time(). Otherwise the roles fail over as the node goes down, and a
+// rebooted node returns a millisecond later, so that observers still see it leave.
 //
-// A reboot triggers two function faults. That of Boot keeps the computer off, and that of StartService keeps its service
-// stopped. A delay lengthens the step instead. Nothing tries again after an error.
+// A reboot triggers the injected faults of two functions. An error in Boot keeps the computer off, and one in
+// StartService keeps its cluster service stopped; neither is retried. An injected delay lengthens the step.
 #include <cstdint>
 #include <string>
 
@@ -24,24 +24,28 @@ inline constexpr Millis kReboot_ms = 6'000, kServiceStart_ms = 2'000;
 
 bool power_takes_time(const Context& context);
 
-// One node within a transaction. `context` has the clock of the moment at which it acts.
+// Changes the power and cluster service of one simulated node within a transaction, as of the time on `context`'s
+// clock.
 class NodePower {
  public:
   NodePower(Transaction& tx, Context context, std::string cluster_id, std::uint32_t number);
 
   void cut_power();
-  void stop_service();  // even at the cost of quorum
+  void stop_service();  // stops the cluster service gracefully, even if that costs quorum
 
-  // Also gives it power. A node that is split off or quarantined joins when that ends. InvalidState: it is cleared.
+  // Powers the node on, and starts its cluster service. A node that is split off or quarantined joins when that ends.
+  // Fails with InvalidState if its cluster configuration was cleared.
   Status start_service(Millis delay_ms = 0);
 
-  // A node that is shutting down already only changes whether it restarts.
+  // Begins a graceful shutdown or reboot. If the node is already draining for one, this only updates whether it
+  // restarts.
   void shut_down(bool restarts);
 
-  // Applies the timer power::kDrainCheckAt.
+  // Handles the timer of a shutdown's drain: takes the node down if the drain has ended or timed out, or else sets the
+  // timer again.
   void check_drain();
 
-  // Returns whether it is in a reboot, and has not yet tried to start its service.
+  // Returns whether the node is rebooting, and has not yet tried to start its cluster service.
   bool is_booting() const;
   void finish_boot();
 

@@ -19,7 +19,8 @@ namespace {
 
 constexpr char kAdvancedBy[] = "Advanced";
 
-// A node that fails to join once fails until a test intervenes, so only its next try needs a step.
+// Returns the time of the cluster's earliest timer, but at most `end_ms`. Repeated attempts to join count only with
+// `with_retries`, because a node that failed once keeps failing until a test intervenes.
 Millis first_timer_until(Millis end_ms, Transaction& tx, const std::string& cluster_id, bool with_retries) {
   const auto consider = [&](Millis due_ms) { end_ms = due_ms != 0 ? std::min(end_ms, due_ms) : end_ms; };
   for (const std::string& entry : Agenda(tx, cluster_id).due_by(end_ms, 1)) consider(keys::agenda_time(entry));
@@ -33,7 +34,8 @@ Millis first_timer_until(Millis end_ms, Transaction& tx, const std::string& clus
   return end_ms;
 }
 
-// The scopes of the clusters make their transactions start again with the new time, and wake their ports.
+// Advances the clock to the next timer, by at most `most_ms`, and returns the step. The commit touches every cluster's
+// scope, which restarts concurrent transactions with the new time and wakes notification ports.
 Result<Millis> step_clock(Context context, const std::vector<std::string>& clusters, Millis most_ms, bool is_first) {
   std::vector<std::string> scopes{std::string(keys::kSeq)};
   for (const std::string& id : clusters) scopes.push_back(keys::seq(id));
@@ -47,7 +49,8 @@ Result<Millis> step_clock(Context context, const std::vector<std::string>& clust
     const Millis now_ms = context.clock.now();
     Millis end_ms = now_ms + most_ms;
     for (const std::string& id : clusters) {
-      if (!tx.exists(keys::cluster(id))) return {};  // a commit would leave its scope behind
+      // Write nothing if a cluster was destroyed meanwhile: the commit would recreate its sequence key.
+      if (!tx.exists(keys::cluster(id))) return {};
       end_ms = first_timer_until(end_ms, tx, id, is_first);
     }
     step_ms = std::max<Millis>(end_ms - now_ms, 1);

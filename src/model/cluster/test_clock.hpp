@@ -1,6 +1,6 @@
 #pragma once
-// The time of a state folder: that of the system, plus what tests have advanced. All its clusters and processes share it.
-// The Engine owns it, and the base clock and the store that it refers to.
+// The clock that all clusters and processes of a state folder share: the system time, plus the offset by which tests
+// have advanced it. The Engine owns the TestClock, its base clock and its store.
 #include <functional>
 #include <optional>
 #include <string>
@@ -10,10 +10,10 @@
 
 namespace clus::model {
 
-inline constexpr Millis kMostAdvance_ms = Millis{36'500} * 24 * 3'600'000;  // in all
-inline constexpr int kMostClockSteps = 100'000;                             // of one advance
+inline constexpr Millis kMostAdvance_ms = Millis{36'500} * 24 * 3'600'000;  // limit of the total offset: 100 years
+inline constexpr int kMostClockSteps = 100'000;  // the most timer steps in one advance_clock()
 
-// Threads: any.
+// Adds the offset stored by advance_clock() to a base clock. Thread-safe.
 class TestClock final : public Clock {
  public:
   TestClock(const Clock& base, store::Store& store) : base_(base), store_(store) {}
@@ -21,7 +21,8 @@ class TestClock final : public Clock {
   Millis now() const override { return advanced_ms() + base_.now(); }
   Millis utc_offset() const override { return base_.utc_offset(); }
 
-  // Reads the store only after a change. While that fails, the last value holds.
+  // Returns the total time by which tests have advanced the clock. Reads the store only after a change, and returns the
+  // last known value if that read fails.
   Millis advanced_ms() const;
 
  private:
@@ -32,8 +33,9 @@ class TestClock final : public Clock {
   mutable Millis advanced_ms_ = 0;
 };
 
-// Advances the TestClock of the context from timer to timer, and lets `settle` apply what is due in a cluster each time.
-// So no process sees a timer late. InvalidParameter: beyond kMostAdvance_ms. NoSystemResources: after kMostClockSteps.
+// Advances the test clock by `by_ms`. Stops at each timer and calls `settle` for every cluster, so that no process sees
+// a timer fire late. Fails with InvalidParameter beyond kMostAdvance_ms, and with NoSystemResources after
+// kMostClockSteps.
 Status advance_clock(Context context, Millis by_ms, const std::function<Status(const std::string& cluster_id)>& settle);
 
 }  // namespace clus::model

@@ -50,13 +50,13 @@ bool has_one_newer_node(Transaction& tx, const std::string& cluster_id) {
 
 }  // namespace
 
-// The node has joined in any case, so a move that is refused is no error.
 void move_core_to_first_newer(Context context, const std::string& cluster_id, std::uint32_t node) {
   std::string core;
   const Status read = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     core = has_one_newer_node(tx, cluster_id) ? group_of_type(tx, cluster_id, kGroupTypeCore) : std::string();
     return {};
   });
+  // Ignore a refused move: the node has joined in any case.
   if (read && !core.empty()) (void)move_group(context, cluster_id, core, {node});
   cause::forget();
 }

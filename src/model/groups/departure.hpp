@@ -1,12 +1,14 @@
 #pragma once
-// move_group() fills it, the group's handle keeps it, and outcome_of_move() judges by it. It is not stored.
+// Remembers where a group's move began. move_group() fills the Departure, the group's handle keeps it in memory, and
+// outcome_of_move() reads it.
 #include "failover/group.hpp"
 
 namespace clus::model {
 
-// How a group stood when a command sent it away. It may move and come back, so its owner alone tells too little.
+// A group's owner and last move when a move command was accepted. The owner alone is not enough to judge the move,
+// because the group may leave and return.
 struct Departure {
-  failover::NodeNumber from = 0;  // 0: it was not sent away
+  failover::NodeNumber from = 0;  // the source node; 0 if no move began
   failover::Move last_move{};
 };
 

@@ -7,7 +7,7 @@
 namespace clus::model {
 namespace {
 
-// Returns what `tell` makes of the group of the object.
+// Loads the group, or the resource's group, in a read-only transaction, and returns the result of calling `tell` on it.
 template <class T, class Tell>
 Result<T> look_at_group_of(Context context, const std::string& cluster_id, const GroupOrResource& object, Tell&& tell) {
   context.only_looks = true;

@@ -1,6 +1,6 @@
 #pragma once
-// What a program that waits for a group or a resource, or shows one, is told about it. Nothing here writes. Errors:
-// refusal::kGroupGone, refusal::kResourceGone.
+// Read-only queries that explain a group or resource: whether it will reach a state, and its last failure and move.
+// They fail with refusal::kGroupGone or refusal::kResourceGone if the object was deleted.
 #include <cstdint>
 #include <string>
 
@@ -15,15 +15,16 @@ struct GroupOrResource {
 
 Result<Prospect> prospect_of(Context context, const std::string& cluster_id, const GroupOrResource& object, Goal goal);
 
-// The numbers are those of CLUSAPI_EXPLAIN_*.
+// What to explain about a group or resource. The values match CLUSAPI_EXPLAIN_*.
 enum class Topic : std::uint32_t { Wait = 0, LastFailure = 1, LastMove = 2 };
 
 struct Explanation {
-  std::string text;        // empty: there is nothing to tell
-  std::int64_t at_ms = 0;  // when it happened; of a wait: now
+  std::string text;        // empty if there is nothing to report
+  std::int64_t at_ms = 0;  // the time of the event; the current time for Topic::Wait
 };
 
-// The last failure of a group is the latest one of its resources. The last move of a resource is that of its group.
+// Explains what an object is waiting for, or its last failure or move. A group reports the latest failure among its
+// resources, and a resource reports its group's last move.
 Result<Explanation> explanation_of(Context context, const std::string& cluster_id, const GroupOrResource& object,
                                    Topic topic);
 

@@ -13,7 +13,8 @@
 namespace clus::model {
 namespace {
 
-// Explains why a group is on the node that it was to leave. `settling` is its final prospect of Goal::Settled.
+// Explains why a group is still on the node that it should have left. `settling` is the final result of waiting for the
+// group to reach a stable state.
 Prospect why_it_stays(const failover::Group& group, const failover::World& world, const Prospect& settling) {
   const failover::NodeNumber owner = group.place.owner();
   const std::string stays = "Group " + in_quotes(group.name) + " stays on " + name_of_node(world, owner) + ". ";
@@ -29,7 +30,7 @@ Prospect why_it_stays(const failover::Group& group, const failover::World& world
           stays + "Its move was cancelled, or the target node did not accept it. Move it again."};
 }
 
-// Returns the failure of a settled group that is to run on its new node and does not.
+// Returns the error of a moved group that should be online on its new node but failed to start, or else success.
 Prospect failure_on_arrival(Prospects& prospects, const failover::Group& group, const failover::World& world) {
   if (failover::group_state(group) == GroupState::Online) return {};
   const Prospect start = prospects.of_what_is_wanted(group, std::nullopt);
@@ -92,7 +93,7 @@ Result<Prospect> outcome_of_drain(Context context, const std::string& cluster_id
   return look<Prospect>(context, cluster_id, [&](Transaction& tx) -> Result<Prospect> {
     Prospect verdict = verdict_on_drain(tx, context, cluster_id, node);
     if (verdict.outcome != Error::None) return verdict;
-    // The caller wants an empty node, and a group may have come since.
+    // The caller expects an empty node, so also check for groups that arrived after the drain.
     return verdict_on_groups(tx, context, cluster_id, node, groups_of_node(tx, cluster_id, node));
   });
 }

@@ -1,5 +1,5 @@
 #pragma once
-// Whether a move or a drain has succeeded. Every tool takes that from here. Nothing here writes.
+// Read-only queries that decide, for all tools, whether a group move or a node drain has succeeded.
 #include <string>
 
 #include "model/groups/departure.hpp"
@@ -7,13 +7,16 @@
 
 namespace clus::model {
 
-// A move has succeeded when the group has settled on another node, whatever its state is there.
+// Returns whether a move is pending, has failed or has succeeded. It has succeeded once the group has reached any
+// stable state on another node.
 Result<Prospect> outcome_of_move(Context context, const std::string& cluster_id, const std::string& group_id,
                                  const Departure& departure);
 
-// A drain has succeeded when the node owns no group, and none of those that left it has failed to start.
+// Returns whether a drain is pending, has failed or has succeeded. It has succeeded once the node owns no group, and no
+// drained group has failed to start.
 Result<Prospect> outcome_of_drain(Context context, const std::string& cluster_id, failover::NodeNumber node);
-// The same inside a transaction. NodeDrainStatus and DrainErrorCode come from it, too.
+// Returns a drain's outcome within a transaction, ignoring groups that arrived on the node after the drain. This is
+// also the source of NodeDrainStatus and DrainErrorCode.
 Prospect verdict_on_drain(Transaction& tx, Context context, const std::string& cluster_id, failover::NodeNumber node);
 
 }  // namespace clus::model

@@ -10,21 +10,22 @@
 namespace clus::model::registry {
 namespace {
 
-// Returns the path of the key above, if `path` ends in Parameters. Otherwise it returns an empty one.
+// Returns the parent key's path if `path` ends in Parameters, or else an empty string.
 std::string_view above_parameters(std::string_view path) {
   const auto cut = path.rfind('\\');
   const bool fits = cut != std::string_view::npos && same_name(path.substr(cut + 1), kParameters);
   return fits ? path.substr(0, cut) : std::string_view();
 }
 
-// Returns the id of the object of this kind whose key has that path. It is empty for any other key.
+// Returns the object's ID if `path` is the registry key of an object of this kind, or else an empty string.
 std::string_view id_in_path(std::string_view path, ObjectKind kind) {
   const auto cut = path.find('\\');
   const bool fits = cut != std::string_view::npos && cut == path.rfind('\\');
   return fits && same_name(path.substr(0, cut), holder_name(kind)) ? path.substr(cut + 1) : std::string_view();
 }
 
-// No name of a value has a null character, so no library takes such a row for a value of the key.
+// Returns the key prefix of the tombstones for a registry key's deleted values. It ends in a null character, which no
+// value name has, so no library version mistakes a tombstone for a value.
 std::string marks_of(const std::string& cluster_id, const std::string& path) {
   return keys::reg_values(cluster_id, path) + '\0';
 }
@@ -80,7 +81,8 @@ bool ImpliedValues::hide(const std::string& name) {
   const Property* property = find_property(values_.properties(), name);
   const std::string mark = marks_ + fold_case(name);
   if (!property || tx_.exists(mark)) return false;
-  tx_.write_value(mark, {property->name, ValueType::None, {}});  // with the name, notification ports report the change
+  // The tombstone holds the property's name, so that notification ports can report the change.
+  tx_.write_value(mark, {property->name, ValueType::None, {}});
   return true;
 }
 

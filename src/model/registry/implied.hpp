@@ -1,11 +1,11 @@
 #pragma once
-// What the registry shows although nobody has stored it.
+// Implied registry keys and values: those that programs see although they are not stored.
 //
-// MS-CMRP 3.1.3.3 wants every private property as a value of the object's key Parameters. Only those that were set are
-// stored. The others are implied: a reader adds them. So an object costs no more to create, and objects that an older
-// library has stored have them, too. A resource type with private properties has an implied key Parameters as well.
+// MS-CMRP 3.1.3.3 requires every private property to be a value in the object's Parameters key. Only properties that
+// were set are stored, and readers add the others. That keeps creation cheap, and also covers objects that an older
+// library stored. A resource type with private properties has an implied Parameters key as well.
 //
-// A program may delete such a value. Then a mark among the rows of the key's values keeps it from being implied again.
+// If a program deletes an implied value, a tombstone row keeps it from being implied again.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -14,34 +14,39 @@
 
 namespace clus::model::registry {
 
-// These go by the path alone.
+// Returns whether the path is a Parameters key that shows unstored private properties: that of a resource, or of a
+// resource type that has any.
 bool has_implied_values(std::string_view path);
-bool has_implied_subkey(std::string_view path);  // its name is kParameters
+// Returns whether the path is the key of a resource type that shows a Parameters subkey even if none is stored.
+bool has_implied_subkey(std::string_view path);
 
-// Returns the path of the stored key that this key comes and goes with: its own, or the parent's if it is implied.
+// Returns the path of the stored key on which this key's existence depends: the parent for a resource type's implied
+// Parameters key, and otherwise `path` itself.
 std::string_view anchor_of(std::string_view path);
 
-// The implied values of a key for which has_implied_values() holds, within one transaction.
+// Adds the private properties that are not stored to a Parameters key, within one transaction. has_implied_values()
+// must hold for the key's path.
 class ImpliedValues {
  public:
   ImpliedValues(Transaction& tx, const std::string& cluster_id, const std::string& path);
 
-  // Returns the rows that add_to() needs, with the key's own.
+  // Returns the rows to prefetch for reading the key and calling add_to().
   static Foreseen rows(const std::string& cluster_id, const std::string& path);
 
-  // Returns the value that shows in place of `stored`, which is null if the key stores none of this name. Returns
-  // nothing if the name shows what is stored.
+  // Returns the default or computed value that programs see in place of `stored`, which is null if the key stores no
+  // value of this name. Returns nothing if the stored state applies.
   std::optional<Value> find(const std::string& name, const Value* stored) const;
 
-  // Makes the stored record of the key the one that programs see.
+  // Adds the default and computed property values to the key's stored record.
   void add_to(Record& record) const;
 
-  // Marks a value as deleted. Returns false if it has that mark, or is no property.
+  // Writes a tombstone that hides a deleted property's default. Returns false if one exists, or if `name` is not a
+  // property.
   bool hide(const std::string& name);
 
  private:
   Transaction& tx_;
-  const std::string marks_;  // prefix
+  const std::string marks_;  // key prefix of the tombstones of deleted values
   const PrivateValues values_;
 };
 

@@ -1,5 +1,5 @@
 #pragma once
-// Refuses what is too large for the registry. Each refusal has a cause that names its limit.
+// Checks the size limits of the cluster registry. Each error comes with a text that names the limit.
 #include <cstddef>
 #include <string_view>
 
@@ -10,10 +10,11 @@
 
 namespace clus::model::registry {
 
-// The bytes that one batch may read. Without a bound, thousands of commands could each ask for the largest value.
+// The most bytes that one batch may read. Without this limit, thousands of commands could each read the largest value.
 inline constexpr std::size_t kMaxReadBytes = std::size_t{64} << 20U;
 
-// Returns whether a text has more characters than that. No character takes less than a byte.
+// Returns whether the text has more than `characters` UTF-16 code units. Comparing bytes first usually avoids the
+// conversion.
 inline bool is_longer(std::string_view utf8, std::size_t characters) {
   return utf8.size() > characters && to_utf16(utf8).size() > characters;
 }
@@ -36,7 +37,7 @@ inline Error refuse_batch(std::string_view what, std::string_view most) {
   return limit::exceeded(Error::NoSystemResources, what, most, "Divide it into several batches.");
 }
 
-// `bytes`: of the names and the data of all commands.
+// Checks the limits of a write batch. `bytes` is the total size of the commands' names and data.
 inline Status check_batch_size(std::size_t commands, std::size_t bytes) {
   if (commands > kMaxCommands) return refuse_batch("The batch has", limit::count(kMaxCommands, "commands"));
   if (bytes > kMaxBatchBytes)
@@ -48,7 +49,7 @@ inline Error refuse_names_to_read() {
   return refuse_batch("The paths and names of the read batch have", limit::mebibytes(store::kMaxTxnBytes));
 }
 
-// `bytes`: of the paths and names of all commands.
+// Checks the limits of a read batch. `bytes` is the total size of the commands' paths and names.
 inline Status check_read_batch_size(std::size_t commands, std::size_t bytes) {
   if (commands > kMaxReads) return refuse_batch("The read batch has", limit::count(kMaxReads, "commands"));
   return bytes > store::kMaxTxnBytes ? refuse_names_to_read() : Error::None;

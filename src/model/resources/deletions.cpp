@@ -10,7 +10,7 @@ namespace clus::model {
 
 Result<std::vector<std::string>> resources_deleted_by(Context context, const std::string& cluster_id,
                                                       const std::function<Status(Context)>& change) {
-  constexpr Error kUndo = Error::Aborted;  // a body that fails writes nothing
+  constexpr Error kUndo = Error::Aborted;  // returned on purpose, to discard the transaction's writes
   const std::string rows = keys::run_resources(cluster_id);
   std::vector<std::string> ids;
   const Status tried = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {

@@ -1,5 +1,5 @@
 #pragma once
-// What has to be known and done before resources are deleted that a resource DLL runs.
+// Prepares the deletion of resources that a resource DLL runs, so that the DLL can be notified first.
 #include <functional>
 #include <string>
 #include <vector>
@@ -8,11 +8,11 @@
 
 namespace clus::model {
 
-// Returns the ids of the resources that a change would delete, or why it would be refused. Nothing is changed.
+// Runs `change` without committing it, and returns the IDs of the resources that it would delete, or its error.
 Result<std::vector<std::string>> resources_deleted_by(Context context, const std::string& cluster_id,
                                                       const std::function<Status(Context)>& change);
 
-// Orders all resources of a group to terminate, as DestroyClusterGroup does.
+// Begins to terminate all resources of a group, as DestroyClusterGroup does.
 Status terminate_group(Context context, const std::string& cluster_id, const std::string& group_id);
 
 }  // namespace clus::model

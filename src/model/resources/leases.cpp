@@ -37,7 +37,7 @@ Status edit_lease(Context context, const std::string& cluster_id, const std::str
 }  // namespace
 
 Status renew_lease(Context context, const std::string& cluster_id, const std::string& id) {
-  constexpr std::int64_t kLease_ms = 8LL * 24 * 60 * 60 * 1000;  // the default of Windows' DHCP server
+  constexpr std::int64_t kLease_ms = 8LL * 24 * 60 * 60 * 1000;  // 8 days, the default of Windows' DHCP server
   const std::int64_t now_ms = context.clock.now();
   return edit_lease(context, cluster_id, id, [&](Transaction&, Record& parameters) {
     parameters.set_big(kLeaseObtained, file_time(now_ms));

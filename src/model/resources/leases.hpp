@@ -1,15 +1,16 @@
 #pragma once
-// Renews and releases the DHCP lease of a simulated address. A real address, or one without a lease, stays as it is.
+// Renews and releases the DHCP lease of a simulated IP address resource. Neither affects a real or unleased address.
 #include <string>
 
 #include "model/transaction.hpp"
 
 namespace clus::model {
 
-// Both return InvalidFunction if the resource is not an address, and InvalidState if it is a static one.
+// Sets the times of a DHCP lease anew. Fails with InvalidFunction if the resource is not an IP address, and with
+// InvalidState if the address is static.
 Status renew_lease(Context context, const std::string& cluster_id, const std::string& id);
 
-// Only a resource that is offline gives up its address.
+// Frees a DHCP address if its resource is offline, and otherwise does nothing. Fails as renew_lease() does.
 Status release_lease(Context context, const std::string& cluster_id, const std::string& id);
 
 }  // namespace clus::model
