@@ -1,4 +1,5 @@
-// GCC 12 gave std::condition_variable::wait a new symbol version, GLIBCXX_3.4.30. The linker sends its calls here.
+// Replaces std::condition_variable::wait through the linker's --wrap. GCC 12 gave that function the symbol version
+// GLIBCXX_3.4.30, which the libstdc++ of RHEL 9 lacks.
 #include <pthread.h>
 
 #include <condition_variable>

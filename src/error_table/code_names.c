@@ -4,7 +4,7 @@
 
 typedef struct Named {
   uint32_t number;
-  char name[80]; /* no pointer, which every program would have to relocate when it loads the library */
+  char name[80]; /* an array, because pointers would need relocation whenever the library is loaded */
 } Named;
 
 #define NAMED(code) \

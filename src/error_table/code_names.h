@@ -1,4 +1,4 @@
-/* The names that the SDK gives error codes and the phases of setup calls, the latter without ClusterSetupPhase. */
+/* The Windows SDK names of error codes and setup phases. Phase names omit the prefix ClusterSetupPhase. */
 #ifndef CLUS_CODE_NAMES_H
 #define CLUS_CODE_NAMES_H
 
@@ -9,11 +9,11 @@
 extern "C" {
 #endif
 
-/* These return null for a number without a name. */
+/* These return the name of an error code or a setup phase, or null if the number has none. */
 const char* error_name(uint32_t code);
 const char* name_of_phase(uint32_t phase);
 
-/* These list all names, by an index from 0, and return null after the last. */
+/* These enumerate all names with their numbers, by an index from 0. They return null past the end. */
 const char* error_name_at(size_t index, uint32_t* code);
 const char* phase_name_at(size_t index, uint32_t* phase);
 

@@ -1,10 +1,10 @@
-/* The codes of error_texts.inc that the public header does not name. */
+/* Defines the Win32 error codes that error_texts.inc uses, but the public header lacks. */
 #ifndef CLUS_FURTHER_CODES_H
 #define CLUS_FURTHER_CODES_H
 
 #include "clusapi.h"
 
-/* Of the system's loader; Linux has no such numbers. */
+/* Errors of the Windows DLL loader, which Linux does not define. */
 #ifndef ERROR_MOD_NOT_FOUND
 #define ERROR_MOD_NOT_FOUND 126L
 #endif
@@ -12,7 +12,7 @@
 #define ERROR_PROC_NOT_FOUND 127L
 #endif
 
-/* Of real resources. No function returns them, so the public header has no names for them. */
+/* Failure codes of real resources. No API function returns them, so the public header omits them. */
 #ifndef ERROR_BAD_EXE_FORMAT
 #define ERROR_BAD_EXE_FORMAT 193L
 #endif
@@ -77,12 +77,12 @@
 #define DNS_ERROR_INVALID_NAME_CHAR 9560L
 #endif
 
-/* Of a control code of disks; the public header does not name it. */
+/* An error of a disk control code, which the public header does not define. */
 #ifndef ERROR_WRONG_DISK
 #define ERROR_WRONG_DISK 34L
 #endif
 
-/* Of a connection to a cluster on Windows. Only a fault gives them. */
+/* RPC errors of a connection to a Windows cluster. Here they occur only as injected faults. */
 #ifndef RPC_S_INVALID_BINDING
 #define RPC_S_INVALID_BINDING 1702L
 #endif
@@ -114,7 +114,7 @@
 #define RPC_S_SEC_PKG_ERROR 1825L
 #endif
 
-/* Of the disks, networks and domain of a cluster on Windows. Only a fault gives them. */
+/* Disk, network and domain errors of a Windows cluster. Here they occur only as injected faults. */
 #ifndef ERROR_NOT_READY
 #define ERROR_NOT_READY 21L
 #endif

@@ -1,4 +1,4 @@
-/* The version that programs print. Only programs link it, so a new commit relinks no library. */
+/* The version string that executables print. No library links it, so a new Git commit relinks no library. */
 #ifndef CLUS_PROGRAM_VERSION_H
 #define CLUS_PROGRAM_VERSION_H
 
