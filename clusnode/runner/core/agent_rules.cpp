@@ -12,8 +12,9 @@ bool fails(const Outcome& outcome) { return outcome.status != Error::None; }
 
 }  // namespace
 
-// A stop that has counted is not repeated for the lock that it has left behind: the resource's providers may have
-// stopped since, and the agent may need them. A standby believes only a stop that it has waited for.
+// Waits for an earlier runner's action, once, and adopts its result. If that runner has stopped the resource but left
+// its lock behind (`is_leftover`), the stop is not repeated: the resource's providers may have stopped since, and the
+// agent may need them. A standby node trusts only an earlier stop that it has waited for.
 Outcome AgentRules::take_over(bool is_leftover) {
   if (has_taken_over_) return {};
   const bool was_owed = agent_.owes_stop();
@@ -25,7 +26,8 @@ Outcome AgentRules::take_over(bool is_leftover) {
   return {};
 }
 
-// A start that succeeds settles an owed stop: all parts run again, so the next stop is the first of this run.
+// Starts the resource, after a stop if "monitor" finds it running or failed. A successful start clears the record of an
+// earlier failed stop: all parts run again, so the next stop is the first of this run.
 Outcome AgentRules::start() {
   if (Outcome taken = take_over(false); fails(taken)) return taken;
   const bool may_have_run = was_found_ || agent_.owes_stop();
@@ -34,7 +36,9 @@ Outcome AgentRules::start() {
   const auto [finding, failure] = agent_.monitor(Limit::OfCall);
   if (finding == Finding::Unfit || finding == Finding::NoAnswer) return failure;
   needs_stop_ = true;
-  if (finding != Finding::NotRunning)  // the lock stays here, so this stop has nothing to prove, and settles no other
+  // Clean up before the start. The lock stays on this machine, so this stop need not prove anything, and must not clear
+  // an earlier failed stop.
+  if (finding != Finding::NotRunning)
     if (Outcome stopped = run_stop(!agent_.owes_stop()); fails(stopped)) return stopped;
   const auto [outcome, has_exited] = agent_.start();
   is_start_cut_ = !has_exited;
@@ -51,20 +55,23 @@ Outcome AgentRules::stop() {
   return agent_.end_processes(Limit::OfCall);
 }
 
-// A "mount" that was killed can be blocked in the kernel, and still take effect after a stop that has found nothing.
+// Runs the first stop of a run, after waiting for the processes of a killed start to exit. A killed "mount" can be
+// blocked in the kernel, and still take effect after a stop that has found nothing.
 Outcome AgentRules::stop_first() {
   const Outcome settled = is_start_cut_ ? agent_.await_killed_action() : Outcome{};
   return fails(settled) ? settled : run_stop(true);
 }
 
-// Exception 1: a repeated stop counts if the agent reports "running" directly before it.
+// Repeats a stop that has failed. Exception 1 to Pacemaker's rule: a repeated stop is trusted if the agent reports
+// "running" directly before it.
 //
-// Many agents begin "stop" by asking their own "monitor", and exit with 0 unless it reports "running". So that answer
-// is needed, and an earlier one does not do, because a server can end between two stops. All processes of the resource
-// have exited before the question, so neither they nor an earlier stop can change the answer. This stop therefore begins
-// as a first one does. Only something that ends by itself outside these processes can mislead it, as it would a first one.
+// Many agents begin "stop" by calling their own "monitor", and exit with 0 unless it reports "running". So that result
+// is needed, and an older result will not do, because a server can end between two stops. All processes of the resource
+// have exited before the monitor runs, so neither they nor an earlier stop can change its result. This stop therefore
+// begins as a first stop does. Only something that ends by itself outside these processes can mislead it, as it would a
+// first stop.
 //
-// A stop that cannot count is run all the same: it may unmount a disk before the machine loses power.
+// A stop that cannot be trusted is run anyway: it may unmount a disk before the machine loses power.
 Outcome AgentRules::stop_again() {
   if (Outcome ended = agent_.end_processes(Limit::OfCall); fails(ended)) return ended;
   const bool counts = agent_.monitor(Limit::OfCall).finding == Finding::Running;
@@ -79,9 +86,10 @@ Outcome AgentRules::run_stop(bool counts) {
   return stopped;
 }
 
-// Exception 2: the failed stop of a resource that this runner could not start is forgiven, if it is "not running".
+// Stops the resource after a failure, and kills its processes. Exception 2 to Pacemaker's rule: if this runner could
+// not start the resource, a failed stop is forgiven when the agent reports "not running".
 //
-// An agent whose parameters are wrong fails to stop what it has never started, and a typo must not cost a machine.
+// An agent with wrong parameters fails to stop what it has never started, and a typo must not get a machine fenced.
 // Nothing ran here before that start, so only a start that failed halfway can have left something. The manual states
 // that limit.
 Outcome AgentRules::terminate() {
@@ -94,7 +102,9 @@ Outcome AgentRules::terminate() {
   if (Outcome taken = take_over(true); fails(taken)) return taken;
   const bool is_first = !agent_.owes_stop();
   Outcome outcome = stop();
-  if (fails(outcome) && is_first && agent_.owes_stop()) outcome = stop();  // the processes may have been in its way
+  // Retry at once if the first stop failed. The retry first kills the resource's processes, which may have been in the
+  // way.
+  if (fails(outcome) && is_first && agent_.owes_stop()) outcome = stop();
   if (!fails(outcome)) return outcome;
   if (accepts_confirmation()) return {.why = kConfirmedByRoot};
   if (!has_never_run || !accepts_absence(false)) return outcome;
@@ -103,7 +113,9 @@ Outcome AgentRules::terminate() {
 
 bool AgentRules::accepts_confirmation() { return is_confirmed_.exchange(false) && accepts_absence(true); }
 
-// The processes go first: a blocked umount has left the mount table, and may still write.
+// Returns whether "monitor" finds the resource gone, and if so clears the record of its failed stop. After root's
+// confirmation, any result but "running" will do. The resource's processes must exit first: a blocked umount has
+// already left the mount table, but may still write.
 bool AgentRules::accepts_absence(bool is_confirmed) {
   if (fails(agent_.end_processes(Limit::Brief))) return false;
   const Finding finding = agent_.monitor(Limit::Brief).finding;

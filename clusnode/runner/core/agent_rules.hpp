@@ -1,52 +1,52 @@
 #pragma once
 // Decides which actions an OCF resource agent gets, and when its resource counts as stopped, so that its lock is freed.
 //
-// For a resource that requires fencing, the rule is Pacemaker's: the first "stop" is believed, and one that fails stands
-// until the machine is fenced or rebooted, or root confirms the stop. So does one that times out, or is killed.
-// agent_rules.cpp has the two exceptions, each with its argument. Do not add one without an argument.
+// For a resource that requires fencing, the rule is Pacemaker's: the first "stop" is trusted. After a stop that fails,
+// times out or is killed, a stop is *owed*: the lock stays until the machine is fenced or rebooted, or root confirms
+// the stop. agent_rules.cpp has the two exceptions, each with its safety argument. Do not add one without an argument.
 //
-// The agent's processes and its running action outlast the runner. The next runner waits for that action, and kills the
-// processes only after a stop. A server that was killed first could make the stop skip its other parts.
+// Such an agent's processes and its running action outlast the runner. The next runner waits for that action, and kills
+// the processes only after a stop. Killing a server first could make the stop skip the resource's other parts.
 //
-// The driver of an agent owns one AgentRules, and calls it as driver.hpp describes. It has no clock and starts no
-// process, so a test plays it against a model of an agent.
+// The driver of an agent owns one AgentRules, and calls it as driver.hpp describes. AgentRules has no clock and starts
+// no process, so tests can run it against a model of an agent.
 #include <atomic>
 
 #include "runner/driver.hpp"
 
 namespace clus::runner {
 
-// An agent and its processes on one machine, during one call of its driver.
+// The operations that AgentRules performs on an OCF resource agent and its processes, during one call of its driver.
 class Agent {
  public:
   enum class Limit {
     OfCall,
-    Brief,  // a short time of its own, also if the call has timed out
+    Brief,  // a short timeout of its own; except for stop(), even after the driver's call has timed out
   };
 
   enum class Finding {
     Running,
     NotRunning,
     Error,
-    Unfit,     // it cannot work on this machine with these parameters
-    NoAnswer,  // it timed out, or could not be run
+    Unfit,     // the agent cannot work on this machine with these parameters
+    NoAnswer,  // the monitor action timed out, or could not be run
   };
 
   struct Monitored {
     Finding finding = Finding::NoAnswer;
-    Outcome failure{};  // of Unfit and NoAnswer
+    Outcome failure{};  // the error, unless the finding is Running or NotRunning
   };
 
   struct Started {
     Outcome outcome{};
-    bool has_exited = false;  // the action was neither killed nor cut short
+    bool has_exited = false;  // the start action exited by itself, and was not killed
   };
 
-  // What an earlier runner has left.
+  // The state in which an earlier runner has left the agent.
   struct Inherited {
-    Outcome failure{};          // set if an action is still running when the call times out
-    bool is_start_cut = false;  // a start may have been killed
-    bool has_stopped = false;   // the last action was a stop that counts
+    Outcome failure{};          // set if the earlier runner's action still runs when the call times out
+    bool is_start_cut = false;  // a start action may have been killed halfway
+    bool has_stopped = false;   // the last action was a stop whose success proves the resource is gone
   };
 
   virtual ~Agent() = default;
@@ -54,8 +54,8 @@ class Agent {
   virtual Monitored monitor(Limit limit) = 0;
   virtual Started start() = 0;
 
-  // If the resource requires fencing, a stop is owed from the begin of this action. An action that `counts` settles
-  // that by exiting with 0, even after the runner has ended.
+  // Runs the "stop" action. If the resource requires fencing, a stop is recorded as owed when the action begins. If
+  // `counts` is set, an exit status of 0 clears that record, even after the runner has ended.
   virtual Outcome stop(Limit limit, bool counts) = 0;
 
   // Returns once no action of an earlier runner is running.
@@ -64,21 +64,22 @@ class Agent {
   // Kills all processes of the resource, also those of an earlier runner. Succeeds once all have exited.
   virtual Outcome end_processes(Limit limit) = 0;
 
-  // Succeeds once the processes of the last action that timed out have exited, also under an earlier runner. A server
-  // that has detached stays.
+  // Waits until the processes of the last killed action have exited, even if an earlier runner began that action.
+  // Spares a server that has detached from the action, where the two can be told apart.
   virtual Outcome await_killed_action() = 0;
 
-  // The next runner of this boot knows of an owed stop, too.
+  // Returns whether a stop has begun and is not yet confirmed. The record survives a restart of the runner, but no
+  // reboot.
   virtual bool owes_stop() const = 0;
   virtual Outcome forget_owed_stop(bool has_stopped) = 0;
 };
 
 class AgentRules {
  public:
-  // `lingers` is that of the Grant, and `was_found` that of the ScriptGrant.
+  // `lingers`: the resource requires fencing. `was_found`: a probe saw it running here, or its stop failed here.
   AgentRules(Agent& agent, bool lingers, bool was_found) : agent_(agent), lingers_(lingers), was_found_(was_found) {}
 
-  // As those of Driver.
+  // These four implement the methods of Driver with the same names.
   Outcome start();
   Outcome stop();
   Outcome terminate();
@@ -94,10 +95,10 @@ class AgentRules {
 
   Agent& agent_;
   const bool lingers_, was_found_;
-  bool needs_stop_ = true;  // without a start, an earlier runner may have left something
+  bool needs_stop_ = true;  // initially true, because an earlier runner may have left the resource running
   bool has_taken_over_ = false;
-  bool is_start_cut_ = false;   // the last start action, of any runner, has not exited by itself
-  bool has_never_run_ = false;  // nothing ran before the start, which has just exited with an error
+  bool is_start_cut_ = false;   // the last start action, of any runner, did not exit by itself
+  bool has_never_run_ = false;  // the start has just exited with an error, and nothing was running before it
   Outcome failure_{Error::GenFailure, "An earlier stop has not succeeded."};
   std::atomic<bool> is_confirmed_{false};
 };

@@ -1,6 +1,7 @@
 #pragma once
-// Closes the shifts whose pulses stand still. Every daemon has one, and goes by its own clock. What it has missed or
-// seen late only makes it wait longer: a closing is guarded by the pulses that it has seen.
+// Closes the leases (`model::Shift`) that are no longer renewed. Every daemon has a Closer, which uses only its own
+// clock. Missing a renewal, or seeing it late, cannot close a lease early: the closing transaction is guarded on the
+// last renewal seen.
 #include <map>
 #include <optional>
 
@@ -8,22 +9,24 @@
 
 namespace clus::runner {
 
-// Covers the time that the kernel takes to kill, and two clocks that are off by 0.1 % each.
+// Returns how long after the lease timeout (`hold_ms`) a lease is closed. The margin covers the time that the kernel
+// needs to kill the runner's processes, and two clocks whose rates are off by 0.1 % each.
 constexpr Millis margin_ms(Millis hold_ms) { return 250 + hold_ms / 500; }
 
 class Closer {
  public:
   struct Closing {
-    store::Txn txn;  // when its guards fail, it reads all pulses for see_all()
+    store::Txn txn;  // closes the leases; if its guards fail, it reads all renewals for see_all()
     std::vector<model::Shift> shifts;
   };
 
-  void see(const store::Event& event, Millis now_ms);  // of any key
+  void see(const store::Event& event, Millis now_ms);  // records a renewal or its deletion; ignores other keys
   void see_all(const store::RangeResult& pulses, Millis now_ms);
   bool knows(const model::Shift& shift) const;
 
-  // Returns when the next closing is due, unless a pulse moves. Machines that die together have sent their last
-  // renewals a moment apart. The first waits for the others, which must not get its vote and its groups.
+  // Returns when the next closing of a lease is due, unless a renewal arrives. Machines that die together have sent
+  // their last renewals a moment apart. The first lease therefore waits for the others, so that its vote and groups do
+  // not go to a dead machine.
   std::optional<Millis> next_ms() const;
   std::optional<Closing> due(Millis now_ms) const;
   void hear(const Closing& closing, const store::TxnResult& result, Millis now_ms);
@@ -37,7 +40,7 @@ class Closer {
 
   void see_pulse(const store::Kv& row, Millis now_ms);
 
-  std::map<std::string, Seen> seen_;  // by key
+  std::map<std::string, Seen> seen_;  // the last renewal of each machine, by its key in the store
 };
 
 }  // namespace clus::runner

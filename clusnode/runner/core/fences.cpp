@@ -11,7 +11,8 @@ namespace {
 using model::Fence;
 using Stage = Fence::Stage;
 
-// Returns a guard on the row that makes the fence necessary; nothing if that is gone.
+// Returns a guard on the row that makes the fence necessary: a lock, or the probe result that shows a stray resource.
+// Returns nothing if that reason is gone.
 std::optional<store::Guard> guard_of_reason(const FenceView& view, const Fence& fence) {
   for (const Lock& lock : view.locks_of(fence.machine))
     if (lock.revision == fence.lock)
@@ -22,7 +23,8 @@ std::optional<store::Guard> guard_of_reason(const FenceView& view, const Fence& 
   return std::nullopt;
 }
 
-// Returns whether the site still shows the reason. Only the requester knows whether it still needs the fence.
+// Returns whether the stored leases, locks and probes still justify the fence. Only the requester knows whether it
+// still needs the fence.
 bool has_reason(const FenceView& view, const Fence& fence) {
   const model::Shift target = view.shift_of(fence.machine);
   if (!view.shift_with(fence.requester_shift).takes_orders() || target.id != fence.target_shift) return false;
@@ -161,7 +163,8 @@ Status Fences::request(const FenceView& view, Fence wanted, Millis site_ms) cons
   return put(wanted, last->revision);
 }
 
-// A machine that is being fenced fences nobody, or two could switch each other off.
+// Returns whether this runner may execute the request to fence `machine`. A machine that is being fenced fences nobody,
+// or two machines could power each other off.
 bool Fences::may_begin(const FenceView& view, const std::string& machine) const {
   const FenceView::Row *const row = view.find(machine), *const own = view.find(shift_.machine);
   if (row == nullptr || row == own || (own != nullptr && own->fence.stage == Stage::Begun)) return false;
@@ -201,10 +204,10 @@ Status Fences::end_lease(const Renewal& last) const {
   return store_.txn({.guards = {is_last}, .then = closing_of(last.pulse.shift)}).error();
 }
 
-// A shift that goes on renewing shows that the device has switched something else off.
 Result<Fence> Fences::finish(const Attempt& attempt, Millis site_ms) const {
   const auto view = read_fence_view(store_);
   if (!view) return view.error();
+  // Free no lock while the target's lease is open. If its renewals go on, the device has powered off another machine.
   if (view->shift_with(attempt.target_shift).is_open) return Error::Busy;
   for (const Lock& lock : attempt.locks)
     if (const Status freed = free_lock(store_, lock); !freed) return freed.error();

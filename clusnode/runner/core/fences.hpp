@@ -1,5 +1,6 @@
 #pragma once
-// How runners agree to power a machine off. One shift stores a request, and any other machine may carry it out.
+// The protocol by which runners fence (power off) a machine. One runner stores a request under its lease
+// (`model::Shift`), and any machine but the target may execute the request. Its stages are:
 //
 //                 other roles have left              begin()           finish()
 //   Announced <-------------------------> Requested ---------> Begun ----------> Done, and the locks are free
@@ -9,12 +10,12 @@
 //
 //   - A fence never costs the majority. begin() counts no voter whose own fence has begun or is in doubt, and is
 //     committed only if no request has changed since it was read.
-//   - A request names the row that is in the way, and begin() is committed only while that row is unchanged.
-//   - A lock is freed only if it was read before the power went off, is unchanged, and its shift has been closed.
+//   - A request names the lock or probe result that makes it necessary. begin() commits only while that is unchanged.
+//   - A lock is freed only if it was read before the power went off, is unchanged, and its lease has been closed.
 //   - Every change is guarded by the revision of its row, so a stale view or a late message changes nothing.
 //
-// The store must not be a copy. Nothing here has a thread or a clock. tend() is for one thread, and the const methods
-// are for any.
+// The store must not be a replica. Nothing here has a thread or a clock. Call tend() from one thread only; any thread
+// may call the const methods.
 #include <set>
 
 #include "model/state/nodes/agent_probes.hpp"
@@ -24,20 +25,20 @@
 
 namespace clus::runner {
 
-// So long after the last change of its request, a device may still obey an "off" that it has not confirmed.
+// How long after the last change of a fence request the device may still obey an "off" that it has not confirmed.
 inline constexpr Millis kFenceDoubt_ms = 60'000;
 
-// The requests, shifts, locks and strays of the site at one revision.
+// A snapshot of the site's fence requests, leases, locks and stray resources at one revision.
 struct FenceView {
   struct Row {
     model::Fence fence;
     store::Revision revision = 0;
   };
 
-  // A resource that may run on a machine without its lock.
+  // A resource that may be running on a machine that does not hold its lock.
   struct Stray {
     std::string machine{}, resource_id{};
-    store::Revision revision = 0;  // of the machine's AgentProbes
+    store::Revision revision = 0;  // revision of the row with the machine's probe results
   };
 
   store::Revision revision = 0;
@@ -47,21 +48,26 @@ struct FenceView {
   std::vector<Stray> strays{};
 
   const Row* find(const std::string& machine) const;
-  model::Shift shift_of(const std::string& machine) const;  // a closed one without an id if it has none
-  model::Shift shift_with(const std::string& id) const;     // likewise, if that is not the last of a machine
+  // Returns the machine's latest lease, or a closed lease without an ID if it has none.
+  model::Shift shift_of(const std::string& machine) const;
+  // Returns the lease with this ID, or a closed lease without an ID if it is no machine's latest.
+  model::Shift shift_with(const std::string& id) const;
   std::vector<Lock> locks_of(const std::string& machine) const;
-  bool holds(const std::string& machine, const std::string& resource_id) const;  // a lock of it
+  // Returns whether the machine holds a lock for the resource.
+  bool holds(const std::string& machine, const std::string& resource_id) const;
 };
 
-// Returns whether the site can lose the machine, beside those that are down or may go off by another request.
+// Returns whether the site keeps its majority if `machine` is powered off. Voters that are down, or may lose power by
+// another fence, do not count. Always true for a machine that does not vote.
 bool keeps_majority(const FenceView& view, const std::string& machine, const model::SiteVoters& voters);
 
-// Returns whether the executor of a test has just been lost, so that others have to restore the power.
+// Returns whether the machine that ran a fence test has just been lost, so that other machines must restore the power.
 bool is_abandoned_test(const FenceView& view, const model::Fence& fence);
 
 Result<FenceView> read_fence_view(store::Store& store);
 
-// The requests as one shift makes and executes them. Aborted: the view is out of date, and nothing has changed.
+// Creates and executes fence requests on behalf of one lease. A method returns Aborted, without changing anything, if
+// its view is out of date.
 class Fences {
  public:
   struct Attempt {
@@ -75,41 +81,45 @@ class Fences {
   };
 
   struct Round {
-    std::vector<model::Fence> wanted{};  // all that this shift has a reason for now: Announced or Requested
-    std::set<std::string> executing{};   // machines, spelled as in their rows, for which this shift has an attempt
-    Millis now_ms = 0, site_ms = 0;      // a steady clock, and the time for the record
+    std::vector<model::Fence> wanted{};  // all requests that this runner needs now, in stage Announced or Requested
+    std::set<std::string> executing{};   // machines that this runner is fencing now, spelled as in their requests
+    Millis now_ms = 0, site_ms = 0;      // a steady clock for timeouts, and site time for the stored requests
   };
 
   Fences(store::Store& store, model::Shift shift) : store_(store), shift_(std::move(shift)) {}
 
-  // Stores what is wanted, withdraws what has lost its reason, and reopens what an executor has abandoned. Returns the
-  // requests that it has made or withdrawn. What fails is left to the next call.
+  // Stores the requests in `round.wanted`, withdraws requests whose reason is gone, and reopens requests that their
+  // executor has abandoned. Returns the requests that it created or withdrew. The next call retries failed writes.
   std::vector<model::Fence> tend(const FenceView& view, const Round& round);
 
-  // A request that names no lock gets the one that the machine holds for its resource.
-  // InvalidState: the machine has an open request already, or the reason does not hold.
+  // Stores a fence request. If `wanted` names no lock, uses the lock that the target holds for the resource.
+  // InvalidState: the target already has an open request, or the reason for the fence does not hold.
   Status request(const FenceView& view, model::Fence wanted, Millis site_ms) const;
 
   bool may_begin(const FenceView& view, const std::string& machine) const;
 
-  // Only after a success may the power be switched off. The voters must have been asked after the view was read, so
-  // that a fence which is Done shows in them. InvalidState: the majority may need the machine's vote. A test may
-  // hit any machine, so it needs a majority without any one of them.
+  // Claims a fence request. Only after a success may the power be switched off. `voters` must have been polled after
+  // `view` was read, so that a fence which is Done shows as a silent voter.
+  // InvalidState: the majority may need the machine's vote. A test may hit any machine, so the site must then be able
+  // to lose any one voter.
   Result<Attempt> begin(const FenceView& view, const std::string& machine, const model::SiteVoters& voters) const;
 
-  // Returns nothing once the shift against which the attempt began is closed.
+  // Returns the last renewal of the lease that the target had when the attempt began, or nothing once that lease is
+  // closed.
   Result<std::optional<Renewal>> last_renewal(const Attempt& attempt) const;
 
-  // Closes that shift before its hold time is over, unless it has renewed again. Only for a machine that is off.
+  // Closes the target's lease before its timeout, unless it was renewed after `last`. Only for a machine that is off.
   Status end_lease(const Renewal& last) const;
 
-  // For a device that has confirmed "off" since begin(). Busy: the machine's shift is still open. May be repeated.
+  // Frees the target's locks and marks the request Done. Call this only if the device has confirmed "off" since
+  // begin(). May be repeated. Busy: the target's lease is still open.
   Result<model::Fence> finish(const Attempt& attempt, Millis site_ms) const;
 
-  // Records why this machine has failed, before or after begin(). A test is not tried again.
+  // Records why this machine could not fence `machine`, before or after begin(). A failed test is withdrawn, not
+  // retried.
   Status fail(const std::string& machine, const std::string& trouble) const;
 
-  // After finish(). An empty trouble: the power is on again.
+  // Records the result of powering the machine on again after finish(). `trouble` is the error, or empty on success.
   Status note_power_on(const std::string& machine, const std::string& trouble) const;
 
  private:
@@ -119,7 +129,8 @@ class Fences {
 
   store::Store& store_;
   const model::Shift shift_;
-  std::map<std::string, std::pair<store::Revision, Millis>> seen_;  // by machine: its row, and since when
+  // By machine: the revision of its fence request, and when this runner first saw that revision.
+  std::map<std::string, std::pair<store::Revision, Millis>> seen_;
 };
 
 }  // namespace clus::runner

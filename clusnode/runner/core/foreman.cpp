@@ -14,7 +14,8 @@ using failover::Task;
 
 constexpr Millis kAfterStoreFailure_ms = 50, kBetweenReports_ms = 1'000, kBetweenClaims_ms = 1'000,
                  kBetweenTerminations_ms = 10'000, kBetweenActionPolls_ms = 100;
-constexpr Millis kLastCheck_ms = 20'000;  // so long a check may hold up the stop of what nobody asks for
+// How long a running health check may delay the stop of a resource that is no longer assigned to this machine.
+constexpr Millis kLastCheck_ms = 20'000;
 
 Outcome not_running() { return {Error::ResourceNotOnline, "The runner of its machine does not run it."}; }
 
@@ -65,7 +66,7 @@ void Foreman::wind_up() {
   }
 }
 
-// What could not be terminated rests.
+// Returns whether the shutdown is complete: each resource is gone, or its termination has failed and awaits a retry.
 bool Foreman::has_wound_up() const {
   return winds_up_ && std::ranges::all_of(runs_, [](const auto& each) {
            const Run& run = each.second;
@@ -99,7 +100,9 @@ void Foreman::end_call(const std::string& resource_id, const Outcome& outcome, M
   const Call call = *std::exchange(run.call, {});
   run.rests_until_ms = 0;
   run.was_late = !run.was_late && call == Call::Terminate && run.is_cancelled && outcome.status == Error::None;
-  if (run.was_late) {  // that proves nothing, but is worth another call before it counts as stuck
+  // A termination that succeeds after its cancellation proves nothing. Repeat it once before the resource counts as
+  // stuck.
+  if (run.was_late) {
     run.state = State::Broken;
     run.is_cancelled = false;
     run.terminated = 0;
@@ -125,7 +128,8 @@ void Foreman::fail(const std::string& resource_id, const Outcome& outcome) {
   if (found == runs_.end()) return;
   Run& run = found->second;
   if (run.state != State::Running && run.call != Call::Start) return;
-  if (run.call == Call::CheckAfterMaintenance) return;  // it may be of the time before, and the check tells
+  // The failure may date from the maintenance, so let the running check decide.
+  if (run.call == Call::CheckAfterMaintenance) return;
   run.state = State::Broken;
   run.failure = outcome;
   run.rests_until_ms = 0;
@@ -167,7 +171,8 @@ bool Foreman::tend(Run& run) {
   return false;
 }
 
-// The planner times the starts that it has ordered. A check may delay a stop, but not a termination.
+// Cancels the running driver call if it has timed out or is obsolete. A start has no timeout here, because the
+// cluster's failover logic times it. A health check may delay a stop, but not a termination.
 void Foreman::watch_call(Run& run) {
   const Call call = *run.call;
   const bool is_to_terminate = run.is_asked && run.assignment.task == Task::Terminate;
@@ -186,7 +191,8 @@ void Foreman::watch_call(Run& run) {
 void Foreman::start(Run& run) {
   const model::Assignment& assignment = run.assignment;
   if (run.started == assignment.order) return report(run, run.failure);
-  if (run.state == State::Running) return begin(run, Call::Stop);  // its node was down meanwhile
+  // A resource can still be running from before its node was marked down. Stop it before the new start.
+  if (run.state == State::Running) return begin(run, Call::Stop);
   if (run.state == State::Broken)
     return run.terminated == assignment.order ? report(run, run.failure) : begin(run, Call::Terminate);
   if (!has_store_) return;
@@ -223,14 +229,17 @@ void Foreman::keep_online(Run& run) {
   }
 }
 
-// What was broken before the order came, such as a start that the order has cut short, is terminated instead.
+// Carries out an order to stop. A resource that was already broken, as by a start that this order cancelled, is
+// terminated instead.
 void Foreman::stop(Run& run) {
   if (run.state == State::Running) return begin(run, Call::Stop);
   if (run.state == State::Broken && run.stopped == run.assignment.order) return report(run, run.failure);
   terminate(run);
 }
 
-// On a hung disk the dependents cannot stop either. Its termination then fails when it would have without the wait.
+// Carries out an order to terminate, after the resource's dependents have stopped. On a hung disk they cannot stop. So
+// if the resource is still blocked in the kernel after DeadlockTimeout, this reports a failure without waiting for
+// them.
 void Foreman::terminate(Run& run) {
   if (run.state == State::Absent) return report(run, {});
   if (run.terminated == run.assignment.order) return report(run, run.failure);
@@ -259,7 +268,8 @@ bool Foreman::awaits_earlier_action(Run& run) {
   return !has_come(*run.waits_ms + run.assignment.deadlock_ms);
 }
 
-// One that has stopped counts until its assignment is gone, because only then does the next in a chain get its order.
+// Returns whether an assigned dependent of the resource still has time to stop. A dependent that has stopped counts
+// until its assignment is gone, because only then does the next resource in a chain get its order to stop.
 bool Foreman::awaits_dependents(const Run& run) {
   return std::ranges::any_of(runs_, [&](const auto& each) {
     const Run& other = each.second;
@@ -268,8 +278,9 @@ bool Foreman::awaits_dependents(const Run& run) {
   });
 }
 
-// What needs a resource was started in its group after it had come online. As in a move, a leftover that is stuck keeps
-// its providers, but it does not keep the runner from ending.
+// Returns whether an unassigned resource that may depend on this one has yet to stop. Any resource of the group that
+// was started after this one came online may depend on it. As in a move, a stuck leftover of an earlier lease keeps its
+// providers running, except when the runner shuts down.
 bool Foreman::is_needed(const Run& run) const {
   return std::ranges::any_of(runs_, [&](const auto& each) {
     const Run& other = each.second;
@@ -280,7 +291,7 @@ bool Foreman::is_needed(const Run& run) const {
   });
 }
 
-// Until a start has succeeded, the machine may have any part of the resource.
+// Begins a driver call. A start marks the resource Broken until it succeeds, because any part may be on the machine.
 void Foreman::begin(Run& run, Call call) {
   if (call == Call::Start) {
     run.state = State::Broken;
@@ -304,7 +315,8 @@ void Foreman::report(Run& run, const Outcome& outcome) {
   has_come(run.rests_until_ms);
 }
 
-// Aborted means that another has been quicker, which holds up nothing else.
+// Returns whether a store operation succeeded, and schedules a retry if not. Only an unreachable store suspends the
+// other operations of this work(). Aborted, a lost race, does not.
 bool Foreman::has_worked(Error error) {
   if (error == Error::None) return true;
   if (error == Error::Unavailable || error == Error::OutcomeUnknown) has_store_ = false;
@@ -312,7 +324,7 @@ bool Foreman::has_worked(Error error) {
   return false;
 }
 
-// Makes work() come back at that time, if it lies ahead.
+// Returns whether `time_ms` has been reached. If not, schedules the next work() for that time at the latest.
 bool Foreman::has_come(Millis time_ms) {
   if (time_ms > now_ms_) next_ms_ = std::min(next_ms_, time_ms);
   return time_ms <= now_ms_;

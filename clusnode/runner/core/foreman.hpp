@@ -1,6 +1,6 @@
 #pragma once
-// What a runner does next. It compares each assignment with what the machine has of its resource, and stops what
-// no assignment asks for. It goes by states and not by events, so a report that was lost is simply made again.
+// The Foreman is the runner's reconciler. It compares the resources that the cluster assigns to this machine with their
+// local states, and stops unassigned ones. It acts on states, not events, so a lost report is simply sent again.
 //
 //            lock, start              stop
 //   Absent --------------> Running --------> Absent, and the lock is freed
@@ -9,10 +9,10 @@
 //      |                      v stop fails      |
 //      '-------------------> Broken ------------'
 //
-// During maintenance a resource stays Running, whatever becomes of it. One check follows.
+// In maintenance mode a resource stays Running even if it fails. It is checked when the mode ends.
 //
-// The planner orders a failed resource to terminate while its dependents still stop. The foreman lets them finish first,
-// each for up to its PendingTimeout. Only that timeout cuts a stop short: an order to terminate waits for the stop.
+// The cluster orders a failed resource to terminate while its dependents still stop. The Foreman lets them finish
+// first, each for up to its PendingTimeout. Only that timeout cancels a stop: an order to terminate waits for the stop.
 #include <array>
 #include <cstdint>
 #include <map>
@@ -27,37 +27,40 @@ namespace clus::runner {
 
 enum class Call { Start, LooksAlive, IsAlive, Stop, Terminate, CheckAfterMaintenance };
 
-// What a foreman works with. Resources are named by their ids. A function that has failed is called again.
+// The operations through which a Foreman acts on the machine and the store. Resources are identified by their IDs. The
+// Foreman retries a method that returns an error.
 class Hands {
  public:
   struct Claim {
     enum class Kind { Granted, Waits, Refused };
     Kind kind = Kind::Granted;
-    Outcome outcome{};  // why not
+    Outcome outcome{};  // why the start has to wait or is refused
   };
 
   virtual ~Hands() = default;
 
-  // Asks whether the resource may run, and takes its lock.
+  // Checks whether the resource may run on this machine, and acquires its lock.
   virtual Result<Claim> claim(const model::Assignment& assignment) = 0;
 
-  // Nothing of the resource is on the machine. Frees its lock, if it has one.
+  // Frees the resource's lock, if it holds one. Called only when nothing of the resource is left on the machine.
   virtual Status release(const model::Assignment& assignment) = 0;
 
-  // `releases`: does so in the same transaction.
+  // Reports the outcome of an operation to the cluster. If `releases` is set, frees the lock in the same transaction.
   virtual Status report(const model::Assignment& assignment, const Outcome& outcome, bool releases) = 0;
   virtual Status note_wait(const model::Assignment& assignment, const std::string& why) = 0;
 
-  // The outcome comes later, by Foreman::end_call(). It comes sooner after cancel().
+  // Begins a call of the resource's driver. The outcome arrives later through Foreman::end_call(); cancel() hastens it.
   virtual void begin(const model::Assignment& assignment, Call call) = 0;
   virtual void cancel(const model::Assignment& assignment) = 0;
 
-  // Returns whether the next claim may bring what this start could not have, such as another address.
+  // Returns whether a failed start is worth repeating because the next claim() may grant something else, such as
+  // another address.
   virtual bool has_alternative(const model::Assignment& assignment, const Outcome& failure) = 0;
 
-  virtual bool is_blocked(const model::Assignment&) { return false; }  // as Driver::is_blocked()
+  // Returns whether a killed process of the resource is still blocked in the kernel.
+  virtual bool is_blocked(const model::Assignment&) { return false; }
 
-  // For an adopted resource. Returns whether an action that an earlier runner began is still running.
+  // Returns whether an agent's action that an earlier runner began is still running. Only for adopted resources.
   virtual bool has_running_action(const model::Assignment&) { return false; }
 };
 
@@ -65,33 +68,38 @@ class Foreman {
  public:
   explicit Foreman(Hands& hands) : hands_(&hands) {}
 
-  // The new hands continue the calls that the old ones have begun.
+  // Replaces the executor of the operations. The new Hands must continue the driver calls that are in progress.
   void change_hands(Hands& hands) { hands_ = &hands; }
 
-  void assign(const std::vector<model::Assignment>& assignments);  // all that there are now
+  void assign(const std::vector<model::Assignment>& assignments);  // replaces the complete set of assignments
 
-  // Terminates what an earlier shift has left. That of one group goes in turn, and what was adopted last goes first.
-  // A running action of that shift may finish first. The action and the termination each get the longer timeout.
+  // Takes over a resource that an earlier lease has left, to terminate it. Within a group, adopted resources are
+  // terminated one at a time, the last adopted first. An action that is still running may finish first. The action and
+  // the termination each get the longer of PendingTimeout and DeadlockTimeout.
   void adopt(const model::Assignment& assignment);
 
   void end_call(const std::string& resource_id, const Outcome& outcome, Millis now_ms);
-  void fail(const std::string& resource_id, const Outcome& outcome);  // as Voice::fails
+  // Records a failure that a driver has reported between calls.
+  void fail(const std::string& resource_id, const Outcome& outcome);
 
-  // For a stuck resource: terminates it again at once, and counts it as stuck only from now.
+  // Terminates a stuck resource again at once, and restarts the time for which it counts as stuck.
   void retry(const std::string& resource_id, Millis now_ms);
 
-  // Does what is to be done. Returns when there is more, unless something happens before.
+  // Begins the driver calls and sends the reports that are due. Returns when to call again, unless an event comes
+  // first.
   Millis work(Millis now_ms);
 
-  // Stops everything, and takes no more assignments. The end does not wait for the store.
+  // Begins the runner's shutdown: stops all resources, and ignores further assignments. The shutdown can complete even
+  // if the store is unreachable.
   void wind_up();
   bool has_wound_up() const;
 
   bool is_on_machine(const std::string& resource_id) const;
-  bool is_online(const std::string& resource_id) const;  // and the cluster knows
+  // Returns whether the cluster lists the resource as online on this machine, with no operation pending.
+  bool is_online(const std::string& resource_id) const;
   bool is_machine_clear() const;
 
-  // Returns what is still on the machine after a failed termination, which began at or before that time.
+  // Returns the resources that are still on the machine after a failed termination that began at or before `time_ms`.
   std::vector<model::Assignment> stuck_since(Millis time_ms) const;
 
  private:
@@ -103,25 +111,28 @@ class Foreman {
     bool is_adopted = false;
     State state = State::Absent;
     Outcome failure{};
-    std::optional<Millis> stuck_ms{};   // when the first termination that has failed began
-    std::optional<Millis> ending_ms{};  // since when it is to stop, and has waited for no dependent
-    std::optional<Millis> waits_ms{};   // since when its termination waits for dependents or an earlier action
+    std::optional<Millis> stuck_ms{};   // when the first failed termination began
+    std::optional<Millis> ending_ms{};  // when the order to stop arrived, or its wait for dependents ended
+    std::optional<Millis> waits_ms{};   // since when the termination has waited for dependents or an earlier action
 
     std::optional<Call> call{};
     Millis call_began_ms = 0;
     bool is_cancelled = false;
-    bool was_late = false;  // the last call was a termination that succeeded after it was cancelled
+    bool was_late = false;  // the last call was a termination that succeeded only after it was cancelled
 
-    std::uint32_t checked_switches = 0;  // of the maintenance mode, at the last check after maintenance
-    bool is_maintained = false;          // from the begin of a maintenance until that check, or a stop
+    // How often maintenance mode had been switched when the resource was last checked after maintenance.
+    std::uint32_t checked_switches = 0;
+    bool is_maintained = false;  // true from the start of maintenance mode until the next check or stop
 
-    std::uint32_t started = 0, stopped = 0, terminated = 0;  // the orders for which that was last tried
-    std::uint64_t began_at = 0, came_at = 0;                 // the start's begin and end, as the foreman counts them
-    std::array<Millis, 2> checked_ms{};                      // by Check
-    Millis rests_until_ms = 0;                               // after an answer or an attempt, while nothing changes
+    // Numbers of the orders for which a start, a stop and a termination were last attempted.
+    std::uint32_t started = 0, stopped = 0, terminated = 0;
+    // Logical times at which the resource's start began and succeeded. A group's resources stop in the reverse order.
+    std::uint64_t began_at = 0, came_at = 0;
+    std::array<Millis, 2> checked_ms{};  // when the last LooksAlive and IsAlive checks began
+    Millis rests_until_ms = 0;           // no report or attempt is repeated before this time, unless something changes
   };
 
-  bool tend(Run& run);  // returns whether the run is over
+  bool tend(Run& run);  // advances one resource; returns whether its entry can be erased
   void watch_call(Run& run);
   void start(Run& run);
   void keep_online(Run& run);
@@ -141,8 +152,10 @@ class Foreman {
   std::map<std::string, Run> runs_;
   std::uint64_t count_ = 0;
   bool winds_up_ = false;
-  Millis now_ms_ = 0, next_ms_ = 0;  // of work()
-  bool has_store_ = true;            // likewise: one failure may have taken seconds
+  Millis now_ms_ = 0, next_ms_ = 0;  // the time of the current work(), and when the next one is due
+  // False for the rest of a work() call once the store was unreachable, because each further attempt could take
+  // seconds.
+  bool has_store_ = true;
 };
 
 }  // namespace clus::runner

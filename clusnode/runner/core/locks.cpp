@@ -68,8 +68,8 @@ Result<std::optional<Lock>> read_lock(store::Store& store, const std::string& na
   return locks->empty() ? std::nullopt : std::optional(locks->front());
 }
 
-// The locks are read first. So none of them can be of a shift that has begun after the look at the shift.
 Result<std::optional<std::vector<Lock>>> read_locks_of_lost(store::Store& store, const std::string& machine) {
+  // Read the locks before the lease, so that no lock can belong to a lease that began after the check below.
   auto locks = read_locks(store);
   if (!locks) return locks.error();
   std::erase_if(*locks, [&](const Lock& each) { return !same_folded(each.machine, machine); });
@@ -99,7 +99,8 @@ Locks::Locks(store::Store& store, model::Shift shift, std::string boot)
 Result<std::optional<Locks::Obstacle>> Locks::obstacle_in(const Lock& lock, Millis now_ms) {
   const auto rows = store_.range({.key = model::keys::shift(lock.machine)});
   if (!rows) return rows.error();
-  if (rows->revision < lock.revision) return Error::Aborted;  // older than the lock, so perhaps than its shift
+  // A stale read from before the lock was taken may not show the holder's lease as open yet, so the caller must retry.
+  if (rows->revision < lock.revision) return Error::Aborted;
   const auto shift = rows->kvs.empty() ? model::Shift{} : model::decode_shift(rows->kvs.front().value);
   if (!shift) return Error::DatabaseCorrupt;
   const bool is_open = shift->is_open && lock.is_of(*shift);
@@ -107,7 +108,6 @@ Result<std::optional<Locks::Obstacle>> Locks::obstacle_in(const Lock& lock, Mill
   return std::optional<Obstacle>();
 }
 
-// A resource whose properties have changed wants another lock. It also waits for the one with which it ran before.
 Result<std::optional<Locks::Obstacle>> Locks::take(Lock wanted, Millis now_ms) {
   const auto all = read_locks(store_);
   if (!all) return all.error();
@@ -115,6 +115,8 @@ Result<std::optional<Locks::Obstacle>> Locks::take(Lock wanted, Millis now_ms) {
   for (const Lock& held : *all) {
     const bool is_wanted = held.name == wanted.name, is_of_resource = held.resource_id == wanted.resource_id;
     if (is_wanted) revision = held.revision;
+    // A resource whose properties have changed wants another lock, but must also wait for the lock that it ran with
+    // before.
     if (is_of_resource ? held.is_of(shift_) : !is_wanted) continue;
     if (auto obstacle = obstacle_in(held, now_ms); !obstacle || *obstacle) return obstacle;
   }
@@ -130,7 +132,8 @@ Result<std::optional<Locks::Obstacle>> Locks::take(Lock wanted, Millis now_ms) {
   return std::optional<Obstacle>();
 }
 
-// For a lock whose shift is closed.
+// Returns whether a lock whose lease is closed may be taken over. If the resource requires fencing, that takes a
+// reboot, when the holder is this machine, or else the expiry of the holder's watchdog.
 bool Locks::has_outlasted(const Lock& lock, Millis now_ms) {
   if (!lock.lingers) return true;
   if (same_folded(lock.machine, shift_.machine)) return lock.boot != boot_;

@@ -1,10 +1,11 @@
 #pragma once
-// Nothing runs without its lock. A lock names a shift. Another shift takes it when it was freed, or when that shift is
-// closed. One that lingers outlasts its shift: its own machine or root frees it, or the watchdog of that machine has had
-// its time.
+// The site-wide locks of resources. No resource runs without its lock, which names a runner's lease (`model::Shift`).
+// Another runner can take the lock once it is freed, or that lease is closed. A *lingering* lock, of a resource that
+// requires fencing, outlasts its lease: until its own machine, a fence or root frees it, or that machine's watchdog
+// must have fired.
 //
-// Reads may be stale, and a change whose outcome is unknown may still arrive. So every change is guarded by the
-// revisions that were read, and every taking writes the row anew.
+// Reads may be stale, and a write with an unknown outcome may still arrive. So every write is guarded by the revisions
+// that were read, and every acquisition rewrites the row.
 #include <functional>
 #include <map>
 #include <optional>
@@ -20,51 +21,52 @@ struct Lock {
   std::string machine{}, shift_id{}, boot{};
   std::string cluster_id{}, resource_id{};
   bool lingers = false;
-  Millis watchdog_ms = 0;        // so long after its shift the machine has been reset; 0: it has no watchdog
-  store::Revision revision = 0;  // of the row
-  std::string group_id{};        // empty: a runner of 0.6.0 has taken it
-  bool notes_stops = false;      // its runner tells the next one of an agent's failed stop, unlike one of 0.6.0
+  Millis watchdog_ms = 0;        // timeout of the watchdog that resets the holder after its lease ends; 0: none
+  store::Revision revision = 0;  // when the lock's row in the store was last written
+  std::string group_id{};        // empty if a runner of release 0.6.0 took the lock
+  bool notes_stops = false;      // the holder records an agent's failed stop for the next runner; 0.6.0 does not
 
   bool is_of(const model::Shift& shift) const { return shift_id == shift.id; }
 };
 
-// A watchdog counts whole seconds, by a clock of its own.
+// Returns the time after which a watchdog with this timeout has surely reset its machine. The margin is needed because
+// a watchdog counts whole seconds, by its own clock.
 constexpr Millis watchdog_fired_after(Millis timeout_ms) { return timeout_ms + timeout_ms / 10 + 1'000; }
 
 Result<std::vector<Lock>> decode_locks(const std::vector<store::Kv>& rows);
 Result<std::vector<Lock>> read_locks(store::Store& store);
 Result<std::optional<Lock>> read_lock(store::Store& store, const std::string& name);
 
-// Returns the locks that may be freed if the machine is off at any later time. Nothing: it has an open shift. The store
-// must not be a copy.
+// Returns the locks of a lost machine. They may safely be freed once the machine is known to have been off at some time
+// after this call. Returns nothing if the machine has an open lease. `store` must not be a replica.
 Result<std::optional<std::vector<Lock>>> read_locks_of_lost(store::Store& store, const std::string& machine);
 
-// Succeeds also if the row has changed since it was read. It stays then.
+// Deletes the lock, unless its row has changed since `lock` was read. Succeeds in both cases.
 Status free_lock(store::Store& store, const Lock& lock);
 
-// Does so in a transaction of the model, if the shift has the lock for this resource.
+// Deletes the lock `name` within `tx`, if the lease `shift` holds it for this resource.
 void free_lock(model::Transaction& tx, const model::Shift& shift, const std::string& name,
                const std::string& resource_id);
 
-// The locks as one shift takes them.
+// Acquires and cleans up locks on behalf of one lease.
 class Locks {
  public:
   struct Obstacle {
     Lock lock;
-    bool has_runner = false;  // the machine of the lock has an open shift, if perhaps a later one
+    bool has_runner = false;  // the lock's machine has an open lease, though perhaps not the one that took the lock
   };
 
   Locks(store::Store& store, model::Shift shift, std::string boot);
 
-  // Returns nothing when the shift has the lock now. `wanted` needs no machine, shift and boot. After an error the shift
-  // may have it, but must not use it.
+  // Acquires a lock, and fills in its machine, lease and boot. Returns nothing on success, or else the lock that is in
+  // the way. After an error the lease may hold the lock, but must not use it.
   Result<std::optional<Obstacle>> take(Lock wanted, Millis now_ms);
 
-  // Returns nothing if the lock of another keeps nobody out any more.
+  // Returns another holder's lock as an obstacle, or nothing if that lock may be taken over.
   Result<std::optional<Obstacle>> obstacle_in(const Lock& lock, Millis now_ms);
 
-  // Frees the locks of this machine that protect nothing: those of this shift that are not in use, and those of earlier
-  // shifts that have left nothing behind. Returns the others of earlier shifts.
+  // Frees this machine's locks that protect nothing: unused locks of this lease, and locks of earlier leases that do
+  // not require fencing or predate a reboot. Returns the remaining locks of earlier leases.
   Result<std::vector<Lock>> sweep(const std::function<bool(const Lock&)>& is_in_use);
 
  private:
@@ -73,7 +75,7 @@ class Locks {
   store::Store& store_;
   const model::Shift shift_;
   const std::string boot_;
-  std::map<std::string, Millis> closed_since_ms_;  // by the id of a shift with a watchdog
+  std::map<std::string, Millis> closed_since_ms_;  // by lease ID: when a lease with a watchdog was first seen closed
 };
 
 }  // namespace clus::runner

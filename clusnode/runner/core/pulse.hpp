@@ -1,5 +1,6 @@
 #pragma once
-// The last renewal of a shift. Its row stands exactly as long as the shift is open.
+// A Pulse is the last renewal of a runner's lease (`model::Shift`). Its row exists exactly as long as the lease is
+// open.
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -10,26 +11,27 @@
 
 namespace clus::runner {
 
-// A runner renews so often within its hold time.
+// How many times a runner renews its lease within one lease timeout.
 inline constexpr Millis kRenewalsPerHold = 10;
 
 struct Pulse {
   model::Shift shift{};
   std::uint64_t count = 0;
-  Millis hold_ms = 0;  // so long after sending it the runner may act
+  Millis hold_ms = 0;  // how long after sending this renewal the runner may act
   bool operator==(const Pulse&) const = default;
 };
 
-// The pulses of one shift sort by their counts.
+// Encodes a renewal so that the renewals of one lease sort by their counts.
 std::string encode_pulse(const Pulse& pulse);
 std::optional<Pulse> decode_pulse(std::string_view text);
 
-// Returns guards that hold while the shift is open, and its pulse is an earlier one than this.
+// Returns guards that hold while the lease is open, and its stored renewal is older than `pulse`.
 std::vector<store::Guard> guards_before(const Pulse& pulse);
 
+// Returns a guard that holds while the lease is open, and its runner has not begun to shut down.
 store::Guard takes_orders_guard(const model::Shift& shift);
 
-// Returns the changes that close a shift.
+// Returns the writes that close a lease.
 std::vector<store::Op> closing_of(model::Shift shift);
 
 }  // namespace clus::runner

@@ -17,8 +17,9 @@ Tenure::Renewal Tenure::opening(store::Revision last, Millis now_ms, Millis hold
   return first;
 }
 
-// Others go by the last pulse alone. So it covers all that earlier ones have granted, also when the hold time was
-// shortened, and an earlier one that comes late must not replace it.
+// Builds the next renewal of the lease. Other machines consider only the last renewal. So each renewal covers all the
+// time that earlier ones requested, even if the timeout was shortened since, and its guards keep a delayed renewal from
+// replacing a newer one.
 Tenure::Renewal Tenure::renewal(Millis now_ms, Millis hold_ms) {
   asked_until_ms_ = std::max(asked_until_ms_, now_ms + hold_ms);
   pulse_.hold_ms = asked_until_ms_ - now_ms;
@@ -30,7 +31,8 @@ Tenure::Renewal Tenure::renewal(Millis now_ms, Millis hold_ms) {
 
 void Tenure::hear(const Renewal& renewal, const store::TxnResult& result, Millis now_ms) {
   if (has_begun_ && !may_act(now_ms)) return;
-  if (!result.succeeded) {  // it was sent before, or was overtaken, or the shift is closed
+  // The guards fail for a duplicate or overtaken renewal, which still extends the lease, and for a closed lease.
+  if (!result.succeeded) {
     const std::vector<store::Kv>& found = std::get<store::RangeResult>(result.responses.front()).kvs;
     const auto pulse = found.empty() ? std::nullopt : decode_pulse(found.front().value);
     if (!pulse || pulse->shift != shift()) {
@@ -42,9 +44,9 @@ void Tenure::hear(const Renewal& renewal, const store::TxnResult& result, Millis
   until_ms_ = std::max(until_ms_, renewal.until_ms);
 }
 
-// The mark tells this from a shift that others have closed, whose machine is lost.
 store::Txn Tenure::closing() const {
   model::Shift ended = shift();
+  // This mark distinguishes a clean shutdown from a lost machine, whose lease the daemons close.
   ended.is_ending = true;
   return {.guards = guards_before({shift(), pulse_.count + 1}), .then = closing_of(ended)};
 }

@@ -1,23 +1,24 @@
 #pragma once
-// A shift as its runner holds it. The runner may act until the hold time after it *sent* the last renewal that has
-// succeeded. A shift that has run out is never resumed. Times are those of the runner's own clock.
+// A Tenure is a runner's own view of its lease (`model::Shift`). The runner may act until one lease timeout after it
+// *sent* its last successful renewal. An expired lease is never resumed. All times are on the runner's own clock.
 #include "runner/core/pulse.hpp"
 
 namespace clus::runner {
 
 class Tenure {
  public:
-  // It may be sent several times, and arrive at any time or never.
+  // A transaction that renews the lease. It may be sent several times, and may arrive at any time or never.
   struct Renewal {
     store::Txn txn;
-    Millis until_ms = 0;  // what it grants
+    Millis until_ms = 0;  // when the lease expires if this renewal succeeds
   };
 
   Tenure(std::string machine, std::string id);
 
   const model::Shift& shift() const { return pulse_.shift; }
 
-  // `last` is the revision of the machine's last shift, which is closed; 0: there is none.
+  // Returns the transaction that opens the lease. `last` is the revision of the machine's previous, closed lease, or 0
+  // if there is none.
   Renewal opening(store::Revision last, Millis now_ms, Millis hold_ms);
   Renewal renewal(Millis now_ms, Millis hold_ms);
   void hear(const Renewal& renewal, const store::TxnResult& result, Millis now_ms);
@@ -25,17 +26,18 @@ class Tenure {
   Millis until_ms() const { return until_ms_; }
   bool may_act(Millis now_ms) const { return now_ms < until_ms_; }
 
-  // For a runner that has stopped everything.
+  // Returns the transaction that closes the lease. Only for a runner that has stopped all its resources.
   store::Txn closing() const;
 
  private:
   Pulse pulse_;
-  Millis asked_until_ms_ = 0;  // by any renewal, whatever has become of it
+  Millis asked_until_ms_ = 0;  // the latest expiry that any renewal has requested, successful or not
   Millis until_ms_ = 0;
   bool has_begun_ = false;
 };
 
-// Takes the node down while the shift still stops what it runs. So no group waits for the slowest one.
+// Returns the transaction that marks the lease as ending. That takes the node down while the runner still stops its
+// resources, so that no group waits for the slowest one.
 store::Txn notice_of_end(model::Shift shift);
 
 }  // namespace clus::runner
