@@ -1,5 +1,5 @@
 #pragma once
-// The driver of IP Address and IPv6 Address.
+// The driver of the resource types IP Address and IPv6 Address.
 #include <memory>
 
 #include "runner/network/floating_addresses.hpp"

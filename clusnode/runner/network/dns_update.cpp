@@ -13,12 +13,12 @@ namespace {
 
 constexpr std::chrono::seconds kNsupdateLimit{30};
 
-// The codes of Windows are 9000 and the number that the server answers.
+// Windows' error code for a DNS response is 9000 plus the server's response code.
 constexpr Error kNameExists = from_win32(9006), kNoSuchRecords = from_win32(9008), kBadKey = from_win32(9017);
 constexpr Error kBadPacket = from_win32(9502), kBadName = from_win32(9560);
 
 struct Symptom {
-  std::string_view words;  // of nsupdate
+  std::string_view words;  // text to look for in the output of nsupdate
   Error status;
   const char* remedy;
 };
@@ -66,7 +66,7 @@ Outcome diagnose(const ToolResult& result) {
 Outcome run_nsupdate(const DnsServer& server, const std::string& commands, const std::stop_token& token) try {
   const char* const program = find_nsupdate();
   if (!program) return {Error::FileNotFound, "The program nsupdate is missing. Install bind9-dnsutils."};
-  // By TCP, which tells at once of a closed port.
+  // "-v" selects TCP, so that a closed port fails at once.
   ToolCall call{.arguments = {program, "-v", "-t", "10"}, .input = commands, .limit = kNsupdateLimit};
   if (!server.key_file.empty()) call.arguments.insert(call.arguments.end(), {"-k", server.key_file});
   return diagnose(run_tool(call, token));

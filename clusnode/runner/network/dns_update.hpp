@@ -1,5 +1,5 @@
 #pragma once
-// The registration of a name in DNS (RFC 2136), by the program nsupdate.
+// Registers a Network Name in DNS by dynamic update (RFC 2136), using the program nsupdate.
 #include <stop_token>
 
 #include "runner/driver.hpp"
@@ -7,8 +7,8 @@
 
 namespace clus::runner::network {
 
-// Makes the addresses those of the name, unless the name is somebody else's. The status is the value of StatusDNS.
-// The grant must name a server.
+// Replaces the name's A and AAAA records with `name.addresses`, unless the name has another owner. The returned status
+// becomes the property StatusDNS. `name.dns` must be set.
 Outcome register_name(const NameGrant& name, const std::stop_token& token);
 
 }  // namespace clus::runner::network

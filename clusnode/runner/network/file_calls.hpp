@@ -12,7 +12,7 @@
 
 namespace clus::runner::network {
 
-// Returns the result of a system call that has worked.
+// Returns the result of a system call, or throws std::system_error if it is negative.
 template <class Number>
 Number checked(Number result, const char* call) {
   if (result < 0) throw std::system_error(errno, std::generic_category(), call);

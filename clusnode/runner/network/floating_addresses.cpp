@@ -15,12 +15,15 @@ namespace {
 
 constexpr Error kNetworkNotAvailable = from_win32(5035);
 
-constexpr Millis kFirstAnnounceGap_ms = 125, kLastAnnounceGap_ms = 4'000;  // each gap is twice the one before
-constexpr Millis kSlowCall_ms = 20;    // a call that takes longer may have made an address outlive the hold time
-constexpr Millis kLeastGain_ms = 100;  // of a prolongation
+// The first and last pause between announcements of an address. Each pause is twice the one before.
+constexpr Millis kFirstAnnounceGap_ms = 125, kLastAnnounceGap_ms = 4'000;
+// If a netlink call takes longer than this, the address may outlive the lease, so its lifetime is set again.
+constexpr Millis kSlowCall_ms = 20;
+constexpr Millis kLeastGain_ms = 100;  // an address's lifetime is extended only if that gains this much
 constexpr Millis kReviewAgain_ms = 100;
 
-// While renewals stall, an address is prolonged shortly before it lapses, and once more while a second still fits.
+// While the lease is not renewed, an address's lifetime is extended shortly before it expires, and once more at the
+// last moment at which a one-second lifetime still fits into the lease.
 constexpr Millis kBeforeLapse_ms = 500, kLastProlongation_ms = longest_life_ms(1) + 100;
 
 Outcome outside_subnets(const Ip& address, const Subnet& subnet) {
@@ -129,7 +132,7 @@ Outcome FloatingAddresses::hold(const Place& place, const Voice& holder, const s
   const auto [entry, is_new] = held_.try_emplace(place.floating.address, Held{.place = place, .holder = &holder});
   if (!is_new) return held_by_another(entry->first);
   Held& held = entry->second;
-  needs_review_ = true;  // nobody has followed this link since locate()
+  needs_review_ = true;  // the interface may have changed since locate()
   follow_news();
   fit(held);
   set_alarm();
@@ -166,7 +169,7 @@ void FloatingAddresses::watch() {
   for (;;) {
     std::array<pollfd, 2> sources{{{*alarm_, POLLIN, 0}, {news_.descriptor(), POLLIN, 0}}};
     ::poll(sources.data(), sources.size(), -1);
-    std::unique_ptr<Announcer> used;  // to be closed without a lock
+    std::unique_ptr<Announcer> used;  // destroyed outside the lock, because closing its socket is slow
     {
       const std::lock_guard lock(mutex_);
       if (is_ending_) return;
@@ -205,7 +208,8 @@ void FloatingAddresses::follow_news() {
   }
 }
 
-// Compares what is held with what the kernel has.
+// Compares the held addresses with the kernel's tables. Fails addresses whose interface has become unusable, and has
+// missing ones added again.
 void FloatingAddresses::review() {
   const Tables tables = netlink_.tables();
   for (auto& [address, held] : held_) {
@@ -220,7 +224,8 @@ void FloatingAddresses::review() {
       fail(held, std::move(*why_not));
       continue;
     }
-    // The kernel has made it the first of its subnet. It is put back behind the machine's own.
+    // The kernel has made the floating address the primary one of its subnet. Remove it, so that it is added again as a
+    // secondary address behind the machine's own.
     if (held.is_set && !address.v6 && !found->is_secondary) withdraw(held);
     if (const Link& link = *tables.link(held.place.link.index); link.mac != held.place.link.mac) {
       held.place.link = link;
@@ -234,12 +239,13 @@ void FloatingAddresses::review() {
 void FloatingAddresses::fit_all() {
   fitted_ms_ = boot_time_ms();
   for (auto& [address, held] : held_) {
-    follow_news();  // or the address might be added after the machine's own has gone
+    follow_news();  // apply link changes first, or the address might be added to a link that has left its subnet
     fit(held);
   }
 }
 
-// Gives the address the lifetime that the hold time allows now.
+// Adds the address or updates its lifetime, so that it expires by the lease's deadline. Removes the address if it would
+// otherwise outlive that deadline.
 void FloatingAddresses::fit(Held& held) try {
   while (!held.failure) {
     const Millis now_ms = boot_time_ms();
@@ -293,7 +299,7 @@ void FloatingAddresses::fail(Held& held, Outcome outcome) {
   changed_.notify_all();
   try {
     withdraw(held);
-  } catch (const std::system_error&) {  // its lifetime ends it, and release() tries again
+  } catch (const std::system_error&) {  // the address expires by itself, and release() tries again
   }
 }
 

@@ -1,9 +1,9 @@
 #pragma once
-// The floating addresses of this machine. May be used from several threads.
+// Adds, maintains and removes the cluster's floating IP addresses on this machine. May be used from several threads.
 //
-//   - An address is in the kernel only between hold() and release(), and only with a lifetime within the hold time.
-//   - One lock covers each look at the clock together with its call of the kernel. Nobody waits while holding it.
-//   - A thread of its own follows the links, repeats announcements, and is the only one that uses a Voice.
+//   - An address is in the kernel only between hold() and release(), and expires by the lease's deadline.
+//   - One mutex covers each clock reading together with the netlink call that uses it. Nobody waits while holding it.
+//   - A watcher thread follows link changes and repeats announcements. Only that thread reports failures by Voice.
 #include <condition_variable>
 #include <map>
 #include <memory>
@@ -30,43 +30,44 @@ Outcome refusal_of_kernel(const Ip& address, const std::system_error& error);
 
 class FloatingAddresses {
  public:
-  FloatingAddresses();  // removes what an earlier runner has left. Throws
+  FloatingAddresses();  // removes the floating addresses that an earlier runner has left; may throw
   ~FloatingAddresses();
 
   void prolong(Millis until_ms);
 
-  std::map<Ip, Link> links();  // of the addresses that are in the kernel
+  std::map<Ip, Link> links();  // returns each address that is in the kernel now, with its interface
   std::vector<std::pair<Ip, Millis>> take_lapses();
 
-  // The rest throws std::system_error. A holder is known by its voice.
+  // The methods below may throw std::system_error. The address of a Voice identifies the driver that holds an address.
 
-  // Returns where the address can be, or why it cannot.
+  // Returns the interface on which the address can be added, or the reason why there is none.
   std::variant<Place, Outcome> locate(const AddressGrant& grant);
 
-  // Returns when the address is added. That waits for a hold time that is long enough.
+  // Adds the address to its interface, and keeps it there. Blocks until the lease has enough time left for that.
   Outcome hold(const Place& place, const Voice& holder, const std::stop_token& token);
 
   Outcome check(const Ip& address, Check depth);
 
-  // Afterwards the voice is not used, and the address is not prolonged, even if this fails.
+  // Removes the address, unless another holder has it. Even if that fails, `holder` gets no more callbacks, and the
+  // address's lifetime is no longer extended.
   Outcome release(const Ip& address, const Voice& holder);
 
  private:
   struct Held {
     Place place{};
     const Voice* holder = nullptr;
-    bool is_set = false;              // in the kernel
-    Millis ends_ms = 0, gone_ms = 0;  // the kernel removes it between these times
+    bool is_set = false;              // the address is configured in the kernel
+    Millis ends_ms = 0, gone_ms = 0;  // the earliest and the latest time at which the kernel expires the address
     std::optional<Millis> announce_ms{};
     Millis announce_gap_ms = 0;
-    std::optional<Outcome> failure{};  // for good
-    bool is_listening = false;         // its start has succeeded, and it has heard of no failure
+    std::optional<Outcome> failure{};  // once set, the address stays removed until it is released
+    bool is_listening = false;         // the holder's start has succeeded, and no failure was reported to it yet
   };
 
   void watch();
   void tell_failures();
 
-  // These need mutex_.
+  // The caller of the methods below must hold mutex_.
   void follow_news();
   void review();
   void fit_all();
@@ -76,19 +77,20 @@ class FloatingAddresses {
   void fail(Held& held, Outcome outcome);
   void set_alarm();
 
-  std::mutex voices_mutex_;  // taken before mutex_
+  std::mutex voices_mutex_;  // held during Voice callbacks; lock it before mutex_
   std::mutex mutex_;
   std::condition_variable_any changed_;
   Netlink netlink_;
   LinkNews news_;
   const Descriptor alarm_;
-  std::unique_ptr<Announcer> announcer_;  // closed soon after each use: an open one delays the end of a killed runner
+  // Closed soon after each use, because an open packet socket delays the exit of a killed runner.
+  std::unique_ptr<Announcer> announcer_;
   std::map<Ip, Held> held_;
   std::vector<std::pair<Ip, Millis>> lapses_;
   Millis until_ms_ = 0;
   Millis fitted_ms_ = 0;  // when fit_all() last began
   bool needs_review_ = false;
-  bool has_work_ = false;  // for the thread, at once
+  bool has_work_ = false;  // the watcher thread must wake up at once
   bool is_ending_ = false;
   std::thread watcher_;
 };

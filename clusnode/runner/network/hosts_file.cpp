@@ -19,13 +19,13 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Each line of the block has a mark of its own. So no foreign line is lost, however somebody edits the block.
+// Each line of the cluster's block carries its own mark, so that no other line is deleted, however the file is edited.
 constexpr std::string_view kBlockBegin = "# BEGIN clusapi: the names of clusters. clusnode rewrites these lines.";
 constexpr std::string_view kBlockEnd = "# END clusapi", kLineMark = "# by clusnode";
 constexpr std::string_view kBlanks = " \t\r\n";
 constexpr int kWriteAttempts = 5;
 
-using Addresses = std::map<std::string, std::set<Ip>>;  // by name
+using Addresses = std::map<std::string, std::set<Ip>>;  // IP addresses by host name
 
 std::string in_lower_case(std::string_view text) {
   std::string lower(text);
@@ -82,7 +82,7 @@ std::string read_hosts(const fs::path& file) {
   return opened < 0 && errno == ENOENT ? std::string() : read_all(Descriptor(checked(opened, "open")));
 }
 
-// With the extended attributes, which hold access lists and the labels of SELinux.
+// Copies the owner, mode and extended attributes of `file` to `draft`. The attributes hold ACLs and SELinux labels.
 void copy_access(const fs::path& file, const Descriptor& draft) {
   struct stat old {};
   checked(::stat(file.c_str(), &old), "stat");
@@ -95,7 +95,7 @@ void copy_access(const fs::path& file, const Descriptor& draft) {
       checked(::fsetxattr(*draft, name, value.data(), static_cast<std::size_t>(size), 0), "setxattr");
 }
 
-// Both ways to write return false if somebody else has changed the file.
+// Replaces the file atomically with `text`. Returns false, without a change, if the file no longer contains `old`.
 bool replace_whole(const fs::path& file, const std::string& old, const std::string& text) {
   struct Draft {
     fs::path path;
@@ -114,7 +114,8 @@ bool replace_whole(const fs::path& file, const std::string& old, const std::stri
   return true;
 }
 
-// What lies before the first difference is not touched. Room is taken first, so that a full disk loses nothing.
+// Overwrites the file with `text` from the first difference on. Grows the file first, so that a full disk loses
+// nothing. Returns false, without a change, if the file no longer contains `old`.
 bool write_in_place(const fs::path& file, const std::string& old, const std::string& text) {
   const Descriptor output(checked(::open(file.c_str(), O_RDWR | O_CLOEXEC), "open"));
   if (read_all(output) != old) return false;
@@ -137,7 +138,7 @@ bool write_hosts(const fs::path& file, const std::string& old, const std::string
   try {
     if (!fs::exists(file) || fs::hard_link_count(file) == 1) return replace_whole(file, old, text);
   } catch (const std::system_error& error) {
-    // In a container the file is a mount, and its folder may be read-only.
+    // Fall back to writing in place: in a container the file is a mount point, and its folder may be read-only.
     if (error.code().value() == ENOSPC || error.code().value() == EIO || !fs::exists(file)) throw;
   }
   return write_in_place(file, old, text);

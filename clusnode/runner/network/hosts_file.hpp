@@ -1,5 +1,5 @@
 #pragma once
-// The block of the clusters' names in the hosts file. May be used from several threads.
+// Maintains the block of cluster network names in the hosts file. May be used from several threads.
 #include <filesystem>
 #include <mutex>
 #include <set>
@@ -16,13 +16,14 @@ class HostsFile {
  public:
   explicit HostsFile(std::filesystem::path file) : file_(std::move(file)) {}
 
-  // A name that another line of the file has is left out. The cause of a failure is kept.
+  // Rewrites the block with these names, skipping any that another line of the file defines. On failure,
+  // cause::kept_for() has the reason.
   Status write(const std::vector<NameGrant>& names);
 
  private:
   const std::filesystem::path file_;
   std::mutex mutex_;
-  std::set<std::string> left_out_;  // as the log has been told
+  std::set<std::string> left_out_;  // names that the last write skipped; each is logged only once
 };
 
 }  // namespace clus::runner::network

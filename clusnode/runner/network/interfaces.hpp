@@ -1,5 +1,5 @@
 #pragma once
-// The interfaces that this machine has. Reading them takes no privilege.
+// Lists this machine's network interfaces and gateways. Needs no privileges.
 #include <string>
 #include <vector>
 
@@ -8,7 +8,8 @@
 
 namespace clus::runner {
 
-// An address of the machine's own: not floating, not loopback, not link-local and not temporary.
+// One of the machine's own IP addresses, with its interface. Floating, loopback, link-local and temporary addresses are
+// excluded.
 struct Interface {
   std::string name{};
   int index = 0;
@@ -18,10 +19,11 @@ struct Interface {
   bool operator==(const Interface&) const = default;
 };
 
-// In a stable order: by index, IPv4 before IPv6, and the first address of a subnet before further ones.
+// Returns the machine's own addresses in a stable order: by interface index, IPv4 before IPv6, and primary addresses
+// before secondary ones.
 Result<std::vector<Interface>> read_interfaces();
 
-// Of all routes in all tables, sorted.
+// Returns the gateways of all routes in all routing tables, sorted.
 Result<std::vector<Ip>> read_gateways();
 
 }  // namespace clus::runner

@@ -1,5 +1,5 @@
 #pragma once
-// What may stand in a line of the hosts file or of nsupdate.
+// Validates text before it goes into the hosts file or a command for nsupdate.
 #include <algorithm>
 #include <string_view>
 

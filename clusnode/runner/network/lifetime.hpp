@@ -1,5 +1,5 @@
 #pragma once
-// How long the kernel may keep an address, so that it is gone when the hold time ends.
+// Computes the lifetime of a floating address, so that the kernel has removed the address when the runner's lease ends.
 #include <algorithm>
 #include <cstdint>
 #include <ctime>
@@ -14,14 +14,15 @@ inline Millis boot_time_ms() {
   return Millis{now.tv_sec} * 1'000 + now.tv_nsec / 1'000'000;
 }
 
-// The kernel is late in one of two ways. It looks for expired addresses at most once a second. Or it rounds the time of
-// that look up by a quarter of a second, and its timer is then late by up to an eighth of the wait.
+// Returns the longest time for which the kernel may keep an address with this lifetime. The kernel is late in one of
+// two ways. It checks for expired addresses at most once per second. Or it rounds the time of that check up by a
+// quarter of a second, and its timer then fires late by up to an eighth of the wait.
 constexpr Millis longest_life_ms(std::uint32_t lifetime_s) {
   const Millis life_ms = Millis{lifetime_s} * 1'000;
   return life_ms + std::max<Millis>(1'000, 250 + life_ms / 7);
 }
 
-// Returns the longest lifetime that ends within `rest_ms`; 0: there is none.
+// Returns the longest lifetime, in seconds, with which an address is surely gone within `rest_ms`; 0 if there is none.
 constexpr std::uint32_t lifetime_within(Millis rest_ms) {
   const Millis at_most_a_day = std::clamp<Millis>(rest_ms, 1'000, 86'400'000);
   return static_cast<std::uint32_t>(std::min(at_most_a_day - 1'000, (at_most_a_day - 250) * 7 / 8) / 1'000);

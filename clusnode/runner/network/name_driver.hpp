@@ -1,5 +1,6 @@
 #pragma once
-// The driver of Network Name. A name is online whatever DNS answers, and its records stay when it stops.
+// The driver of Network Name resources. A name comes online even if its DNS registration fails, and its DNS records
+// remain when it stops.
 #include <memory>
 
 #include "runner/driver.hpp"

@@ -26,7 +26,7 @@ constexpr Ip kAllNodes{true, {0xFF, 2, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1}
 
 struct Frame {
   Mac to{};
-  std::vector<std::uint8_t> bytes{};  // behind the header of Ethernet
+  std::vector<std::uint8_t> bytes{};  // the payload, without the Ethernet header
 
   void put(std::span<const std::uint8_t> more) {
     for (const std::uint8_t byte : more) bytes.push_back(byte);
@@ -36,7 +36,7 @@ struct Frame {
 
 Frame arp_request(const Mac& mac, const Ip& sender, const Ip& target) {
   Frame frame{{0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF},
-              {0, 1, 8, 0, 6, 4, 0, 1}};  // Ethernet, IPv4, their sizes, a request
+              {0, 1, 8, 0, 6, 4, 0, 1}};  // ARP header: Ethernet, IPv4, address sizes, request
   frame.put(mac);
   frame.put(sender);
   frame.put(Mac{});
@@ -60,7 +60,8 @@ Frame icmp_to_group(const Ip& source, const Ip& group, const std::vector<std::ui
   return frame;
 }
 
-// It names no sender, so nobody learns anything from it.
+// Builds an ARP probe or neighbour solicitation for the address. Its sender IP address is unspecified, so that no host
+// updates its cache.
 Frame question_for(const Mac& mac, const Ip& address) {
   if (!address.v6) return arp_request(mac, Ip{}, address);
   const auto& bytes = address.bytes;
@@ -89,7 +90,7 @@ sockaddr_ll station(const Link& link, const Ip& address, const Mac& mac = {}) {
   return result;
 }
 
-// It receives nothing until it is bound.
+// Opens a packet socket, which receives nothing until it is bound.
 Descriptor open_packet_socket() {
   return Descriptor(checked(::socket(AF_PACKET, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0), "packet socket"));
 }
@@ -100,7 +101,8 @@ ssize_t send_frame(const Descriptor& socket, const Link& link, const Ip& address
                   sizeof to);
 }
 
-// Lets only those packets pass whose sender says that it has the address. Other traffic would crowd them out.
+// Binds the socket to the link, with a filter that passes only packets whose sender claims the address. Other traffic
+// could otherwise fill the socket's buffer.
 void listen_for_claims(const Descriptor& socket, const Link& link, const Ip& address) {
   std::vector<sock_filter> steps;
   const auto require = [&](std::uint16_t width, std::size_t at, std::uint32_t value) {
@@ -132,7 +134,8 @@ std::optional<Mac> await_claim(const Descriptor& socket, const std::set<Mac>& ow
     if (::recvfrom(*socket, &ignored, 1, 0, reinterpret_cast<sockaddr*>(&from), &size) >= 0) {
       Mac sender{};
       std::copy_n(from.sll_addr, sender.size(), sender.begin());
-      // Frames of a VLAN that this machine does not have come as those for other hosts.
+      // Ignore this machine's own frames, and those of VLANs that it has not configured, which arrive as
+      // PACKET_OTHERHOST.
       if (!own.contains(sender) && from.sll_pkttype != PACKET_OTHERHOST) return sender;
     }
     if (rest_ms == 0) return std::nullopt;

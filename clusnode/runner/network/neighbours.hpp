@@ -1,6 +1,6 @@
 #pragma once
-// What a machine asks and tells the others on an Ethernet: ARP (RFC 5227) and neighbour discovery (RFC 4861).
-// Failures are thrown as std::system_error.
+// Probes for and announces IP addresses on an Ethernet, by ARP (RFC 5227) and neighbour discovery (RFC 4861). Failures
+// are thrown as std::system_error.
 #include <optional>
 #include <stop_token>
 #include <string>
@@ -12,15 +12,15 @@ namespace clus::runner::network {
 
 std::string mac_text(const Mac& mac);
 
-// Asks for 200 ms who has the address, and returns the first who answers.
+// Probes the link for 200 ms, and returns the MAC address of the first other host that claims the IP address.
 std::optional<Mac> probe(const Link& link, const Ip& address, const std::stop_token& token, std::set<Mac> ignored = {});
 
-// Its destructor takes the kernel tens of milliseconds.
+// A packet socket for announcing IP addresses. Destroying an Announcer blocks for tens of milliseconds in the kernel.
 class Announcer {
  public:
   Announcer();
 
-  // Tells all on the link that the address is here. It does not wait, and the packet may be lost.
+  // Sends a gratuitous ARP or neighbour advertisement for the address. Does not block, and the packet may be lost.
   void announce(const Link& link, const Ip& address) const;
 
  private:

@@ -19,8 +19,8 @@
 namespace clus::runner::network {
 namespace {
 
-// The metric that marks a floating address: "clus". It has no other effect, as such an address brings no route.
-// Labels exist for IPv4 only, and IFA_PROTO has eight bits and needs Linux 5.18.
+// The metric that marks a floating address: "clus" in ASCII. The metric has no other effect, because a floating address
+// adds no route. Labels exist only for IPv4, and IFA_PROTO has eight bits and needs Linux 5.18.
 constexpr std::uint32_t kFloatingMetric = 0x636C7573;
 
 constexpr std::size_t kLongestRequest = 256, kLongestAnswer = 32'768;
@@ -51,7 +51,7 @@ Bytes payload_of(const nlmsghdr& message) {
   return {static_cast<const std::uint8_t*>(mnl_nlmsg_get_payload(&message)), mnl_nlmsg_get_payload_len(&message)};
 }
 
-// Returns nothing if there is no such attribute.
+// Returns the payload of the first netlink attribute of this type, or an empty span if there is none.
 Bytes attribute(Bytes attributes, int type) {
   while (!attributes.empty()) {
     const auto* const first = reinterpret_cast<const nlattr*>(attributes.data());
@@ -87,7 +87,7 @@ void read_link(const nlmsghdr& message, std::vector<Link>& links) {
 void read_interface_address(const nlmsghdr& message, std::vector<InterfaceAddress>& addresses) {
   const auto header = value_of<ifaddrmsg>(payload_of(message));
   const Bytes attributes = after(payload_of(message), sizeof header);
-  const Bytes local = attribute(attributes, IFA_LOCAL);  // beside it, IFA_ADDRESS may be a peer
+  const Bytes local = attribute(attributes, IFA_LOCAL);  // prefer IFA_LOCAL: IFA_ADDRESS may be a peer
   const auto address = ip_of(local.empty() ? attribute(attributes, IFA_ADDRESS) : local);
   if (!address || !is_ip(header.ifa_family)) return;
   const bool is_floating = value_of<std::uint32_t>(attribute(attributes, IFA_RT_PRIORITY)) == kFloatingMetric;
@@ -104,7 +104,7 @@ void read_interface_address(const nlmsghdr& message, std::vector<InterfaceAddres
 
 void read_hop(Bytes attributes, std::vector<Ip>& gateways) {
   if (const auto gateway = ip_of(attribute(attributes, RTA_GATEWAY))) gateways.push_back(*gateway);
-  const Bytes via = attribute(attributes, RTA_VIA);  // a gateway of the other version
+  const Bytes via = attribute(attributes, RTA_VIA);  // a gateway of the other IP version
   if (via.size() < sizeof(sa_family_t)) return;
   if (const auto gateway = ip_of(via.subspan(sizeof(sa_family_t)))) gateways.push_back(*gateway);
 }
@@ -154,7 +154,8 @@ nlmsghdr* Netlink::begin(std::uint16_t type, int flags) {
   return message;
 }
 
-// Sends the request, and reads its answer to the end. Returns the kernel's error; EINTR: the table changed meanwhile.
+// Sends the prepared request, and passes each message of the reply to `read`. Returns 0 or the kernel's errno; EINTR
+// means that the table changed during a dump.
 int Netlink::exchange(const Reader& read) {
   const auto* const request = reinterpret_cast<const nlmsghdr*>(request_.data());
   if (mnl_socket_sendto(socket_.get(), request, request->nlmsg_len) < 0) throw_netlink(errno);
@@ -186,7 +187,8 @@ std::vector<Row> Netlink::dump(std::uint16_t type, std::size_t header_size,
   }
 }
 
-// The links come first: reading them waits until a change that has just been told is complete.
+// Returns the links and addresses. Reads the links first, because that blocks until the kernel has completed a change
+// that it has just announced.
 Tables Netlink::tables() { return {dump(RTM_GETLINK, sizeof(ifinfomsg), read_link), addresses()}; }
 
 std::vector<InterfaceAddress> Netlink::addresses() {
@@ -204,8 +206,8 @@ std::vector<Neighbour> Netlink::neighbours() {
   return all;
 }
 
-// A refusal means that the entry is permanent, or has just changed. NLM_F_REPLACE would clear the mark of a router.
 void Netlink::solicit(int link, const Ip& address, const Neighbour* entry) {
+  // Avoid NLM_F_REPLACE, which would clear the entry's router flag.
   nlmsghdr* const request = begin(RTM_NEWNEIGH, NLM_F_ACK | (entry ? 0 : NLM_F_CREATE | NLM_F_EXCL));
   auto& header = *static_cast<ndmsg*>(mnl_nlmsg_put_extra_header(request, sizeof(ndmsg)));
   header.ndm_family = address.v6 ? AF_INET6 : AF_INET;
@@ -215,6 +217,7 @@ void Netlink::solicit(int link, const Ip& address, const Neighbour* entry) {
   else
     header.ndm_flags = NTF_USE;
   mnl_attr_put(request, NDA_DST, address.size(), address.bytes.data());
+  // Ignore a refusal, which means that the entry is permanent or has just changed.
   exchange({});
 }
 
@@ -234,7 +237,8 @@ nlmsghdr* Netlink::begin(std::uint16_t type, int flags, const InterfaceAddress& 
 void Netlink::set(int flags, const InterfaceAddress& floating, std::uint32_t lifetime_s) {
   nlmsghdr* const request = begin(RTM_NEWADDR, flags, floating);
   const bool v6 = floating.address.v6;
-  // The machine's own connections start from no secondary address of IPv4, and from no deprecated one of IPv6.
+  // Keep the machine's outgoing connections off the floating address. IPv4 avoids secondary addresses anyway, and IPv6
+  // avoids deprecated ones, whose preferred lifetime is 0.
   const ifa_cacheinfo times{.ifa_prefered = v6 ? 0 : lifetime_s, .ifa_valid = lifetime_s, .cstamp = 0, .tstamp = 0};
   mnl_attr_put(request, IFA_CACHEINFO, sizeof times, &times);
   mnl_attr_put_u32(request, IFA_FLAGS, IFA_F_NOPREFIXROUTE | (v6 ? IFA_F_NODAD : 0));
@@ -262,7 +266,7 @@ void Netlink::remove(const InterfaceAddress& floating) {
 }
 
 LinkNews::LinkNews() : socket_(open_netlink(RTMGRP_LINK | RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR)) {
-  // Each prolongation is told as a new address, and is to wake nobody.
+  // The kernel reports each lifetime extension of a floating address as RTM_NEWADDR. Filter these out to avoid wakeups.
   constexpr auto kFindAttribute = static_cast<std::uint32_t>(SKF_AD_OFF + SKF_AD_NLATTR);
   std::array<sock_filter, 11> steps{{{BPF_LD | BPF_H | BPF_ABS, 0, 0, offsetof(nlmsghdr, nlmsg_type)},
                                      {BPF_JMP | BPF_JEQ | BPF_K, 0, 8, htons(RTM_NEWADDR)},
@@ -291,7 +295,7 @@ bool LinkNews::take(const std::function<bool(int link)>& matters) {
     // NOLINTNEXTLINE(clang-analyzer-unix.BlockInCriticalSection): MSG_DONTWAIT does not block
     if (::recv(descriptor(), &start, sizeof start, MSG_DONTWAIT) >= 0)
       does_matter = does_matter || matters(static_cast<int>(start.subject.ifa_index));
-    else if (errno == ENOBUFS)  // some news was lost
+    else if (errno == ENOBUFS)  // the socket overflowed, so notifications were lost
       does_matter = true;
     else
       return does_matter;

@@ -1,5 +1,6 @@
 #pragma once
-// The kernel's tables of links, addresses and routes. Failures are thrown as std::system_error.
+// Reads and changes the kernel's tables of links, addresses, neighbours and routes. Failures are thrown as
+// std::system_error.
 #include <array>
 #include <cstdint>
 #include <functional>
@@ -23,18 +24,18 @@ struct Link {
   std::string name{};
   bool is_loopback = false;
   bool has_carrier = false;
-  std::optional<Mac> mac{};  // of an Ethernet on which neighbours are asked for
+  std::optional<Mac> mac{};  // set only for an Ethernet link that uses ARP
 };
 
-// An address as a link has it.
+// An IP address as it is configured on a network interface.
 struct InterfaceAddress {
   int link = 0;
   Ip address{};
   std::uint8_t prefix = 0;
   std::uint8_t scope = 0;
-  bool is_floating = false;   // a runner has added it
-  bool is_secondary = false;  // of IPv4: it is not the first of its subnet
-  bool is_own = false;        // as interfaces.hpp means it
+  bool is_floating = false;   // a runner has added the address for a cluster resource
+  bool is_secondary = false;  // IPv4 only: not the primary address of its subnet
+  bool is_own = false;        // the machine's own address: not floating, loopback, link-local or temporary
 
   Subnet subnet() const { return Subnet::of(address, prefix); }
 };
@@ -43,8 +44,8 @@ struct InterfaceAddress {
 struct Neighbour {
   Ip address{};
   bool is_resolved = false;
-  std::uint32_t confirmed_ago_ms = 0;  // by an answer, or by a TCP connection
-  std::uint32_t updated_ago_ms = 0;    // its state, as an answer does
+  std::uint32_t confirmed_ago_ms = 0;  // time since a reply or a TCP connection confirmed the entry
+  std::uint32_t updated_ago_ms = 0;    // time since the entry's state was updated, as by a reply
   int link = 0;
 };
 
@@ -57,7 +58,7 @@ struct Tables {
 
 using NetlinkSocket = std::unique_ptr<mnl_socket, int (*)(mnl_socket*)>;
 
-// For one thread at a time. Reading takes no privilege.
+// A route netlink socket. Use it from one thread at a time. Reading needs no privileges.
 class Netlink {
  public:
   Netlink();
@@ -65,15 +66,17 @@ class Netlink {
   Tables tables();
   std::vector<InterfaceAddress> addresses();
   std::set<Ip> gateways();
-  std::vector<Neighbour> neighbours();  // the last confirmed first; without permanent ones
+  std::vector<Neighbour> neighbours();  // most recently confirmed first; omits permanent entries
 
-  // Has the kernel ask for a neighbour now. `entry` is that of neighbours(), or null. A permanent one stays as it is.
+  // Makes the kernel send an ARP request or neighbour solicitation now. `entry` is the address's entry in neighbours(),
+  // or null. A permanent entry is left alone.
   void solicit(int link, const Ip& address, const Neighbour* entry);
 
-  // All three are for floating addresses. The kernel lets prolong() add one that is missing.
+  // These three add a floating address, set its lifetime, and remove it. prolong() also adds an address that is
+  // missing.
   void add(const InterfaceAddress& floating, std::uint32_t lifetime_s);
   void prolong(const InterfaceAddress& floating, std::uint32_t lifetime_s);
-  void remove(const InterfaceAddress& floating);  // one that is gone is no failure
+  void remove(const InterfaceAddress& floating);  // succeeds if the address is already gone
   void remove_all_floating();
 
  private:
@@ -91,14 +94,15 @@ class Netlink {
   std::uint32_t sequence_ = 0;
 };
 
-// Hears when a link changes, loses an address, or gains one that is not floating.
+// Receives the kernel's notifications that a link has changed, lost an address, or gained one that is not floating.
 class LinkNews {
  public:
   LinkNews();
 
-  int descriptor() const;  // readable while there is news
+  int descriptor() const;  // for poll(); readable while notifications are pending
 
-  // Takes all news without waiting. Returns whether some may be of a link that matters.
+  // Consumes all pending notifications without blocking. Returns whether any concerned a link for which `matters` is
+  // true, or some were lost.
   bool take(const std::function<bool(int link)>& matters);
 
  private:

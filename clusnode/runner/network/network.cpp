@@ -35,14 +35,15 @@ class MachineNetwork final : public Network {
     return all;
   }
 
-  // Linux also answers on the machine's other adapters. After a move, the new owner is no rival.
   std::string find_rival(const Ip& address) override {
     const auto links = addresses_.links();
     if (!links.contains(address)) return {};
+    // Ignore replies from this machine's other adapters, on which Linux also answers for the address.
     std::set<network::Mac> own;
     for (const network::Link& link : network::Netlink().tables().links)
       if (link.mac) own.insert(*link.mac);
     const auto other = network::probe(links.at(address), address, {}, own);
+    // If the address has moved away during the probe, the reply came from its new owner and is no conflict.
     return other && addresses_.links().contains(address) ? network::mac_text(*other) : "";
   }
 

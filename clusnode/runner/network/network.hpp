@@ -1,5 +1,6 @@
 #pragma once
-// The drivers of addresses and names, with what they share on a machine. May be used from several threads.
+// Creates the drivers of IP addresses and network names, and holds the state that they share on a machine. May be used
+// from several threads.
 #include <filesystem>
 #include <memory>
 #include <vector>
@@ -13,35 +14,39 @@ namespace clus::runner {
 
 class Network {
  public:
-  virtual ~Network() = default;  // after its drivers
+  virtual ~Network() = default;  // destroy all its drivers first
 
   virtual std::unique_ptr<Driver> drive(const AddressGrant& grant, Voice voice) = 0;
   virtual std::unique_ptr<Driver> drive(const NameGrant& grant, Voice voice) = 0;
 
-  // Says until when the shift may act, by CLOCK_BOOTTIME. No address outlives that, also none that is added later. One
-  // that has lapsed is put back. It takes no longer than the kernel does, whatever the drivers are doing.
+  // Sets the deadline, by CLOCK_BOOTTIME, up to which the runner's lease permits floating addresses. No address
+  // outlives the deadline, even if it is added later. An address that has expired is added again. Waits only for the
+  // kernel, whatever the drivers are doing.
   virtual void prolong(Millis until_ms) = 0;
 
-  // Returns how a start of the address would end, as far as this machine's interfaces tell.
+  // Predicts the outcome of starting the address, from this machine's interfaces alone.
   virtual Outcome foresee(const AddressGrant& grant) = 0;
 
-  // The addresses that are online here, and the MAC address of another host that answers for one; empty: none does.
-  // The question takes 200 ms. It throws if the kernel refuses.
+  // Returns the floating addresses that are configured on this machine now.
   virtual std::vector<Ip> held() = 0;
+  // Probes for 200 ms, and returns the MAC address of another host that answers for a held address, or an empty string.
+  // Throws if the kernel refuses the probe.
   virtual std::string find_rival(const Ip& address) = 0;
 
-  // Returns the addresses that were put back after a lapse since the last call, each with how long that may have lasted.
+  // Returns the addresses that expired and were added again since the last call, each with the longest time for which
+  // it may have been missing.
   virtual std::vector<std::pair<Ip, Millis>> take_lapses() = 0;
 
-  // Makes these the names of the marked block in the hosts file. Nothing is written if they are there already.
-  // It may wait for the disk. cause::kept_for() has the cause of a failure.
+  // Writes these names to the cluster's block in the hosts file, unless the block is up to date. May wait for the disk.
+  // On failure, cause::kept_for() has the reason.
   virtual Status resolve(const std::vector<NameGrant>& names) = 0;
 };
 
-// Removes the addresses that an earlier runner has left, so no other may be running. Throws if the kernel refuses.
+// Removes the floating addresses that an earlier runner has left. No other runner may be running on this machine.
+// Throws if the kernel refuses.
 void remove_floating_addresses();
 
-// Does that, too, and starts a thread.
+// Creates the machine's Network, which removes all leftover floating addresses and starts a thread.
 std::unique_ptr<Network> open_network(const std::filesystem::path& hosts_file);
 
 }  // namespace clus::runner
