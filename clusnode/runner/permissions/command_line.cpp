@@ -33,9 +33,10 @@ std::optional<std::vector<std::string>> split_command_line(std::string_view line
   return words;
 }
 
-// A long word could lose its closing quote where a message is cut. Shells differ in what a backslash means in quotes.
 std::optional<std::string> shell_word(std::string_view text) {
   constexpr std::size_t kLongest = 80;
+  // A long word could lose its closing quote when a message is truncated. Shells differ in what a backslash means in
+  // quotes.
   if (text.empty() || text.size() > kLongest || text.starts_with('-') || has_unseen(text) ||
       text.find_first_of("'\\!") != std::string_view::npos)
     return std::nullopt;

@@ -1,5 +1,5 @@
 #pragma once
-// Words as a shell has them. No shell is run.
+// Splits and quotes command lines by the rules of a POSIX shell, without running a shell.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -7,13 +7,15 @@
 
 namespace clus::runner {
 
-// Splits at blanks, and heeds '...', "..." and the backslash. Expands nothing. Nothing: a quote or an escape is open.
+// Splits a command line into words at white space, honouring '...', "..." and backslashes. Expands nothing. Returns
+// nothing if a quote is not closed, or the line ends in a backslash.
 std::optional<std::vector<std::string>> split_command_line(std::string_view line);
 
-// Returns the text as one argument that can be pasted into any shell. Nothing: there is no short and plain such form.
+// Returns the text as one argument that can be pasted into any shell, or nothing if it is too long or cannot be quoted
+// safely.
 std::optional<std::string> shell_word(std::string_view text);
 
-// Returns the text in double quotes, so that people see each character of it and where it ends.
+// Returns the text in double quotes for a message, with quotes, backslashes and unprintable characters escaped.
 std::string shown(std::string_view text);
 
 }  // namespace clus::runner

@@ -56,7 +56,8 @@ Flaw flaw_in(const ApplicationEntry& entry) {
   return flaw_in_health_check(entry.health_check);
 }
 
-// Only a service can be bound to the runner so that it dies with it.
+// Returns why a unit's entry is invalid, if it is. Only .service units are accepted, because no other kind can be bound
+// to the runner so that it dies with the runner.
 Flaw flaw_in(const UnitEntry& entry) {
   const std::string& unit = entry.unit;
   if (!is_text(entry.parameters)) return kNoText;
@@ -93,7 +94,8 @@ std::string fit_for_lock(std::string text) {
   return text;
 }
 
-// No part has a zero byte, so different lists have different bytes.
+// Returns a lock name made of `kind`, the program's file name and a hash of `parts`. No part contains a zero byte, so
+// that separator keeps different lists apart.
 std::string hashed_lock(const char* kind, const fs::path& program, const std::vector<std::string>& parts) {
   constexpr std::size_t kLongestStem = 24;
   std::string bytes;
@@ -132,7 +134,6 @@ std::optional<uid_t> id_of_user(const std::string& name) {
   return found == nullptr ? std::nullopt : std::optional(found->pw_uid);
 }
 
-// Programs load code and settings from their directory. Its own user gains nothing by that.
 Verdict grant_for(const ApplicationEntry& entry) {
   const auto user = id_of_user(entry.user);
   if (!user)
@@ -143,6 +144,8 @@ Verdict grant_for(const ApplicationEntry& entry) {
   if (!program)
     return Outcome{Error::FileNotFound, "No system folder contains the program " + shown(words.front()) +
                                             ". Install it on this machine, or give its path."};
+  // Programs load code and settings from their working directory, so only root and the program's own user may control
+  // it.
   if (const auto flaw = flaw_of_path(entry.directory, *user)) return refusal_for(*flaw);
   if (const auto flaw = flaw_of_program(*program, entry.directory)) return refusal_for(*flaw);
   words.front() = *program;
@@ -151,7 +154,8 @@ Verdict grant_for(const ApplicationEntry& entry) {
                .health_check = HealthCheck::parse(entry.health_check)};
 }
 
-// Released allowlists may have these names, so they are no flaw of the file.
+// Returns the grant for a unit, but refuses name prefixes such as "systemd-" and clusapi's own units. Allowlists of
+// older releases may contain these names, so they must not make the whole file invalid.
 Verdict grant_for(const UnitEntry& entry) {
   const std::string& unit = entry.unit;
   if (unit.substr(0, std::min(unit.find('@'), unit.rfind('.'))).ends_with('-'))

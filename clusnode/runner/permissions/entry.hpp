@@ -1,5 +1,5 @@
 #pragma once
-// The entries of root's file: programs, each with all the properties that a resource must have to run it.
+// The entries of the allowlist. Each names a program, with all the properties that a resource must have to run it.
 #include <map>
 #include <optional>
 #include <string>
@@ -13,49 +13,51 @@ namespace clus::runner {
 struct ApplicationEntry {
   std::string command_line{}, directory = "/";
   bool uses_network_name = false;
-  std::string user = "nobody";  // root's choice
-  std::string health_check{};   // a URL; empty: none. It is no part of the lock
+  std::string user = "nobody";  // chosen by root, not by the resource
+  std::string health_check{};   // a URL, or empty for none; does not affect the lock's name
   bool operator==(const ApplicationEntry&) const = default;
 };
 
 struct UnitEntry {
-  std::string unit{};  // as full_unit_name() returns it
+  std::string unit{};  // the systemd unit's full name, such as "nginx.service"
   std::string parameters{};
   std::string health_check{};
-  std::optional<bool> ends_with_processes{};  // root's choice; nothing: the unit's file tells
+  std::optional<bool> ends_with_processes{};  // chosen by root; if unset, derived from the unit's file
   bool operator==(const UnitEntry&) const = default;
 };
 
 struct AgentEntry {
   std::string path{};
-  std::map<std::string, std::string> parameters{};  // the agent gets this spelling; a resource may have any case
-  bool ends_with_processes = false;                 // root's choice
+  // The agent's parameters. Their names match a resource's properties case-insensitively, and are passed as spelled
+  // here.
+  std::map<std::string, std::string> parameters{};
+  bool ends_with_processes = false;  // chosen by root; if true, the resource needs no fencing
   bool operator==(const AgentEntry&) const = default;
 };
 
-// It stands for all resources of its type, whatever their properties: the DLL alone knows what those mean.
+// Allows a resource DLL for all resources of its type, whatever their properties, which only the DLL can interpret.
 struct DllEntry {
   std::string type{};
-  std::string path{};  // root's choice
+  std::string path{};  // the DLL's file, chosen by root
   bool operator==(const DllEntry&) const = default;
 };
 
 using Entry = std::variant<ApplicationEntry, UnitEntry, AgentEntry, DllEntry>;
 
-std::string full_unit_name(const std::string& name);  // "nginx" is "nginx.service"
+std::string full_unit_name(const std::string& name);  // appends ".service" unless the name has a unit suffix
 
-// Returns why it could run on no machine, as a clause that quotes nothing of it; nothing: it is sound. The functions
-// below take sound entries.
+// Validates an entry. Returns why it could run on no machine, as a clause that quotes none of its values, or nothing if
+// it is valid. The functions below require valid entries.
 std::optional<std::string> flaw_of(const Entry& entry);
 
-// Returns whether one resource matches both. What is root's choice does not count.
+// Returns whether the same resource would match both entries. Ignores the settings that root chooses, such as the user.
 bool have_same_properties(const Entry& a, const Entry& b);
 
 std::string lock_of(const Entry& entry);
 
-// Finds its files on this machine, and refuses those that others can change.
+// Returns the grant for an entry. Refuses if its files are missing on this machine, or other users can change them.
 Verdict grant_of(const Entry& entry);
 
-std::string digest_of(std::string_view bytes);  // 32 hexadecimal digits of SHA-256
+std::string digest_of(std::string_view bytes);  // the first 32 hexadecimal digits of the SHA-256 hash
 
 }  // namespace clus::runner

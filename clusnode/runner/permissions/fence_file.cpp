@@ -22,7 +22,8 @@ bool is_fence_word(const std::string& name) {
   });
 }
 
-// Each option becomes a line of the agent's input. Older agents call the action "option".
+// Parses one fence device. Each option becomes a line of the agent's standard input, so it must have no line break. No
+// option may set the action, which older agents call "option".
 FenceDevice fence_device_in(const std::string& subject, const nlohmann::json& entry) {
   require_of_fence_file(entry.is_object() && entry.size() == 2 && entry.value("agent", nlohmann::json()).is_string() &&
                             entry.value("options", nlohmann::json()).is_object(),
@@ -61,7 +62,8 @@ FenceEntry fence_entry_in(const std::string& machine, nlohmann::json json) {
   return entry;
 }
 
-// An agent is not told which machine is meant, so equal options switch the same power.
+// Returns whether two devices switch the same power. A fence agent is not given the machine's name, so its options
+// alone select the target.
 bool is_same_device(const FenceDevice& a, const FenceDevice& b) {
   return a.options == b.options &&
          find_program(a.agent, "/").value_or(a.agent) == find_program(b.agent, "/").value_or(b.agent);

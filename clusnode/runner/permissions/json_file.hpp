@@ -1,5 +1,5 @@
 #pragma once
-// The settings files that root edits, read by the rules of config/json_reader.hpp.
+// Parses JSON settings files that root edits, by the rules of config/json_reader.hpp.
 #include <nlohmann/json.hpp>
 #include <string_view>
 
@@ -9,7 +9,8 @@ namespace clus::runner {
 
 inline constexpr std::size_t kMostJsonFileBytes = std::size_t{1} << 20U;
 
-// BadConfiguration: its cause is a sentence that names the line. It quotes no value, which could be a password.
+// Parses a JSON file's content. Fails with BadConfiguration if it is too large or malformed. The cause names the faulty
+// line, but quotes no value, which could be a password.
 Result<nlohmann::json> parse_json_file(std::string_view bytes);
 
 }  // namespace clus::runner

@@ -12,7 +12,8 @@
 namespace clus::runner {
 namespace {
 
-// With an access control list, the bit of the group says whether any entry may write.
+// Returns whether the group or others may write to the file. This covers ACLs: the group bit is then the mask of all
+// entries.
 bool others_can_write(const struct stat& file) { return (file.st_mode & (S_IWGRP | S_IWOTH)) != 0; }
 
 PathFlaw writable(const std::filesystem::path& path) {
@@ -26,16 +27,14 @@ PathFlaw unreadable(const std::filesystem::path& path, int code) {
 
 }  // namespace
 
-// Others may write to a sticky folder on the way, such as /tmp: they cannot replace what is root's in there. But they
-// could make what is missing, or a second name of any file.
 std::optional<PathFlaw> flaw_of_path(const std::filesystem::path& path, uid_t owner) {
   constexpr int kMostLinks = 40;
   std::error_code error;
   const std::filesystem::path whole = absolute(path, error);
   if (error) return unreadable(path, error.value());
   std::deque<std::filesystem::path> rest(whole.begin(), whole.end());
-  std::filesystem::path reached;  // has no links
-  bool is_shared = false;         // others can write to it
+  std::filesystem::path reached;  // the part of the path checked so far, with links resolved
+  bool is_shared = false;         // other users can write to `reached`
   for (int links = 0; !rest.empty();) {
     const std::filesystem::path part = rest.front();
     rest.pop_front();
@@ -50,6 +49,8 @@ std::optional<PathFlaw> flaw_of_path(const std::filesystem::path& path, uid_t ow
     if (found.st_uid != 0 && found.st_uid != owner && found.st_uid != ::geteuid())
       return PathFlaw{.why = shown(next.native()) + " belongs to the user " + std::to_string(found.st_uid) +
                              ". Make root its owner, or choose another location."};
+    // In a sticky folder such as /tmp, other users cannot replace root's files, but could create a missing file, or a
+    // hard link to any file.
     if (is_inside && is_shared && !S_ISDIR(found.st_mode) && found.st_nlink > 1) return writable(reached);
     if (S_ISLNK(found.st_mode)) {
       const std::filesystem::path target = read_symlink(next, error);

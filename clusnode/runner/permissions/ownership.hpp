@@ -1,5 +1,5 @@
 #pragma once
-// Whether anybody but root can change a file, or put another in its place.
+// Checks whether anybody but root can change or replace a file.
 #include <sys/types.h>
 
 #include <filesystem>
@@ -9,12 +9,12 @@
 namespace clus::runner {
 
 struct PathFlaw {
-  bool is_missing = false;  // and nobody else can make it
-  std::string why{};        // in whole sentences
+  bool is_missing = false;  // the file does not exist, and no untrusted user can create it
+  std::string why{};        // a description of the flaw, in whole sentences
 };
 
-// Looks at the file, at each link that leads to it, and at all folders on the way. `owner` is trusted beside root. So
-// is the user of this process, who can do without it whatever it can do.
+// Returns a flaw if the path is missing, or an untrusted user can change the file, or a symbolic link or folder that
+// leads to it. Trusts root, `owner`, and the user of this process, who already has all the rights of the process.
 std::optional<PathFlaw> flaw_of_path(const std::filesystem::path& path, uid_t owner = 0);
 
 }  // namespace clus::runner

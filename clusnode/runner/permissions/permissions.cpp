@@ -24,13 +24,14 @@ std::vector<Ip> permitted_addresses(const Rules& rules, const model::HostName& n
   return permitted;
 }
 
-// Whoever opens a file that is missing says so better.
+// Like flaw_of_path(), but accepts a missing file, which the code that opens it reports with a better message.
 std::optional<PathFlaw> flaw_unless_missing(const std::filesystem::path& path) {
   const auto flaw = flaw_of_path(path);
   return flaw && !flaw->is_missing ? flaw : std::nullopt;
 }
 
-// Nothing follows the command, so that it can be copied to the end of the line.
+// Returns a refusal with the "clusnode allow" command that lifts it. The command comes last, so that it is easy to
+// copy.
 Outcome not_allowed_on(const std::string& machine, const std::string& what, const std::string& arguments) {
   return {Error::AccessDenied, "Root has not allowed " + what + " on " + machine + ". To allow it, run as root on " +
                                    machine + ": clusnode allow " + arguments};
@@ -42,7 +43,7 @@ Verdict verdict_on_dll(const Rules& rules, const std::string& machine, const std
                         "--resource-dll " + shell_word(type + "=FILE").value_or("TYPE=FILE"));
 }
 
-// Judges the requests of one assignment.
+// Checks the request of one assigned resource against the allowlist. Used as a visitor of Request.
 struct PermissionCheck {
   const Rules& rules;
   const std::string& machine;
@@ -63,7 +64,7 @@ struct PermissionCheck {
   }
 
   Verdict lease(const Subnet& network) const {
-    constexpr int kMostTries = 16'384;  // a range may have 2^64 addresses
+    constexpr int kMostTries = 16'384;  // bounds the search, because a range may have 2^64 addresses
     const auto had = Ip::parse(assignment.wish.leased);
     bool has_any = false;
     const auto offer = [&](const Ip& address) -> std::optional<Grant> {
@@ -195,7 +196,8 @@ class RootsFile final : public Permissions {
             "Nothing may run on " + machine_ + " until root has corrected " + file_.string() + " there. " + mistake_};
   }
 
-  // A missing file counts as an empty one: the same command mends both.
+  // Reloads the allowlist if its text has changed. A missing file counts as empty, because "clusnode allow" is the
+  // remedy for both.
   void look() {
     const auto text = read_rules_text(file_);
     if (text && *text == parsed_) return;
@@ -207,7 +209,7 @@ class RootsFile final : public Permissions {
 
   const std::filesystem::path file_;
   const std::string machine_;
-  std::optional<std::string> parsed_;  // the text of rules_
+  std::optional<std::string> parsed_;  // the file content from which rules_ was parsed
   Rules rules_;
   std::string mistake_;
 };

@@ -1,5 +1,6 @@
 #pragma once
-// What root lets run on this machine. The state of a cluster is a wish, and never a permission.
+// Checks resources against the allowlist, in which root lists what may run on this machine. A cluster's state only
+// requests something, and never permits it.
 #include <filesystem>
 #include <functional>
 #include <memory>
@@ -16,10 +17,10 @@
 
 namespace clus::runner {
 
-// What no resource may take, whatever the file says.
+// Names and addresses that no resource may take, whatever the allowlist says.
 struct Reserved {
-  std::vector<std::string> names{};  // of the machines of the site
-  std::vector<Ip> addresses{};       // of those machines, and this one's gateways
+  std::vector<std::string> names{};  // the names of the site's machines
+  std::vector<Ip> addresses{};       // the addresses of the site's machines, and this machine's gateways
 };
 
 struct Watchdog {
@@ -27,34 +28,35 @@ struct Watchdog {
   Millis timeout_ms = 0;
 };
 
-using Verdict = std::variant<Grant, Outcome>;  // an outcome is a refusal
+using Verdict = std::variant<Grant, Outcome>;  // a Grant permits the resource; an Outcome says why it is refused
 
-// Reads the file anew when it has changed. A file that is missing, wrong or not root's alone permits nothing, and each
-// refusal says why. For one thread.
+// Answers queries from the allowlist file, and reloads the file when it has changed. A file that is missing, invalid or
+// writable by other users permits nothing, and each refusal says why. Not thread-safe.
 class Permissions {
  public:
   virtual ~Permissions() = default;
 
-  // `is_taken` is asked about the addresses that EnableDhcp could get, the one that it had first. The name of the
-  // assignment stands in the remedy only.
+  // Returns the grant for a resource, or why it is refused. With EnableDhcp, picks the first allowed address for which
+  // `is_taken` is false, starting with the resource's previous address. The resource's name is used only in messages.
   virtual Verdict judge(const model::Assignment& assignment, const Reserved& reserved,
                         const std::function<bool(const Grant&)>& is_taken) = 0;
 
-  // Returns a name with those of its addresses that the file permits; nothing unless it permits the name and one.
+  // Returns the host name with those of its addresses that the allowlist permits. Returns nothing unless the name and
+  // at least one address are permitted.
   virtual std::optional<NameGrant> judge(const model::HostName& name, const Reserved& reserved) = 0;
 
-  // For all resources of a type. The lock of this grant is only a name: each resource has its own.
+  // Returns the grant for the DLL of a resource type. Its `lock` is never acquired, because each resource has its own.
   virtual Verdict judge_dll(const std::string& type) = 0;
-  virtual std::vector<DllGrant> listed_dlls() = 0;  // also those that cannot run
+  virtual std::vector<DllGrant> listed_dlls() = 0;  // all DLLs of the allowlist, even those that cannot run
 
-  // Returns the agent or unit of the file whose lock this is.
+  // Returns the grant of the allowlist's agent or unit with this lock name, or nothing if none is listed or can run.
   virtual std::optional<Grant> find(const std::string& lock) = 0;
 
   virtual std::set<std::string> listed_units() = 0;
   virtual std::optional<Watchdog> watchdog() = 0;
 };
 
-// `machine` stands in the remedies.
+// Opens the allowlist `file`. `machine` is this machine's name, for use in error messages.
 std::unique_ptr<Permissions> open_permissions(const std::filesystem::path& file, const std::string& machine);
 
 }  // namespace clus::runner

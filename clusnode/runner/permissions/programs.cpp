@@ -50,8 +50,8 @@ std::string without_blanks(std::string text) {
 }
 
 struct Interpreter {
-  std::string path{};      // empty: there is none
-  std::string argument{};  // the kernel passes the rest of the line as one
+  std::string path{};      // empty if the program needs no interpreter
+  std::string argument{};  // the rest of the "#!" line, which the kernel passes as one argument
 };
 
 Interpreter interpreter_of(const File& program) {
@@ -68,7 +68,8 @@ Interpreter interpreter_of(const File& program) {
   return {line.substr(0, end), without_blanks(line.substr(end))};
 }
 
-// Returns the name of the program that env runs. Nothing: that depends on options, variables or another PATH.
+// Returns the name of the program that env runs for this "#!" argument, or nothing if that depends on options,
+// variables or another PATH.
 std::optional<std::string> command_of_env(const std::string& argument) {
   std::vector<std::string> words{argument};
   if (argument.starts_with("-S")) words = split_command_line(argument.substr(2)).value_or(std::vector<std::string>());
@@ -83,7 +84,8 @@ std::optional<std::string> command_of_env(const std::string& argument) {
 
 std::optional<PathFlaw> flaw_at_depth(const File& program, const File& directory, int depth);
 
-// env searches at each start, and passes over what its user cannot run. So no earlier folder may be open to others.
+// Checks the program that env will run. env searches PATH at each start, and skips files that its user cannot execute.
+// So all earlier folders of PATH must be safe from other users, too.
 std::optional<PathFlaw> flaw_behind_env(const std::string& argument, const File& directory, int depth) {
   const auto name = command_of_env(argument);
   if (!name)

@@ -1,5 +1,5 @@
 #pragma once
-// Which files the system runs for a program, and whether anybody but root can change one of them.
+// Finds the files that the system executes for a program, and checks that only root can change them.
 #include <filesystem>
 #include <optional>
 #include <string>
@@ -8,11 +8,12 @@
 
 namespace clus::runner {
 
-// Searches for a bare name in the PATH that resources get. Any other name starts at `directory`.
+// Returns the path of a program. A name without a slash is searched in the PATH that resources get. Other relative
+// names start at `directory`.
 std::optional<std::filesystem::path> find_program(const std::string& name, const std::filesystem::path& directory);
 
-// Looks at the program and at each of its interpreters: the one after "#!", the one that env then finds, and the loader
-// of a binary. `directory` is where it will run.
+// Checks that only root can change the program and its interpreters: the program after "#!", the program that env then
+// finds, and a binary's loader. `directory` is the program's working directory.
 std::optional<PathFlaw> flaw_of_program(const std::filesystem::path& program, const std::filesystem::path& directory);
 
 }  // namespace clus::runner

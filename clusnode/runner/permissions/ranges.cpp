@@ -6,7 +6,8 @@ namespace clus::runner {
 
 std::optional<AddressRange> AddressRange::parse(std::string_view text) {
   if (const std::size_t slash = text.find('/'); slash != std::string_view::npos) {
-    const auto subnet = Subnet::parse(text);  // whoever writes 10.0.0.5/24 may well mean one address
+    const auto subnet = Subnet::parse(text);
+    // Refuse host bits: whoever writes 10.0.0.5/24 may mean one address, not the whole subnet.
     if (!subnet || Ip::parse(text.substr(0, slash)) != subnet->first) return std::nullopt;
     return AddressRange{subnet->first, subnet->last()};
   }
@@ -38,9 +39,9 @@ std::optional<NamePattern> NamePattern::parse(std::string_view text) {
 
 bool NamePattern::contains(const std::string& label) const { return ::fnmatch(lowered.c_str(), label.c_str(), 0) == 0; }
 
-// Digits alone would read as an address.
 std::optional<std::string> label_of(std::string_view name) {
   const auto pattern = NamePattern::parse(name);
+  // Refuse wildcards, and a name of digits alone, which resolvers would read as an IP address.
   if (!pattern || name.find_first_of("*?") != std::string_view::npos ||
       name.find_first_not_of("0123456789") == std::string_view::npos)
     return std::nullopt;

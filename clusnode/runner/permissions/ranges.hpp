@@ -1,5 +1,5 @@
 #pragma once
-// Ranges of addresses and patterns of names, as root writes them.
+// The address ranges and name patterns of the allowlist.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -18,7 +18,7 @@ struct AddressRange {
   bool operator==(const AddressRange&) const = default;
 };
 
-// A label in which * stands for any characters, and ? for one.
+// A pattern for host names, in which * matches any number of characters, and ? exactly one.
 struct NamePattern {
   std::string lowered{};
 
@@ -29,7 +29,7 @@ struct NamePattern {
   bool operator==(const NamePattern&) const = default;
 };
 
-// Returns a name in lower case. Nothing: it is not one label of a host name.
+// Returns the name in lower case, or nothing if it is not a valid host name of a single label.
 std::optional<std::string> label_of(std::string_view name);
 
 }  // namespace clus::runner

@@ -31,7 +31,8 @@ bool has_twins(const model::PropertyTexts& properties) {
 
 Outcome never(const std::string& why) { return {Error::AccessDenied, why}; }
 
-// The prefix is that of the network. SubnetMask, PrefixLength and OverrideAddressMatch cannot widen it.
+// Builds the request of an address resource. The prefix length is always that of its cluster network: SubnetMask,
+// PrefixLength and OverrideAddressMatch cannot widen it.
 Request address_request(const model::Wish& wish, bool v6, const Reserved& reserved) {
   const auto network = Subnet::parse(wish.network);
   const auto address = Ip::parse(property(wish, "Address"));
@@ -65,7 +66,7 @@ std::variant<std::string, Outcome> label_in(const model::Wish& wish, const Reser
 }
 
 Request name_request(const model::Wish& wish, const Reserved& reserved) {
-  constexpr std::uint32_t kLongestTtl_s = 0x7FFF'FFFF;  // RFC 2181
+  constexpr std::uint32_t kLongestTtl_s = 0x7FFF'FFFF;  // the largest TTL that RFC 2181 allows
   const auto label = label_in(wish, reserved);
   if (const auto* refusal = std::get_if<Outcome>(&label)) return *refusal;
   const std::string ttl = property(wish, "HostRecordTTL");
@@ -123,9 +124,9 @@ const char* why_reserved(const Ip& address, const Reserved& reserved) {
   return is_taken ? "it is the address of a machine or of a gateway" : nullptr;
 }
 
-// A network of one or two addresses has none that stands for all.
 const char* why_reserved(const Ip& address, const Subnet& network, const Reserved& reserved) {
   const bool is_for_all = address == network.first || (!address.v6 && address == network.last());
+  // A subnet of one or two addresses has no network or broadcast address.
   if (is_for_all && network.prefix + 1 < 8 * address.size()) return "it is the network or broadcast address";
   return why_reserved(address, reserved);
 }

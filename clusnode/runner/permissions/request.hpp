@@ -1,5 +1,6 @@
 #pragma once
-// What root's file must have for a wish. This is the one place that reads the properties of a resource.
+// Translates a resource's properties into a request, which the allowlist must then permit. This is the only place that
+// reads the properties.
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -11,7 +12,7 @@ namespace clus::runner {
 
 struct AddressRequest {
   Subnet network{};
-  std::optional<Ip> fixed{};  // nothing: any of the ranges
+  std::optional<Ip> fixed{};  // if unset, the runner picks an address from the allowed ranges
 };
 
 struct NameRequest {
@@ -20,15 +21,16 @@ struct NameRequest {
 };
 
 struct ProgramRequest {
-  Entry entry{};            // what is root's choice has its default
-  std::string host_name{};  // a label; empty: it asks for none
+  Entry entry{};            // the entry to look for; settings that root chooses have their defaults
+  std::string host_name{};  // the program's host name with UseNetworkName; otherwise empty
 };
 
-// An outcome is a refusal that no file could mend. It quotes nothing of the wish that has not been checked.
+// What a resource asks to run. An Outcome is a refusal that no allowlist could lift. Its message quotes no unvalidated
+// property.
 using Request = std::variant<AddressRequest, NameRequest, ProgramRequest, Outcome>;
 Request request_of(const model::Wish& wish, const Reserved& reserved);
 
-// These return why no resource may have it, as a clause; null: one may.
+// These return a clause that says why no resource may have the address or name, or null if it is not reserved.
 const char* why_reserved(const Ip& address, const Reserved& reserved);
 const char* why_reserved(const Ip& address, const Subnet& network, const Reserved& reserved);
 const char* why_reserved(const std::string& label, const Reserved& reserved);

@@ -1,5 +1,5 @@
 #pragma once
-// What root's file says.
+// The parsed content of the allowlist.
 #include <optional>
 #include <set>
 #include <string>
@@ -15,18 +15,20 @@ struct Rules {
   std::vector<NamePattern> names{};
   std::optional<DnsServer> dns{};
   std::optional<Watchdog> watchdog{};
-  std::vector<Entry> entries{};  // sound ones, no two with the same properties
+  std::vector<Entry> entries{};  // all valid, and no two with the same properties
 
   bool permits(const Ip& address) const;
   bool permits(const std::string& label) const;
-  const Entry* match(const Entry& wished) const;  // null: there is none
-  std::set<std::string> units() const;            // that can run
+  const Entry* match(const Entry& wished) const;  // returns the entry with the same properties, or null
+  std::set<std::string> units() const;            // the listed systemd units, except any whose name is refused
 
-  // Returns it with root's choices for the entry that matches, or that differs only in its health check.
+  // Returns `wished` with the settings that root chose, such as the user, for the entry that matches it or differs only
+  // in its health check. Returns nothing if there is no such entry.
   std::optional<Entry> as_chosen(const Entry& wished) const;
 
-  // Each returns whether the rules have changed. An entry replaces the one with its properties. Those that differ
-  // only in the health check get its choices, since whoever can change a resource can pick among them.
+  // Each add() returns whether the rules changed. A new entry replaces the entry with the same properties. Entries that
+  // differ only in the health check also get its settings, such as the user, because whoever can change a resource can
+  // pick among them.
   bool add(const AddressRange& range);
   bool add(const NamePattern& pattern);
   bool add(const Entry& entry);

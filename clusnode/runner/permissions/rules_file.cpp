@@ -16,7 +16,8 @@ namespace {
 
 constexpr std::int64_t kFormat = 1;
 
-// A value of the file. Unlike a configuration, the file has keys that must be there, empty lists, and texts of any kind.
+// A JSON value of the allowlist, with its path for error messages. Extends config::JsonCursor by required keys, empty
+// lists and arbitrary strings.
 class Place {
  public:
   Place(const config::JsonValue& value, std::string path, std::optional<config::JsonFault>& first)
@@ -25,7 +26,7 @@ class Place {
   config::JsonCursor cursor() const { return {value_, path_, first_}; }
   void expect(const std::string& what) const { cursor().refuse("is " + cursor().described() + "; expected " + what); }
 
-  // Refuses other keys, and an object that lacks one of the first `required`.
+  // Records an error if the object has a key outside `known`, or lacks one of the first `required` keys of `known`.
   void has_keys(const std::vector<std::string_view>& known, std::size_t required) const {
     std::string all;
     for (const std::string_view key : known) all += (all.empty() ? "" : ", ") + std::string(key);
@@ -61,7 +62,7 @@ class Place {
     return {};
   }
 
-  // These leave the value as it is if the key is missing.
+  // Both overloads read the member `key` into `value`, and leave `value` unchanged if the key is missing.
   void read(std::string_view key, std::string& value) const {
     if (const auto found = member(key)) value = found->text();
   }
@@ -224,7 +225,7 @@ std::string json_of(const Watchdog& watchdog) {
                       json_member("timeout_seconds", std::to_string(watchdog.timeout_ms / 1'000))});
 }
 
-// Older runners refuse a file that has the key.
+// Formats an entry's members as a JSON object. Omits an empty "health_check", because older runners refuse that key.
 std::string json_with_health_check(const std::string& url, Items members) {
   if (!url.empty()) members.push_back(json_member("health_check", json_text(url)));
   return json_object(members);
@@ -240,7 +241,7 @@ std::string json_of(const ApplicationEntry& entry) {
 
 std::string json_of(const UnitEntry& entry) {
   Items members{json_member("unit", json_text(entry.unit)), json_member("parameters", json_text(entry.parameters))};
-  if (entry.ends_with_processes)  // only then, because release 3 refuses the key
+  if (entry.ends_with_processes)  // written only if set, because runners of release 3 refuse the key
     members.push_back(json_member("ends_with_processes", json_flag(*entry.ends_with_processes)));
   return json_with_health_check(entry.health_check, members);
 }

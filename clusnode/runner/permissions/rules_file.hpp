@@ -1,5 +1,5 @@
 #pragma once
-// Root's file as text. docs/operations/security.md
+// Reads and formats the allowlist's JSON file. docs/operations/security.md describes the format.
 #include <filesystem>
 #include <string>
 #include <string_view>
@@ -9,15 +9,16 @@
 
 namespace clus::runner {
 
-// BadConfiguration: the cause has the place of the first mistake. `file` stands in it.
+// Parses the allowlist. On an error, returns BadConfiguration with a cause that names `file` and the first faulty line.
 Result<Rules> parse_rules(std::string_view text, const std::string& file);
 
-// FileNotFound; AccessDenied: others can change the file, or it cannot be read. Each has a cause.
+// Reads up to `most_bytes` of a file that only root may change. Fails with FileNotFound, or with AccessDenied if other
+// users can change the file or it cannot be read. cause::kept_for() has the reason.
 Result<std::string> read_rules_text(const std::filesystem::path& file, std::size_t most_bytes = std::string::npos);
 
-// parse_rules() returns the same rules of it.
+// Formats the rules as the text of an allowlist, from which parse_rules() returns the same rules.
 std::string text_of(const Rules& rules);
 
-bool has_comments(std::string_view text);  // which text_of() does not write
+bool has_comments(std::string_view text);  // whether the JSON has comments, which text_of() would drop
 
 }  // namespace clus::runner
