@@ -1,5 +1,5 @@
 #pragma once
-// A user of the machine.
+// Looks up the local user account under which a resource runs.
 #include <sys/types.h>
 
 #include <string>
@@ -14,9 +14,9 @@ struct Account {
   std::vector<gid_t> groups{};
 };
 
-Account find_account(const std::string& name);  // throws a Failure
+Account find_account(const std::string& name);  // throws a Failure if the user does not exist
 
-// Returns all variables that a process of this user begins with.
+// Returns the complete initial environment of a process that runs as this user.
 std::vector<std::string> environment_of(const Account& account);
 
 }  // namespace clus::runner::processes

@@ -13,9 +13,10 @@ namespace {
 using Steady = std::chrono::steady_clock;
 
 constexpr int kRecordersFile = STDIN_FILENO;
-constexpr int kLastOpenFile = 3;  // spawn_program() leaves the standard streams and its report open
+constexpr int kLastOpenFile = 3;  // the highest open descriptor: spawn_program() leaves only 0 to 2 and its report pipe
 
-// Returns whether the runner has ended. In a PID namespace the parent is 0, and the recorder dies with the runner.
+// Returns whether the runner, the recorder's parent, has ended. In a PID namespace the parent's ID is 0, and the
+// recorder dies with the runner.
 bool is_orphan(pid_t runner) { return ::getppid() != runner && ::getppid() != 0; }
 
 int await_action(pid_t action, pid_t runner, Steady::time_point deadline) {
@@ -26,7 +27,7 @@ int await_action(pid_t action, pid_t runner, Steady::time_point deadline) {
   int status = SIGKILL;
   while (::waitpid(action, &status, WNOHANG) == 0) {
     if (Steady::now() >= deadline && is_orphan(runner)) {
-      ::kill(-action, SIGKILL);  // the action may have made a process group of its own
+      ::kill(-action, SIGKILL);  // in case the action has made its own process group
       ::kill(0, SIGKILL);
     }
     ::sigtimedwait(&ended, nullptr, &pause);
@@ -34,7 +35,7 @@ int await_action(pid_t action, pid_t runner, Steady::time_point deadline) {
   return status;
 }
 
-// Ends the recorder by the signal, but without a core dump, which would hold the runner's secrets.
+// Kills the recorder process with `signal`, but without a core dump, which would contain the runner's secrets.
 [[noreturn]] void die_of(int signal) {
   ::prctl(PR_SET_DUMPABLE, 0);
   sigset_t fatal;
@@ -58,7 +59,7 @@ Command recorded(Command action, const Recording& recording, Millis timeout_ms) 
                     deadline = Steady::now() + std::chrono::milliseconds(timeout_ms)] {
     sigset_t all, usual;
     ::sigfillset(&all);
-    ::sigprocmask(SIG_SETMASK, &all, &usual);  // an agent may signal its whole process group
+    ::sigprocmask(SIG_SETMASK, &all, &usual);  // block signals: an agent may signal its whole process group
     const pid_t child = !before || before(kRecordersFile) ? ::fork() : -1;
     if (child < 0) return false;
     if (child == 0) return ::sigprocmask(SIG_SETMASK, &usual, nullptr) == 0 && replace_input_by_null_device();

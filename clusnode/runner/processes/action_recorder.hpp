@@ -1,10 +1,10 @@
 #pragma once
-// A process between the runner and an agent's action. It records the action's begin and result, which a runner that
-// loses its lease meanwhile could not do.
+// The recorder is a process between the runner and an action of an OCF resource agent. It records the action's start
+// and result, which the runner could not do if it lost its lease, and was killed, meanwhile.
 //
 //   runner --- clusapi-action --- AGENT stop
 //
-// The recorder is a copy of the runner that only makes system calls. A shell in its place would drop the parameters
+// The recorder is a fork of the runner that only makes system calls. A shell in its place would drop the parameters
 // whose names are not identifiers, and could not tell a signal from an exit status.
 #include <functional>
 
@@ -14,15 +14,17 @@
 
 namespace clus::runner::processes {
 
-// Both functions are optional. They run in the recorder, where they may only make system calls. Each gets a descriptor of `file`.
+// What the recorder process does before and after an agent's action. Both callbacks are optional, may only make system
+// calls, and get a descriptor of `file`.
 struct Recording {
-  Descriptor file{};                                  // the recorder keeps this file open until the action has ended
-  std::function<bool(int file)> before{};             // false: the action does not begin
-  std::function<void(int file, int status)> after{};  // not for an action that a signal has ended
+  Descriptor file{};                       // the recorder keeps this file open until the action has ended
+  std::function<bool(int file)> before{};  // if this returns false, the action is not run
+  // Runs after the action has exited, but not if a signal killed it.
+  std::function<void(int file, int status)> after{};
 };
 
-// Returns the command with a recorder, which leads the action's session and ends as the action does. Once the
-// runner is gone, the recorder kills the action after the timeout. `recording` must outlive the command's launch.
+// Wraps an agent's action in a recorder process, which leads the action's session and exits with its status or signal.
+// If the runner is gone, the recorder kills the action after `timeout_ms`. `recording` must outlive the launch.
 Command recorded(Command action, const Recording& recording, Millis timeout_ms);
 
 }  // namespace clus::runner::processes

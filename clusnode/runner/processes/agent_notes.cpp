@@ -17,17 +17,17 @@ using State = AgentNotes::State;
 
 constexpr char kOwedSuffix[] = ".owed";
 
-// The line of a start goes on with the id of its session.
+// Returns the text that records a state. "starting " is followed by the session ID of the start action.
 std::string_view line_of(State state) {
   return state == State::Starting ? "starting " : state == State::Running ? "running\n" : "stopped\n";
 }
 
 bool write_at(int file, std::string_view text, std::size_t offset) {
-  errno = ENOSPC;  // a short write sets none
+  errno = ENOSPC;  // a short write does not set errno
   return ::pwrite(file, text.data(), text.size(), static_cast<off_t>(offset)) == std::ssize(text);
 }
 
-// For the recorder of a start, which leads the session.
+// Writes the state line "starting SESSION". Runs in the recorder of a start action, whose process ID is the session's.
 bool write_starting(int note, std::size_t offset) {
   std::array<char, 32> line{};
   char* const id = std::ranges::copy(line_of(State::Starting), line.data()).out;
@@ -47,7 +47,8 @@ Descriptor open_note(const std::filesystem::path& file) {
   return opened;
 }
 
-// Writes in place. The rest of a longer text stays behind the last line, where no reader looks.
+// Overwrites the beginning of a file in place. The rest of a longer old text stays after the last line, where readers
+// ignore it.
 void overwrite(const std::filesystem::path& file, std::string_view text) {
   if (!write_at(*open_note(file), text, 0)) throw unwritable(file);
 }
@@ -66,13 +67,15 @@ void AgentNotes::reserve() const {
   prepare_spare();
   const bool is_new = ::lseek(*open_note(processes_), 0, SEEK_END) == 0;
   if (is_new)
-    std::ofstream(processes_, std::ios::app) << '\n';  // an append cannot damage what a driver writes meanwhile
+    std::ofstream(processes_, std::ios::app) << '\n';  // appending cannot damage what a driver writes meanwhile
 }
 
-// Gives the spare the text of an owed stop. A note that stays empty for lack of space counts for every boot.
+// Writes the boot and resource ID to the spare file, so that a rename is enough to record an unconfirmed stop. If the
+// file stays empty for lack of space, that record applies to every boot.
 void AgentNotes::prepare_spare() const { write_at(*open_note(spare_), boot_ + '\n' + resource_id_ + '\n', 0); }
 
-// Returns the id of the resource that owes the stop, which is empty if unknown. Nothing: no stop of this boot is owed.
+// Returns the ID of the resource whose unconfirmed stop `note` records, which is empty if unknown. Returns nothing if
+// the note is missing or from another boot.
 std::optional<std::string> AgentNotes::debtor_in(const std::filesystem::path& note) const {
   std::ifstream lines(note);
   if (!lines && errno == ENOENT) return std::nullopt;
@@ -139,7 +142,8 @@ void AgentNotes::end_cut_start(const std::stop_token& token) const {
   Enclosure::kill_and_await_session(*group, session, token);
 }
 
-// Opens the note with a read lock. The lock belongs to the open file, so it lasts as long as the recorder keeps the descriptor.
+// Opens the process note with a read lock, which shows that an action is running. The lock belongs to the open file, so
+// it lasts as long as the action's recorder keeps the descriptor.
 Descriptor AgentNotes::open_for_action() const {
   Descriptor note = open_note(processes_);
   struct flock lock {};

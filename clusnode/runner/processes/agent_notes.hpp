@@ -1,10 +1,10 @@
 #pragma once
-// What the next runner must know of an agent that requires fencing: whether a stop is owed, where the agent's processes
-// are, and how its last action ended.
+// Records what the next runner must know about an OCF resource agent that requires fencing: whether a stop is *owed*
+// (it has begun and is not confirmed), where the agent's processes are, and how its last action ended.
 //
-// The notes are files below /run, so they need no site, and count for one boot. Once they exist, they are only renamed
-// or overwritten in place, which needs no free space. The driver of the lock owns them, on the owner or on a standby.
-// Methods throw a Failure.
+// The notes are files below /run, so they need no etcd majority, and are valid for one boot. Once they exist, they are
+// only renamed or overwritten in place, which needs no free space. The agent's driver owns them, on the resource's
+// owner or on a standby node. Methods throw a Failure.
 #include <filesystem>
 #include <memory>
 #include <optional>
@@ -19,44 +19,47 @@ namespace clus::runner::processes {
 class AgentNotes {
  public:
   enum class State {
-    Starting,  // a start has begun and not exited; also the state of a note of 0.7.0, which has none
+    Starting,  // a start has begun and not exited, or the note has no state, as in release 0.7.0
     Running,
-    Stopped,  // the last action was a stop that counts
+    Stopped,  // the agent's last action was a stop whose success proves that the resource is gone
   };
 
   AgentNotes(const std::filesystem::path& folder, std::string boot, const std::string& lock,
              std::string resource_id = {});
 
-  // Creates the files that are missing, so that a later stop needs no free space.
+  // Creates the note files that are missing, so that a later stop needs no free space.
   void reserve() const;
 
   bool owes_stop() const;
   void set_owes_stop(bool owes) const;
 
-  // Returns whether the agent's last stop has counted, and the resource owes none under another lock either.
+  // Returns whether the agent's last action was a successful stop, and no failed stop of the resource is still on
+  // record, even under another lock.
   bool are_stops_settled() const;
 
   State state() const;
   void set_state(State state) const;
 
-  // Notes Enclosure::trace(). The processes of the previous note must have ended.
+  // Records where the agent's processes are, as given by Enclosure::trace(). Any processes recorded earlier must have
+  // exited.
   void note_processes(const std::string& trace) const;
 
-  // Returns the noted cgroup; null if that is gone, or the processes were in a namespace.
+  // Returns the recorded cgroup of the agent's processes, or null if it is gone or they ran in a PID namespace.
   std::unique_ptr<ControlGroup> find_control_group() const;
 
-  // Kills the noted processes, and returns when all have exited.
+  // Kills the agent's recorded processes, and waits until all have exited.
   void end_processes(const std::stop_token& token) const;
 
-  // Does so for a start that has not exited by itself. Its server stays if it has detached, and the note tells it apart.
+  // Kills the processes of an interrupted start action, and waits until they have exited. Spares a server that has
+  // detached from the action's session, if the note names that session and a cgroup.
   void end_cut_start(const std::stop_token& token) const;
 
-  // These return how the recorder of the action keeps the notes. The processes must have been noted.
+  // These return the hooks by which an action's recorder process updates the notes. Call note_processes() first.
   Recording recording_of_check() const { return {open_for_action()}; }
   Recording recording_of_start() const;
   Recording recording_of_stop(bool counts) const;
 
-  // Returns whether a recorded action still runs, even one of an earlier runner.
+  // Returns whether an action of the agent is still running, even one that an earlier runner began.
   bool has_running_action() const;
 
  private:
@@ -66,10 +69,11 @@ class AgentNotes {
   void prepare_spare() const;
   Descriptor open_for_action() const;
 
-  std::string boot_;  // a container may keep its /run
+  std::string boot_;  // identifies the boot, because a container may keep its /run across restarts
   std::string resource_id_;
   std::filesystem::path owed_stop_, processes_;
-  std::filesystem::path spare_;  // the name of the owed stop's file while no stop is owed
+  // The file that marks an unconfirmed stop has this name while unused, so that setting the mark is only a rename.
+  std::filesystem::path spare_;
 };
 
 }  // namespace clus::runner::processes

@@ -1,5 +1,6 @@
 #pragma once
-// The first failure of a resource that runs. It is voiced only from a start that succeeds until the next stop.
+// An Alarm keeps the first failure of a running resource. It reports that failure through the driver's Voice only while
+// armed: from a successful start until the next stop.
 #include <mutex>
 #include <utility>
 
@@ -11,7 +12,7 @@ class Alarm {
  public:
   explicit Alarm(Voice voice) : voice_(std::move(voice)) {}
 
-  // Ends a start. It throws a failure that has come before.
+  // Enables reporting, as the last step of a start. Throws instead if the resource has already failed.
   void arm() {
     const std::lock_guard lock(mutex_);
     if (failure_.status != Error::None) throw Failure(failure_.status, failure_.why);

@@ -60,7 +60,7 @@ class ApplicationDriver final : public Driver {
   Alarm alarm_;
   Output output_;
   std::shared_ptr<Enclosure::Child> process_;
-  Enclosure enclosure_;  // the last, because its thread uses the others
+  Enclosure enclosure_;  // declared last, because its thread uses the other members
 };
 
 }  // namespace

@@ -1,5 +1,5 @@
 #pragma once
-// Generic Application: one process, with all that it starts.
+// The driver of Generic Application resources: one process, with all its descendants.
 #include <memory>
 
 #include "runner/driver.hpp"

@@ -17,7 +17,7 @@ namespace {
 using Connection = Bus::Connection;
 using Message = Bus::Message;
 
-// The functions of sd-bus(3) that are used. They are looked up late, so that clusnode runs on a machine without them.
+// The sd-bus(3) functions that Bus uses. They are loaded at run time, so that clusnode also runs without libsystemd.
 struct SdBus {
   struct Complaint {
     const char *name, *message;
@@ -188,14 +188,14 @@ void Bus::pump(const std::stop_token& token) {
   }
 }
 
-// systemd sends its signals to a direct connection without being asked.
+// Dispatches a reply or signal from systemd. A direct connection gets all signals without subscribing.
 void Bus::take(Message* message) {
   Values values;
   std::uint64_t cookie = 0;
   if (sd().message_is_signal(message, kProperties, "PropertiesChanged") > 0) {
     listener_(sd().message_get_path(message));
   } else if (sd().message_is_signal(message, kManager, "JobRemoved") > 0) {
-    read_values(message, values);  // number, path, unit, result
+    read_values(message, values);  // job ID, job path, unit, result
     for (Question* question : questions_) {
       if (question->job != values.at(1)) continue;
       question->answer = {values.at(3)};

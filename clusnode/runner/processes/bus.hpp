@@ -1,5 +1,5 @@
 #pragma once
-// One connection to systemd for all threads. It needs no daemon of D-Bus, and is made anew when it has broken.
+// A direct D-Bus connection to systemd, shared by all threads. It needs no bus daemon, and reconnects after a failure.
 #include <cstdint>
 #include <functional>
 #include <list>
@@ -13,27 +13,28 @@ namespace clus::runner::processes {
 
 bool has_systemd();
 
-// An error that systemd has answered. Other failures mean that it has not answered.
+// An error reply from systemd. Any other Failure of a call means that systemd has not replied.
 struct BusRefusal : Failure {
   using Failure::Failure;
 };
 
 class Bus {
  public:
-  using Values = std::vector<std::string>;  // of a message, as texts, without their containers
+  using Values = std::vector<std::string>;  // the values of a message as strings, with containers flattened
 
-  // Is told the path of an object that has changed, or an empty one if any may have. It must not use the bus.
+  // `listener` gets the path of each systemd object that changes, or an empty path if any may have changed. The
+  // listener must not use the bus.
   explicit Bus(std::function<void(const std::string& path)> listener) : listener_(std::move(listener)) {}
   ~Bus();
 
   // NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): it misses the end of a function in a temporary aggregate
-  // Calls a method of the manager. The arguments are those of sd_bus_message_append().
+  // Calls a method of systemd's manager. `types` and `arguments` are as for sd_bus_message_append().
   template <class... Arguments>
   Values call(const std::stop_token& token, const char* method, const char* types, Arguments... arguments) {
     return ask({kManagerPath, kManager, method, false, writer(types, arguments...)}, token);
   }
 
-  // Calls a method that makes a job, and returns the result of that job, such as "done".
+  // Calls a method that queues a systemd job, waits for the job, and returns its result, such as "done".
   template <class... Arguments>
   std::string run_job(const std::stop_token& token, const char* method, const char* types, Arguments... arguments) {
     return ask({kManagerPath, kManager, method, true, writer(types, arguments...)}, token).at(0);

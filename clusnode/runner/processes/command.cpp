@@ -24,7 +24,7 @@ void refuse_null_characters(const std::vector<std::string>& texts) {
 }
 
 bool become(const Account& account) {
-  std::ignore = ::fchown(STDOUT_FILENO, account.user, account.group);  // or it could not open /dev/stdout
+  std::ignore = ::fchown(STDOUT_FILENO, account.user, account.group);  // so that the program can open /dev/stdout
   return ::setgroups(account.groups.size(), account.groups.data()) == 0 && ::setgid(account.group) == 0 &&
          ::setuid(account.user) == 0;
 }
@@ -87,7 +87,9 @@ Failure explain(const Command& command, const SpawnFailure& mishap) {
       return {Error::NotSupported,
               program + " cannot enter its cgroup" + cause + "Let the runner manage the cgroups below its own."};
     case kPrepareStep:
-      if (command.account)  // only the recorder of an action prepares a program that has an account
+      // Only an agent's action has both an account and a `prepare` hook, which records the action. Any other hook sets
+      // up namespaces or a guard.
+      if (command.account)
         return {Error::NoSystemResources, "The runner cannot record the action of " + program + cause +
                                               "Check the machine's memory, and that /run is writable."};
       return refused_namespaces("mount /proc", mishap.code);

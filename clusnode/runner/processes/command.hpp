@@ -1,5 +1,6 @@
 #pragma once
-// A program to run, and its way from fork to exec. It inherits no signal, variable, descriptor or umask of the runner.
+// Starts a program by fork and exec. The program inherits none of the runner's signal settings, environment,
+// descriptors or umask.
 #include <sys/types.h>
 
 #include <functional>
@@ -14,28 +15,29 @@
 namespace clus::runner::processes {
 
 struct Command {
-  std::vector<std::string> arguments{};  // the first is an absolute path
+  std::vector<std::string> arguments{};  // the first is the program's absolute path
   std::vector<std::string> environment{};
   std::string directory = "/";
   std::optional<Account> account{};
-  int input = -1;          // a descriptor that stays the caller's; -1: there is no input
-  int control_group = -1;  // likewise, of a file cgroup.procs; -1: it stays in the runner's
+  int input = -1;          // descriptor for standard input, owned by the caller; -1: empty input
+  int control_group = -1;  // descriptor of the cgroup.procs to join; -1: stay in the runner's cgroup
 
-  // Runs in the child, where it may only make system calls. A failure leaves its cause in errno.
+  // Optional hook that runs in the child before exec, and may only make system calls. On failure it returns false and
+  // sets errno.
   std::function<bool()> prepare{};
 };
 
 struct Streams {
   int input = -1, output = -1;
-  int report = -1;  // as in SpawnOptions
+  int report = -1;  // pipe on which the child reports a failure before exec; see SpawnOptions
 };
 
-// Returns the child, which leads a session of its own. Throws a Failure.
+// Starts the command as the leader of a new session, and returns its process ID. Throws a Failure.
 pid_t launch(const Command& command, const Streams& streams);
 
 Failure explain(const Command& command, const SpawnFailure& mishap);
 
-// Returns words such as "ended with status 3" and "was killed by signal 9 (SIGKILL)".
+// Describes how a process ended, as in "ended with status 3" or "was killed by signal 9 (SIGKILL)".
 std::string ending_text(bool by_signal, int number);
 
 }  // namespace clus::runner::processes

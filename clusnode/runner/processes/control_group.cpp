@@ -15,7 +15,8 @@
 namespace clus::runner::processes {
 namespace {
 
-// The time of its making follows. Runners may share a cgroup, and that of another is empty for its first moments.
+// A cgroup's name is this prefix, its creation time and a random number. The time protects new, still empty cgroups
+// from being removed by another runner in the same parent cgroup.
 constexpr std::string_view kGroupPrefix = "clusapi-agent-";
 constexpr std::time_t kLongestEmpty_s = 60;
 
@@ -26,7 +27,7 @@ bool has_line(const std::filesystem::path& file, const std::string& wanted) {
   return false;
 }
 
-// Empty: no usual mount shows it.
+// Returns the folder of this process's cgroup v2, or an empty path if no usual mount point shows it.
 std::filesystem::path own_control_group() {
   std::ifstream lines("/proc/self/cgroup");
   for (std::string line; std::getline(lines, line);) {

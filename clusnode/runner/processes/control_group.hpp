@@ -1,5 +1,6 @@
 #pragma once
-// A cgroup below the runner's own. It holds processes together that see, and are seen by, all others of the machine.
+// A cgroup below the runner's own. Unlike a PID namespace, it groups a resource's processes without isolating them from
+// the machine's other processes.
 #include <filesystem>
 #include <memory>
 #include <string>
@@ -11,10 +12,10 @@ namespace clus::runner::processes {
 
 class ControlGroup {
  public:
-  // Returns null where the runner cannot make one, or the kernel cannot kill one as a whole, as before Linux 5.14.
+  // Creates a cgroup. Returns null if the runner cannot, or the kernel lacks cgroup.kill, as before Linux 5.14.
   static std::unique_ptr<ControlGroup> make();
 
-  // Removes the empty ones that killed runners have left.
+  // Removes the empty cgroups that killed runners have left.
   static void remove_leftovers();
 
   explicit ControlGroup(std::filesystem::path folder);
@@ -22,13 +23,13 @@ class ControlGroup {
   ControlGroup(const ControlGroup&) = delete;
   ControlGroup& operator=(const ControlGroup&) = delete;
 
-  int entrance() const { return *entrance_; }  // a process enters by writing "0"
+  int entrance() const { return *entrance_; }  // descriptor of cgroup.procs; a process joins by writing "0"
   const std::filesystem::path& folder() const { return folder_; }
   std::filesystem::path kill_file() const { return folder_ / "cgroup.kill"; }
 
   void kill() const;
   bool has_processes() const;
-  std::vector<std::string> process_ids() const;  // without those in cgroups further below
+  std::vector<std::string> process_ids() const;  // excludes processes in child cgroups
 
  private:
   const std::filesystem::path folder_;

@@ -12,7 +12,8 @@
 namespace clus::runner::processes {
 namespace {
 
-// systemd resolves escapes first, and specifiers then.
+// Escapes text for a quoted value in a unit file. systemd resolves backslash escapes first, and % specifiers
+// afterwards.
 std::string as_setting(const std::string& text) {
   constexpr std::string_view kDigits = "0123456789abcdef";
   std::string escaped;
@@ -30,12 +31,13 @@ std::string as_setting(const std::string& text) {
 
 }  // namespace
 
-// Drop-ins apply in the order of their names.
+// Returns the path of the runner's drop-in for a unit. systemd applies drop-ins in name order, so "zz-" comes last.
 std::filesystem::path drop_in_of(const std::string& unit) {
   return "/run/systemd/system/" + unit + ".d/zz-clusapi.conf";
 }
 
-// A condition, and no assertion: the scripts of a package fail if they cannot start its unit.
+// Returns the drop-in that keeps a unit from starting on a standby node. It uses a condition, not an assertion, because
+// package scripts fail if they cannot start their unit.
 std::string standby_drop_in_text() {
   return "# Only the cluster starts this unit. \"clusnode disallow\" deletes this file.\n[Unit]\nConditionPathExists=" +
          drop_in_of("%n").string() + '\n';
@@ -47,7 +49,6 @@ std::string standby_drop_in_text(const std::set<std::string>& users) {
   return text;
 }
 
-// At a shutdown, a unit that is before the runner stops after it. So the runner can stop its units in their order.
 std::string drop_in_text(const std::string& guard, const std::filesystem::path& permit, const UnitOptions& options) {
   const std::string& parameters = options.parameters;
   if (parameters.find('\0') != std::string::npos || valid_utf8(parameters) != parameters.size())
@@ -55,10 +56,12 @@ std::string drop_in_text(const std::string& guard, const std::filesystem::path& 
   std::string text = "# The cluster runs this unit. Its runner deletes this file afterwards.\n[Unit]\n";
   if (!options.outlasts_runner) text += "BindsTo=" + guard + ".scope\n";
   text += "After=" + guard + ".scope\n";
+  // At a shutdown, a unit that is ordered before the runner stops after it. So the runner can stop its units in order.
   text += "Before=" + guard + ".service " + kRunnerUnit + '\n';
-  if (options.only_stops) text += "ConditionPathExists=\nAssertPathExists=\n";  // these reset all kinds
+  // An empty assignment resets the unit's conditions or assertions of all kinds.
+  if (options.only_stops) text += "ConditionPathExists=\nAssertPathExists=\n";
   text += "ConditionPathExists=" + permit.string() + '\n';
-  text += "CollectMode=inactive\n";  // a failed stop has to stay in sight
+  text += "CollectMode=inactive\n";  // keep a failed unit loaded, so that a failed stop stays visible
   if (options.only_stops) text += "StartLimitIntervalSec=0\n";
   text += "[Service]\nRestart=no\nRestartForceExitStatus=\n";
   if (options.only_stops)
@@ -87,7 +90,7 @@ std::string scope_in_drop_in(const std::string& unit) {
 void remove_drop_in(const std::string& unit) {
   const std::filesystem::path file = drop_in_of(unit);
   std::filesystem::remove(file);
-  ::rmdir(file.parent_path().c_str());  // unless it has others
+  ::rmdir(file.parent_path().c_str());  // fails harmlessly if the folder has other drop-ins
 }
 
 void make_folder_of(const std::filesystem::path& file) {
@@ -98,7 +101,7 @@ void put_file(const std::filesystem::path& file, const std::string& text) {
   make_folder_of(file);
   const std::string draft = file.string() + ".new";
   const Descriptor written(::open(draft.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644));
-  errno = written ? ENOSPC : errno;  // a short write sets none
+  errno = written ? ENOSPC : errno;  // a short write does not set errno
   if (written && ::fchmod(*written, 0644) == 0 &&
       ::write(*written, text.data(), text.size()) == static_cast<ssize_t>(text.size()) &&
       ::rename(draft.c_str(), file.c_str()) == 0)

@@ -20,10 +20,10 @@ namespace clus::runner::processes {
 struct Enclosure::Child {
   Command command{};
   Listener listener{};
-  pid_t id = 0;  // 0: it is yet to be made
+  pid_t id = 0;  // 0 until the process is forked
   Descriptor handle{}, report{};
   bool has_begun = false;
-  Outcome refusal{};  // why it never begins
+  Outcome refusal{};  // why the program could not be started
   std::optional<Ending> ending{};
 };
 
@@ -40,9 +40,10 @@ Command first_process(std::function<bool()> mount_proc) {
           }};
 }
 
-// Outside a namespace the guard is a process like any other. So it has a name of its own, and is deaf to the usual
-// signals. Its input ends with the runner. Processes that outlast the runner would die of SIGPIPE without a reader of
-// their output. The guard writes to the same pipe, and opens its reading end through /proc.
+// Returns the first process of an enclosure without namespaces: a shell that waits until the runner's end closes its
+// input. It then kills the cgroup or, with `outlasts_runner`, drains the output of the other processes, which would
+// otherwise die of SIGPIPE. It writes to the same pipe, and so can open the reading end through /proc. Anybody can see
+// and signal this guard, so it has a name of its own and ignores signals.
 Command guarding_process(const ControlGroup* group, bool outlasts_runner) {
   constexpr const char* kKills = R"sh(printf %s "$0" >/proc/self/comm; read -r _; [ -z "$1" ] || echo 1 >"$1")sh";
   constexpr const char* kDrains =
@@ -133,7 +134,8 @@ std::optional<Ending> Enclosure::await(const Child& child, const std::stop_token
   return child.ending;
 }
 
-// Under the lock: the id of a child that is not reaped names no other process.
+// Signals a child or its process group. The caller must hold mutex_, so that the child is not reaped, and its ID
+// reused, meanwhile.
 void Enclosure::send(const Child& child, int signal, bool to_group) {
   if (child.id != 0 && !child.ending) ::kill(to_group ? -child.id : child.id, signal);
 }
@@ -159,10 +161,10 @@ void Enclosure::await_session(const Child& child, const std::stop_token& token) 
   await_exit([&] { return processes_in_session(child.id).empty(); }, token);
 }
 
-// Outside the cgroup, the id may be that of a later session.
 void Enclosure::kill_and_await_session(const ControlGroup& group, pid_t session, const std::stop_token& token) {
   const auto has_ended = [&] {
     bool is_empty = true;
+    // group.process_ids()): Search only the cgroup, because elsewhere a later session may have reused the ID.
     for (const std::string& id : group.process_ids()) {
       const auto status = status_of_process(id);
       if (!status || status->session != session) continue;
@@ -179,7 +181,8 @@ void Enclosure::kill() {
   kill_all();
 }
 
-// Under the lock. A child may not have entered the cgroup yet.
+// Kills all processes of the enclosure. Signals the children directly too, because one may not have joined the cgroup
+// yet. The caller must hold mutex_.
 void Enclosure::kill_all() {
   is_killed_ = true;
   for (const auto& child : children_) send(*child, SIGKILL, false);
@@ -201,13 +204,14 @@ std::unique_ptr<ControlGroup> Enclosure::control_group_in(const std::string& tra
   return trace.starts_with('/') && ::access(trace.c_str(), F_OK) == 0 ? std::make_unique<ControlGroup>(trace) : nullptr;
 }
 
-// Process 1 of a namespace was killed with its runner, and exits only after all others.
 void Enclosure::kill_and_await_traced(const std::string& trace, const std::stop_token& token) {
   if (trace.starts_with('/')) {
     const ControlGroup group(trace);
     group.kill();
     return await_exit([&] { return !group.has_processes(); }, token);
   }
+  // The trace names process 1 of a PID namespace. That process was killed with its runner, and exits only after all
+  // others in the namespace.
   const std::string id = trace.substr(0, trace.find(' '));
   await_exit([&] { return !status_of_process(id) || trace_of_process(id) != trace; }, token);
 }
@@ -234,7 +238,7 @@ void Enclosure::serve() {
   changed_.notify_all();
 }
 
-// Returns whether a child is left.
+// Starts new children, reaps ended ones, and waits for the next event. Returns false once all children have ended.
 bool Enclosure::serve_once() {
   std::vector<pollfd> awaited{{*bell_, POLLIN, 0}, {*printed_.reader, POLLIN, 0}};
   std::vector<std::shared_ptr<Child>> ended;

@@ -1,5 +1,5 @@
 #pragma once
-// The codes that Windows gives for programs and services, and how a failure leaves a call of a driver.
+// Windows' error codes for programs and services, and the exception by which drivers report a failure.
 #include <exception>
 #include <stdexcept>
 #include <string>
@@ -22,7 +22,7 @@ struct Failure : std::runtime_error {
   Error status;
 };
 
-// Returns what `work` throws as an outcome.
+// Runs `work`, and converts any exception that it throws into a failed Outcome.
 template <class Work>
 Outcome outcome_of(const Work& work) {
   try {

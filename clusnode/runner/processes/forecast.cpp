@@ -15,7 +15,8 @@ void require_executable(const std::string& program) {
   throw explain({.arguments = {program}}, failure);
 }
 
-// A removed package can leave its unit behind. A program elsewhere may be on the role's disk.
+// Throws if the unit's program is not executable, as after its package was removed. Checks only /usr/bin and /usr/sbin,
+// because a program elsewhere may be on the role's disk.
 void require_program_of(const Unit& unit) {
   const Bus::Values command = unit.list_of_service("ExecStart");
   if (command.empty() || !(command[0].starts_with("/usr/bin/") || command[0].starts_with("/usr/sbin/"))) return;

@@ -1,6 +1,6 @@
 #pragma once
-// What can be known of a start without making it.
-// A Forecaster owns a connection to systemd, and is for one thread.
+// Predicts whether an application, unit or agent could start on this machine, without starting it. A Forecaster owns a
+// connection to systemd, and is not thread-safe.
 #include <optional>
 #include <vector>
 
@@ -14,12 +14,12 @@ struct Forecast {
   bool lingers = false;
 };
 
-// Its functions throw a Failure if systemd is silent for 10 seconds.
+// Predicts the outcome of starts. Its methods throw a Failure if systemd does not answer within 10 seconds.
 class Forecaster {
  public:
   Forecast of(const Grant& grant);
 
-  // Returns describe_unmanaged() of each of the unit's unmanaged_needs().
+  // Returns a warning for each mount, swap area or service that the unit pulls in outside the cluster's control.
   std::vector<std::string> dangers_of(const std::string& unit, const UnitNames& listed);
 
  private:

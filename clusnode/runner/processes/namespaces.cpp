@@ -36,7 +36,8 @@ std::function<bool()> proc_mounter() {
   struct statvfs settings {};
   const bool are_settings_fixed = ::statvfs("/proc/sys", &settings) == 0 && (settings.f_flag & ST_RDONLY) != 0;
 
-  // If each run counted from 2, the pid file of the last one would often name a process of the agent itself.
+  // Start the process IDs at a random number. If each run counted from 2, a stale PID file would often name one of the
+  // agent's new processes.
   const std::string last_pid = std::to_string(1'000 + std::random_device()() % 30'000);
 
   return [are_settings_fixed, last_pid] {

@@ -1,5 +1,6 @@
 #pragma once
-// The namespaces of a resource. It has its own processes and /proc, and shares all other mounts with the machine.
+// Sets up the Linux namespaces of a resource. The resource gets its own process IDs and /proc, and shares all other
+// mounts with the machine.
 #include <functional>
 #include <string>
 
@@ -7,10 +8,12 @@
 
 namespace clus::runner::processes {
 
-// Moves the calling thread, for good. Its next child is process 1 there. An empty name is that of the machine.
+// Moves the calling thread into new namespaces for good. The thread's next child becomes process 1 of the new PID
+// namespace. An empty `host_name` keeps the machine's.
 void enter_namespaces(const std::string& host_name);
 
-// Returns what that child has to do before others come. It only makes system calls, and fails with errno.
+// Returns the function by which process 1 of a new namespace mounts /proc, before any other process starts there. The
+// function only makes system calls, and sets errno on failure.
 std::function<bool()> proc_mounter();
 
 Failure refused_namespaces(const std::string& what, int code);

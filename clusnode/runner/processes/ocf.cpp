@@ -12,7 +12,8 @@
 namespace clus::runner::processes::ocf {
 namespace {
 
-// Agents take what follows a colon for the number of a clone.
+// Returns OCF_RESOURCE_INSTANCE for a lock. Replaces colons, because agents read what follows a colon as a clone
+// number.
 std::string instance_of(const std::string& lock) {
   std::string name = flat_name(lock);
   std::replace(name.begin(), name.end(), ':', '_');
@@ -22,7 +23,8 @@ std::string instance_of(const std::string& lock) {
 }  // namespace
 
 Command prepare(const ScriptGrant& grant, const std::string& lock, const Action& action) {
-  constexpr const char* kStateFolder = "/run/resource-agents";  // systemd makes it at boot; a container lacks it
+  // Systemd creates this at boot, but a container lacks it.
+  constexpr const char* kStateFolder = "/run/resource-agents";
   if (::mkdir(kStateFolder, 0) == 0) ::chmod(kStateFolder, 01755);
 
   utsname machine{};

@@ -1,5 +1,5 @@
 #pragma once
-// How an agent of the Open Cluster Framework is called, and what its exit status means.
+// How an Open Cluster Framework (OCF) resource agent is called, and what its exit status means.
 #include <string>
 #include <string_view>
 
@@ -16,12 +16,13 @@ constexpr std::string_view kReasonPrefix = "ocf-exit-reason:";
 
 struct Action {
   const char* name = "";
-  Millis timeout_ms = 0;     // only what the agent is told
-  Millis interval_ms = 0;    // a monitor without one is the probe before a start
-  bool is_thorough = false;  // of a monitor: the parameter OCF_CHECK_LEVEL applies
+  Millis timeout_ms = 0;     // passed to the agent as CRM_meta_timeout; the caller enforces it
+  Millis interval_ms = 0;    // the monitor's interval; 0 marks a one-time probe, as before a start
+  bool is_thorough = false;  // for a monitor: use the resource's OCF_CHECK_LEVEL instead of 0
 };
 
-// Also makes the folder in which agents keep their state. Throws a Failure.
+// Builds the command line and environment for an agent's action, and creates the folder in which agents keep their
+// state. Throws a Failure.
 Command prepare(const ScriptGrant& grant, const std::string& lock, const Action& action);
 
 struct Meaning {
@@ -30,8 +31,9 @@ struct Meaning {
   bool is_unfit = false;  // the agent cannot work on this machine with these parameters
 };
 
-Meaning meaning_of(int status);  // of one that is not kSuccess
+Meaning meaning_of(int status);  // interprets an agent's exit status other than kSuccess
 
-bool is_active(int status);  // of a monitor: the resource runs, if perhaps degraded or promoted
+// Returns whether a monitor's exit status means that the resource is running, even if degraded or promoted.
+bool is_active(int status);
 
 }  // namespace clus::runner::processes::ocf

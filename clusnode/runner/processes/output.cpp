@@ -38,7 +38,7 @@ void Logs::append(const std::string& file, std::string_view text) {
   const std::lock_guard lock(mutex_);
   Backlog& backlog = backlogs_[file];
   backlog.text += text;
-  if (backlog.text.size() > kBacklogBytes) {  // the last words matter most
+  if (backlog.text.size() > kBacklogBytes) {  // drop the oldest output, because the newest matters most
     backlog.lost_bytes += kBacklogBytes / 2;
     backlog.text.erase(0, kBacklogBytes / 2);
   }

@@ -1,5 +1,5 @@
 #pragma once
-// What the processes of resources print. May be used from several threads, and never waits for the disk.
+// Logs the output of the processes of resources. May be used from several threads, and never waits for the disk.
 #include <condition_variable>
 #include <cstddef>
 #include <filesystem>
@@ -11,12 +11,13 @@
 
 namespace clus::runner::processes {
 
-constexpr std::size_t kLogBytes = 4U << 20U;  // of a file, and of the one older file beside it
+constexpr std::size_t kLogBytes = 4U << 20U;  // size at which a log file rotates; one older file is kept
 
-// Returns the name of a lock as one word without a slash.
+// Returns a lock's name with its slash replaced by a hyphen, for use as a file name.
 std::string flat_name(std::string lock);
 
-// Writes all files. What the disk does not take in time is left out, and the file says so.
+// Writes the log files of all resources on a background thread. Output that arrives faster than the disk takes it is
+// dropped, with a note in the file.
 class Logs {
  public:
   explicit Logs(std::filesystem::path folder);
@@ -39,15 +40,16 @@ class Logs {
   std::jthread writer_;
 };
 
-// The output of one resource.
+// Logs the output of one resource, and keeps its recent lines for error messages.
 class Output {
  public:
   Output(Logs& logs, const std::string& lock) : logs_(logs), file_(logs.file_of(lock)) {}
 
   void take(std::string_view text);
-  void note(const std::string& event);  // a line of the runner's own, with the time
+  void note(const std::string& event);  // logs a timestamped line from the runner itself
 
-  // Returns the last line that begins with `prefix`, without that, and fit for a message. Only recent lines are known.
+  // Returns the last recent output line that begins with `prefix`, without the prefix, and shortened and escaped for a
+  // message. Returns an empty string if there is none.
   std::string last_line(std::string_view prefix = {}) const;
   void forget();
 

@@ -1,5 +1,5 @@
 #pragma once
-// Pipes, errors and threads, as all files of this folder use them.
+// Helpers for pipes, errno messages, threads and timeouts.
 #include <fcntl.h>
 #include <signal.h>
 #include <unistd.h>
@@ -34,7 +34,7 @@ struct Pipe {
 
 inline std::string errno_text(int code) { return std::generic_category().message(code); }
 
-// Starts a thread that takes none of the runner's signals.
+// Starts a thread with all signals blocked, so that it receives none of the runner's signals.
 template <class Work>
 std::jthread deaf_thread(Work work) {
   struct Mask {
@@ -47,7 +47,7 @@ std::jthread deaf_thread(Work work) {
   return std::jthread(std::move(work));
 }
 
-// Sleeps, and returns false as soon as the token is stopped.
+// Sleeps for `time_ms`. Returns false, at once, if the token is stopped.
 inline bool rest(Millis time_ms, const std::stop_token& token) {
   std::mutex mutex;
   std::unique_lock lock(mutex);
@@ -55,7 +55,7 @@ inline bool rest(Millis time_ms, const std::stop_token& token) {
   return !token.stop_requested();
 }
 
-// A token that is stopped after a time, or with another one.
+// A timeout: provides a stop token that is stopped after `time_ms`, or when `outer` is stopped.
 class Patience {
  public:
   Patience(Millis time_ms, const std::stop_token& outer)

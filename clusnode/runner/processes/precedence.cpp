@@ -18,7 +18,7 @@ rlimit limit_of(int resource) {
   return limit;
 }
 
-// Programs that use select() rely on the usual limit.
+// Returns the limit of open files as it was before the runner raised it. Programs that use select() rely on that limit.
 const rlimit& usual_descriptors() {
   static const rlimit usual = limit_of(RLIMIT_NOFILE);
   return usual;
@@ -29,7 +29,8 @@ void set_oom_score(std::string_view score) {
   std::ignore = ::write(*file, score.data(), score.size());
 }
 
-// Under a limit of locked memory, MCL_FUTURE would make allocations fail. Only a trial tells whether the limit binds.
+// Returns whether this process may lock unlimited memory; otherwise MCL_FUTURE would make allocations fail. Tries to
+// exceed RLIMIT_MEMLOCK, because a privileged process is exempt from it.
 bool may_lock_any_amount() {
   const rlim_t limit = limit_of(RLIMIT_MEMLOCK).rlim_cur;
   if (limit == RLIM_INFINITY) return true;
@@ -45,7 +46,7 @@ void claim_precedence() {
   ::setrlimit(RLIMIT_NOFILE, &all);
   set_oom_score("-1000");
 
-  // All code is read now. Of the stacks of later threads, only what they use takes memory.
+  // Load and lock all code now. Lock later mappings, such as thread stacks, only as their pages are used.
   if (may_lock_any_amount() && ::mlockall(MCL_CURRENT) == 0) ::mlockall(MCL_FUTURE | MCL_ONFAULT);
 }
 

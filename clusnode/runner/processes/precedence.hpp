@@ -1,12 +1,14 @@
 #pragma once
-// What protects the runner on a machine that is short of time, memory or descriptors. Its programs get none of it.
+// Protects the runner on a machine that is short of memory or descriptors. The processes of resources must not inherit
+// that protection.
 
 namespace clus::runner::processes {
 
-// Takes as much as the machine permits, for this process.
+// Raises this process's limit of open files, exempts it from the OOM killer, and locks its memory, as far as permitted.
 void claim_precedence();
 
-// For a child before its exec. It only makes system calls.
+// Resets the scheduling priority, OOM score and limit of open files in a child before its exec. Only makes system
+// calls.
 void drop_precedence();
 
 }  // namespace clus::runner::processes

@@ -1,24 +1,24 @@
 #pragma once
-// Scheduling priorities. Without CAP_SYS_NICE these functions do nothing. A child may call them before its exec.
+// Raises scheduling priorities. Without CAP_SYS_NICE these functions do nothing. A child may call them before its exec.
 
 namespace clus::runner {
 
-// Nice values.
+// Nice values for time-critical work.
 enum class Priority {
-  // etcd applies one transaction at a time, so all renewals wait behind a large one. With an ordinary share of
-  // overloaded cores, that can take longer than the lease timeout.
+  // For etcd and the renewal of leases. etcd applies one transaction at a time, so all renewals wait behind a large
+  // one. At normal priority on overloaded cores, that can take longer than the lease timeout.
   Leases = -10,
-  Guards = -20,  // the processes of a resource die only when their guard gets a processor
+  Guards = -20,  // for the guard of a resource's processes, which die only once the guard gets CPU time
 };
 
-// Threads and programs that the calling thread starts inherit its priority.
+// Raises the calling thread's priority. Threads and programs that it starts afterwards inherit the priority.
 void raise_thread_priority(Priority priority);
 
-// With the kernel's autogroups, a thread's priority counts only within its session. Leaves alone a session that another
-// process leads.
+// Raises the priority of this session's autogroup, because with autogroups a thread's priority counts only within its
+// session. Does nothing unless this process leads the session.
 void raise_session_priority(Priority priority);
 
-// Does both. The process must not have started a thread yet.
+// Raises the priority of both the calling thread and its session. The process must not have started another thread yet.
 void raise_process_priority(Priority priority);
 
 }  // namespace clus::runner

@@ -1,5 +1,5 @@
 #pragma once
-// Reads the state of the machine's processes from /proc. It keeps nothing, and may be used from any thread.
+// Reads the state of the machine's processes from /proc. Keeps no state, and may be used from any thread.
 #include <sys/types.h>
 
 #include <optional>
@@ -9,12 +9,12 @@
 namespace clus::runner::processes {
 
 struct ProcessStatus {
-  char state = 0;  // as ps shows it
+  char state = 0;  // the state letter that ps shows, such as 'D'
   pid_t group = 0, session = 0;
-  std::string began{};  // tells it from a later process with the same id
+  std::string began{};  // start time, which distinguishes the process from a later one with the same ID
 };
 
-// Returns nothing for a process that has exited, also if it is not reaped yet.
+// Returns the status of a process, or nothing if it has exited, even if it is not reaped yet.
 std::optional<ProcessStatus> status_of_process(const std::string& id);
 
 // Returns the processes of a session that have not exited.

@@ -11,7 +11,8 @@ namespace clus::runner {
 namespace {
 
 constexpr Millis kLeftoverPatience_ms = 10'000;
-constexpr Millis kQuestionPatience_ms = 250;  // and so long nothing is asked after systemd was silent
+// Timeout of a quick query to systemd, and the pause after one has timed out.
+constexpr Millis kQuestionPatience_ms = 250;
 
 class MachineProcesses final : public Processes {
  public:
@@ -61,7 +62,7 @@ class MachineProcesses final : public Processes {
     if (service == nullptr) return grant.lingers;
     if (service->ends_with_processes) return !*service->ends_with_processes;
     if (!processes::has_systemd() || !processes::is_service_name(service->unit)) return false;
-    bool needs_stop = false;  // other failures are left to the start, which tells them
+    bool needs_stop = false;  // stays false if systemd returns an error; the start then reports it
     const auto asked = ask_systemd([&](const std::stop_token& token) {
       needs_stop = processes::needs_stop_command(processes::Unit(watch_.bus(), service->unit, token));
     });
@@ -75,7 +76,7 @@ class MachineProcesses final : public Processes {
   }
 
  private:
-  // Returns nothing if systemd does not answer at once.
+  // Runs a query to systemd. Returns nothing if it times out after kQuestionPatience_ms, or another has just timed out.
   std::optional<Outcome> ask_systemd(const std::function<void(const std::stop_token&)>& question) {
     if (std::chrono::steady_clock::now() < may_ask_at_) return std::nullopt;
     Outcome asked = processes::outcome_of([&] { question(processes::Patience(kQuestionPatience_ms, {}).token()); });
@@ -94,7 +95,8 @@ class MachineProcesses final : public Processes {
 }  // namespace
 
 std::unique_ptr<Processes> open_processes(const ProcessFolders& folders, Millis agent_grace_ms) {
-  ::signal(SIGCHLD, SIG_DFL);  // whoever has started the runner may have ignored it, and no status would be kept
+  // If the runner's parent left SIGCHLD ignored, the kernel would discard the exit statuses of children.
+  ::signal(SIGCHLD, SIG_DFL);
   processes::claim_precedence();
   return std::make_unique<MachineProcesses>(folders, agent_grace_ms);
 }

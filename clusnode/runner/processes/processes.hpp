@@ -1,5 +1,6 @@
 #pragma once
-// The drivers of applications, units and agents, with what they share on a machine. May be used from several threads.
+// Creates the drivers of applications, systemd units and OCF resource agents, and holds the state that they share on a
+// machine. May be used from several threads.
 #include <filesystem>
 #include <memory>
 #include <optional>
@@ -12,54 +13,60 @@
 namespace clus::runner {
 
 struct AgentState {
-  std::optional<bool> runs{};  // nothing: the agent has not said so for certain
-  std::string trouble{};       // why not, in whole sentences
-  bool is_unknown = false;     // it has failed, and not just because it cannot work on this machine
+  std::optional<bool> runs{};  // whether the resource is running; unset if the agent gave no clear answer
+  std::string trouble{};       // why the agent gave no clear answer, in whole sentences
+  // The probe failed, and not just because the agent cannot work here. Set only if the resource requires fencing.
+  bool is_unknown = false;
   bool has_timed_out = false;
-  bool owes_stop = false;  // under its lock, if perhaps for a resource that was deleted since
+  // The agent has a stop on record that began here and has not succeeded, perhaps for a resource that was deleted
+  // since.
+  bool owes_stop = false;
 };
 
 class Processes {
  public:
-  virtual ~Processes() = default;  // after its drivers
+  virtual ~Processes() = default;  // destroy all its drivers first
 
-  // For the grant of an application, a service or a script. `timing` outlives the driver.
+  // Creates the driver for an application, a unit or an agent. `timing` must outlive the driver.
   virtual std::unique_ptr<Driver> drive(const Grant& grant, Voice voice, const Timing& timing) = 0;
 
-  // Asks the agent of a ScriptGrant whether its resource runs, and changes nothing. One that does not linger never
-  // runs: it ends with its processes, so only a stale file could say otherwise. It returns when the agent is dead,
-  // which on a hung disk may be long after the timeout.
+  // Runs an agent's "monitor" action to find out whether its resource is running here, without changing it. An agent
+  // that needs no fencing is never reported as running: its resource ends with its processes, so only a stale file
+  // could say otherwise. Returns only when the action has exited, which on a hung disk may be long after the timeout.
   virtual AgentState probe(const Grant& grant, Millis timeout_ms, const std::stop_token& token) = 0;
 
-  // Returns whether the agent of a lock is in an action, even one that an earlier runner began.
+  // Returns whether the agent with this lock is running an action, even one that an earlier runner began.
   virtual bool has_running_action(const std::string& lock) = 0;
 
-  // Forgets the stop that an agent owes. No driver may have its lock.
+  // Clears the record of an agent's unconfirmed stop. No driver may be using the lock.
   virtual void forget_stop(const std::string& lock) = 0;
 
-  // Does so for the lock of an agent or a unit that has no grant any more, when root has confirmed its stop. It returns
-  // soon, and fails if a process of the agent has not exited, or the unit is active.
+  // Clears the record of an unconfirmed stop for an agent or unit that is no longer in the allowlist, after root has
+  // confirmed the stop. Kills the agent's processes. Returns soon, and fails if one has not exited, or the unit is
+  // active.
   virtual Outcome write_off(const std::string& lock) = 0;
 
-  // Returns what Grant::lingers has to be, which for a unit depends on its file. Nothing: systemd is busy, so ask again.
-  // It returns soon, and is for one thread.
+  // Returns whether the resource requires fencing, which for a unit can depend on its file. Returns nothing if systemd
+  // is busy; ask again later. Returns soon, and must always be called from the same thread.
   virtual std::optional<bool> lingers(const Grant& grant) = 0;
 
-  // Ensures that an unmount reaches every process of clusapi, or says why it would not. Nothing: systemd is busy, so ask
-  // again. The call returns soon, and is for the thread of lingers().
+  // Ensures that an unmount reaches every process of clusapi, or returns why it would not. Returns nothing if systemd
+  // is busy; ask again later. Returns soon, and must be called from the same thread as lingers().
   virtual std::optional<Outcome> prepare_unmounts() = 0;
 };
 
 struct ProcessFolders {
-  std::filesystem::path run, logs;  // both exist, and are root's
+  std::filesystem::path run, logs;  // folders for state and log files; both must exist and belong to root
   std::string boot{};
 };
 
-// How long Terminate waits for the `stop` of an agent that ends with its processes, before it kills them.
+// How long Terminate waits for the "stop" action of an agent that needs no fencing, before it kills the agent's
+// processes.
 constexpr Millis kAgentGrace_ms = 20'000;
 
-// Ends the units that a killed runner has left, so no other runner may use the folders. From now on the process must
-// not call waitpid(-1): the drivers wait for their own children. It also claims precedence.hpp. Throws.
+// Creates the machine's Processes, and calls claim_precedence(). Kills the units that a killed runner has left, unless
+// they require fencing, so no other runner may be using the folders. Afterwards the process must not call waitpid(-1),
+// because the drivers reap their own children. May throw.
 std::unique_ptr<Processes> open_processes(const ProcessFolders& folders, Millis agent_grace_ms = kAgentGrace_ms);
 
 }  // namespace clus::runner

@@ -11,10 +11,12 @@
 namespace clus::runner::processes {
 namespace {
 
-constexpr Millis kLastProbe_ms = 10'000;  // also after the timeout of a termination
-constexpr Millis kToExit_ms = 2'000;      // for processes that were killed
+// Timeout of the monitor action that decides whether a failed stop is forgiven. It runs even after Terminate has timed
+// out.
+constexpr Millis kLastProbe_ms = 10'000;
+constexpr Millis kToExit_ms = 2'000;  // how long killed processes get to exit
 
-// What is left of the timeout of a call.
+// The time that remains of a driver call's timeout.
 class TimeLeft {
  public:
   explicit TimeLeft(Millis timeout_ms) : end_(Steady::now() + std::chrono::milliseconds(timeout_ms)) {}
@@ -38,8 +40,8 @@ class ScriptDriver final : public Driver, private Agent {
         output_(ground.logs, lock_) {
     if (!keeps_notes) return;
     notes_ = ground.notes_of(lock_, grant_.resource_id);
-    // The site may still list a stop as owed that has counted after its runner ended. The owed note is read first,
-    // because the recorder of that stop may still be running.
+    // The cluster's state may list a stop as unconfirmed although it succeeded after its runner had ended, so check the
+    // local notes before recording it. owes_stop() is read first, because that stop may still be running.
     if (grant_.owes_stop && !notes_->owes_stop() && !notes_->are_stops_settled()) notes_->set_owes_stop(true);
     if (grant_.was_found && notes_->state() == AgentNotes::State::Stopped)
       notes_->set_state(AgentNotes::State::Running);
@@ -161,8 +163,9 @@ class ScriptDriver final : public Driver, private Agent {
     });
   }
 
-  // Agents expect to see the processes of the machine. Only a lock that lingers can do without a PID namespace.
-  // The processes outlast the runner only if the notes lead the next runner to them.
+  // Ensures that a cgroup or PID namespace is ready for the agent's actions, reusing the cgroup of an earlier runner.
+  // Agents expect to see the machine's processes, but only an agent that requires fencing can do without a PID
+  // namespace. Its processes outlast the runner only if the note files lead the next runner to them.
   void enclose(const std::stop_token& token) {
     if (enclosure_ && enclosure_->is_open()) return;
     if (auto earlier = !enclosure_ && notes_ ? notes_->find_control_group() : nullptr) {
@@ -174,7 +177,7 @@ class ScriptDriver final : public Driver, private Agent {
     try {
       if (notes_) notes_->note_processes(enclosure_->trace());
     } catch (const Failure&) {
-      enclosure_->kill();  // so that no action runs without the note
+      enclosure_->kill();  // so that no action runs where the next runner cannot find it
       throw;
     }
   }
@@ -190,11 +193,12 @@ class ScriptDriver final : public Driver, private Agent {
     return run(action, token, notes_ ? notes_->recording_of_check() : Recording{});
   }
 
-  // Nobody needs the result of a check whose runner has ended, and the check must not overlap the next runner's stop.
   Ending run(const ocf::Action& action, const std::stop_token& token, const Recording& recording) {
     if (!enclosure_) throw Failure(kServiceNotActive, "The OCF resource agent was not started.");
     output_.forget();
     Command command = ocf::prepare(grant_, lock_, action);
+    // A monitor action is killed as soon as its runner has ended. Nobody needs its result, and it must not overlap the
+    // next runner's stop.
     const bool is_check = std::string_view(action.name) == "monitor";
     if (recording.file) command = recorded(std::move(command), recording, is_check ? 0 : action.timeout_ms);
     const auto child = enclosure_->start(std::move(command), token);
@@ -226,11 +230,11 @@ class ScriptDriver final : public Driver, private Agent {
   const Millis grace_ms_;
   std::optional<AgentNotes> notes_;
   AgentRules rules_{*this, lingers_, grant_.was_found};
-  TimeLeft left_{0};  // of the current call, like the token
+  TimeLeft left_{0};  // time left for the current driver call
   std::stop_token token_;
   Output output_;
   std::optional<Enclosure> enclosure_;
-  std::shared_ptr<Enclosure::Child> timed_out_;  // the last action that was killed
+  std::shared_ptr<Enclosure::Child> timed_out_;  // the last action that was killed after a timeout
 };
 
 }  // namespace
@@ -245,7 +249,8 @@ AgentState probe_script(const Grant& grant, Millis timeout_ms, const ScriptGroun
   if (!grant.lingers) return state;
   const AgentNotes notes = ground.notes_of(grant.lock, std::get<ScriptGrant>(grant.what).resource_id);
   state.owes_stop = notes.owes_stop();
-  outcome_of([&] { notes.reserve(); });  // a standby stops the agent after a probe that fails
+  // Create the note files now, because a standby node runs "stop" after a failed probe, perhaps with a full /run.
+  outcome_of([&] { notes.reserve(); });
   return state;
 }
 

@@ -1,6 +1,6 @@
 #pragma once
-// Generic Script: an OCF agent, whose actions share their processes from a start to the next stop.
-// The driver runs the actions, and core/agent_rules.hpp chooses them.
+// The driver of Generic Script resources, which are OCF resource agents. All actions from a start to the next stop run
+// in one cgroup or PID namespace. The driver runs the actions, and core/agent_rules.hpp chooses them.
 #include <filesystem>
 #include <memory>
 
@@ -16,7 +16,7 @@ namespace clus::runner::processes {
 
 struct ScriptGround {
   Logs& logs;
-  std::filesystem::path notes;  // a folder
+  std::filesystem::path notes;  // the folder for the files of AgentNotes
   std::string boot;
   Millis grace_ms = 0;
 

@@ -45,11 +45,11 @@ class ServiceDriver final : public Driver {
       if (!lingers_ && !grant_.ends_with_processes && needs_stop_command(unit))
         throw Failure(Error::BadConfiguration, "The file of " + unit.name() + " has just changed. Start it again.");
       if (lingers_) guard_.open_start(unit);
-      unit.forget_failures();  // the cluster counts restarts itself
+      unit.forget_failures();  // resets systemd's start limit; the cluster counts restarts itself
       const std::string result = run_start_job(unit, owes_stop);
       run_ = unit.run();
       if (result != "done" || run_.empty()) throw failed_start(unit, result);
-      guard_.forget_failed_stop(unit);  // the next stop is the first of this run
+      guard_.forget_failed_stop(unit);  // a successful start clears a failed stop of an earlier run
       follow(unit);
       alarm_.arm();
     });
@@ -62,7 +62,7 @@ class ServiceDriver final : public Driver {
     }
     Outcome found = alarm_.failure();
     if (check == Check::LooksAlive || found.status != Error::None) return found;
-    for (;;) {  // silence of systemd says nothing about the unit, and so the check hangs
+    for (;;) {  // Retry until systemd answers or the check is cancelled, because silence says nothing about the unit.
       Outcome asked = outcome_of([&] {
         const Unit unit(watch_.bus(), grant_.unit, token);
         found = check == Check::AfterMaintenance ? adopt_run(unit) : verify_run(unit, run_);
@@ -97,8 +97,9 @@ class ServiceDriver final : public Driver {
   void confirm_stopped() override { is_confirmed_ = true; }
 
  private:
-  // A start stays open unless systemd has completed it or given it up. After a run that did not stop cleanly, a start
-  // that fails or is skipped stays open too, so that the stop commands have to succeed.
+  // Starts the unit, and returns the job's result. The record of an unfinished start is cleared once systemd has
+  // completed the start or given it up. After a run that did not stop cleanly (`owes_stop`), a failed or skipped start
+  // keeps the record too, so that the stop commands have to succeed.
   std::string run_start_job(const Unit& unit, bool owes_stop) {
     std::string result;
     try {
@@ -107,7 +108,8 @@ class ServiceDriver final : public Driver {
       if (!owes_stop) guard_.close_start(unit);
       throw;
     }
-    if (result == "canceled" || result == "timeout") return result;  // of the job, and not of the unit
+    // A cancelled or timed-out job says nothing about the unit's own start, so keep that start recorded as unfinished.
+    if (result == "canceled" || result == "timeout") return result;
     if (owes_stop && unit.run().empty()) return result;
     guard_.close_start(unit);
     has_start_failed_ = result != "done";
@@ -127,9 +129,9 @@ class ServiceDriver final : public Driver {
     return outcome_of([this] { alarm_.arm(); });
   }
 
-  // Only a unit that has started and is inactive has run its stop commands to their end. Root's "systemctl reset-failed"
-  // makes it inactive, too. Commands that have failed are not repeated: a unit has no probe that could show whether they
-  // would skip a part.
+  // Ensures that the unit's stop commands have succeeded, running them if systemd has not, or throws. Only a unit that
+  // has started and is inactive has run them to their end. Root's "systemctl reset-failed" makes it inactive, too.
+  // Failed commands are not repeated: a unit has no probe that could show whether they would skip a part.
   void confirm_stop(const Unit& unit, const std::stop_token& token) {
     guard_.note_failed_stop(unit);
     if (!unit.has_failed() && !guard_.is_start_open(unit)) {
@@ -140,7 +142,8 @@ class ServiceDriver final : public Driver {
     if (!guard_.has_failed_stop(unit) && !unit.has_failed()) return;
     const auto failure = unit.failure_of_stop(true);
     if (!failure) throw Failure(kProcessAborted, "An earlier stop of " + unit.name() + " has failed. Its lock stays.");
-    if (has_start_failed_) {  // exception 2 of core/agent_rules.cpp, with the same argument
+    // Forgive a failed stop after a failed start. See exception 2 in core/agent_rules.cpp for the safety argument.
+    if (has_start_failed_) {
       forgiven_ = std::string("Its start had failed. ") + failure->what();
       return;
     }
@@ -150,7 +153,8 @@ class ServiceDriver final : public Driver {
                                        "confirm that by: systemctl reset-failed " + unit.name());
   }
 
-  // systemd runs them only after a start.
+  // Runs the unit's stop commands. systemd runs them only for an active unit, so this first starts the unit with a
+  // drop-in that replaces its start commands by "true".
   void run_stop_commands(const Unit& unit, const std::stop_token& token) {
     guard_.take(unit, {.parameters = grant_.parameters, .lingers = true, .only_stops = true}, token);
     const Outcome started = outcome_of([&] { unit.start_alone(); });
@@ -168,7 +172,7 @@ class ServiceDriver final : public Driver {
       const Unit unit(watch_.bus(), grant_.unit, token);
       guard_.forbid_start(unit);
       if (guard_.is_start_open(unit) && !unit.run().empty()) guard_.close_start(unit);
-      if (unit.get("Id") == grant_.unit) means(unit);  // no runner has started an alias
+      if (unit.get("Id") == grant_.unit) means(unit);  // an alias needs no stop: no runner ever starts one
       guard_.release(unit, token);
       may_run_ = false;
     });
@@ -181,10 +185,10 @@ class ServiceDriver final : public Driver {
   Alarm alarm_;
   UnitWatch& watch_;
   UnitGuard& guard_;
-  bool may_run_ = true;  // without a start, an earlier runner may have left it
+  bool may_run_ = true;  // initially true, because an earlier runner may have left the unit running
   bool has_start_failed_ = false;
   std::atomic<bool> is_confirmed_{false};
-  std::string forgiven_;  // why a failed stop keeps no lock
+  std::string forgiven_;  // why a failed stop was forgiven, so that the lock can be freed
   std::string run_;
 };
 

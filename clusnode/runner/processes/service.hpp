@@ -1,5 +1,5 @@
 #pragma once
-// Generic Service: a unit of systemd.
+// The driver of Generic Service resources, which are systemd units.
 #include <memory>
 
 #include "runner/driver.hpp"

@@ -14,10 +14,10 @@
 namespace clus::runner::processes {
 namespace {
 
-// See proc_pid_mountinfo(5).
+// The ID and propagation of a process's root mount. See proc_pid_mountinfo(5).
 struct RootMount {
   std::string id{};
-  std::string peer_group{}, master_group{};  // empty: the mount is not shared, or not a slave
+  std::string peer_group{}, master_group{};  // empty if the mount is not shared, or not a slave, respectively
 
   bool follows(const RootMount& other) const {
     if (id == other.id) return true;
@@ -25,7 +25,7 @@ struct RootMount {
   }
 };
 
-// Returns nothing for a process that has exited, or whose root is not a mount.
+// Returns the root mount of a process, or nothing if the process has exited or its root is not a mount point.
 std::optional<RootMount> root_mount_of(const std::string& process) {
   std::ifstream mounts("/proc/" + process + "/mountinfo");
   std::optional<RootMount> root;
@@ -58,8 +58,9 @@ void share_mounts() {
     throw unshareable(errno);
 }
 
-// A thread of its own enters the namespace of process 1, so that the caller keeps its root and its working directory.
 void share_mounts_of_systemd() {
+  // Enter the mount namespace of process 1 on a separate thread, so that the caller keeps its root and working
+  // directory.
   std::async(std::launch::async, [] {
     const Descriptor first(::open("/proc/1/ns/mnt", O_RDONLY | O_CLOEXEC));
     if (!first || ::unshare(CLONE_FS) != 0 || ::setns(*first, CLONE_NEWNS) != 0) throw unshareable(errno);

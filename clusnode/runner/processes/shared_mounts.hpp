@@ -13,10 +13,11 @@ namespace clus::runner::processes {
 // Does the equivalent of "mount --make-rshared /", unless "/" is shared already.
 void share_mounts();
 
-// Shares the mounts that systemd copies for the next sandbox. The caller may be in a sandbox itself.
+// Makes the mounts of systemd's own namespace shared, because new sandboxes copy them. The caller may itself be in a
+// sandbox.
 void share_mounts_of_systemd();
 
-// Fails if the daemon or etcd would keep a disk mounted that the runner's agents and units unmount.
+// Throws if the sandbox of the daemon or etcd would keep a disk mounted after an agent or unit has unmounted it.
 void require_sandboxes_to_follow_unmounts(Bus& bus, const std::stop_token& token);
 
 }  // namespace clus::runner::processes

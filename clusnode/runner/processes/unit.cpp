@@ -9,13 +9,15 @@ namespace clus::runner::processes {
 namespace {
 
 constexpr Millis kUnitLook_ms = 20;
-constexpr int kLooksPerKill = 50;  // the commands that clean up after a killed unit get that long
+// Polls between two SIGKILLs. A killed unit's cleanup commands get that long to finish.
+constexpr int kLooksPerKill = 50;
 constexpr Millis kStopRepeat_ms = 1'000;
 
 bool is_ascii_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
 bool is_ascii_digit(char c) { return c >= '0' && c <= '9'; }
 
-// For calls that systemd refuses when there is nothing to do, as for a unit that it has unloaded.
+// Runs a call to systemd, and ignores a refusal. systemd refuses some calls when there is nothing to do, as for a unit
+// that it has unloaded.
 template <class Call>
 Bus::Values unless_refused(const Call& call) {
   try {
@@ -106,16 +108,17 @@ bool Unit::has_processes() const {
   return !unless_refused([&] { return bus_.call(token_, "GetUnitProcesses", "s", name_.c_str()); }).empty();
 }
 
-// Returns the mode of a job that stops the unit. While the runner is being stopped, an ordinary job waits for its end:
-// see drop_in_text(). That one is made all the same, because it stops the units that require this one.
+// Returns the job mode for stopping the unit. While systemd is stopping the runner, an ordinary stop job would wait for
+// the runner's end (see drop_in_text()), so the mode ignores dependencies. An ordinary job is queued as well, because
+// it stops the units that require this unit.
 const char* Unit::prepare_stop() const {
   if (other(kRunnerUnit).get("Job") == "0") return "replace";
   unless_refused([&] { return bus_.call(token_, "StopUnit", "ss", name_.c_str(), "replace"); });
   return "ignore-dependencies";
 }
 
-// It asks again and again, because a shutdown may begin while the job waits. systemd merges the jobs.
 void Unit::stop() const {
+  // Repeat the stop request every second, because a shutdown may begin while the job waits. systemd merges the jobs.
   for (bool is_done = is_at_rest(); !is_done;) {
     const char* const mode = prepare_stop();
     try {
@@ -125,14 +128,15 @@ void Unit::stop() const {
       if (failure.status != Error::Timeout || token_.stop_requested()) throw;
     }
   }
-  kill();  // what KillMode has spared
+  kill();  // ends any processes that the unit's KillMode has spared
 }
 
 void Unit::kill() const {
   for (int look = 0; !is_at_rest() || has_processes(); ++look) {
     if (look % kLooksPerKill == 0) {
       unless_refused([&] { return bus_.call(token_, "KillUnit", "ssi", name_.c_str(), "all", SIGKILL); });
-    } else if (look % kLooksPerKill == 1) {  // not at once: systemd spares a unit ExecStop if it knows that it has died
+      // Request the stop one poll after the kill: systemd skips ExecStop once it knows that the unit has died.
+    } else if (look % kLooksPerKill == 1) {
       unless_refused([&] { return bus_.call(token_, "StopUnit", "ss", name_.c_str(), prepare_stop()); });
     }
     if (!rest(kUnitLook_ms, token_))
@@ -144,13 +148,15 @@ void Unit::forget_failures() const {
   unless_refused([&] { return bus_.call(token_, "ResetFailedUnit", "s", name_.c_str()); });
 }
 
-// A reload holds systemd up. It reads the files of a unit that nothing refers to anew without one.
+// Reloads systemd only if the unit's files have changed, because a reload stalls systemd. A unit that nothing refers to
+// needs no reload: systemd reads its files again anyway.
 void Unit::reload_if_changed() const {
   if (get("NeedDaemonReload") != "0") bus_.call(token_, "Reload", "");
 }
 
-// Result names the first failure only, and not its process. Many servers answer SIGTERM with a status other than 0.
 std::optional<Failure> Unit::failure_of_stop(bool blames_main) const {
+  // Many servers exit with a nonzero status on SIGTERM, which alone is no failed stop unless `blames_main` is set.
+  // systemd's Result names only the first failure, and not which process failed.
   if (!has_failed() || (!blames_main && has_main_failed())) return std::nullopt;
   const std::string result = get_of_service("Result");
   return Failure(result == "timeout" ? kServiceTimeout : kProcessAborted,

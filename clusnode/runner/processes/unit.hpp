@@ -1,5 +1,6 @@
 #pragma once
-// A unit of systemd, for the time of one call. Methods throw a Failure, also when the token is stopped.
+// A handle to a systemd unit for the duration of one driver call. Methods throw a Failure, also when the token is
+// stopped.
 #include <optional>
 #include <string>
 
@@ -7,7 +8,7 @@
 
 namespace clus::runner::processes {
 
-// Returns whether this names a service, and may stand in a path.
+// Returns whether `name` is a valid name of a .service unit, and so safe in a file path.
 bool is_service_name(const std::string& name);
 
 std::string path_of_unit(const std::string& name);
@@ -25,31 +26,35 @@ class Unit {
   std::string source_of_mount() const;
   Unit other(std::string name) const { return {bus_, std::move(name), token_}; }
 
-  // Returns what tells this run from the next one; nothing unless the unit is active.
+  // Returns an ID of the unit's current run, which changes with each start. Empty unless the unit is active.
   std::string run() const;
 
   bool is_at_rest() const;
   bool has_failed() const { return get("ActiveState") == "failed"; }
-  bool has_failed_after_start() const;   // its last start had succeeded
-  bool has_failed_while_active() const;  // for such a unit: systemd has then skipped ExecStop
+  bool has_failed_after_start() const;  // the unit is failed, although its last start had succeeded
+  // Returns whether the main process failed, or the watchdog fired, while the unit was active. systemd then skips
+  // ExecStop.
+  bool has_failed_while_active() const;
 
-  // Both return the result of the job. The second starts no other unit, and waits for none.
+  // Both start the unit, and return the job's result. start_alone() neither starts nor waits for the unit's
+  // dependencies.
   std::string start() const;
   std::string start_alone() const;
 
-  void await_change() const;  // returns when it is neither starting nor stopping
+  void await_change() const;  // waits until the unit is neither starting nor stopping
 
-  // Both return when no process is left.
+  // stop() and kill() return only when none of the unit's processes is left.
   void stop() const;
   void kill() const;
 
   void forget_failures() const;
   void reload_if_changed() const;
 
-  // Says why a unit does not run.
+  // Returns a Failure that explains why the unit is no longer running.
   Failure ending() const;
 
-  // After a stop: says why that has failed. `blames_main`: an unclean exit of the main process counts, too.
+  // Returns why the unit's last stop failed, or nothing if it succeeded. An unclean exit of the main process counts as
+  // a failure only with `blames_main`.
   std::optional<Failure> failure_of_stop(bool blames_main) const;
   std::string whereabouts() const { return "Its output is in \"journalctl -u " + name_ + "\"."; }
 

@@ -9,7 +9,8 @@
 namespace clus::runner::processes {
 namespace {
 
-// The file of a unit names its guard, because an earlier guard may come late. Its control group follows later.
+// The guard's ExecStop script, which kills the units registered in its folder. Each unit's file names its guard, so
+// that an earlier guard that runs late spares the unit. After the start, the file also names the unit's cgroup.
 constexpr const char* kKillScript = R"sh(cd "${0%/*}" || exit
 guard=$1
 set --
@@ -20,7 +21,8 @@ done
 [ $# = 0 ] || exec systemctl kill --signal=KILL -- "$@"
 )sh";
 
-constexpr const char* kNoGuard = "lingers";  // in the place of its name
+// Written to a unit's file in place of the guard's name if the unit requires fencing, so that no guard kills it.
+constexpr const char* kNoGuard = "lingers";
 
 }  // namespace
 
@@ -96,11 +98,11 @@ void UnitGuard::take(const Unit& unit, const UnitOptions& options, const std::st
 
 void UnitGuard::forbid_start(const Unit& unit) { std::filesystem::remove(permit_of(unit)); }
 
-// systemd goes on after a command that may fail, even if it has timed out.
 void UnitGuard::note_failed_stop(const Unit& unit) {
   if (!unit.has_failed_after_start()) return;
   const auto has_mark = [&](const char* suffix) { return std::filesystem::exists(folder_ / (unit.name() + suffix)); };
   const bool have_ended = has_mark(kCleanedUpSuffix) && (has_mark(kStoppedSuffix) || unit.has_failed_while_active());
+  // Marker files do not rule out a timeout: if a command is allowed to fail, systemd goes on after it has timed out.
   if (!have_ended || unit.get_of_service("Result") == "timeout") put_file(stop_note_of(unit), "");
 }
 
@@ -125,7 +127,9 @@ void UnitGuard::release(const Unit& unit, const std::stop_token& token) {
   const auto turn = await_turn(token);
   try {
     unit.reload_if_changed();
-  } catch (const BusRefusal& refusal) {  // as with a full /run. The loaded drop-in only keeps the unit from starting
+    // Systemd refuses to reload, as with a full /run. That is safe: the drop-in that stays loaded only keeps the unit
+    // from starting.
+  } catch (const BusRefusal& refusal) {
     log::warning("systemd keeps the cluster's settings of " + unit.name() + " until its next reload. " +
                  refusal.what());
   }
@@ -143,7 +147,7 @@ void UnitGuard::release_leftovers(const std::stop_token& token) {
       forbid_start(unit);
       if (guard_of(name) == kNoGuard && (!unit.is_at_rest() || unit.has_failed() || is_start_open(unit))) return;
       unit.kill();
-      remove_drop_in(name);  // all before the one reload
+      remove_drop_in(name);  // remove all drop-ins first, so that one reload suffices
       ended.push_back(name);
     });
   }

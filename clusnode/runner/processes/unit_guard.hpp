@@ -1,11 +1,12 @@
 #pragma once
-// Has systemd kill the cluster's units when the runner ends. No process of the runner has to run for that.
+// Makes systemd kill the cluster's units when the runner ends, without help from any process of the runner.
 //
 //   the runner ends --> the kernel kills the one process of GUARD.scope --> systemd stops what is bound to the scope:
 //                       first GUARD.service, whose ExecStop kills the units that are listed in a folder, then the units
 //
-// So the units keep their own way to stop, and a runner that ends during such a stop still takes them along. A unit
-// whose lock lingers is only stopped, and not killed. If a dependent lingers too, it is left to the next runner.
+// So the units keep their normal stop procedure, and are still killed if the runner ends during such a stop. A unit
+// that requires fencing is stopped, not killed. If one of its dependents requires fencing too, the unit keeps running
+// until the next runner stops it.
 #include <filesystem>
 #include <memory>
 #include <mutex>
@@ -17,35 +18,39 @@
 
 namespace clus::runner::processes {
 
-// May be used from several threads. Methods throw a Failure.
+// Makes systemd kill or stop the cluster's units when the runner ends. May be used from several threads. Methods throw
+// a Failure.
 class UnitGuard {
  public:
   UnitGuard(Bus& bus, std::filesystem::path folder);
 
-  // Lists a unit that is at rest, and gives it its drop-in.
+  // Puts a stopped unit under the cluster's control: registers it with the guard, installs its drop-in, and permits its
+  // start.
   void take(const Unit& unit, const UnitOptions& options, const std::stop_token& token);
 
-  // Keeps sockets, timers and everything else from starting the unit, until it is taken again or released.
+  // Keeps sockets, timers and everything else from starting the unit, until the next take() or release().
   void forbid_start(const Unit& unit);
 
-  // systemd runs no ExecStop for a start that is cut short. So that is noted, also for the next runner.
+  // These record, also for the next runner, that a start is unfinished. systemd runs no ExecStop after an interrupted
+  // start, so the runner has to.
   void open_start(const Unit& unit) { put_file(start_note_of(unit), ""); }
   void close_start(const Unit& unit) { std::filesystem::remove(start_note_of(unit)); }
   bool is_start_open(const Unit& unit) const { return std::filesystem::exists(start_note_of(unit)); }
 
-  // For a unit that lingers and is at rest. Notes a stop command that has failed, which outlasts a start that fails.
+  // Records a failed stop if the stopped unit's stop commands did not all succeed. The record survives a later start
+  // that fails. Only for units that require fencing.
   void note_failed_stop(const Unit& unit);
   bool has_failed_stop(const Unit& unit) const { return std::filesystem::exists(stop_note_of(unit)); }
   void forget_failed_stop(const Unit& unit) { std::filesystem::remove(stop_note_of(unit)); }
 
-  // Notes the control group of a unit that has started, by which it is killed sooner.
+  // Records the cgroup of a started unit, through which the guard can kill it faster than through systemctl.
   void locate(const Unit& unit);
 
-  // Makes a unit that is at rest what it was before.
+  // Undoes take() for a stopped unit: removes its drop-in and records, and resets its failed state.
   void release(const Unit& unit, const std::stop_token& token);
 
-  // Kills and releases the units of earlier runners. One that does not end in time stays listed, and cannot start
-  // unless it is taken again. So does one whose lock lingers, unless it has stopped cleanly.
+  // Kills and releases the units that earlier runners have left. A unit that does not end in time stays registered, and
+  // cannot start until the next take(). So does a unit that requires fencing, unless it has stopped cleanly.
   void release_leftovers(const std::stop_token& token);
 
  private:
@@ -57,8 +62,8 @@ class UnitGuard {
   void post(const std::stop_token& token);
 
   Bus& bus_;
-  const std::filesystem::path folder_;  // has the script, and the files of each unit
-  std::timed_mutex mutex_;              // one reload serves all who wait for it
+  const std::filesystem::path folder_;  // holds the kill script, and each unit's records
+  std::timed_mutex mutex_;              // serializes reloads of systemd, so that one reload serves all waiting threads
   std::string name_;
   std::unique_ptr<Enclosure> sentinel_;
 };

@@ -7,7 +7,8 @@
 namespace clus::runner::processes {
 namespace {
 
-// A command has its path, its arguments and eight numbers.
+// Returns whether a command list such as ExecStop is empty or just "true". systemd reports each command as its path,
+// its arguments and eight numbers.
 bool does_nothing(const Unit& unit, const char* commands) {
   constexpr std::size_t kOneBareCommand = 10;
   const Bus::Values values = unit.list_of_service(commands);
@@ -20,7 +21,7 @@ bool has_stop_command(const Unit& unit) {
   return !does_nothing(unit, "ExecStop") || !does_nothing(unit, "ExecStopPost");
 }
 
-// Returns the services that do the work of a wrapper, such as those below Debian's postgresql.service.
+// Returns the services that do the work of a wrapper unit, such as Debian's postgresql.service. Empty for other units.
 std::set<std::string> wrapped_by(const Unit& unit) {
   std::set<std::string> services;
   if (!remains_after_exit(unit) || has_stop_command(unit) || !does_nothing(unit, "ExecStart")) return services;
@@ -28,7 +29,7 @@ std::set<std::string> wrapped_by(const Unit& unit) {
     for (const std::string& other : unit.list(relation))
       if (is_service_name(other) && !other.starts_with("systemd-")) services.insert(other);
 
-  // systemd knows only the instances that something has loaded.
+  // systemd lists only the template instances that are loaded, so also check whether a template of this name exists.
   const std::string stem = unit.name().substr(0, unit.name().rfind('.'));
   const std::string instance = stem + "@INSTANCE.service";
   if (services.empty() && stem.find('@') == std::string::npos && unit.other(instance).get("LoadState") == "loaded")
@@ -41,7 +42,7 @@ std::set<std::string> wrapped_by(const Unit& unit) {
 bool needs_stop_command(const Unit& unit) { return remains_after_exit(unit) && has_stop_command(unit); }
 
 std::optional<Failure> flaw_of_name(const Unit& unit) {
-  // Under two names a unit would have two locks.
+  // Refuse an alias, because a unit with two names would have two locks.
   if (const std::string id = unit.get("Id"); id != unit.name())
     return Failure(Error::InvalidName, unit.name() + " is an alias. Set ServiceName to " + id + '.');
   std::string choices;

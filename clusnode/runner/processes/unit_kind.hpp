@@ -1,15 +1,15 @@
 #pragma once
-// What the settings of a unit mean for the cluster. Functions throw a Failure if systemd does not answer.
+// Classifies systemd units by their settings. Functions throw a Failure if systemd does not answer.
 #include <optional>
 
 #include "runner/processes/unit.hpp"
 
 namespace clus::runner::processes {
 
-// Returns whether the unit stays active without processes, and has a command that ends what it has begun.
+// Returns whether killing the unit's processes would not stop its service: it has RemainAfterExit and a stop command.
 bool needs_stop_command(const Unit& unit);
 
-// Returns why ServiceName has to name another unit: this one is an alias, or only wraps others.
+// Returns a Failure if the unit is an alias or only wraps other units, so that ServiceName must name another unit.
 std::optional<Failure> flaw_of_name(const Unit& unit);
 
 // Throws unless the cluster can run the unit.

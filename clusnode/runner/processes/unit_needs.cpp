@@ -9,7 +9,8 @@
 namespace clus::runner::processes {
 namespace {
 
-// Visits each unit once that the relations lead to. `enters` returns whether to go on from there.
+// Visits once each unit that is reachable from `first` through the relations. `enters` returns whether to follow a
+// unit's own relations.
 void walk_units(const Unit& first, std::initializer_list<const char*> relations,
                 const std::function<bool(const std::string&)>& enters) {
   UnitNames seen{first.name()};
@@ -20,25 +21,27 @@ void walk_units(const Unit& first, std::initializer_list<const char*> relations,
       try {
         for (const std::string& next : unit.list(relation))
           if (seen.insert(next).second && enters(next)) open.push_back(next);
-      } catch (const BusRefusal&) {  // an older systemd lacks the relation
+      } catch (const BusRefusal&) {  // an older systemd lacks some relations
       }
     }
   }
 }
 
-// The runner itself wants network-online.target.
+// Returns whether the target is part of the machine's boot. network-online.target counts because the runner wants it.
 bool is_boot_target(const std::string& name) {
   return name == "sysinit.target" || name == "basic.target" || name == "multi-user.target" ||
          name == "network-online.target";
 }
 
-// iSCSI, RBD and the like, which /etc/fstab marks with _netdev. NFS has no device.
+// Returns whether the mount is of a network block device, such as iSCSI or RBD, which /etc/fstab marks with _netdev.
+// NFS has no device, and does not count.
 bool is_on_network_disk(const Unit& mount) {
   return contains(mount.list("After"), "remote-fs-pre.target") && mount.source_of_mount().starts_with("/dev/");
 }
 
-// A mount that only a service or an access brings is not the machine's own: that is how a shared disk looks. Nor
-// is a network disk, until root says so.
+// Returns whether the machine starts the unit at boot, independently of the `listed` units. A mount that only a service
+// or an automount pulls in does not count, because that is typical of a shared disk. A network disk counts only if root
+// has added it to multi-user.target.
 bool starts_at_boot(const Unit& unit, const UnitNames& listed) {
   const std::string default_target = unit.other("default.target").get("Id");
   const bool is_mount = unit.name().ends_with(".mount");
@@ -51,7 +54,8 @@ bool starts_at_boot(const Unit& unit, const UnitNames& listed) {
   return starts;
 }
 
-// systemd cannot start a mount that it only knows from the kernel, such as that of an agent.
+// Returns whether the unit is a service, mount or swap area with a unit file. systemd cannot start a mount that it
+// knows only from the kernel, such as an agent's.
 bool may_hold_data(const Unit& unit) {
   const std::string& name = unit.name();
   return (name.ends_with(".service") || name.ends_with(".mount") || name.ends_with(".swap")) &&

@@ -1,6 +1,7 @@
 #pragma once
-// What systemd starts on behalf of a listed unit. It does so even where a condition skips that unit, as on a standby,
-// and stops none of it when the role leaves. Functions throw a Failure if systemd does not answer.
+// Finds the units that systemd starts as dependencies of a unit in the allowlist. systemd starts them even where a
+// condition skips that unit, as on a standby node, and does not stop them when the role moves away. Functions throw a
+// Failure if systemd does not answer.
 #include <set>
 #include <string>
 
@@ -10,11 +11,11 @@ namespace clus::runner::processes {
 
 using UnitNames = std::set<std::string>;
 
-// Returns the mounts, swap areas and services that a start of the unit pulls in. It leaves out the `listed` units, which
-// the cluster controls, and those that the machine starts at boot without any of these.
+// Returns the mounts, swap areas and services that a start of the unit pulls in. Omits the `listed` units, which the
+// cluster controls, and units that the machine starts at boot independently of them.
 UnitNames unmanaged_needs(const Unit& unit, const UnitNames& listed);
 
-// Returns the danger and its remedy, in whole sentences.
+// Returns a warning, with the remedy, that `unit` pulls in `needed`, which the cluster does not stop.
 std::string describe_unmanaged(const std::string& unit, const std::string& needed);
 
 }  // namespace clus::runner::processes

@@ -46,7 +46,7 @@ void UnitWatch::follow(const std::stop_token& token) {
     Outcome found;
     const bool is_answered =
         outcome_of([&] { found = verify_run(Unit(bus_, asked.unit, token), asked.run); }).status == Error::None;
-    if (!is_answered) rest(200, token);  // as while systemd is replaced by an update
+    if (!is_answered) rest(200, token);  // pause before the retry; systemd may be restarting for an update
     lock.lock();
 
     const auto watched = watched_.find(owner);

@@ -1,5 +1,5 @@
 #pragma once
-// Notices when a unit ends. It asks systemd only after systemd has told of a change.
+// Notices when a systemd unit stops or restarts. Queries systemd only after it has signalled a change.
 #include <condition_variable>
 #include <functional>
 #include <map>
@@ -11,7 +11,8 @@
 
 namespace clus::runner::processes {
 
-// Returns the failure of a unit that is not in this run any more. Throws a Failure if systemd does not tell.
+// Returns a failure if the unit has stopped or restarted since Unit::run() returned `run`. Throws a Failure if systemd
+// does not answer.
 Outcome verify_run(const Unit& unit, const std::string& run);
 
 class UnitWatch {
@@ -23,7 +24,7 @@ class UnitWatch {
   Bus& bus() { return bus_; }
 
   void add(const std::string& unit, const std::string& run, const void* owner, Listener listener);
-  void remove(const void* owner);  // its listener is not called afterwards
+  void remove(const void* owner);  // stops watching; the owner's listener is not called afterwards
 
  private:
   struct Watched {
