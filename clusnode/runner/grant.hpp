@@ -1,5 +1,6 @@
 #pragma once
-// What root's file lets a resource do. permissions/ makes a grant of a wish, and drivers see nothing but grants.
+// A grant describes what the allowlist permits one resource to run. permissions/ derives it from the resource's
+// properties. Drivers see only grants, never the unchecked properties.
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -14,60 +15,63 @@ namespace clus::runner {
 
 struct AddressGrant {
   Ip address{};
-  Subnet subnet{};     // of the resource's network
-  bool probes = true;  // whether another machine has the address
+  Subnet subnet{};     // the subnet of the resource's cluster network
+  bool probes = true;  // check first that no other host uses the address
 };
 
 struct DnsServer {
   Ip address{};
   std::uint16_t port = 53;
   std::string zone{};
-  std::string key_file{};  // for nsupdate; empty: updates are not signed
+  std::string key_file{};  // TSIG key for nsupdate; empty: updates are not signed
 };
 
 struct NameGrant {
-  std::string label{};  // letters, digits and hyphens, in lower case
+  std::string label{};  // the host name without its zone: lower-case letters, digits and hyphens
   std::vector<Ip> addresses{};
   std::uint32_t ttl_s = 0;
   std::optional<DnsServer> dns{};
-  std::string owner{};  // for the TXT record that tells this name from a foreign one: letters, digits and hyphens
+  std::string owner{};  // marks the name as ours in a DNS TXT record; letters, digits and hyphens
 };
 
 struct ApplicationGrant {
-  std::vector<std::string> arguments{};  // the first is an absolute path
-  std::string directory{};               // absolute
+  std::vector<std::string> arguments{};  // the first is the program's absolute path
+  std::string directory{};               // absolute path of the working directory
   std::string user{};
-  std::string host_name{};  // a label; empty: that of the machine
+  std::string host_name{};  // host name that the program sees; empty: the machine's
 };
 
 struct ServiceGrant {
-  std::string unit{};  // with its suffix
+  std::string unit{};  // the systemd unit's name, including ".service"
   std::string parameters{};
-  std::optional<bool> ends_with_processes{};  // nothing: the unit's file tells, see Processes::lingers()
-  bool outlasts_runner = false;               // it lingers, and the next runner must stop its dependents first
+  // Whether killing the unit's processes stops the service. If unset, Processes::lingers() decides by the unit's file.
+  std::optional<bool> ends_with_processes{};
+  // The unit keeps running when the runner dies, because the next runner must stop the unit's dependents first.
+  bool outlasts_runner = false;
 };
 
 struct ScriptGrant {
-  std::string path{};  // absolute
+  std::string path{};  // absolute path of the OCF resource agent
   std::map<std::string, std::string> parameters{};
-  bool was_found = false;     // a probe has seen it running on this machine, or its stop here has failed
-  bool owes_stop = false;     // a stop may have begun on this machine, and not succeeded; see core/agent_rules.hpp
-  std::string resource_id{};  // empty: unknown
+  bool was_found = false;     // a probe saw the resource running on this machine, or its stop failed here
+  bool owes_stop = false;     // a stop may have begun on this machine without succeeding; see core/agent_rules.hpp
+  std::string resource_id{};  // empty if the resource is unknown
 };
 
 struct DllGrant {
   std::string type{};
-  std::string path{};                       // absolute
-  std::string cluster_id{}, resource_id{};  // empty: the grant is for the type
+  std::string path{};                       // absolute path of the resource DLL
+  std::string cluster_id{}, resource_id{};  // empty if the grant is for the whole resource type
 };
 
-inline constexpr char kAgentLocks[] = "agent/";  // how the locks of ScriptGrants begin
-inline constexpr char kUnitLocks[] = "unit/";    // and those of ServiceGrants
+inline constexpr char kAgentLocks[] = "agent/";  // prefix of the lock names of OCF resource agents
+inline constexpr char kUnitLocks[] = "unit/";    // prefix of the lock names of systemd units
 
 struct Grant {
-  // The same on all machines for the same thing: a kind, a slash, and letters, digits and ".:@_-". It may stand in a path.
+  // Name of the site-wide lock. All machines derive the same name for the same address, program or unit. The format is
+  // a kind, a slash, and letters, digits and ".:@_-", so the name is safe in a file path.
   std::string lock{};
-  bool lingers = false;  // something of it may outlive its processes, such as a mount
+  bool lingers = false;  // requires fencing: state such as a mount may outlive the resource's processes
   std::variant<AddressGrant, NameGrant, ApplicationGrant, ServiceGrant, ScriptGrant, DllGrant> what{};
   std::optional<HealthCheck> health_check{};
 };

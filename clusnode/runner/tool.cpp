@@ -27,7 +27,7 @@ std::string end_of_file(const Descriptor& file) {
   return text;
 }
 
-// Until the child is reaped, its number is nobody else's.
+// Returns whether the child has exited. Does not reap the child, so that its ID cannot be reused before the kill.
 bool has_exited(pid_t child) {
   siginfo_t ended{};
   return ::waitid(P_PID, static_cast<id_t>(child), &ended, WEXITED | WNOWAIT | WNOHANG) != 0 || ended.si_pid != 0;

@@ -17,7 +17,8 @@ class CheckedDriver final : public Driver {
                 std::chrono::milliseconds first_check)
       : driver_(std::move(driver)), check_(std::move(check)), patience_(patience), first_check_(first_check) {}
 
-  // PendingTimeout ends the wait, and tells no reason. So the log does.
+  // Starts the service and waits for its health check to pass. Logs why the check fails, because the error after
+  // PendingTimeout gives no reason.
   Outcome start(std::stop_token token) override {
     if (Outcome own = driver_->start(token); own.status != Error::None) return own;
     const auto last = std::chrono::steady_clock::now() + first_check_;
@@ -44,8 +45,9 @@ class CheckedDriver final : public Driver {
     bool is_of_probe = false;  // the service runs, but fails the health check
   };
 
-  // If the service has ended, its own driver knows the better reason. The time that it takes, as while
-  // systemd reloads, is not the service's.
+  // Retries the health check until it passes or `patience_` has elapsed. Asks the wrapped driver before each attempt,
+  // because that knows better why a service has ended. Time spent in that driver, as while systemd reloads, does not
+  // count.
   Verdict examine(Check check, const std::stop_token& token) {
     constexpr std::chrono::milliseconds kPause{200};
     auto deadline = std::chrono::steady_clock::now() + patience_;

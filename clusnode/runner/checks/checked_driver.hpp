@@ -1,5 +1,5 @@
 #pragma once
-// Adds a health check to another driver. A start ends when the check passes for the first time.
+// Adds a TCP or HTTP health check to another driver. A start completes only when the check first passes.
 #include <chrono>
 #include <memory>
 #include <optional>
@@ -9,13 +9,15 @@
 
 namespace clus::runner {
 
-// Returns the driver itself if there is no check. A check fails when no attempt succeeds within `patience`.
-// A start fails with the first such check that ends `first_check` after the service began to run; 0: it waits on.
+// Wraps `driver` with the health check, or returns it unchanged if `check` is unset. A check fails if no attempt
+// succeeds within `patience`. A start repeats the check, and gives up at the first failure that comes `first_check` or
+// more after the service began to run. With a `first_check` of 0, the start waits until it is cancelled.
 std::unique_ptr<Driver> with_health_check(std::unique_ptr<Driver> driver, const std::optional<HealthCheck>& check,
                                           std::chrono::milliseconds patience,
                                           std::chrono::milliseconds first_check = {});
 
-// Returns 10 seconds, or down to 5 for a resource whose IsAlivePollInterval is shorter. 0 turns that poll off.
+// Returns how long a health check keeps trying: IsAlivePollInterval, clamped to between 5 and 10 seconds. An interval
+// of 0, which disables that poll, gives 10 seconds.
 std::chrono::milliseconds patience_of_check(std::chrono::milliseconds is_alive_interval);
 
 }  // namespace clus::runner

@@ -32,7 +32,7 @@ int begin_to_connect(int socket, const HealthCheck& check) {
   return ::connect(socket, reinterpret_cast<const sockaddr*>(&to), sizeof to);
 }
 
-// Its functions return 0 or an errno.
+// I/O on a non-blocking socket, with a deadline and cancellation. Each method returns 0 or an errno.
 class Conversation {
  public:
   Conversation(int socket, Deadline deadline, const std::stop_token& token)
@@ -56,7 +56,7 @@ class Conversation {
     return 0;
   }
 
-  // Appends until the text has the size, or the answer ends.
+  // Appends received bytes to `text` until it has at least `size` bytes, or the server closes the connection.
   int receive(std::string& text, std::size_t size) const {
     while (text.size() < size) {
       if (const int error = await(POLLIN)) return error;
@@ -87,7 +87,7 @@ constexpr std::size_t kStatusBegin = sizeof "HTTP/1.1", kStatusEnd = kStatusBegi
 
 constexpr std::size_t kMostAnswer = 65'536;
 
-// Returns 0 if the text does not begin as HTTP does.
+// Returns the status code of an HTTP/1.x response, or 0 if `answer` does not begin with a status line.
 unsigned status_in(std::string_view answer) {
   unsigned status = 0;
   if (answer.size() >= kStatusEnd && answer.starts_with("HTTP/1."))
@@ -95,7 +95,8 @@ unsigned status_in(std::string_view answer) {
   return status;
 }
 
-// Receives up to the status, and drops interim responses such as "103 Early Hints". Returns 0 or an errno.
+// Receives an HTTP response at least up to its status code, skipping interim responses such as "103 Early Hints".
+// Returns 0 or an errno.
 int receive_status(const Conversation& talk, std::string& answer) {
   constexpr std::string_view kEndOfHeaders = "\r\n\r\n";
   for (std::size_t wanted = kStatusEnd;;) {
@@ -129,7 +130,7 @@ std::string probe_service(const HealthCheck& check, Deadline deadline, const std
   if (error == 0) error = receive_status(talk, answer);
   if (error != 0) return "no response (" + words(error) + ")";
 
-  // A server logs an error if its answer is cut off.
+  // Read the rest of the response, briefly, because servers log an error when a client disconnects early.
   const auto soon = std::chrono::steady_clock::now() + std::chrono::milliseconds(500);
   Conversation(*socket, soon, token).receive(answer, kMostAnswer);
   return judge_answer(answer);

@@ -14,7 +14,7 @@ namespace {
 
 using failover::Task;
 
-// The host makes the health checks, and tells of one that fails.
+// Drives one resource of a DLL. The resource host process runs the health checks itself, and reports a failure.
 class DllDriver final : public Driver {
  public:
   DllDriver(supervisor::Supervisor& supervisor, DllGrant grant, Voice voice)
@@ -69,7 +69,8 @@ struct Dlls::Running {
         logs(std::filesystem::absolute(files.logs)),
         supervisor(context, {.launch = [this](const std::string& type) { return launch(type); }, .machine = machine}) {}
 
-  // Root's file is asked again for each host, also for one that only answers a control code.
+  // Returns how to launch a resource host for the type. Checks the allowlist again for each host, even for a host that
+  // only answers a control code.
   Result<host::Launch> launch(const std::string& type) {
     const Verdict verdict = permissions->judge_dll(type);
     if (const auto* refusal = std::get_if<Outcome>(&verdict)) return cause::keep(refusal->status, refusal->why);
@@ -86,7 +87,7 @@ struct Dlls::Running {
   }
 
   const std::string configuration;
-  const std::unique_ptr<Permissions> permissions;  // for the supervisor's thread
+  const std::unique_ptr<Permissions> permissions;  // the allowlist, for use on the supervisor's thread
   processes::Logs logs;
   supervisor::Supervisor supervisor;
 };
@@ -101,7 +102,6 @@ Dlls::Running& Dlls::running() {
   return *running_;
 }
 
-// What fails is tried again when the assignments are read the next time.
 void Dlls::follow(const model::Assignments& assignments, const std::vector<DllGrant>& listed) {
   if (!assignments.dll_types.empty()) running();
   model::DllOffer offer;
@@ -109,6 +109,7 @@ void Dlls::follow(const model::Assignments& assignments, const std::vector<DllGr
     if (!model::is_among(assignments.dll_types, each.type))
       offer.types.push_back({each.type, std::filesystem::path(each.path).filename()});
   if (!offer.types.empty() && !assignments.cluster_id.empty())
+    // Ignore a failure: a later call of follow() tries again.
     (void)model::hand_to_dlls(context_, assignments.cluster_id, offer, model::MissingTypes::AreRegistered);
 }
 

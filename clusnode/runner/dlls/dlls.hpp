@@ -1,8 +1,9 @@
 #pragma once
-// The resource DLLs of a machine. Their supervisor is started when the cluster first has one. For the main thread.
+// Runs a machine's resource DLLs. Their supervisor starts when the cluster first has a DLL type. Use this class only
+// from the main thread.
 //
-// A resource is open on its owner also while it is offline, so that its DLL answers control codes. Only a driver brings
-// it online, under its lock.
+// A resource is open on its owner even while it is offline, so that its DLL can answer control codes. Only a driver
+// brings the resource online, under its lock.
 #include <filesystem>
 #include <memory>
 #include <string>
@@ -15,7 +16,7 @@ namespace clus::runner {
 
 struct DllFiles {
   std::filesystem::path permissions, logs;
-  std::filesystem::path configuration;  // by which the hosts find the site
+  std::filesystem::path configuration;  // the configuration file by which resource hosts find the site
 };
 
 class Dlls {
@@ -23,7 +24,7 @@ class Dlls {
   Dlls(model::Context context, std::string machine, DllFiles files);
   ~Dlls();
 
-  // Makes the types that root's file lists real in the machine's cluster, and registers those that it lacks.
+  // Makes the DLL types of the allowlist (`listed`) real in the machine's cluster, and registers any that are missing.
   void follow(const model::Assignments& assignments, const std::vector<DllGrant>& listed);
 
   std::unique_ptr<Driver> drive(const DllGrant& grant, Voice voice);

@@ -26,21 +26,22 @@ class EnclosedHost final : public host::Process {
   std::int64_t id() const override { return id_; }
 
   std::optional<std::string> ending() override {
-    static std::stop_source at_once;  // g++ 12 takes one on the stack for uninitialized
+    static std::stop_source at_once;  // static, because g++ 12 wrongly warns that a local one is uninitialized
     at_once.request_stop();
     const auto ended = enclosure_.await(*child_, at_once.get_token());
     if (!ended) return std::nullopt;
     return (ended->by_signal ? "by signal " : "with status ") + std::to_string(ended->number);
   }
 
-  // While a process is left, nobody hears that the resources have ended. So their locks stay.
+  // Kills the host and waits, without a timeout, until all its processes have exited. Until then its resources are not
+  // reported as ended, so their locks stay.
   void kill() override { enclosure_.kill_and_await({}); }
 
  private:
   processes::Output output_;
   std::shared_ptr<processes::Enclosure::Child> child_;
   pid_t id_ = 0;
-  processes::Enclosure enclosure_;  // the last, because its thread uses the others
+  processes::Enclosure enclosure_;  // declared last, because its thread uses the other members
 };
 
 }  // namespace

@@ -1,5 +1,5 @@
 #pragma once
-// Hosts that the kernel kills with the runner, with all that their DLLs have started.
+// Starts resource hosts so that the kernel kills them, and every process that their DLLs started, when the runner ends.
 #include <string>
 
 #include "host/process.hpp"
@@ -7,7 +7,8 @@
 
 namespace clus::runner {
 
-// They run as root. What they print goes to the log of this name.
+// Returns a function that starts resource hosts as root, each in its own PID namespace. Their output goes to the log
+// `log_name`.
 host::Starter enclosing_starter(processes::Logs& logs, const std::string& log_name);
 
 }  // namespace clus::runner
