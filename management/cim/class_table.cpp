@@ -96,8 +96,8 @@ ClassTable read_class_table(std::string_view text) {
 
 }  // namespace
 
-// It is never destroyed, because other threads may still use it while the process ends.
 const ClassTable& class_table() {
+  // The table is never destroyed, because other threads may still use it while the process exits.
   static const ClassTable* const table = new ClassTable(read_class_table(kTableText));
   return *table;
 }

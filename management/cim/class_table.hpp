@@ -1,15 +1,15 @@
 #pragma once
-// Reads classes.tsv and computer_classes.tsv, which the build embeds.
+// Reads the WMI class definitions in classes.tsv and computer_classes.tsv, which the build embeds.
 //
-// The first thread that needs a table parses it. After that it never changes and is never freed, so references into it
-// stay valid on every thread. The text is our own, and is not validated. Other code finds classes through schema.hpp.
+// Each table is parsed at its first use, and is then never changed or freed, so references into it stay valid on every
+// thread. The embedded text is not validated. Other code finds classes through schema.hpp.
 #include "cim/schema.hpp"
 
 namespace clus::cim {
 
 struct ClassTable {
   std::vector<ClassPtr> classes{};
-  Texts unsupported{};  // names; a * at the end stands for any text
+  Texts unsupported{};  // names of Windows' classes that are not simulated; a final * is a wildcard
 };
 
 const ClassTable& class_table();

@@ -12,7 +12,8 @@
 namespace clus::cim {
 namespace {
 
-// A cluster that is down does not tell its release. Its classes can still be described.
+// Returns the Windows build whose class definitions to show. A stopped cluster cannot report its build; UINT32_MAX then
+// selects all classes and properties.
 std::uint32_t build_for_descriptions(Connection& connection) try {
   return connection.build();
 } catch (const Failure& failure) {
@@ -20,6 +21,7 @@ std::uint32_t build_for_descriptions(Connection& connection) try {
   return UINT32_MAX;
 }
 
+// Returns the class without the properties that this Windows build lacks. Throws if the build lacks the whole class.
 ClassPtr in_build(const ClassPtr& type, std::uint32_t build) {
   if (type->since > build)
     throw Failure(Code::InvalidClass, "Invalid class. The cluster's release of Windows has no " + type->name + '.');
@@ -43,7 +45,7 @@ void require_namespace_of(const Class& type, const Target& target) {
                                           ", not in " + target.name_space + '.');
 }
 
-// Without all of its keys, an instance has no path.
+// Returns the class of a query's results: `whole`, less the unselected properties if `unselected` says so.
 ClassPtr class_of_result(const ClassPtr& whole, const Selection& query, Unselected unselected) {
   if (!query.columns || unselected == Unselected::Null) return whole;
   const bool lacks_keys = unselected == Unselected::AbsentEvenIfKey && !query.unnamed_keys.empty();
@@ -51,14 +53,16 @@ ClassPtr class_of_result(const ClassPtr& whole, const Selection& query, Unselect
     const std::size_t index = query.type->index_of(each.name);
     return query.columns->contains(index) && !(lacks_keys && query.unnamed_keys.contains(index));
   });
+  // A result that lacks a key must have no object path, so its remaining keys become ordinary properties.
   for (Member& each : shown.members)
     if (lacks_keys && each.is_key()) each.origin = Origin::Read;
   return make_class(std::move(shown));
 }
 
-// A namespace of Windows has a child for the descriptions of its classes. Windows Admin Center detects a cluster by it.
+// Returns the __NAMESPACE instance of root\MSCluster\ms_409, the child namespace in which Windows keeps localized class
+// descriptions. Windows Admin Center detects a cluster by this child.
 Instance localized_namespace(Connection& connection, const ClassPtr& type) {
-  if (!connection.has_feature()) connection.cluster();  // which throws
+  if (!connection.has_feature()) connection.cluster();  // throws the reason why the namespace is missing
   Instance child(type);
   child.set("Name", "ms_409");
   return child;

@@ -1,76 +1,80 @@
 #pragma once
-// The namespace root\MSCluster, and root\cimv2 of simulated computers, for all front ends. docs/guides/wmi.md
+// The CIM engine serves root\MSCluster, and root\cimv2 of simulated computers, to all WMI front ends. See
+// docs/guides/wmi.md.
 //
-//   - It knows the cluster only by the public functions of clusapi, so faults, accounts and the trace apply.
-//   - Each function opens the cluster for itself, may be called from any thread, and throws a Failure.
-//   - A path is an instance of which only the keys count.
+//   - The engine uses only clusapi's public functions, so injected faults, access checks and the call trace apply.
+//   - Each function may be called from any thread, and throws a Failure.
+//   - An object path is passed as an Instance in which only the keys and the server matter.
 //
-//   COM, scripting and MI (management/wmi) --.                .--> wql/       parses queries and paths
-//                                     +--> engine.hpp -+--> schema     the classes of the two tables
-//   PowerShell (requests.cpp) --------'                '--> provider/  reads and changes the cluster
+//   COM, scripting, MI (management/wmi) --.                .--> wql/       parses queries and paths
+//                                         +--> engine.hpp -+--> schema     defines the classes
+//   PowerShell (requests.cpp) ------------'                '--> provider/  reads and changes the cluster
 //
-// The engine keeps nothing between calls. A call creates a Connection and its Subjects on the caller's thread, and
-// closes them before it returns. The caller owns the resulting Instances, which are copies and hold no handle. Only a
-// Subscription has a thread of its own.
+// The engine keeps nothing between calls. Each call opens a Connection on the caller's thread, and closes it before
+// returning. The resulting Instances are copies, and hold no handle. Only a Subscription has its own thread.
 //
-// To add a member, list it in classes.tsv; unless it is a common property, also read it in provider/objects.cpp. To add
-// a method, see provider/method_call.hpp.
+// To add a property, list it in classes.tsv; unless it is a common property, also read it in provider/objects.cpp. To
+// add a method, see provider/method_call.hpp.
 #include "base/leniencies.hpp"
 #include "cim/wql/query.hpp"
 
 namespace clus::cim {
 
+// The computer and namespace that a WMI request is sent to.
 struct Target {
-  std::string host{};     // a node or a cluster; empty: this computer
-  std::string cluster{};  // the name to open, if it is not the host's
+  std::string host{};     // the name of a node or cluster; empty for the local computer
+  std::string cluster{};  // the name to pass to OpenCluster; empty to use `host`
   std::string name_space = kNamespace;
 };
 
 struct Answer {
   std::vector<Instance> instances{};
-  std::vector<Failure> failures{};  // of instances that are left out
+  std::vector<Failure> failures{};  // errors of the instances that could not be read
   std::string cluster{};
 };
 
-// COM removes the members that a query has not selected, and MI leaves them null. Only the last form removes keys.
+// How results represent the properties that a query did not select. MI leaves them null, and COM removes them. Only
+// AbsentEvenIfKey also removes key properties.
 enum class Unselected { Null, Absent, AbsentEvenIfKey };
 
 using IsCancelled = std::function<bool()>;
 
-// Returns whether it is one of the names that mean this computer everywhere.
+// Returns whether `host` is empty, ".", "localhost", 127.0.0.1 or ::1.
 bool is_local(std::string_view host);
 
-// Returns whether requests for root\cimv2 of this host belong here. The other functions take any name for simulated.
+// Returns whether `host` names a simulated computer, whose root\cimv2 this engine serves. The other functions of the
+// engine assume that their host is simulated.
 bool is_simulated_computer(const std::string& host);
-// Throws unless a simulated computer answers.
+// Throws a Failure if the simulated computer `host` is unreachable.
 void reach_computer(const std::string& host);
 
-// Returns whether Windows' behavior applies for a row of base/leniencies.hpp.
+// Returns whether Windows' stricter behavior applies for this rule of strict mode.
 bool is_selected(Leniency leniency);
-// Throws the failure if it does, and otherwise leaves a warning. `call` and `remedy` are those of a Violation.
+// Reports a call that Windows would refuse: throws `failure` if the strict mode rule `leniency` applies, and otherwise
+// records a warning. `call` names the refused call, and `remedy` says how to fix it.
 void refuse(Leniency leniency, const Failure& failure, const std::string& call, const std::string& remedy);
 
-// A computer has the namespace if it has the feature, also outside a cluster.
+// Returns whether the computer has root\MSCluster. Having the clustering feature is enough, even without a cluster.
 bool has_namespace(const Target& target);
 void require_namespace(const Target& target);
 
 Answer run_query(const Target& target, const Query& query, Unselected unselected = Unselected::Null);
 
-// Applies a query to instances of its class that have been read already.
+// Applies the WHERE clause and column list of `query` to instances that have already been read.
 std::vector<Instance> select_among(std::vector<Instance> all, const Selection& query, Unselected unselected);
 
-// Returns an instance, or the description of a class.
+// Returns the instance that `path` names, or the class description if `path` names a class.
 Instance get_object(const Target& target, const Instance& path);
 
 void modify_instance(const Target& target, const Instance& path, const NamedValues& changes);
 
-// Returns whether it is an object of Parameters, which no simulated resource reads.
+// Returns whether a method parameter is the embedded object "Parameters", which no simulated resource reads.
 bool is_ignored(const Member& parameter);
 
-// Returns the arguments with their types, without calling the method.
+// Validates a method's arguments, and returns them converted to the declared types. Does not call the method.
 Instance check_arguments(const Method& method, const NamedValues& arguments);
 
-// Returns the output parameters.
+// Calls a WMI method on the instance or class that `path` names, and returns the output parameters.
 Instance invoke_method(const Target& target, const Instance& path, std::string_view method_name,
                        const NamedValues& arguments, const IsCancelled& is_cancelled = {});
 

@@ -1,15 +1,15 @@
 #pragma once
-// What the engine throws. Each front end turns it into the error of its interface.
+// Failure is the exception of the CIM engine. Each WMI front end converts it to its own kind of error.
 //
-// A Failure is a plain value that can be stored and passed to another thread. It carries both a WMI code and the error
-// of the C API, because COM reports an HRESULT, MI a CIM status, and PowerShell all three. Its message is for the user.
+// A Failure can be stored and passed to another thread. It carries both a WMI code and the error of the C API, because
+// COM reports an HRESULT, MI a CIM status, and PowerShell all three. Its message is written for the user.
 #include <cstdint>
 #include <stdexcept>
 #include <string>
 
 namespace clus::cim {
 
-// WBEM_E_*.
+// WMI's error codes, with the values of WBEM_E_*.
 enum class Code : std::uint32_t {
   Failed = 0x8004'1001,
   NotFound = 0x8004'1002,
@@ -35,11 +35,11 @@ class Failure : public std::runtime_error {
       : std::runtime_error(message), code_(code), win32_(win32) {}
 
   Code code() const { return code_; }
-  std::uint32_t win32() const { return win32_; }  // what the C API has returned, or 0
+  std::uint32_t win32() const { return win32_; }  // the error that the cluster API returned, or 0
   std::uint32_t hresult() const;
-  std::uint32_t cim_status() const;  // of DMTF's DSP0200, which MI_Result repeats
+  std::uint32_t cim_status() const;  // the status code of DMTF DSP0200, which is also the MI_Result
 
-  // Returns the same failure, with a sentence before its message.
+  // Returns a copy of this failure with `sentence` prepended to its message.
   Failure after(const std::string& sentence) const { return {code_, sentence + ' ' + what(), win32_}; }
 
  private:
@@ -50,7 +50,7 @@ class Failure : public std::runtime_error {
 Failure invalid_query(const std::string& cause);
 Failure not_supported(const std::string& call);
 
-// Returns the beginning of a caller's text in quotes, for a message.
+// Returns up to 80 bytes of a client's text in quotes, for use in an error message.
 std::string excerpt(std::string_view text);
 
 }  // namespace clus::cim

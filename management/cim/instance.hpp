@@ -1,9 +1,9 @@
 #pragma once
-// An instance as it was read, or the description of a class. It needs no connection.
+// An Instance is a snapshot of a WMI instance, or the description of a class. It needs no connection to the cluster.
 //
-// An Instance owns its values, and never follows the cluster. It has no lock: a front end that lets several threads
-// change one must guard it. Embedded objects and references are immutable, so copies share them. Write values with
-// set(), because readers rely on each having the type of its member.
+// An Instance has no lock, so a front end that lets several threads change it must guard it. Embedded objects and
+// references are immutable, so copies share them. Write values with set(), because readers rely on each value having
+// its property's type.
 #include "cim/schema.hpp"
 
 namespace clus::cim {
@@ -13,15 +13,15 @@ struct Instance {
   explicit Instance(ClassPtr of) : type(std::move(of)), values(type->members.size()) {}
 
   ClassPtr type;
-  std::vector<Value> values;  // one for each member
-  std::string server;         // the node that has answered
-  std::string hint;           // the resource of a disk, by which it is found again without a search
+  std::vector<Value> values;  // parallel to type->members
+  std::string server;         // the node that answered the request (WMI's __SERVER)
+  std::string hint;  // for a disk, partition or CSV: its resource's name, which lets a later lookup skip the search
   bool is_class = false;
 
-  const Value& get(std::string_view member) const;  // null for an unknown one
-  void set(std::string_view member, Value value);   // converts it, or throws a Failure
+  const Value& get(std::string_view member) const;  // returns a null value if there is no such member
+  void set(std::string_view member, Value value);   // converts `value` to the member's type, or throws a Failure
 
-  // Both are empty if a key is missing.
+  // These return WMI's __RELPATH and __PATH, or an empty string if a key is missing. path() also needs `server`.
   std::string relative_path() const;
   std::string path() const;
 };
@@ -31,17 +31,17 @@ using NamedValues = std::vector<std::pair<std::string, Value>>;
 InstancePtr share(Instance instance);
 Instance describe(ClassPtr type);
 
-// Returns it with the members of another form of its class.
+// Returns `instance` converted to `type`, a variant of its class with more or fewer members. Added members are null.
 Instance as_instance_of(const ClassPtr& type, Instance instance);
 
-// Embedded objects are compared by their values.
+// Returns whether two values are equal. Embedded objects are compared by content, not by pointer.
 bool same_value(const Value& a, const Value& b);
 bool same_values(const Instance& a, const Instance& b);
 
-// Returns the values of `now` that differ. Of an embedded object, that leaves only the members that do.
+// Returns the values of `now` that differ from `before`. An embedded object is reduced to its changed members.
 NamedValues changes_of(const Instance& before, const Instance& now);
 
-// Returns a string constant of WQL, MOF and paths.
+// Returns `text` as a quoted and escaped string literal for WQL, MOF or an object path.
 std::string string_constant(std::string_view text);
 
 }  // namespace clus::cim

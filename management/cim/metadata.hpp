@@ -1,17 +1,16 @@
 #pragma once
-// What WMI tells about every class and instance: system properties, qualifiers and MOF text.
+// The metadata of WMI classes and instances: system properties, qualifiers and MOF text.
 //
-// None of this is stored. Pure functions derive it from the schema when a front end or a WHERE clause asks, so that all
-// front ends give the same answers.
+// None of this is stored. Pure functions derive it from the schema on demand, so all front ends give the same answers.
 #include "cim/instance.hpp"
 
 namespace clus::cim {
 
-// __CLASS, __PATH and the like.
+// Returns the pseudo-class whose members are WMI's system properties, such as __CLASS and __PATH.
 const ClassPtr& system_class();
 Instance system_properties(const Instance& instance);
 
-// A qualifier is a boolean, a sint32 or a string.
+// These return WMI qualifiers, such as "key". A qualifier's value is a boolean, a sint32 or a string.
 NamedValues qualifiers_of(const Class& type);
 NamedValues qualifiers_of(const Member& member);
 NamedValues qualifiers_of(const Method& method);

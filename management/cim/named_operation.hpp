@@ -1,9 +1,9 @@
 #pragma once
-// While one lives, `clusctl explore` attributes the API calls of this thread to a request of WMI, because the author of
-// a client has never called those functions. They are not nested.
+// While a NamedOperation exists, `clusctl explore` attributes this thread's cluster API calls to the named WMI request,
+// because the author of a WMI client never called those API functions.
 //
-// Each function of engine.hpp keeps one on its stack. The library stores one name for each thread, so an inner
-// operation would erase the name of the outer one.
+// Each engine function that serves a request keeps a NamedOperation on its stack. Do not nest them: clusapi stores one
+// name per thread, so the inner object would erase the outer name.
 #include <nlohmann/json.hpp>
 #include <string>
 
@@ -24,7 +24,8 @@ class NamedOperation {
  private:
   static void report(const char* arguments) { ClusapiTestRequest(nullptr, nullptr, "calls for", arguments, nullptr); }
 
-  // A query in a loop is one query, and an ID differs in each run.
+  // Replaces each quoted literal with "?", and truncates the text. A query then has the same name in each loop
+  // iteration and each run, even if it contains a generated ID.
   static std::string without_literals(const std::string& text) {
     constexpr std::size_t kLongest = 200;
     std::string shown;

@@ -1,5 +1,5 @@
-// The front end for the PowerShell module, which is built with this library: one function that takes and returns JSON.
-// powershell/src/Cim/Engine.cs is its only caller.
+// The CIM engine's front end for the PowerShell module: one exported function that takes and returns JSON. Its only
+// caller is powershell/src/Cim/Engine.cs, which is built together with this library.
 #include <nlohmann/json.hpp>
 
 #include "cim/engine.hpp"
@@ -10,7 +10,7 @@ namespace {
 
 using Json = nlohmann::json;
 
-// An instance is [number of its class, relative path, server, hint, values].
+// Serializes an Answer as JSON. Each instance becomes [index into "classes", relative path, server, hint, values].
 class ReplyWriter {
  public:
   std::string write(const Answer& answer) {
@@ -50,7 +50,8 @@ class ReplyWriter {
         {number_of(*instance.type), instance.relative_path(), instance.server, instance.hint, std::move(values)});
   }
 
-  // Each object of private properties has a class of its own, but most are alike.
+  // Returns the index of `type` in the reply's list of classes, adding it if needed. Identical classes share an entry,
+  // because each PrivateProperties object has its own Class.
   std::size_t number_of(const Class& type) {
     if (const auto known = by_address_.find(&type); known != by_address_.end()) return known->second;
     Texts words{type.name};
@@ -60,7 +61,7 @@ class ReplyWriter {
     return by_address_[&type] = found->second;
   }
 
-  std::vector<Texts> classes_;  // the name, then the name and type of each member
+  std::vector<Texts> classes_;  // for each class: its name, then the name and type of each member
   std::map<const Class*, std::size_t> by_address_;
   std::map<Texts, std::size_t> by_words_;
 };
@@ -95,7 +96,7 @@ Query query_of_request(const Json& request) {
                    .keys_only = request.value("keysOnly", false)};
 }
 
-// "Yes" is one empty instance.
+// Encodes a boolean reply: one empty instance for true, and none for false.
 Answer yes_if(bool truth) { return {std::vector<Instance>(truth ? 1 : 0, Instance(make_class({})))}; }
 
 Answer answer_request(const Json& request, const IsCancelled& is_cancelled) {
@@ -130,7 +131,7 @@ std::string reply_to(const char* request, int (*is_cancelled)()) try {
 #pragma GCC visibility push(default)
 #endif
 
-// Calls `take` with the reply, unless there is no memory for one.
+// Performs a JSON request, and passes the JSON reply to `take`. If memory runs out, `take` is not called.
 extern "C" void ClusapiCimRequest(const char* request, int (*is_cancelled)(), void (*take)(const char*, int)) try {
   const std::string reply = clus::cim::reply_to(request, is_cancelled);
   if (std::in_range<int>(reply.size())) take(reply.data(), static_cast<int>(reply.size()));

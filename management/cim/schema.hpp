@@ -1,9 +1,9 @@
 #pragma once
-// The classes of classes.tsv. Names of classes, members and methods ignore case.
+// The WMI classes that classes.tsv defines. Names of classes, members and methods are case-insensitive.
 //
-// A Class is immutable and shared, so any thread may use it. One name can have several forms: the whole class of the
-// table, and copies without the members that a release lacks or a query has not selected. So compare classes by name,
-// and use the index of a member only with the form that it came from.
+// A Class is immutable and shared, so any thread may use it. One class can have several variants: the full definition,
+// and copies without the members that a Windows release lacks or a query did not select. So compare classes by name,
+// and use a member's index only with the variant that it came from.
 #include <algorithm>
 #include <functional>
 #include <span>
@@ -14,24 +14,25 @@
 namespace clus::cim {
 
 inline constexpr char kNamespace[] = "root\\MSCluster", kRootNamespace[] = "root", kComputerNamespace[] = "root\\cimv2";
-inline constexpr char kNamespacesClass[] = "__NAMESPACE";  // the one class of root
+inline constexpr char kNamespacesClass[] = "__NAMESPACE";  // lists child namespaces; the only class served in `root`
 
 bool same_name(std::string_view a, std::string_view b);
 
-// Takes both kinds of slashes.
+// Returns whether `given` names the namespace `name`. Accepts "/" for "\", and ignores case and outer slashes.
 bool is_namespace(std::string given, std::string_view name);
 
-// Where the value of a member comes from.
+// Where a member's value comes from. Key and Read: class-specific code. Common: the cluster object's common property of
+// the same name. Null: nowhere, because the member is not simulated.
 enum class Origin { Key, Read, Common, Null };
 
-// A property, or a parameter of a method.
+// A property of a WMI class, or a parameter of a method.
 struct Member {
   std::string name{};
   Type type{};
   Origin origin = Origin::Common;
-  std::string refers_to{};  // a class
-  std::uint32_t since = 0;  // the first build of Windows that has it
-  int position = -1;        // of a parameter
+  std::string refers_to{};  // for a reference: the name of the referenced class
+  std::uint32_t since = 0;  // the first Windows build that has this member
+  int position = -1;        // for a parameter: its index in the method's signature
   bool is_in = false, is_out = false;
 
   bool is_key() const { return origin == Origin::Key; }
@@ -45,13 +46,13 @@ struct Method {
   std::string name{};
   bool is_static = false;
   std::vector<Member> parameters{};
-  ClassPtr input{}, output{};  // the latter has ReturnValue, if the method has one
+  ClassPtr input{}, output{};  // the in and out parameters as classes; `output` includes any ReturnValue
 };
 
 struct Class {
   std::string name{};
-  std::vector<Member> members{};  // the keys come first
-  Texts ancestors{};              // from its superclass upward
+  std::vector<Member> members{};  // key properties come first
+  Texts ancestors{};              // superclass names, nearest first
   std::vector<Method> methods{};
   Texts unsupported_methods{};
   std::uint32_t since = 0;
@@ -62,23 +63,23 @@ struct Class {
   const char* name_space() const;
   std::optional<std::size_t> find(std::string_view member) const;
 
-  // These throw a Failure for an unknown name.
+  // These look up a member or a method by name, and throw a Failure if there is none.
   std::size_t index_of(std::string_view member) const;
   const Method& method(std::string_view method_name) const;
 };
 
 ClassPtr make_class(Class type);
 
-// Returns the class itself if all its members are kept.
+// Returns a variant of `type` with only the members that `keeps` accepts, or `type` itself if that is all of them.
 ClassPtr with_members(const ClassPtr& type, const std::function<bool(const Member&)>& keeps);
 
-const std::vector<ClassPtr>& all_classes();          // without those of a computer
-const ClassPtr& class_named(std::string_view name);  // throws a Failure
+const std::vector<ClassPtr>& all_classes();          // returns the classes of classes.tsv, without the Win32_* ones
+const ClassPtr& class_named(std::string_view name);  // throws a Failure for an unknown or unsupported class
 
-// Returns whether it is one of the classes of root\cimv2 that a simulated computer has.
+// Returns whether `name` is one of the root\cimv2 classes that simulated computers have, such as Win32_Service.
 bool is_computer_class(std::string_view name);
 
-// Also takes the name of a superclass.
+// Throws a Failure unless `name` is a supported class or one of the abstract superclasses.
 void require_class(std::string_view name);
 
 }  // namespace clus::cim

@@ -17,7 +17,7 @@ std::uint64_t filetime_now() {
 Subscription::Subscription(Target target, std::string_view query)
     : target_(std::move(target)),
       query_(parse_event_query(query)),
-      thread_(&Subscription::watch, this, look(nullptr)) {}
+      thread_(&Subscription::watch, this, read_snapshot(nullptr)) {}
 
 Subscription::~Subscription() {
   cancel();
@@ -47,8 +47,9 @@ std::optional<Instance> Subscription::next(std::optional<std::chrono::millisecon
   return event;
 }
 
-// An instance that cannot be read must not count as deleted.
-Subscription::Snapshot Subscription::look(const Snapshot* before) const {
+// Reads all watched instances. If any is unreadable, the instances of `before` are carried over, so that no false
+// deletion is reported. Without `before`, an unreadable instance is an error.
+Subscription::Snapshot Subscription::read_snapshot(const Snapshot* before) const {
   Snapshot snapshot;
   for (const ClassPtr& type : query_.watched) {
     Answer answer = run_query(target_, Selection{type});
@@ -64,13 +65,14 @@ Subscription::Snapshot Subscription::look(const Snapshot* before) const {
   return snapshot;
 }
 
-// It outlasts a stopped service, but not its computer.
+// The polling loop. It survives a stopped cluster service, but ends if the computer becomes unreachable or access is
+// denied.
 void Subscription::watch(Snapshot before) try {
   for (;;) {
     if (std::unique_lock lock(mutex_); changed_.wait_for(lock, query_.interval, [this] { return end_.has_value(); }))
       return;
     try {
-      Snapshot now = look(&before);
+      Snapshot now = read_snapshot(&before);
       compare(before, now);
       before = std::move(now);
     } catch (const Failure& failure) {
@@ -86,16 +88,16 @@ void Subscription::watch(Snapshot before) try {
 
 void Subscription::compare(const Snapshot& before, const Snapshot& now) {
   for (const auto& [path, instance] : before)
-    if (!now.contains(path)) offer(kDeletionEvent, instance, nullptr);
+    if (!now.contains(path)) queue_event(kDeletionEvent, instance, nullptr);
   for (const auto& [path, instance] : now) {
     if (!before.contains(path))
-      offer(kCreationEvent, instance, nullptr);
+      queue_event(kCreationEvent, instance, nullptr);
     else if (!same_values(*before.at(path), *instance))
-      offer(kModificationEvent, instance, before.at(path));
+      queue_event(kModificationEvent, instance, before.at(path));
   }
 }
 
-void Subscription::offer(const char* kind, const InstancePtr& instance, const InstancePtr& previous) {
+void Subscription::queue_event(const char* kind, const InstancePtr& instance, const InstancePtr& previous) {
   Instance event(event_class(kind));
   event.server = instance->server;
   event.set("TargetInstance", instance);

@@ -1,11 +1,10 @@
 #pragma once
-// Events of instances. As in WMI, a thread reads the instances at the interval of WITHIN and compares them, so a change
-// that is undone meanwhile is not seen. May be used from several threads.
+// A subscription to WMI's instance creation, modification and deletion events. As in WMI, a thread polls the instances
+// at the query's WITHIN interval, so a change that is undone between two polls is missed. Thread-safe.
 //
-// The front end owns the Subscription, which owns the thread and a bounded queue. The constructor reads the first
-// snapshot on the caller's thread, so an invalid query fails there. The thread calls no client code, and holds no
-// handle between two readings. cancel() wakes all callers of next(); they must have returned before the destructor,
-// which waits for a reading in progress.
+// The constructor reads the first snapshot on the caller's thread, so an invalid query fails there. The polling thread
+// fills a bounded queue, calls no client code, and holds no handle between polls. cancel() wakes all callers of next(),
+// which must return before the destructor runs. The destructor waits for a poll in progress.
 #include <condition_variable>
 #include <deque>
 #include <map>
@@ -18,27 +17,28 @@ namespace clus::cim {
 
 class Subscription {
  public:
-  // Every change after it has returned counts.
+  // Starts the subscription. Events describe the changes since the snapshot that this constructor reads.
   Subscription(Target target, std::string_view query);
   ~Subscription();
 
-  // Returns nothing when the time is up. Throws once the subscription has ended, and its events have been taken.
+  // Waits for the next event, and returns nullopt on timeout. Throws once the subscription has ended and its queue is
+  // empty.
   std::optional<Instance> next(std::optional<std::chrono::milliseconds> timeout = std::nullopt);
 
   void cancel();
 
  private:
-  using Snapshot = std::map<std::string, InstancePtr>;  // by path
+  using Snapshot = std::map<std::string, InstancePtr>;  // instances by their relative object path
 
-  Snapshot look(const Snapshot* before) const;
+  Snapshot read_snapshot(const Snapshot* before) const;
   void watch(Snapshot before);
   void compare(const Snapshot& before, const Snapshot& now);
-  void offer(const char* kind, const InstancePtr& instance, const InstancePtr& previous);
+  void queue_event(const char* kind, const InstancePtr& instance, const InstancePtr& previous);
   void end(const Failure& why);
 
   const Target target_;
   const EventQuery query_;
-  std::mutex mutex_;  // of what follows
+  std::mutex mutex_;  // guards `events_` and `end_`
   std::condition_variable changed_;
   std::deque<Instance> events_;
   std::optional<Failure> end_;

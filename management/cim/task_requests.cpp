@@ -1,5 +1,5 @@
-// The tasks for the PowerShell module, which is built with this library: one function that takes and returns JSON.
-// powershell/src/Native/ClusterTask.cs is its only caller. A request has the caller's open handle of the cluster.
+// Exposes management/tasks to the PowerShell module as one exported function that takes and returns JSON. Its only
+// caller is powershell/src/Native/ClusterTask.cs. A request carries the caller's open HCLUSTER as a number.
 #include <bit>
 #include <nlohmann/json.hpp>
 
@@ -82,7 +82,7 @@ Json answer_validation(const Request& it) {
           {"summary", done.summary()}};
 }
 
-// The object is the caller's open handle, too.
+// Waits until a cluster object reaches a CLUSAPI_GOAL_*. The argument "object" is a handle that the caller owns.
 Json answer_wait(const Request& it) {
   const std::shared_ptr<void> borrowed(std::bit_cast<void*>(it.arguments.at("object").get<std::intptr_t>()),
                                        [](void*) {});
@@ -179,7 +179,7 @@ Json reply_to_task(const char* text, Caller caller) try {
   return reply_with(error);
 } catch (const Json::exception& wrong) {
   return reply_with({0, wrong.what(), Error::Kind::Argument});
-} catch (const std::exception& unexpected) {  // it would end the PowerShell process
+} catch (const std::exception& unexpected) {  // an escaping exception would terminate PowerShell
   return reply_with({ERROR_INTERNAL_ERROR, unexpected.what()});
 }
 
@@ -192,7 +192,8 @@ Json reply_to_task(const char* text, Caller caller) try {
 
 using ClusapiTextSink = void (*)(const char*, int);
 
-// Calls `take` with the reply, unless there is no memory for one. All callbacks run on the caller's thread.
+// Performs a task, and passes the JSON reply to `take`. If memory runs out, `take` is not called. All callbacks run on
+// the caller's thread.
 extern "C" void ClusapiTaskRequest(const char* request, int (*is_cancelled)(), ClusapiTextSink warn,
                                    PCLUSTER_SETUP_PROGRESS_CALLBACK progress, ClusapiTextSink take) try {
   const auto give = [](ClusapiTextSink sink, const std::string& text) {

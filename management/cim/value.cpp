@@ -35,7 +35,8 @@ std::string time_text(std::chrono::sys_seconds time, unsigned microseconds) {
   return text;
 }
 
-// Takes WMI's form, or 2026-01-31 or 1/31/2026 with an optional time of day.
+// Parses a CIM datetime, or a date such as 2026-01-31 or 1/31/2026 with an optional time. Returns a CIM datetime in
+// UTC.
 std::optional<Value> read_time(const std::string& text) {
   int year = 0, ahead = 0, end = 0;
   unsigned month = 0, day = 0, hour = 0, minute = 0, second = 0, micro = 0;

@@ -1,9 +1,8 @@
 #pragma once
-// The types and values of CIM.
+// The data types and values of CIM.
 //
-// A Value owns its data, but does not know its CIM type: all unsigned numbers are held in 64 bits, and times as
-// strings. The Member has the type, and convert() makes a value fit it. Every value of a client or of the cluster
-// passes through convert(). All functions are pure. Strings are UTF-8.
+// A Value does not know its CIM type: all unsigned numbers are held in 64 bits, and times as strings. The type belongs
+// to the Member, and convert() makes a value fit that type. All functions are pure. Strings are UTF-8.
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -14,7 +13,7 @@
 
 namespace clus::cim {
 
-// CIMTYPE_ENUMERATION.
+// CIM's scalar types, with the values of WMI's CIMTYPE_ENUMERATION.
 enum class Scalar {
   Sint32 = 3,
   String = 8,
@@ -35,30 +34,32 @@ struct Type {
   bool operator==(const Type&) const = default;
 };
 
-// As in MOF: "uint32", "string[]".
+// Returns a type's name in MOF syntax, such as "uint32" or "string[]".
 std::string name_of(Type type);
 std::optional<Type> type_named(std::string_view name);
 
 struct Instance;
 using InstancePtr = std::shared_ptr<const Instance>;
-using Instances = std::vector<InstancePtr>;  // only methods return them
+using Instances = std::vector<InstancePtr>;  // an array of embedded objects; only WMI methods return these
 using Texts = std::vector<std::string>;
 using Numbers = std::vector<std::uint32_t>;
 
-// A time is text, "20260131235959.000000+000", always in UTC. A reference is an instance that has only its keys.
+// A CIM value. A datetime is a string in UTC, such as "20260131235959.000000+000". A reference is an instance in which
+// only the keys are set.
 using Value = std::variant<std::monostate, bool, std::int64_t, std::uint64_t, std::string, Texts, Numbers, InstancePtr,
                            Instances>;
 
 inline bool is_null(const Value& value) { return value.index() == 0; }
 inline Value unsigned_value(std::uint64_t number) { return number; }
 
-// Returns nothing for a value that the type cannot hold. -1 and 4294967295 are the same 32 bits.
+// Converts `value` to `type`, or returns nullopt if it does not fit. The 32-bit types accept both signed and unsigned
+// spellings, such as -1 and 4294967295.
 std::optional<Value> convert(Value value, Type type);
 
-// Takes 100-nanosecond intervals since 1601.
+// Converts a FILETIME, in 100-nanosecond intervals since 1601, to a CIM datetime string.
 std::string time_of_filetime(std::uint64_t ticks);
 
-// Takes decimal digits with a sign and a fraction, or hexadecimal ones after 0x.
+// Parses a decimal number with an optional sign and fraction, or a hexadecimal number that begins with 0x.
 std::optional<long double> read_number(std::string_view text);
 
 }  // namespace clus::cim

@@ -1,13 +1,12 @@
 #pragma once
-// An instance or a class as XML. Source: DMTF, DSP0201, with WMI's element PROPERTY.OBJECT for embedded objects.
-//
-// It serves the clients that ask COM or the scripting interface for the text of an object. Pure; nothing reads XML
-// back.
+// Formats a WMI instance or class as XML, for SWbemObjectEx.GetText_. Parsing XML is not supported.
+// Source: DMTF DSP0201, with WMI's element PROPERTY.OBJECT for embedded objects.
 #include "cim/instance.hpp"
 
 namespace clus::cim {
 
-// It has no qualifiers, methods or system properties. A character that XML forbids becomes U+FFFD.
+// Returns the object as XML, without qualifiers, methods or system properties. Characters that XML forbids become
+// U+FFFD.
 std::string xml_text(const Instance& instance);
 
 }  // namespace clus::cim

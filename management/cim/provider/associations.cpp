@@ -9,7 +9,7 @@
 namespace clus::cim {
 namespace {
 
-// Leads from an instance to those of a class.
+// One direction of an association: returns the instances of the given class that are linked to the given instance.
 using Step = std::function<Subjects(Subject&, const ClassPtr&)>;
 
 Step to_listed(DWORD what) {
@@ -44,12 +44,13 @@ Subjects to_same_partition(Subject& from, const ClassPtr& to) {
                  [&](Subject& each) { return each.common("PartitionNumber") == from.common("PartitionNumber"); });
 }
 
-// Returns the step from each end. Where one is missing, all instances at the other end are asked.
+// Returns the function that follows `association` from each of its two ends. If one is null, follow() instead applies
+// the opposite function to every instance at the far end.
 std::array<Step, 2> steps_of(const Class& association) {
   const std::string name = association.name.substr(association.name.find('_') + 1);
   if (name == "ResourceGroupToResource") return {to_listed(CLUSTER_GROUP_ENUM_CONTAINS), to_named_in("OwnerGroup")};
   if (name == "ResourceTypeToResource") return {to_resources_of_type, to_named_in("Type")};
-  if (name == "ResourceToDependentResource")  // against the sense of the words, Dependent is the provider
+  if (name == "ResourceToDependentResource")  // despite its name, the key Dependent is the provider
     return {to_listed(CLUSTER_RESOURCE_ENUM_DEPENDS), to_listed(CLUSTER_RESOURCE_ENUM_PROVIDES)};
   if (name == "ResourceGroupToPreferredNode") return {to_listed(CLUSTER_GROUP_ENUM_NODES), nullptr};
   if (name == "ResourceToPossibleOwner") return {to_listed(CLUSTER_RESOURCE_ENUM_NODES), nullptr};

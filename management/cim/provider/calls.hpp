@@ -1,8 +1,8 @@
 #pragma once
-// The C API for the provider. What it raises is also a Failure.
+// Helpers with which the WMI provider calls the cluster API. They throw a Failure.
 //
-// management/client lets each binary define how an error is raised, and calls.cpp does so for this one. Its exception is both
-// a client::Error, which management/tasks catches to roll back, and a Failure, which the front ends catch.
+// management/client lets each binary define client::raise(). The definition in calls.cpp throws an exception that is
+// both a client::Error, which management/tasks catches to roll back, and a Failure, which the front ends catch.
 #include "cim/instance.hpp"
 #include "tasks/task.hpp"
 
@@ -15,7 +15,8 @@ using client::check, client::check_started, client::decode_text, client::decode_
 bool is_gone(const Failure& failure);
 bool is_unreachable(const Failure& failure);
 
-// Returns null if the object, in its present state, has no answer.
+// Sends a control code, and returns its output as a string array. Returns null if the object does not support the code
+// in its current state.
 Value try_ask_texts(const Handle& handle, DWORD function, std::string input = {});
 
 }  // namespace clus::cim

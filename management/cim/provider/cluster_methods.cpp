@@ -1,4 +1,4 @@
-// The methods that create, change and destroy the cluster itself.
+// The WMI methods that create, change and destroy the cluster itself.
 #include <nlohmann/json.hpp>
 
 #include "base/ip_address.hpp"
@@ -10,14 +10,15 @@
 namespace clus::cim {
 namespace {
 
-// On Windows a service makes these calls, so the client's apartment does not count, and it need not pause between them.
+// While the returned session exists, strict mode requires no particular COM apartment for CreateCluster, and no pause
+// before AddNode. On Windows the WMI service makes these API calls, so these rules do not bind a WMI client.
 client::TestSession act_as_provider() {
   client::TestSession session;
   session.request("connect directly");
   return session;
 }
 
-// The mask of an IPv6 address is its prefix length.
+// Implements CreateCluster and CreateClusterEx. For an IPv6 address, SubnetMasks holds the prefix length.
 void create_cluster(MethodCall& call) {
   tasks::ClusterRequest request{call.need("ClusterName").text("ClusterName"), call.need("NodeNames").texts("NodeNames"),
                                 call.texts("IPAddresses")};
@@ -59,7 +60,7 @@ void set_quorum_resource(MethodCall& call) {
                       call.text("QuorumPath"), IsOnlyVote});
 }
 
-// The simulated directory checks no credentials.
+// Implements AddClusterNameAccount(Ex). Credentials are ignored, because the simulated Active Directory checks none.
 void add_name_account(MethodCall& call) {
   const WideText name = call.name("Name");
   CREATE_CLUSTER_NAME_ACCOUNT account{};

@@ -107,7 +107,8 @@ Instance instance_of_facts(const ClassPtr& type, const Facts& status, Facts memb
   return instance;
 }
 
-// Source of the return values: Microsoft, "StartService method of the Win32_Service class".
+// Starts or stops the cluster service. Returns the WMI method's ReturnValue.
+// Source: Microsoft, "StartService method of the Win32_Service class".
 std::uint32_t switch_win32_service(const Instance& service, bool runs) {
   constexpr std::uint32_t kDenied = 2, kCannotAcceptControl = 5, kUnknown = 8, kAlreadyRunning = 10, kDisabled = 14;
   if (!same_name(std::get<std::string>(service.get("Name")), "ClusSvc"))

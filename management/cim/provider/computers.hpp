@@ -1,22 +1,21 @@
 #pragma once
-// The classes of computer_classes.tsv. They translate the library's facts of a simulated computer, and need no cluster.
-// Functions throw a Failure, also for a computer that is out of reach.
+// Serves the root\cimv2 classes of simulated computers, which computer_classes.tsv defines. No cluster is needed. The
+// functions keep no state, may be called from any thread, and throw a Failure if the computer is unreachable.
 //
-// The facts come from the test interface, so function faults do not apply. There are no Subjects here: each call
-// returns complete Instances, keeps nothing, and may come from any thread.
+// Property values come from clusapi's test interface, so faults injected into API functions do not affect them.
 #include "cim/engine.hpp"
 
 namespace clus::cim {
 
 std::vector<Instance> computer_instances(const std::string& host, const ClassPtr& type);
 
-// Takes the host of the path, if it has one.
+// Returns the instance that `path` names. A remote server in `path` overrides `host`.
 Instance computer_instance_at(const std::string& host, const Instance& path);
 
-// Returns the method's ReturnValue.
+// Calls a method of Win32_Service or Win32_OperatingSystem, and returns its ReturnValue.
 std::uint32_t call_computer_method(const Instance& instance, const Method& method, const Instance& input);
 
-// Returns whether the cluster service of a node runs, even if the node is cut off. False if it is not simulated.
+// Returns whether a simulated node's cluster service runs, even if the node is cut off. False for any other computer.
 bool runs_simulated_service(const std::string& node);
 
 }  // namespace clus::cim

@@ -59,7 +59,8 @@ std::uint32_t Connection::build() {
   return build_;
 }
 
-// A fault that is meant for nodes or groups must not fail the queries of all classes.
+// Returns the name of the answering node. If opening a node or group fails, it falls back to the host name or the first
+// node, so that a fault injected for nodes or groups does not fail the queries of all classes.
 const std::string& Connection::server() try {
   if (!server_.empty()) return server_;
   if (const auto node = try_open(CLUS_OBJECT_NODE, std::string(first_label(host()))))
@@ -79,12 +80,13 @@ DWORD Connection::node_state() const {
   return state;
 }
 
-// The library takes every unknown name for a computer with the feature.
+// Returns whether the computer has the clustering feature. GetNodeClusterState reports NotConfigured for any unknown
+// name, so that state counts only for a simulated computer.
 bool Connection::has_feature() const try {
   const DWORD state = node_state();
   return state == ClusterStateNotConfigured ? is_simulated_computer(opened_by_) : state != ClusterStateNotInstalled;
 } catch (const Failure&) {
-  return false;  // opening the cluster tells why
+  return false;  // callers then open the cluster, which reports the error
 }
 
 bool Connection::has_namespace() try {
@@ -118,7 +120,8 @@ void Connection::warn_of_incomplete_move(const std::string& method, DWORD code, 
 }
 
 void Connection::set_service(const std::string& node, bool runs) {
-  owned(OpenClusterNode(raw(), wide(node).c_str()), CloseClusterNode);  // the test interface knows no accounts
+  // Open the node only to check the caller's access rights, which the test interface does not do.
+  owned(OpenClusterNode(raw(), wide(node).c_str()), CloseClusterNode);
   test_request({}, "computer service", {{"name", node}, {"running", runs}});
 }
 

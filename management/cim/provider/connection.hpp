@@ -1,10 +1,9 @@
 #pragma once
-// A computer that is asked, and its cluster, which is opened when it is first needed. The library stays on its state
-// folder while any handle is open, so a connection lasts for one operation.
+// A Connection links a WMI operation to a computer, and opens its cluster at first use. A Connection lasts for only one
+// operation, because clusapi cannot switch to another state folder while any handle is open.
 //
-// A function of engine.hpp keeps it on its stack, and only that thread uses it. It owns the cluster handle, and must
-// outlive its Subjects. It caches the name, the build and the answering node, so all results of an operation agree on
-// them.
+// Only the operation's thread uses a Connection, which must outlive its Subjects. It caches the cluster's name, the
+// Windows build and the answering node, so all results of the operation agree on them.
 #include <map>
 
 #include "cim/engine.hpp"
@@ -19,17 +18,18 @@ class Connection {
   const Handle& cluster();
   HCLUSTER raw() { return cluster().as<HCLUSTER>(); }
   Handle open(CLUSTER_CONTROL_OBJECT kind, const std::string& name) { return {raw(), kind, name}; }
-  std::optional<Handle> try_open(CLUSTER_CONTROL_OBJECT kind,
-                                 const std::string& name);  // nothing: it has no such object
+  // Opens a cluster object by name or ID. Returns nullopt if there is no such object.
+  std::optional<Handle> try_open(CLUSTER_CONTROL_OBJECT kind, const std::string& name);
 
   const RegistryKey& registry();
   const std::string& cluster_name();
-  std::uint32_t build();  // of Windows
+  std::uint32_t build();  // the cluster's Windows build number
 
-  // Returns the node that was named; for the name of the cluster or of a role, the node that owns it.
+  // Returns the node that answers, for __SERVER: the node that the client named, or the owner of the named cluster or
+  // role.
   const std::string& server();
 
-  // These need no running cluster.
+  // These functions also work while the cluster service is stopped.
   std::string host() const { return host_.empty() ? "localhost" : host_; }
   DWORD node_state() const;
   bool has_feature() const;
@@ -38,16 +38,17 @@ class Connection {
   struct Listed {
     std::string id, name;
   };
-  std::vector<Listed> list(DWORD what);  // CLUSTER_ENUM
+  std::vector<Listed> list(DWORD what);  // enumerates the objects of a CLUSTER_ENUM type
 
-  // These use the test interface, because the API has no such functions.
+  // These functions use clusapi's test interface, because the cluster API has no equivalent.
   bool fails_incomplete_moves();
   void warn_of_incomplete_move(const std::string& method, DWORD code, const std::string& group);
   void set_service(const std::string& node, bool runs);
 
-  std::vector<Failure> failures;  // of instances that a list has left out
+  std::vector<Failure> failures;  // errors of the instances that were skipped because they could not be read
 
-  // Answers that all objects of a type share, by the type and the control function.
+  // Caches control code outputs that are the same for all objects of a type. The key is the WMI class with the resource
+  // type, and the control function.
   std::map<std::pair<std::string, DWORD>, std::optional<std::string>> answers_of_types;
 
  private:

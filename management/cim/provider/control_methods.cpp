@@ -1,4 +1,4 @@
-// The methods that send one control code.
+// The WMI methods that each send a single control code.
 #include "cim/provider/method_call.hpp"
 #include "property_list/property_list.hpp"
 

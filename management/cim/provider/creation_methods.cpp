@@ -1,4 +1,4 @@
-// The methods that create and delete groups, resources and types. One that fails leaves nothing behind.
+// The WMI methods that create and delete groups, resources and resource types. A failed creation leaves nothing behind.
 #include "cim/provider/method_call.hpp"
 #include "tasks/parts.hpp"
 #include "tasks/virtual_machines.hpp"
@@ -37,7 +37,7 @@ void add_virtual_machine(MethodCall& call) {
                              {.name = call.need("VirtualMachine").text("VirtualMachine"), .defaults = defaults});
 }
 
-// A simulated machine has no files that could have changed.
+// Only checks the resource's type, because a simulated virtual machine has no configuration files to reload.
 void update_virtual_machine(MethodCall& call) {
   if (!call.subject->text("Type").starts_with("Virtual Machine"))
     throw Failure(Code::InvalidParameter, "The resource is not a virtual machine.");

@@ -1,8 +1,8 @@
 #pragma once
-// Sites, racks and chassis are keys below FaultDomains in the cluster registry. Each node is a fault domain, too.
+// Serves MSCluster_FaultDomain: the sites, racks and chassis below FaultDomains in the cluster registry, and the nodes.
 //
-// tasks/fault_domains.hpp has the rules of the tree. This part copies it into Subjects, which hold no handle, and
-// translates the methods of MSCluster_FaultDomain.
+// The rules of the fault domain tree are in tasks/fault_domains.hpp. This file only converts the tree to WMI instances,
+// and translates the class's methods.
 #include "cim/provider/subject.hpp"
 
 namespace clus::cim {

@@ -10,7 +10,8 @@
 namespace clus::cim {
 namespace {
 
-// S2DCacheBehavior has two bits for each kind of drive, and one for storage class memory.
+// Builds the MSCluster_StorageSpacesDirect instance from the cluster's common properties. S2DCacheBehavior packs two
+// bits each for the HDD and SSD cache modes, and one for the use of storage class memory.
 SubjectPtr storage_spaces(Subject& cluster, const ClassPtr& type) {
   constexpr std::uint64_t kModeBits = 12, kScmForCapacity = 128;
   const auto behavior = std::get<std::uint64_t>(cluster.common("S2DCacheBehavior"));

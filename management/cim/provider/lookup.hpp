@@ -1,18 +1,19 @@
 #pragma once
-// Finds the instances of each class.
+// Finds the instances of each WMI class.
 //
-// This is the one place that knows which part of provider/ supplies a class, so a new class needs a line in
-// all_subjects(). Results borrow the Connection; see subject.hpp.
+// Only all_subjects() knows which file of provider/ supplies a class, so a new class needs a line there. Results borrow
+// the Connection; see subject.hpp.
 #include "cim/provider/subject.hpp"
 
 namespace clus::cim {
 
 Subjects all_subjects(Connection& connection, const ClassPtr& type);
 
-// Returns some instances, among which are all with this value of a key. Large classes are not searched.
+// Returns a superset of the instances whose key with index `key` equals `value`. Groups, resources and associations are
+// looked up directly; other classes are listed in full.
 Subjects subjects_near(Connection& connection, const ClassPtr& type, std::size_t key, const Value& value);
 
-SubjectPtr find_subject(Connection& connection, const Instance& path);  // null: there is none
-SubjectPtr subject_at(Connection& connection, const Instance& path);    // throws instead
+SubjectPtr find_subject(Connection& connection, const Instance& path);  // returns null if there is no such instance
+SubjectPtr subject_at(Connection& connection, const Instance& path);    // throws if there is no such instance
 
 }  // namespace clus::cim

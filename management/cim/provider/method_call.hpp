@@ -1,11 +1,11 @@
 #pragma once
-// One call of a method, with arguments of the right types. A method that fails throws.
+// MethodCall holds one call of a WMI method, with arguments that already have their declared types.
 //
-// invoke_method() owns the MethodCall, and runs the body on the caller's thread. A body that waits blocks that thread,
-// and polls `is_cancelled` on it. Cancelling ends the wait, but not the operation.
+// The method's body runs on the caller's thread, and throws on failure. A body that waits polls `is_cancelled`.
+// Cancelling ends the wait, but not the cluster operation.
 //
-// A method is a line in classes.tsv and a MethodBody in one of the lists below. A body only translates arguments; steps
-// that clusctl or a cmdlet also needs belong in management/tasks.
+// To add a method, add a line to classes.tsv, and a MethodBody to one of the lists below. A body only translates
+// arguments; logic that clusctl or a cmdlet also needs belongs in management/tasks.
 #include "cim/provider/subject.hpp"
 
 namespace clus::cim {
@@ -13,7 +13,7 @@ namespace clus::cim {
 struct MethodCall {
   Connection& connection;
   const Method& method;
-  SubjectPtr subject;  // null for a static method
+  SubjectPtr subject;  // the instance whose method is called; null for a static method
   Instance input, output;
   IsCancelled is_cancelled;
   WideText reason_text{};
@@ -23,39 +23,40 @@ struct MethodCall {
     return subject->handle().as<Raw>();
   }
 
-  // These take a missing argument for 0 or empty.
+  // These return an input argument, or 0 or an empty value if the caller omitted it.
   DWORD number(const char* parameter) const;
   DWORD choice(const char* parameter, DWORD last) const;
   std::string text(const char* parameter) const;
   Texts texts(const char* parameter) const;
 
   std::string bytes(const char* parameter) const;
-  // These return nothing for a missing one.
+  // These return an input argument, or nullopt if the caller omitted it.
   std::optional<std::string> given_text(const char* parameter) const;
   std::optional<std::uint64_t> given_number(const char* parameter) const;
-  // Both need the parameter. The first opens the object that it names.
+  // Opens the cluster object that an argument names. Like name(), it throws if the argument was omitted.
   Handle open(CLUSTER_CONTROL_OBJECT kind, const char* parameter) const;
   WideText name(const char* parameter) const;
-  const MethodCall& need(const char* parameter) const;  // throws if it is missing
+  const MethodCall& need(const char* parameter) const;  // throws if the caller omitted this argument
 
   tasks::Caller caller() const { return {method.name, {}, is_cancelled}; }
-  const WCHAR* reason();  // null: none was given
+  const WCHAR* reason();  // returns the argument Reason, or null if it is omitted or empty
 
-  // Takes the result of the function that has begun a change. TimeOut 0 does not wait, and without one there is no limit.
+  // Checks `code`, the result of the API call that began a change, and waits until `object` reaches `goal`
+  // (CLUSAPI_GOAL_*). With the argument TimeOut = 0 it does not wait; without TimeOut it waits indefinitely.
   void await(DWORD code, const Handle& object, DWORD goal) const;
 };
 
 struct MethodBody {
-  std::string_view name;  // Class.Method, without MSCluster_
+  std::string_view name;  // "Class.Method", without the prefix MSCluster_
   void (*perform)(MethodCall&);
 };
 
-std::span<const MethodBody> object_methods();     // of nodes, groups and resources
-std::span<const MethodBody> creation_methods();   // which create groups and resources
-std::span<const MethodBody> placement_methods();  // of group sets and affinity rules
-std::span<const MethodBody> cluster_methods();    // of the cluster itself
-std::span<const MethodBody> control_methods();    // which send a control code
-std::span<const MethodBody> storage_methods();    // of disks, shared volumes and Storage Spaces Direct
+std::span<const MethodBody> object_methods();     // methods of nodes, groups and resources
+std::span<const MethodBody> creation_methods();   // methods that create or delete groups, resources and types
+std::span<const MethodBody> placement_methods();  // methods of group sets and affinity rules
+std::span<const MethodBody> cluster_methods();    // methods of MSCluster_Cluster
+std::span<const MethodBody> control_methods();    // methods that send a single control code
+std::span<const MethodBody> storage_methods();    // methods of disks, CSVs and Storage Spaces Direct
 std::span<const MethodBody> fault_domain_methods();
 
 void perform(const Class& type, MethodCall& call);

@@ -1,4 +1,4 @@
-// The methods of nodes, groups and resources.
+// The WMI methods of nodes, groups and resources.
 #include "cim/provider/method_call.hpp"
 #include "cim/provider/objects.hpp"
 #include "tasks/roles.hpp"
@@ -6,12 +6,13 @@
 namespace clus::cim {
 namespace {
 
-// An empty name leaves the choice to the cluster.
+// Calls `use` with a handle of the named node. An empty name passes null, which lets the cluster choose the node.
 DWORD with_node(MethodCall& call, const std::string& name, const std::function<DWORD(HNODE)>& use) {
   return name.empty() ? use(nullptr) : use(call.connection.open(CLUS_OBJECT_NODE, name).as<HNODE>());
 }
 
-// Calls a function that ends with flags, a property list and a reason.
+// Calls an API function such as MoveClusterGroupEx2 with `objects`, followed by the WMI method's arguments Flags,
+// Parameters and Reason.
 template <class Function, class... Objects>
 DWORD with_parameters(MethodCall& call, Function function, Objects... objects) {
   std::string list = call.bytes("Parameters");
@@ -38,7 +39,8 @@ DWORD begin_move(MethodCall& call, HGROUP group, const char* parameter) {
                    [&](HNODE target) { return with_parameters(call, MoveClusterGroupEx2, group, target); });
 }
 
-// Released tests expect a move that comes back to succeed.
+// Moves a group to the node that `parameter` names, and waits. If the group ends up on its old node, the method fails
+// only under the strict mode rule "incomplete-move". Otherwise it warns, because users' existing tests expect success.
 void move_group(MethodCall& call, const Handle& group, const char* parameter) {
   const DWORD goal = call.connection.fails_incomplete_moves() ? CLUSAPI_GOAL_MOVED : CLUSAPI_GOAL_SETTLED;
   call.await(begin_move(call, group.group(), parameter), group, goal);

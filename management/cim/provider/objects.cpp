@@ -110,9 +110,11 @@ class ObjectSubject : public Subject {
     return *flags_;
   }
 
-  // Only a resource type can declare read-only ones. Few groups have any, which one call tells instead of three.
+  // Returns the embedded object PrivateProperties. Only resources and resource types can have read-only private
+  // properties.
   Value private_properties() {
     std::string suffix = resource_type();
+    // Few groups have private properties. Checking the registry takes one API call; asking the group takes three.
     const bool has_none = kind_ == CLUS_OBJECT_GROUP && !id_.empty() &&
                           !open_key(connection.registry(), "Groups\\" + id_ + "\\Parameters");
     const auto writable = has_none ? std::nullopt : handle().try_ask(CLCTL_GET_PRIVATE_PROPERTIES);
@@ -155,7 +157,7 @@ class ClusterSubject final : public ObjectSubject {
   std::optional<Quorum> quorum_;
 };
 
-// A node, a network or an interface.
+// A WMI instance for a node, a network or a network interface.
 class TopologySubject final : public ObjectSubject {
   using ObjectSubject::ObjectSubject;
 
@@ -170,7 +172,7 @@ class TopologySubject final : public ObjectSubject {
   }
 };
 
-// A group set or an affinity rule.
+// A WMI instance for a group set or an affinity rule.
 class PlacementSubject final : public ObjectSubject {
   using ObjectSubject::ObjectSubject;
 
@@ -208,10 +210,11 @@ class GroupSubject final : public ObjectSubject {
   }
 
   std::optional<std::pair<DWORD, std::string>> place_;
-  std::string writable_, read_only_;  // the property lists that came with the list of groups
+  std::string writable_, read_only_;  // the common property lists that ClusterGroupEnumEx returned
 };
 
-// A resource type, with the members that its resources repeat.
+// A WMI instance for a resource type. Also the base of ResourceSubject, because resources repeat their type's
+// properties.
 class TypeSubject : public ObjectSubject {
  protected:
   using ObjectSubject::ObjectSubject;
@@ -247,7 +250,7 @@ class TypeSubject : public ObjectSubject {
         types.push_back(decode_text(each.data));
     }
     if (!wants_classes) return types;
-    return classes.empty() ? Value() : classes;  // as in a listing of Windows Server 2012
+    return classes.empty() ? Value() : classes;  // null, not empty, as observed on Windows Server 2012
   }
 };
 
@@ -274,7 +277,8 @@ class ResourceSubject final : public TypeSubject {
   std::string node_, group_;
 };
 
-// Nodes and types cannot be opened by an id.
+// Creates the Subject for a cluster object. `id` is dropped for nodes and resource types, which can only be opened by
+// name.
 SubjectPtr make_object(Connection& connection, CLUSTER_CONTROL_OBJECT kind, const std::string& name,
                        const std::string& id) {
   switch (kind) {

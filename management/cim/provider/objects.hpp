@@ -1,23 +1,24 @@
 #pragma once
-// The subjects that are objects of the C API.
+// Supplies the WMI instances that are objects of the cluster API: the cluster, and its nodes, groups, resources,
+// resource types, networks, interfaces, group sets and affinity rules.
 //
-// They are the cluster, and its nodes, groups, resources, types, networks, interfaces, group sets and affinity rules.
-// Each opens its handle at the first use, by its ID if the list gave one, so that a rename during a query does not lose
-// it. Results borrow the Connection; see subject.hpp.
+// Each instance opens its handle at first use, by ID where possible, so that a rename during a query does not lose the
+// object. Results borrow the Connection; see subject.hpp.
 #include "cim/provider/subject.hpp"
 
 namespace clus::cim {
 
-// Returns nothing for any other class.
+// Returns the kind of cluster object that a WMI class represents, or nullopt if the API has no handles for the class.
 std::optional<CLUSTER_CONTROL_OBJECT> kind_of(const Class& type);
 
-// Neither looks whether the objects exist. Empty names are left out.
+// These return Subjects for the named objects, without checking that the objects exist. objects_named() skips empty
+// names.
 SubjectPtr object_named(Connection& connection, CLUSTER_CONTROL_OBJECT kind, const std::string& name);
 Subjects objects_named(Connection& connection, CLUSTER_CONTROL_OBJECT kind, const Texts& names);
 
 Subjects all_objects(Connection& connection, CLUSTER_CONTROL_OBJECT kind);
 
-// Returns the quorum resource, if there is one.
+// Returns a list that holds the quorum resource, or an empty list if the cluster has none.
 Subjects witness_of(Connection& connection);
 
 }  // namespace clus::cim

@@ -1,4 +1,4 @@
-// The methods of group sets and affinity rules.
+// The WMI methods of group sets and affinity rules.
 #include "cim/provider/method_call.hpp"
 #include "cim/provider/objects.hpp"
 #include "cim/provider/properties.hpp"
@@ -7,21 +7,21 @@
 namespace clus::cim {
 namespace {
 
-// A wrong name is found before anything changes.
+// Opens all groups that an argument lists, so that a wrong name fails the method before anything changes.
 std::vector<Handle> open_groups(MethodCall& call, const char* parameter) {
   std::vector<Handle> groups;
   for (const std::string& name : call.texts(parameter)) groups.push_back(call.connection.open(CLUS_OBJECT_GROUP, name));
   return groups;
 }
 
-// The C API deletes only a set that is empty.
+// Removes all groups from a set and then deletes it, because DeleteClusterGroupSet accepts only an empty set.
 void remove_set(Connection& connection, const Handle& set) {
   for (const std::string& name : decode_texts(set.ask(CLCTL_GROUPSET_GET_GROUPS)))
     check(ClusterRemoveGroupFromGroupSet(connection.open(CLUS_OBJECT_GROUP, name).as<HGROUP>()));
   check(DeleteClusterGroupSet(set.as<HGROUPSET>()));
 }
 
-// `create` returns the new set.
+// Creates a group set by calling `create`, and adds its groups and providers. If adding fails, deletes the set again.
 void create_set(MethodCall& call, const std::function<HGROUPSET(LPCWSTR)>& create) {
   const std::string name = call.need("Name").text("Name");
   const auto groups = open_groups(call, "Group");
@@ -61,7 +61,7 @@ void set_group_set(MethodCall& call) {
   set_common(call.subject->handle(), changes);
 }
 
-// A filter that was not given passes everything.
+// Returns whether the names that the control code `function` returns include `name`. An empty `name` always matches.
 bool lists_if_given(const Handle& object, DWORD function, const std::string& name) {
   return name.empty() || std::ranges::any_of(decode_texts(object.ask(function)),
                                              [&](const std::string& each) { return same_name(each, name); });
@@ -101,7 +101,8 @@ void change_provider(MethodCall& call, decltype(&AddClusterGroupDependency) of_g
     check(of_set(group.group(), call.open(CLUS_OBJECT_GROUPSET, "Provider").set()));
 }
 
-// The function of the C API would take it out of any set.
+// Removes a group from this set. Checks membership first, because the API would remove the group from whichever set has
+// it.
 void remove_group_from_set(MethodCall& call) {
   const Handle group = call.connection.open(CLUS_OBJECT_GROUP, call.need("Group").text("Group"));
   if (std::ranges::count(decode_texts(call.subject->handle().ask(CLCTL_GROUPSET_GET_GROUPS)),
@@ -128,7 +129,7 @@ void change_groups_of_rule(MethodCall& call, decltype(&ClusterAddGroupToAffinity
     check(change(call.connection.raw(), wide(call.subject->name).c_str(), group.as<HGROUP>()));
 }
 
-// A rule has the group of a shared volume.
+// Adds CSVs to an affinity rule, or removes them. Rules contain groups, so each CSV is represented by its owner group.
 void change_volumes_of_rule(MethodCall& call, decltype(&ClusterAddGroupToAffinityRule) change) {
   std::vector<Handle> groups;
   for (const std::string& name : call.need("ClusterSharedVolumes").texts("ClusterSharedVolumes")) {

@@ -1,8 +1,8 @@
 #pragma once
-// Property lists as values of CIM.
+// Converts between the cluster API's property lists and CIM values.
 //
-// A Properties object owns the bytes of both lists and keeps views into them, so it cannot be copied. It belongs to one
-// Subject. The values that it returns are copies.
+// A Properties object keeps views into its own copies of the lists, so it cannot be copied. The values that it returns
+// are independent copies.
 #include "cim/provider/calls.hpp"
 #include "property_list/list_view.hpp"
 
@@ -10,13 +10,13 @@ namespace clus::cim {
 
 std::vector<property_list::ListedValue> decode_values(std::string_view list);
 
-// The common or the private properties of an object. A value is decoded when it is asked for.
+// The common or the private properties of a cluster object. Values are decoded on demand.
 class Properties {
  public:
   Properties(std::string writable, std::string read_only);
   Properties(const Properties&) = delete;
 
-  Value get(std::string_view name) const;  // null for an unknown one
+  Value get(std::string_view name) const;  // returns a null value if there is no such property
   Instance as_object(const std::string& class_name) const;
 
  private:
@@ -25,7 +25,8 @@ class Properties {
   std::size_t writable_count_ = 0;
 };
 
-// Both set all values or none, in the formats that the properties have. Null restores the default.
+// These set a cluster object's common or private properties, all or none. Each value is converted to the property's
+// existing format, and null restores the default.
 void set_common(const Handle& handle, const NamedValues& values);
 void set_private(const Handle& handle, const NamedValues& values);
 

@@ -12,7 +12,7 @@ namespace {
 constexpr char kDiskClass[] = "MSCluster_Disk", kPartitionClass[] = "MSCluster_DiskPartition",
                kVolumeClass[] = "MSCluster_ClusterSharedVolume";
 
-// Members beyond the data are zero.
+// Copies `data` into a Structure. If `data` is too short, the remaining fields are zero.
 template <class Structure>
 Structure structure_in(const std::string& data) {
   Structure structure{};
@@ -34,7 +34,7 @@ std::string guid_text(const GUID& guid) {
   return text;
 }
 
-// Each disk of a list begins with its signature or its GUID.
+// Decodes the disks in a CLUSPROP value list. Each disk's values begin with its signature or GUID.
 std::vector<NamedValues> disks_in(const std::string& list) {
   std::vector<NamedValues> disks;
   for (const auto& [syntax, data] : decode_values(list)) {
@@ -56,9 +56,10 @@ std::vector<NamedValues> partitions_in(const std::string& list, Subject& resourc
     if (syntax != CLUSPROP_SYNTAX_PARTITION_INFO_EX) continue;
     const auto info = structure_in<CLUS_PARTITION_INFO_EX>(data);
     std::string path = field_text(info.szDeviceName);
-    if (path.ends_with('}') && is_shared_volume(resource)) path += '\\';  // scripts compare it with VolumeName
+    // Scripts compare a CSV partition's Path with the CSV's VolumeName, which ends with a backslash.
+    if (path.ends_with('}') && is_shared_volume(resource)) path += '\\';
     Value mount_points;
-    if (info.PartitionNumber != 0)  // it has none while the disk is not online
+    if (info.PartitionNumber != 0)  // the number is 0 while the disk is not online
       mount_points = try_ask_texts(resource.handle(), CLCTL_STORAGE_GET_MOUNTPOINTS,
                                    property_list::number_bytes(info.PartitionNumber));
     partitions.push_back({{"Path", path},
@@ -76,14 +77,16 @@ std::vector<NamedValues> partitions_in(const std::string& list, Subject& resourc
   return partitions;
 }
 
-// Of a volume that is not online, only the names are known.
+// Returns the WMI properties of a CSV resource's volumes. Unless the CSV is online, only names and offsets are
+// available.
 std::vector<NamedValues> volumes_of(const Handle& resource) {
   std::vector<NamedValues> volumes;
   const auto online = resource.try_ask(CLCTL_STORAGE_GET_SHARED_VOLUME_INFO);
   for (const auto& each :
        decode_values(online ? *online : resource.ask(CLCTL_STORAGE_GET_SHARED_VOLUME_PARTITION_NAMES))) {
     const auto info = structure_in<CLUS_CSV_VOLUME_INFO>(online ? each.data : "");
-    const auto names = structure_in<CLUS_CSV_VOLUME_NAME>(each.data);  // both begin with the offset
+    // CLUS_CSV_VOLUME_INFO also begins with VolumeOffset, so `names` has the right offset for either kind of data.
+    const auto names = structure_in<CLUS_CSV_VOLUME_NAME>(each.data);
     volumes.push_back({{"Name", online ? field_text(info.szVolumeFriendlyName) : field_text(names.szRootPath)},
                        {"VolumeName", online ? field_text(info.szVolumeName) : field_text(names.szVolumeName)},
                        {"VolumeOffset", std::int64_t{names.VolumeOffset.QuadPart}},

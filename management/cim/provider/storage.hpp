@@ -1,9 +1,9 @@
 #pragma once
-// Disks, partitions and shared volumes. Each has the name of its resource, and the last two the common property
-// PartitionNumber.
+// Supplies the WMI instances of disks, partitions and CSVs. The Subject::name of each is that of its disk resource. For
+// partitions and CSVs, Subject::common() also returns "PartitionNumber".
 //
-// The C API has no handles for them. They are decoded at once from the control codes of a Physical Disk resource, so
-// their Subjects are complete and read-only. Results borrow the Connection; see subject.hpp.
+// The cluster API has no handles for these objects. They are decoded from the control codes of a Physical Disk
+// resource, and are read-only. Results borrow the Connection; see subject.hpp.
 #include "cim/provider/subject.hpp"
 #include "tasks/disks.hpp"
 
@@ -13,13 +13,13 @@ using tasks::kDiskType;
 
 bool is_shared_volume(Subject& resource);
 
-// Returns whether it is one of those three classes.
+// Returns whether `type` is the class of disks, partitions or CSVs, whose instances belong to a disk resource.
 bool lies_on_resource(const Class& type);
 
 Subjects storage_of(Subject& resource, const ClassPtr& type);
 Subjects all_storage(Connection& connection, const ClassPtr& type);
 
-// Each has the name of the resource that it would become.
+// Returns the disks that can be added to the cluster. Each is named after the resource that adding it would create.
 Subjects available_disks(Connection& connection, const ClassPtr& type);
 
 }  // namespace clus::cim

@@ -1,4 +1,4 @@
-// The methods of disks, shared volumes and Storage Spaces Direct.
+// The WMI methods of disks, CSVs and Storage Spaces Direct.
 #include "cim/provider/lookup.hpp"
 #include "cim/provider/method_call.hpp"
 #include "cim/provider/objects.hpp"
@@ -30,8 +30,8 @@ void change_sharing(MethodCall& call, decltype(&AddResourceToClusterSharedVolume
   tasks::wait_for_resource(call.caller(), disk, CLUSAPI_GOAL_SETTLED);
 }
 
-// The input ends with the name of the volume, in a field of MAX_PATH characters.
-void tell_volume(MethodCall& call, DWORD function, const std::string& before = {}) {
+// Sends a control code to a CSV's resource. The input is `before`, followed by the volume name in MAX_PATH characters.
+void control_volume(MethodCall& call, DWORD function, const std::string& before = {}) {
   std::string name = property_list::text_bytes(call.subject->text("VolumeName"));
   name.resize(MAX_PATH * sizeof(WCHAR));
   call.connection.open(CLUS_OBJECT_RESOURCE, call.subject->name).tell(function, before + name);
@@ -73,13 +73,13 @@ constexpr MethodBody kStorageMethods[] = {
     {"Cluster.RemoveResourceFromClusterSharedVolumes",
      [](MethodCall& call) { change_sharing(call, RemoveResourceFromClusterSharedVolumes); }},
     {"ClusterSharedVolume.TurnOnMaintenance",
-     [](MethodCall& call) { tell_volume(call, CLCTL_SET_CSV_MAINTENANCE_MODE, property_list::number_bytes(1)); }},
+     [](MethodCall& call) { control_volume(call, CLCTL_SET_CSV_MAINTENANCE_MODE, property_list::number_bytes(1)); }},
     {"ClusterSharedVolume.TurnOffMaintenance",
-     [](MethodCall& call) { tell_volume(call, CLCTL_SET_CSV_MAINTENANCE_MODE, property_list::number_bytes(0)); }},
+     [](MethodCall& call) { control_volume(call, CLCTL_SET_CSV_MAINTENANCE_MODE, property_list::number_bytes(0)); }},
     {"ClusterSharedVolume.TurnOnRedirectedAccess",
-     [](MethodCall& call) { tell_volume(call, CLCTL_DISABLE_SHARED_VOLUME_DIRECTIO); }},
+     [](MethodCall& call) { control_volume(call, CLCTL_DISABLE_SHARED_VOLUME_DIRECTIO); }},
     {"ClusterSharedVolume.TurnOffRedirectedAccess",
-     [](MethodCall& call) { tell_volume(call, CLCTL_ENABLE_SHARED_VOLUME_DIRECTIO); }},
+     [](MethodCall& call) { control_volume(call, CLCTL_ENABLE_SHARED_VOLUME_DIRECTIO); }},
     {"StorageSpacesDirect.EnableStorageSpacesDirect", enable_storage_spaces},
     {"StorageSpacesDirect.GetStorageSpacesDirect",
      [](MethodCall& call) { return_storage_spaces(call, "TheStorageSpacesDirect"); }},

@@ -38,8 +38,8 @@ Instance Subject::snapshot(const std::optional<std::set<std::size_t>>& columns) 
   Instance instance(type);
   for (std::size_t i = 0; i < instance.values.size(); ++i)
     if (!columns || type->members[i].is_key() || columns->contains(i)) instance.values[i] = read(i);
-  instance.server =
-      type->name == kNamespacesClass ? connection.host() : connection.server();  // the cluster may be down
+  // __NAMESPACE must be readable while the cluster is down, when server() would fail.
+  instance.server = type->name == kNamespacesClass ? connection.host() : connection.server();
   instance.hint = name;
   return instance;
 }

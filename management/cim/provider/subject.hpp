@@ -1,12 +1,12 @@
 #pragma once
-// An instance while its cluster is open. It reads only what it is asked for, and may be asked again after close().
+// A Subject is a live WMI instance: it reads each property from the cluster on demand, even after close().
 //
-// A query first lists cheap Subjects, then reads the members that its condition names, and copies only the matches into
-// Instances. visit_each() closes each Subject before the next, so a large cluster needs few handles. The members are
-// read by separate calls, and need not be from one moment.
+// A query lists cheap Subjects, reads the properties that its condition names, and copies only the matches into
+// Instances. visit_each() closes each Subject before the next, so a large cluster needs few handles. Properties are
+// read by separate calls, so together they are not an atomic snapshot.
 //
-// A Subject owns the handle of its object, and borrows its Connection. It must stay on the thread of that Connection,
-// and never leaves the engine. This holds for all Subjects that the functions of provider/ return.
+// A Subject owns its object's handle, and borrows its Connection. It must stay on that Connection's thread, and is
+// never passed to a front end.
 #include "cim/provider/connection.hpp"
 
 namespace clus::cim {
@@ -18,29 +18,30 @@ class Subject {
   virtual ~Subject() = default;
 
   Value read(std::size_t member);
-  std::string text(std::string_view member);  // null is empty
+  std::string text(std::string_view member);  // reads a string property; returns "" for null
   Instance snapshot(const std::optional<std::set<std::size_t>>& columns = std::nullopt);
   Instance keys();
 
-  virtual const Handle& handle();  // throws for a subject that is no object of the C API
+  virtual const Handle& handle();  // throws if the cluster API has no handle for this kind of instance
   virtual Value common(const std::string&) { return {}; }
   virtual void close() {}
 
   Connection& connection;
   const ClassPtr type;
-  const std::string name;  // its own, or that of the resource or node that it belongs to
+  const std::string name;  // the object's name; for a disk or a service, the name of its resource or node
 
  protected:
-  virtual Value own(std::string_view member) = 0;  // reads one of the kinds key and read
+  virtual Value own(std::string_view member) = 0;  // reads a property whose origin is Key or Read
 };
 
 using SubjectPtr = std::shared_ptr<Subject>;
 using Subjects = std::vector<SubjectPtr>;
 
-// Returns a subject whose values are all known.
+// Returns a Subject that serves the given values, instead of reading them from the cluster.
 SubjectPtr known_subject(Connection& connection, const ClassPtr& type, const std::string& name, NamedValues values);
 
-// Uses each subject and closes it. One that is deleted meanwhile is left out, and one that fails is noted in its connection.
+// Calls `use` for each subject, and then closes the subject. Objects deleted in the meantime are skipped. An
+// unreachable cluster throws; other errors are collected in Connection::failures.
 void visit_each(const Subjects& subjects, const std::function<void(const SubjectPtr&)>& use);
 Subjects gather(const Subjects& subjects, const std::function<Subjects(Subject&)>& step);
 Subjects keep_if(const Subjects& subjects, const std::function<bool(Subject&)>& keeps);

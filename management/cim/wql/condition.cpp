@@ -12,7 +12,7 @@ namespace clus::cim {
 namespace {
 
 constexpr int kDeepestNesting = 100;
-constexpr std::size_t kLongestConstant = 4096;  // each instance is compared with it
+constexpr std::size_t kLongestConstant = 4096;  // in bytes; limits the cost of comparing it with every instance
 
 struct Comparison {
   const char* sign;
@@ -26,7 +26,7 @@ struct Comparison {
 
 constexpr Comparison kEqual{"=", false, true, false}, kUnequal{"<>", true, false, true};
 
-// A sign comes before those that it begins with.
+// WQL's comparison operators. The first match wins, so "<=" and "<>" must precede "<", and ">=" must precede ">".
 constexpr Comparison kComparisons[] = {
     kUnequal, {"!=", true, false, true}, {"<=", true, true, false}, {">=", false, true, true},
     kEqual,   {"<", true, false, false}, {">", false, false, true}};
@@ -39,7 +39,8 @@ std::optional<long double> as_number(const Value& value) {
   return std::nullopt;
 }
 
-// The type of `value` decides. Null equals only null, and is neither less nor greater than anything.
+// Compares two strings ignoring case, and other values as numbers if possible. Null equals only null, and is neither
+// less nor greater than any value.
 std::partial_ordering order_of(const Value& value, const Value& other) {
   const auto *const text = std::get_if<std::string>(&value), *const other_text = std::get_if<std::string>(&other);
   if (text && other_text) return fold_case(*text) <=> fold_case(*other_text);
@@ -47,11 +48,12 @@ std::partial_ordering order_of(const Value& value, const Value& other) {
   return same_value(value, other) ? std::partial_ordering::equivalent : std::partial_ordering::unordered;
 }
 
-// A member, or one of an embedded object. The type of that is known only for each instance.
+// A property in a condition. `inner` names the nested property of an embedded object, as in PrivateProperties.Address,
+// whose type is not known until an instance is read.
 struct Operand {
   std::size_t index = 0;
   Texts inner{};
-  ClassPtr system_of{};  // for a system property: the class of the instances
+  ClassPtr system_of{};  // set only for a system property such as __CLASS: the queried class
 
   Value read(const MemberReader& reader) const {
     if (system_of) {
@@ -87,7 +89,8 @@ class ConditionParser {
     decltype(Condition::key) key{};
   };
 
-  // A list, because a tree of many terms would overflow the stack.
+  // Parses terms joined by OR if `is_or`, and otherwise by AND. Keeps them in a flat list, because a deep tree of terms
+  // would overflow the stack.
   Term sequence(bool is_or, int depth) {
     std::vector<Term> parts;
     do {

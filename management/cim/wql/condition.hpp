@@ -1,9 +1,9 @@
 #pragma once
-// What stands behind WHERE, checked against its class.
+// Parses and evaluates the WHERE clause of a WQL query.
 //
-// Parsing finds all errors of names and types, so a wrong query fails even if its class has no instances. The Condition
-// owns its constants and does not refer to the text. Evaluating changes nothing, so any thread may do it. Member
-// indexes are those of the class that was passed to the parser.
+// Parsing checks names and types against the class, so an invalid query fails even if the class has no instances. A
+// Condition does not refer to the query's text, and any thread may evaluate it. Its member indexes refer to the Class
+// that was passed to the parser.
 #include <set>
 
 #include "cim/instance.hpp"
@@ -11,23 +11,23 @@
 
 namespace clus::cim {
 
-// Returns a member of the instance that is being tested, by its index. Only what a condition needs is read.
+// Returns a property of the instance under test, by index. A condition reads only the properties that it needs.
 using MemberReader = std::function<Value(std::size_t)>;
 
 struct Condition {
   std::function<bool(const MemberReader&)> holds = [](const MemberReader&) { return true; };
 
-  // A key that every match has, so that the other instances need not be read.
+  // The index and value of a key property that every match must have, if any. It lets a query skip other instances.
   std::optional<std::pair<std::size_t, Value>> key{};
 
-  std::set<std::size_t> members{};        // that it names
-  std::set<std::string> inner_members{};  // of embedded objects
-  std::set<std::string> classes{};        // after ISA
+  std::set<std::size_t> members{};        // indexes of the properties that the condition reads
+  std::set<std::string> inner_members{};  // names of the embedded objects' properties that the condition reads
+  std::set<std::string> classes{};        // class names that appear after ISA
 
   bool holds_for(const Instance& instance) const;
 };
 
-// Reads up to the end of the text.
+// Parses the rest of the scanner's text as a condition on instances of `type`.
 Condition parse_condition(Scanner& scanner, const Class& type);
 
 }  // namespace clus::cim

@@ -7,7 +7,8 @@
 namespace clus::cim {
 namespace {
 
-// The last colon counts, because a host may be an IPv6 address.
+// Parses an object path up to its class name. The namespace ends at the last colon before the keys, because the host
+// may be an IPv6 address.
 Instance take_class_path(Scanner& scanner) {
   const std::string_view text = scanner.rest();
   const std::size_t colon = text.rfind(':', text.find_first_of("=}"));
@@ -24,7 +25,8 @@ Instance take_class_path(Scanner& scanner) {
 
 void take_keys(Scanner& scanner, Instance& path);
 
-// Single quotes take their text literally. A reference never leads to an association, which limits the nesting.
+// Parses a key's value in an object path. Single-quoted text has no escapes. A reference key holds a nested path, which
+// never names an association, so the recursion is bounded.
 Value take_key(Scanner& scanner, const Member& key) {
   Value text = scanner.rest().starts_with('\'') ? scanner.string(false) : convert(scanner.constant(), {}).value();
   if (key.refers_to.empty() || is_null(text)) return text;
@@ -43,7 +45,7 @@ void take_keys(Scanner& scanner, Instance& path) {
     for (const Member& each : keys) names += (names.empty() ? "" : ", ") + each.name;
     return invalid_query("A path of " + path.type->name + " names each of its keys once: " + names + '.');
   };
-  if (path.type->name == "Win32_OperatingSystem" && scanner.take("=@")) {  // it is a singleton
+  if (path.type->name == "Win32_OperatingSystem" && scanner.take("=@")) {  // the path syntax of a singleton
     path.values[0] = std::string("@");
   } else if (keys.size() == 1 && scanner.take("=")) {
     path.values[0] = take_key(scanner, keys[0]);

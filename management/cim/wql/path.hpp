@@ -1,15 +1,15 @@
 #pragma once
-// Object paths: \\HOST\root\MSCluster:MSCluster_Resource.Name="x". A path becomes an instance that has only its keys and
-// its host, or the description of a class.
+// Parses WMI object paths, such as \\HOST\root\MSCluster:MSCluster_Resource.Name="x". The result is an Instance with
+// only its keys and server set, or a class description.
 //
-// The functions are pure, and throw a Failure. They check the class and its keys against the schema, but not whether
-// the object exists; provider/lookup.hpp does that.
+// The functions are pure, and throw a Failure. They check the class and keys against the schema; provider/lookup.hpp
+// checks whether the object exists.
 #include "cim/instance.hpp"
 #include "cim/wql/scanner.hpp"
 
 namespace clus::cim {
 
-// \\HOST\namespace, or a namespace alone.
+// Splits "\\HOST\namespace" into its parts. For a namespace alone, `host` is empty.
 struct Location {
   explicit Location(std::string text);
   std::string host, name_space;

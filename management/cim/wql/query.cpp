@@ -17,7 +17,8 @@ Texts take_columns(Scanner& scanner) {
   return columns;
 }
 
-// Every object has its system properties, so a column such as __PATH asks for nothing more.
+// Returns the indexes of the keys and the named properties, or nullopt for *. System properties such as __PATH are
+// skipped, because every result has them.
 std::optional<std::set<std::size_t>> columns_of(const Class& type, const Texts& names) {
   std::set<std::size_t> columns;
   while (columns.size() < type.keys().size()) columns.insert(columns.size());
@@ -26,7 +27,7 @@ std::optional<std::set<std::size_t>> columns_of(const Class& type, const Texts& 
   return std::ranges::count(names, "*") > 0 ? std::nullopt : std::optional(columns);
 }
 
-// A path needs all keys.
+// Builds the Selection for a column list. Selecting __PATH or __RELPATH counts as selecting all keys.
 Selection selection_of(const ClassPtr& type, const Texts& names) {
   Selection selection{type, columns_of(*type, names)};
   const auto is_named = [&](std::string_view name) {
@@ -140,7 +141,8 @@ Selection parse_selection(std::string_view text, const ClassPtr& type) {
   return selection;
 }
 
-// Abstract classes are only names here, so a shallow list of the top level has all classes, too.
+// Returns a query for the subclasses of `name`. An empty name yields all classes even without `is_deep`, because the
+// abstract classes at the top of the hierarchy exist here only as names.
 SchemaQuery subclasses_of(const std::string& name, bool is_deep) {
   if (!name.empty()) require_class(name);
   return {[name, is_deep](const ClassPtr& type) {

@@ -1,24 +1,24 @@
 #pragma once
-// The statements of WQL. Functions throw a Failure.
+// Parses WQL statements. The functions throw a Failure.
 //
-// Parsing is pure and needs no cluster, so it checks names against the newest release. The engine checks them again for
-// the release of the cluster. A parsed query owns its data: a front end can parse it on the client's thread, and run it
-// later on another.
+// Parsing needs no cluster, so it checks names against the newest Windows release; the engine checks them again for the
+// cluster's release. A parsed query owns its data, so it can be parsed on one thread and run later on another.
 #include <chrono>
 
 #include "cim/wql/condition.hpp"
 
 namespace clus::cim {
 
+// A SELECT statement for the instances of one class.
 struct Selection {
   ClassPtr type{};
-  std::optional<std::set<std::size_t>> columns{};  // with the keys; nothing: all
+  std::optional<std::set<std::size_t>> columns{};  // indexes of the selected properties and all keys; nullopt for *
   Condition condition{};
-  std::set<std::size_t> unnamed_keys{};  // columns that the query has not asked for
-  std::string text{};                    // empty: it was not parsed
+  std::set<std::size_t> unnamed_keys{};  // keys in `columns` that the query did not select
+  std::string text{};                    // the WQL source; empty if the query was built without one
 };
 
-// ASSOCIATORS OF and REFERENCES OF. An empty name restricts nothing.
+// An ASSOCIATORS OF or REFERENCES OF statement. Each string is a filter, which is off when empty.
 struct Traversal {
   Instance start{};
   std::string association{}, result_class{}, role{}, result_role{};
@@ -26,21 +26,21 @@ struct Traversal {
   bool wants_references = false;
 };
 
-// SELECT * FROM meta_class.
+// A query for class definitions, such as SELECT * FROM meta_class.
 struct SchemaQuery {
   std::function<bool(const ClassPtr&)> selects;
 };
 
 using Query = std::variant<Selection, Traversal, SchemaQuery>;
 
-// The PowerShell module has no REFERENCES OF and no schema queries.
+// The WQL subset to accept. Module is for the PowerShell module, which has no REFERENCES OF and no schema queries.
 enum class Dialect { Full, Module };
 
 Query parse_query(std::string_view text, Dialect dialect = Dialect::Full);
 Selection select(std::string_view class_name, const Texts& columns = {"*"}, std::string_view filter = {});
-// Returns the class that a SELECT statement names, which need not be ours. Empty: it is another text.
+// Returns the class name after FROM, even if the class is unknown. Returns "" if `text` is not a SELECT statement.
 std::string selected_class(std::string_view text);
-// Reads such a statement for another form of its class.
+// Parses a SELECT statement against `type`, a variant of the selected class that may have additional properties.
 Selection parse_selection(std::string_view text, const ClassPtr& type);
 SchemaQuery subclasses_of(const std::string& name, bool is_deep);
 void require_wql(std::string_view language);

@@ -1,8 +1,8 @@
 #pragma once
-// Reads the words, signs and constants of a query or a path. What fits nothing is refused with its place.
+// Reads the words, operators and constants of a WQL query or an object path. Syntax errors include the position.
 //
-// One parser keeps the Scanner on its stack, and lends it to the parsers of conditions and paths. It borrows the text.
-// There is no list of tokens, because the rules for quotes differ between queries and paths.
+// The parsers of statements, conditions and paths share one Scanner. It produces no token list, because queries and
+// paths have different quoting rules.
 #include "cim/schema.hpp"
 
 namespace clus::cim {
@@ -11,20 +11,21 @@ inline constexpr std::size_t kLongestQuery = 1 << 20;
 
 class Scanner {
  public:
-  explicit Scanner(std::string_view text);  // which must outlive it
+  explicit Scanner(std::string_view text);  // `text` must outlive the Scanner
 
-  std::string_view rest();  // from the next character that is not blank
+  std::string_view rest();  // skips white space, and returns the unread text
   void skip(std::size_t bytes) { at_ += bytes; }
   bool at_end() { return rest().empty(); }
 
-  // Takes a keyword or a sign if it comes next. Returns whether it does.
+  // Consumes `token`, a keyword or an operator, if it comes next. Returns whether it did.
   bool take(std::string_view token);
 
   void expect(const std::string& token);
   void expect_end(const std::string& or_else);
   std::string word(const std::string& what);
 
-  // A constant is null, a boolean or text. A number stays text until the type of the other operand is known.
+  // Consumes a literal if one comes next, and returns it as null, a boolean or a string. A number stays a string until
+  // the type of the other operand is known.
   std::optional<Value> take_constant();
   Value constant();
 
