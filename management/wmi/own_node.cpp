@@ -13,7 +13,7 @@ constexpr char kServiceClass[] = "Win32_Service";
 
 cim::Target local_target() { return {{}, {}, cim::kComputerNamespace}; }
 
-// Returns nothing for a type that the engine lacks.
+// Converts a COM CIMTYPE to the CIM engine's type. Returns nullopt if the engine has no such type.
 std::optional<cim::Type> engine_type_of(CIMTYPE type) {
   const bool is_array = (type & CIM_FLAG_ARRAY) != 0;
   const CIMTYPE scalar = type & ~CIM_FLAG_ARRAY;
@@ -24,7 +24,7 @@ std::optional<cim::Type> engine_type_of(CIMTYPE type) {
   return type == CIM_SINT8 || type == CIM_SINT16 ? std::optional(cim::Type{cim::Scalar::Sint32}) : std::nullopt;
 }
 
-// Adds the members that `type` lacks.
+// Returns the property values of an object from the host's WMI, and adds to `type` the properties that it lacks.
 cim::NamedValues read_members(IWbemClassObject& object, cim::Class& type) {
   check(object.BeginEnumeration(WBEM_FLAG_NONSYSTEM_ONLY));
   for (cim::NamedValues values;;) {
@@ -54,7 +54,8 @@ std::vector<cim::NamedValues> read_host_through_com(cim::Class& type) {
   return all;
 }
 
-// The thread of an MI client need not have COM. If the host does not answer, only the simulated facts are left.
+// Reads the host's instances of `type`, or returns none if the host's WMI fails. Initializes COM, because an MI
+// client's thread may not have done so.
 std::vector<cim::NamedValues> read_host(cim::Class& type) {
   const HRESULT entered = CoInitializeEx(nullptr, COINIT_MULTITHREADED);
   std::vector<cim::NamedValues> all;
@@ -67,7 +68,7 @@ std::vector<cim::Instance> simulated_instances(const std::string& class_name) {
   return cim::run_query(local_target(), cim::select(class_name)).instances;
 }
 
-// A ClusSvc of the host is never shown.
+// Returns whether `path` names a simulated service. ClusSvc always counts, so that the host's own ClusSvc stays hidden.
 bool is_simulated_service(const cim::Instance& path, const std::vector<cim::Instance>& simulated) {
   return cim::same_name(path.relative_path(), "Win32_Service.Name=\"ClusSvc\"") ||
          std::ranges::any_of(simulated, [&](const cim::Instance& each) { return cim::same_path(each, path); });
@@ -105,8 +106,9 @@ cim::Answer run_query(const std::string& text, cim::Unselected unselected) {
   return {cim::select_among(std::move(all), cim::parse_selection(text, type), unselected)};
 }
 
-// A path of these classes that we cannot read must not reach the host, which might restart for it.
 bool has_object(const std::string& path) {
+  // Extract the class name without parsing the whole path. A path of a simulated class that our parser rejects must not
+  // reach the host's WMI, where a method call could restart the host.
   const std::size_t start = path.rfind(':', path.find('=')) + 1;
   const std::string class_name = path.substr(start, path.find_first_of(".=", start) - start);
   if (!cim::same_name(class_name, kServiceClass)) return cim::is_computer_class(class_name);

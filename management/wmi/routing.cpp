@@ -62,8 +62,8 @@ bool is_own_node(const std::string& host) {
          (host.find('.') == host.npos || cim::is_simulated_computer(host));
 }
 
-// Only the calls of kernelbase.dll are redirected.
 void* system_export(const wchar_t* file, const char* name) {
+  // Call LdrLoadDll directly. The preload library redirects only the loads that go through kernelbase.dll.
   using Load = NTSTATUS(NTAPI*)(void*, void*, UNICODE_STRING*, HMODULE*);
   const auto load = preload::find_export<Load>(L"ntdll.dll", "LdrLoadDll");
   const std::wstring path = preload::folder_of(GetModuleHandleW(L"kernel32.dll")) + file;

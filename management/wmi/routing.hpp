@@ -1,12 +1,13 @@
 #pragma once
-// What the three front ends share: which calls are ours, and how the others reach the system.
+// Decides, for the COM, scripting and MI front ends, whether a WMI request is simulated or goes to the system's WMI.
 //
-//                     root\MSCluster   root             root\cimv2            other namespaces
-//   a real computer   ours             the system's,    the system's          the system's
-//   the own node      ours             with MSCluster   see own_node.hpp      the host's
-//   any other         ours             ours             ours                  do not exist
+//   computer            root\MSCluster   root                     root\cimv2         other namespaces
+//   real                simulated        system, plus MSCluster   system             system
+//   the program's node  simulated        system, plus MSCluster   see own_node.hpp   system
+//   other simulated     simulated        simulated                simulated          do not exist
 //
-// The library decides which names are simulated, and the system never gets one. Any thread may call these functions.
+// clusapi decides which host names are simulated. The system's WMI is never asked to connect to such a name. Any thread
+// may call these functions.
 #include <windows.h>
 
 #include "cim/engine.hpp"
@@ -17,31 +18,35 @@ namespace clus::wmi {
 using cim::narrow;
 using cim::wide;
 
-// Returns whether it is root\MSCluster or lies below it. Such a namespace never goes to the system.
+// Returns whether `name_space` is root\MSCluster or lies below it. Such namespaces never go to the system's WMI.
 bool is_cluster_namespace(const std::string& name_space);
 
+// What a host name in a WMI request refers to. OwnNode is the simulated node that this program runs as.
 enum class Computer { Real, OwnNode, OtherSimulated };
 
-// Throws a Failure if the library cannot tell.
+// Classifies a host name as real or simulated. Throws a Failure if clusapi cannot be asked.
 Computer computer_named(const std::string& host);
 
-// Returns whether a connection needs our scripting objects: it is wholly ours, or a root that has MSCluster.
+// Returns whether this library, rather than the system's WMI, must handle a connection. That holds for root\MSCluster,
+// for any namespace of another simulated computer, and for `root` of a computer that has root\MSCluster.
 bool is_served(const std::string& host, const std::string& name_space);
 
-// Throws for a namespace that we do not have.
+// Returns the Target for a simulated namespace, by default root\cimv2. Throws if the namespace is not simulated.
 cim::Target simulated_target(const std::string& host, const std::string& name_space);
 
-// Returns whether a text has these words, in any case.
+// Returns whether `text` contains `words`, ignoring case.
 bool mentions(const wchar_t* text, const wchar_t* words = L"MSCluster") noexcept;
 
-// A program that runs as a node calls this computer by the node's name, which the system does not know.
+// Returns whether `host` names the simulated node that this program runs as (CLUSAPI_COMPUTER_NAME). The system's WMI
+// does not know that name.
 bool is_own_node(const std::string& host);
 
-// Throws if a request for the own node would change the host (preload/host_access.hpp). An empty method stands for
-// writing or deleting an object.
+// Throws if a WMI request for the program's own node would change the real host, and preload/host_access.hpp forbids
+// that. An empty `method` means writing or deleting an object.
 void protect_host(const std::string& host, const std::string& method = {});
 
-// Some clients fail if a call that has succeeded changes the thread's last error.
+// Restores the thread's last error at the end of a scope. Some clients fail if a successful WMI call changes that
+// value.
 class KeptLastError {
  public:
   KeptLastError() = default;
@@ -52,10 +57,11 @@ class KeptLastError {
   const DWORD error_ = GetLastError();
 };
 
-// Returns an export of a DLL in the system folder, past the redirection; null if there is none.
+// Returns an export of a DLL in the system folder, bypassing the preload library's redirection. Null if there is none.
 void* system_export(const wchar_t* file, const char* name);
 
-// Returns the exception that is being handled. Through `clusctl run`, it warns of a call that is not supported.
+// Returns the exception being handled as a Failure; one that is not a std::exception is rethrown. For an unsupported
+// call, also sends a warning to `clusctl run`.
 cim::Failure current_failure();
 
 }  // namespace clus::wmi

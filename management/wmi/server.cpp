@@ -1,4 +1,5 @@
-// The COM server that stands for wbemprox.dll and wbemdisp.dll. It serves their entry points, and forwards other classes.
+// The in-process COM server that replaces wbemprox.dll and wbemdisp.dll. It implements the WMI locators and the
+// winmgmts: moniker parser, and forwards all other classes to the system's DLLs.
 #include "wmi/com/locator.hpp"
 #include "wmi/scripting/locator.hpp"
 
@@ -39,7 +40,7 @@ STDAPI DllGetClassObject(REFCLSID clsid, REFIID iid, void** object) {
   });
 }
 
-// CoUninitialize would unload it beneath objects that other apartments still have.
+// Pins this DLL. Otherwise CoUninitialize would unload it while other apartments still hold its objects.
 extern "C" BOOL WINAPI DllMain(HINSTANCE module, DWORD reason, LPVOID) {
   return reason != DLL_PROCESS_ATTACH ||
          GetModuleHandleExW(GET_MODULE_HANDLE_EX_FLAG_PIN | GET_MODULE_HANDLE_EX_FLAG_FROM_ADDRESS,

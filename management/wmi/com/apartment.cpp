@@ -3,7 +3,8 @@
 namespace clus::wmi {
 namespace {
 
-// Every system has a proxy for this interface. Its CreateInstance is the call that crosses over.
+// The helper object in the client's apartment, whose CreateInstance runs `work`. It implements IClassFactory only
+// because both Windows and Wine have a proxy for that interface.
 class ApartmentEntry final : public Unknown<IClassFactory> {
  public:
   explicit ApartmentEntry(std::shared_ptr<std::function<HRESULT()>> work) : work_(std::move(work)) {}

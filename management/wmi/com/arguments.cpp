@@ -10,7 +10,8 @@ void check_flags(const char* method, LONG flags, LONG allowed) {
               method, "Pass only the flags that the method's reference page lists.");
 }
 
-// Source: Microsoft, "IWbemLocator::ConnectServer".
+// Refuses the credentials that Microsoft's "IWbemLocator::ConnectServer" forbids: a user name for a local connection, a
+// malformed authority, or a domain in both the authority and the user name.
 void check_credentials(bool is_local, const std::string& user, const std::string& authority) {
   if (is_local && !user.empty())
     cim::refuse(Leniency{"wmi-local-credentials"},
@@ -26,7 +27,7 @@ void check_credentials(bool is_local, const std::string& user, const std::string
               "a WMI connection", "Pass DOMAIN\\user, and no authority.");
 }
 
-// Source: Microsoft, "IWbemClassObject::Put".
+// Refuses VT_I2, and arrays of VT_R8, for a uint32 property. Source: Microsoft, "IWbemClassObject::Put".
 void check_variant_type(const cim::Member& member, VARTYPE given) {
   if (member.type.scalar != cim::Scalar::Uint32 || (given != VT_I2 && given != (VT_ARRAY | VT_R8))) return;
   cim::refuse(

@@ -1,11 +1,11 @@
 #pragma once
-// The arguments that WMI's reference pages forbid, although we could serve the call. Each function throws a Failure in
-// strict mode, and otherwise warns. Threads: any.
+// Checks for COM arguments that WMI's documentation forbids, although this library could serve the call. Each check
+// throws a Failure in strict mode, and otherwise warns. Any thread may call these functions.
 #include "wmi/com/unknown.hpp"
 
 namespace clus::wmi {
 
-// The flags that the synchronous methods of IWbemServices take.
+// The flags that each synchronous method of IWbemServices allows.
 inline constexpr LONG kMethodFlags = WBEM_FLAG_RETURN_IMMEDIATELY;
 inline constexpr LONG kObjectFlags = kMethodFlags | WBEM_FLAG_USE_AMENDED_QUALIFIERS;
 inline constexpr LONG kGetFlags = kObjectFlags | WBEM_FLAG_DIRECT_READ;
@@ -16,7 +16,7 @@ inline constexpr LONG kInstanceListFlags = kClassListFlags | WBEM_FLAG_DIRECT_RE
 inline constexpr LONG kQueryFlags =
     kEventFlags | WBEM_FLAG_DIRECT_READ | WBEM_FLAG_ENSURE_LOCATABLE | WBEM_FLAG_PROTOTYPE;
 
-// Returns the flags of a method's asynchronous form.
+// Given the flags that a synchronous method allows, returns the flags that its ...Async form allows.
 constexpr LONG with_sink(LONG flags) {
   return (flags & ~(WBEM_FLAG_RETURN_IMMEDIATELY | WBEM_FLAG_FORWARD_ONLY)) | WBEM_FLAG_SEND_STATUS;
 }

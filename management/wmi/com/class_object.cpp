@@ -7,9 +7,10 @@
 namespace clus::wmi {
 namespace {
 
+// A private interface ID that distinguishes this library's IWbemClassObjects from the system's.
 constexpr IID kOwnClassObject{0x6F1D5A52, 0x3C0B, 0x4E7A, {0x9B, 0x41, 0x52, 0xD8, 0x0C, 0x77, 0xA1, 0xE3}};
 
-// BeginEnumeration, Next and EndEnumeration.
+// The position of a BeginEnumeration/Next/EndEnumeration loop over property, method or qualifier names.
 class NameCursor {
  public:
   HRESULT reset(std::optional<cim::Texts> names) {
@@ -85,7 +86,8 @@ class ClassObject final : public Unknown<IWbemClassObject> {
  public:
   explicit ClassObject(cim::Instance instance) : instance_(std::move(instance)) {}
 
-  // A value that was assigned counts even if it equals this copy, which may be stale.
+  // Returns the current values and the unsaved changes. An assigned common property counts as changed even if its value
+  // is the same as before, because the cluster's value may have changed since this copy was read.
   Contents contents() {
     const std::lock_guard lock(mutex_);
     Contents all{instance_, stored_ ? cim::changes_of(*stored_, instance_) : cim::NamedValues()};
@@ -263,7 +265,7 @@ class ClassObject final : public Unknown<IWbemClassObject> {
   }
 
   cim::Instance instance_;
-  std::optional<cim::Instance> stored_;  // as it was before the first change
+  std::optional<cim::Instance> stored_;  // the instance before its first unsaved change; nullopt if there is none
   std::set<std::size_t> assigned_;
   NameCursor properties_, methods_;
 };

@@ -1,7 +1,7 @@
 #pragma once
-// IWbemClassObject: a copy of an instance or a class, which its holder may change.
+// Implements IWbemClassObject as a copy of an instance or class, which the client may change.
 //
-// It refers to no connection, so it can outlive that. Changes reach the cluster only through PutInstance. Threads: any.
+// The object refers to no connection. Changes reach the cluster only through PutInstance. Any thread may call it.
 #include "wmi/com/unknown.hpp"
 
 namespace clus::wmi {
@@ -10,10 +10,10 @@ ComPtr<IWbemClassObject> make_class_object(cim::Instance instance);
 
 struct Contents {
   cim::Instance now;
-  cim::NamedValues changes;  // since it was read or stored
+  cim::NamedValues changes;  // the properties changed since the object was read or last saved
 };
 
-// Both throw for an object that is not ours.
+// Returns an object's values and unsaved changes. Like mark_as_stored(), it throws for an object of the system's WMI.
 Contents contents_of(IUnknown* object);
 void mark_as_stored(IUnknown* object);
 

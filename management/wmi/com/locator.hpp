@@ -1,10 +1,10 @@
 #pragma once
-// IWbemLocator. It connects by the table in routing.hpp.
+// Implements IWbemLocator, which connects to a simulated namespace or to the system's WMI, as routing.hpp specifies.
 #include "wmi/com/unknown.hpp"
 
 namespace clus::wmi {
 
-// `system_class` is the locator that gets the other connections.
+// Creates a locator. Connections that are not simulated are forwarded to the system's locator of class `system_class`.
 ComPtr<IWbemLocator> make_locator(REFCLSID system_class = __uuidof(WbemLocator));
 
 }  // namespace clus::wmi

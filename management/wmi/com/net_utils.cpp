@@ -1,9 +1,9 @@
-// The exports of .NET Framework's wminet_utils.dll, through which System.Management calls WMI. They stand in only where
-// that file is missing, as under Wine, so no proxy needs credentials.
-// Source: Microsoft Learn, "Windows Management Instrumentation (WMI) and Performance Counters (Unmanaged API Reference)".
+// Implements the exports of .NET Framework's wminet_utils.dll, through which System.Management calls WMI. They are used
+// only where that DLL is missing, as under Wine, so credentials are not applied to proxies.
+// Source: Microsoft, "Windows Management Instrumentation (WMI) and Performance Counters (Unmanaged API Reference)".
 #include "wmi/com/locator.hpp"
 
-// The first parameter is unused, and the second is the object whose method is called.
+// The macros below define exports that forward to a COM method of `self`. The leading int parameter is unused.
 #define CLUS_LIST(...) __VA_ARGS__
 #define CLUS_OBJECT(name, parameters, arguments) \
   HRESULT WINAPI name(int, IWbemClassObject* self CLUS_LIST parameters) { return self->name arguments; }
@@ -16,7 +16,7 @@
 
 namespace clus::wmi::net_utils {
 
-// What the sinks of System.Management implement.
+// The COM interface that System.Management's sinks implement instead of IWbemObjectSink.
 struct ManagedSink : IUnknown {
   static constexpr IID kId{0x87A5AD68, 0xA38A, 0x43EF, {0xAC, 0xA9, 0xEF, 0xE9, 0x10, 0xE5, 0xD2, 0x4C}};
   STDMETHOD(Indicate)(IWbemClassObject* object) = 0;
@@ -107,7 +107,7 @@ HRESULT WINAPI GetDemultiplexedStub(IUnknown* sink, BOOL, IUnknown** stub) {
   return give(stub, [&] { return make<SinkAdapter>(sink); });
 }
 
-// Exported as GetErrorInfo, which is also a function of Automation.
+// Returns the thread's COM error object. exports.def exports it as GetErrorInfo, a name that oleaut32 already declares.
 IErrorInfo* WINAPI TakeErrorInfo() {
   IErrorInfo* error = nullptr;
   return GetErrorInfo(0, &error) == S_OK ? error : nullptr;

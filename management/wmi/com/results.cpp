@@ -20,7 +20,8 @@ class ObjectList final : public Proxy<IEnumWbemClassObject> {
       (objects[(*returned)++] = outcome_->objects[next_++].Get())->AddRef();
     if (*returned == count) return S_OK;
     if (!outcome_->failure) return S_FALSE;
-    return *returned > 0 ? S_OK : outcome_->status();  // the caller must ask again, and hear of the failure
+    // S_FALSE would end the client's loop. Return S_OK for a partial batch, so that the next call reports the failure.
+    return *returned > 0 ? S_OK : outcome_->status();
   }
 
   STDMETHODIMP Skip(LONG, ULONG count) override {
@@ -109,8 +110,8 @@ class CallResult final : public Proxy<IWbemCallResult> {
   const Outcome outcome_;
 };
 
-// Throws if a sink's method was not reached. Our objects cannot be marshaled to another process, such as that of an
-// unsecured apartment.
+// Returns `code`, the result of calling a sink, but throws if COM could not deliver the call. This library's objects
+// cannot be marshaled to another process, such as that of an IUnsecuredApartment sink.
 HRESULT require_reached(HRESULT code) {
   if (code == E_NOINTERFACE || (FAILED(code) && HRESULT_FACILITY(code) == FACILITY_RPC) ||
       code == HRESULT_FROM_WIN32(RPC_S_SERVER_UNAVAILABLE))
@@ -166,9 +167,9 @@ HRESULT return_to_sink(const Outcome& outcome, IWbemObjectSink* sink) {
     const HRESULT delivered = guard([&] {
       for (const auto& each : outcome.objects) indicate(*sink, each);
     });
-    const HRESULT told = sink->SetStatus(WBEM_STATUS_COMPLETE, FAILED(delivered) ? delivered : outcome.status(),
-                                         outcome.path.empty() ? nullptr : Bstr(outcome.path).value, nullptr);
-    return FAILED(require_reached(told)) ? delivered : S_OK;
+    const HRESULT reported = sink->SetStatus(WBEM_STATUS_COMPLETE, FAILED(delivered) ? delivered : outcome.status(),
+                                             outcome.path.empty() ? nullptr : Bstr(outcome.path).value, nullptr);
+    return FAILED(require_reached(reported)) ? delivered : S_OK;
   });
 }
 
@@ -199,7 +200,7 @@ void send_events(std::shared_ptr<cim::Subscription> subscription, ComPtr<IWbemOb
         check(call([&] { return receiver->Indicate(1, event.GetAddressOf()); }));
       }
     });
-    // If this call fails too, the guard's warning is all that tells of it.
+    // Send the sink its final status. If the sink cannot be reached, only the warning from guard() reports that.
     guard([&] {
       call([&] { return std::exchange(receiver, nullptr)->SetStatus(WBEM_STATUS_COMPLETE, end, nullptr, nullptr); });
     });

@@ -11,7 +11,8 @@
 namespace clus::wmi {
 namespace {
 
-// A method gives its call to `system_` if there is one, unless the call concerns what we add to that namespace.
+// A connection to a namespace. If it wraps a connection to the system's WMI (`system_`), each method forwards its call,
+// unless the call concerns a simulated object.
 class Services final : public Proxy<IWbemServices> {
  public:
   Services(cim::Target target, ComPtr<IWbemServices> system, bool is_of_own_node)
@@ -19,7 +20,7 @@ class Services final : public Proxy<IWbemServices> {
     system_ = std::move(system);
   }
 
-  // Refreshers of performance classes need IWbemRefreshingServices. Source: MS-WMI 1.9.
+  // Also exposes the system's IWbemRefreshingServices (MS-WMI 1.9), which refreshers of performance classes need.
   STDMETHODIMP QueryInterface(REFIID iid, void** object) override {
     constexpr IID kRefreshing{0x2C9273E0, 0x1DC3, 0x11D3, {0xB3, 0x64, 0, 0x10, 0x5A, 0x1F, 0x81, 0x77}};
     return system_ && iid == kRefreshing ? system_->QueryInterface(iid, object) : Proxy::QueryInterface(iid, object);
@@ -212,7 +213,7 @@ class Services final : public Proxy<IWbemServices> {
   }
 
  private:
-  // The system judges the flags of its own connections.
+  // Checks a method's flags, unless this object wraps a system connection, which makes its own checks.
   void check_own_flags(const char* method, LONG flags, LONG allowed) const {
     if (!system_) check_flags(method, flags, allowed);
   }
@@ -225,7 +226,8 @@ class Services final : public Proxy<IWbemServices> {
     return target_.name_space != cim::kRootNamespace || !mentions(path);
   }
 
-  // The copies of the host's services have the node's name in their paths.
+  // Returns `path` without its server and namespace if the server is the program's simulated node, which the system's
+  // WMI does not know. Copies of the host's services have such paths.
   static Bstr for_system(BSTR path) {
     const std::string text = narrow(path);
     return Bstr(is_own_node(cim::Location(text).host) ? text.substr(text.find(':') + 1) : text);
@@ -244,7 +246,8 @@ class Services final : public Proxy<IWbemServices> {
     return !system_ || mentions(wide(query).c_str(), L"MSCluster:");
   }
 
-  // In root, the system lists its own namespaces after ours. Wine has no such class.
+  // Runs a query against the simulated part of `root`, whose only object is the __NAMESPACE instance MSCluster. Callers
+  // append the system's namespaces, of which Wine lists none.
   Outcome our_namespaces(const std::string& language, const std::string& query, LONG flags) const {
     return target_.name_space == cim::kRootNamespace ? run(language, query, flags) : Outcome();
   }
@@ -266,8 +269,8 @@ class Services final : public Proxy<IWbemServices> {
     return ask_system();
   }
 
-  // Returns the target, if the settings of the proxy suffice. Source: MS-WMI 2.2.30.3; Microsoft, "Setting the Default
-  // Process Security Level Using C++".
+  // Returns the target after checking the client's authentication and impersonation levels. Source: MS-WMI 2.2.30.3;
+  // Microsoft, "Setting the Default Process Security Level Using C++".
   const cim::Target& secured() const {
     const auto denied = [](const char* why) { return cim::Failure(cim::Code::AccessDenied, why, ERROR_ACCESS_DENIED); };
     if (level_ < RPC_C_AUTHN_LEVEL_PKT_PRIVACY && target_.name_space == cim::kNamespace &&
@@ -280,7 +283,7 @@ class Services final : public Proxy<IWbemServices> {
     return target_;
   }
 
-  // WMI calls an unknown class "not found" here.
+  // Implements GetObject. As in WMI, the path of an unknown class yields WBEM_E_NOT_FOUND, not WBEM_E_INVALID_CLASS.
   Outcome get(BSTR path) const {
     return attempt([&] {
       const std::string text = narrow(path);
@@ -330,7 +333,9 @@ class Services final : public Proxy<IWbemServices> {
   Outcome invoke(BSTR path, BSTR method, IWbemClassObject* input) const {
     return attempt([&] {
       const cim::Instance object = cim::parse_path(narrow(path));
-      const bool is_input_of_host = has_facts_of_node() && object.type->name == "Win32_Service";  // and is empty
+      // On the program's own node, Win32_Service is the host's class, so `input` is a system object that contents_of()
+      // would reject. The simulated methods of that class take no arguments.
+      const bool is_input_of_host = has_facts_of_node() && object.type->name == "Win32_Service";
       const cim::NamedValues arguments = input && !is_input_of_host ? contents_of(input).changes : cim::NamedValues();
       const cim::Instance output = cim::invoke_method(secured(), object, narrow(method), arguments);
       return output.values.empty() ? Outcome() : outcome_of({{output}});
@@ -343,7 +348,7 @@ class Services final : public Proxy<IWbemServices> {
   }
 
   const cim::Target target_;
-  const bool is_of_own_node_;  // and `system_` is the host
+  const bool is_of_own_node_;  // true if `system_` is the host's WMI, standing in for the program's simulated node
   std::multimap<IWbemObjectSink*, std::weak_ptr<cim::Subscription>> subscriptions_;
 };
 

@@ -1,13 +1,14 @@
 #pragma once
-// IWbemServices: a connection to one namespace. It holds no handle of the cluster, and any thread may call it.
+// Implements IWbemServices, a connection to one namespace. It holds no cluster handle, and any thread may call it.
 #include "wmi/com/unknown.hpp"
 
 namespace clus::wmi {
 
-// Connects to a namespace that is wholly ours. Throws a Failure if the computer lacks it, or does not answer.
+// Connects to a fully simulated namespace. Throws a Failure if the computer is unreachable or lacks the namespace.
 ComPtr<IWbemServices> connect_simulated(const std::string& host, const std::string& name_space);
 
-// Adds to a connection of the system what routing.hpp lists for its computer and namespace.
+// Wraps `system`, a connection to the system's WMI, to add the simulated objects and host protection that its computer
+// and namespace need (see routing.hpp). Returns `system` itself if none are needed.
 ComPtr<IWbemServices> extend_system(const std::string& host, const std::string& name_space,
                                     ComPtr<IWbemServices> system);
 

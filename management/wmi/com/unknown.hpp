@@ -1,10 +1,10 @@
 #pragma once
-// The base of our COM objects, and the edge between HRESULTs and exceptions.
+// The base classes of this library's COM objects, and the conversion between exceptions and HRESULTs.
 //
-// References own an object, and the last Release deletes it. Any thread may call it. A method does its work inside
-// guard() or give(), which stop exceptions and keep the caller's last error. The DLL is never unloaded.
+// Objects are reference-counted, and any thread may call them. Each method does its work inside guard() or give(),
+// which catch exceptions and preserve the caller's last error. The DLL is never unloaded.
 #include "wmi/routing.hpp"
-// after <windows.h>
+// These headers must follow <windows.h>, which routing.hpp includes.
 #include <wbemcli.h>
 #include <wrl/client.h>
 
@@ -30,7 +30,7 @@ inline HRESULT check(HRESULT code) {
   return code;
 }
 
-// Returns the code of the exception that is being handled, and leaves its message as the thread's error object.
+// Returns the HRESULT of the exception being handled, and stores its message, if any, in the thread's COM error object.
 HRESULT current_hresult() noexcept;
 
 template <class Body>
@@ -48,7 +48,8 @@ HRESULT guard(const Body& body) noexcept try {
 
 HRESULT unsupported(const char* call) noexcept;
 
-// Stores what `produce` returns in a required output parameter, which is null after a failure.
+// Stores the result of `produce` in a required output parameter, and returns an HRESULT. On failure, the output is
+// null.
 template <class Value, class Produce>
 HRESULT give(Value* output, const Produce& produce) noexcept {
   if (output == nullptr) return WBEM_E_INVALID_PARAMETER;
@@ -66,7 +67,7 @@ ComPtr<Object> make(Arguments&&... arguments) {
   return new Object(std::forward<Arguments>(arguments)...);
 }
 
-// Returns null if the object lacks the interface.
+// Calls QueryInterface. Returns null if `object` is null or lacks the interface.
 template <class Interface>
 ComPtr<Interface> query(IUnknown* object, REFIID iid = __uuidof(Interface)) {
   ComPtr<Interface> found;
@@ -85,7 +86,8 @@ ComPtr<Interface> create_system_object(REFCLSID clsid) {
   return object;
 }
 
-// An object is free-threaded: other apartments get the pointer itself, and no proxy.
+// Implements IUnknown for the given interfaces. By default the object is free-threaded: other apartments get a direct
+// pointer instead of a proxy.
 template <class First, class... Others>
 class Unknown : public First, public Others... {
  public:
@@ -117,17 +119,19 @@ class Unknown : public First, public Others... {
 
  protected:
   virtual ~Unknown() = default;
-  virtual bool is_also(REFIID) const { return false; }  // names further interfaces that the first stands for
+  // Returns true for further interface IDs that QueryInterface should answer with the interface `First`.
+  virtual bool is_also(REFIID) const { return false; }
   virtual bool is_free_threaded() const { return true; }
 
-  std::recursive_mutex mutex_;  // of all that changes in the object
+  std::recursive_mutex mutex_;  // guards the object's mutable state, also in derived classes
 
  private:
   std::atomic<ULONG> references_ = 0;
   ComPtr<IUnknown> marshaler_;
 };
 
-// Stands for a proxy, on which clients call CoSetProxyBlanket. The settings reach the system's proxy, if it wraps one.
+// Implements IClientSecurity as a real COM proxy does, so that clients can call CoSetProxyBlanket. The settings are
+// also forwarded to `system_`, if the object wraps a system proxy.
 template <class Interface>
 class Proxy : public Unknown<Interface, IClientSecurity> {
  public:
@@ -161,7 +165,7 @@ class Proxy : public Unknown<Interface, IClientSecurity> {
 
  protected:
   ComPtr<Interface> system_;
-  // The defaults of the process are unknown, and count as sufficient.
+  // The client's security levels. The process defaults are unknown, so the initial values are assumed to be sufficient.
   std::atomic<DWORD> level_ = RPC_C_AUTHN_LEVEL_PKT_PRIVACY, impersonation_ = RPC_C_IMP_LEVEL_IMPERSONATE;
 };
 

@@ -71,7 +71,8 @@ bool is_nothing(const VARIANT& value) {
          ((value.vt == VT_UNKNOWN || value.vt == VT_DISPATCH) && value.punkVal == nullptr);
 }
 
-// The items of an array travel as text, which the engine converts.
+// Converts a VARIANT to a CIM value. Array items become strings, which cim::convert() later turns into the property's
+// type.
 cim::Value from_variant(const VARIANT& given) {
   Variant value = dereferenced(given);
   if (is_nothing(value)) return {};

@@ -1,7 +1,7 @@
 #pragma once
-// Values of CIM in the forms of Automation. Source: Microsoft Learn, "MOF data types" and "Numbers".
+// Converts between CIM values and Automation's VARIANTs. Source: Microsoft Learn, "MOF data types" and "Numbers".
 //
-// Variant and Bstr own their contents. The caller owns the result of a new_ function. Failures throw a ComError.
+// Variant and Bstr own their contents. The caller owns the result of a new_* function. Failures throw a ComError.
 #include "wmi/com/unknown.hpp"
 
 namespace clus::wmi {
@@ -17,7 +17,7 @@ struct Variant : VARIANT {
 
 BSTR new_bstr(std::string_view text);
 
-// A BSTR for the time of a call.
+// Owns a BSTR, and frees it on destruction.
 struct Bstr {
   Bstr() = default;
   explicit Bstr(std::string_view text) : value(new_bstr(text)) {}
@@ -32,10 +32,10 @@ CIMTYPE cim_type_of(cim::Type type);
 Variant to_variant(const cim::Value& value, cim::Type type);
 cim::Value from_variant(const VARIANT& given);
 
-// Returns a copy that refers to no variable of the caller.
+// Returns a copy of `given` with VT_BYREF resolved, so that the copy refers to no variable of the caller.
 Variant dereferenced(const VARIANT& given);
 
-// Null, empty and an omitted argument all stand for no value.
+// Returns whether `value` is null, empty, an omitted argument (VT_ERROR) or a null object.
 bool is_nothing(const VARIANT& value);
 
 std::vector<Variant> items_of(const VARIANT& array);

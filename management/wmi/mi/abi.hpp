@@ -1,5 +1,5 @@
 #pragma once
-// The part of the SDK's mi.h that a client uses, which MinGW lacks. tests/wmi/mi_abi_test.py compares them.
+// Declares the client part of the SDK's mi.h, which MinGW lacks. tests/wmi/mi_abi_test.py compares this file with mi.h.
 // Source: Microsoft Learn, "Windows Management Infrastructure (MI)".
 #include <cstddef>
 #include <cstdint>
@@ -10,7 +10,7 @@ using Text = const wchar_t*;
 using Number = std::uint32_t;
 using Boolean = unsigned char;
 
-// MI_RESULT_*, MI_Type, MI_FLAG_* and MI_OPERATIONFLAGS_*.
+// The values of mi.h's MI_RESULT_*, MI_Type, MI_FLAG_* and MI_OPERATIONFLAGS_*, in that order.
 inline constexpr Number kOk = 0, kFailed = 1, kInvalidParameter = 4, kInvalidSuperclass = 10, kNotFound = 6,
                         kNotSupported = 7, kAlreadyExists = 11, kNoSuchProperty = 12, kTypeMismatch = 13,
                         kMethodNotFound = 17;
@@ -34,7 +34,7 @@ struct Timestamp {
 
 struct Datetime {
   Number is_timestamp;
-  Timestamp u;  // or an interval, which has the same size
+  Timestamp u;  // in mi.h, a union of MI_Timestamp and MI_Interval, which have the same size
 };
 
 struct Array {
@@ -51,7 +51,8 @@ union Value {
   Array array;
 };
 
-// An application, a session, an operation, options, or a set of qualifiers or parameters. Its holder may copy it.
+// The layout shared by MI_Application, MI_Session, MI_Operation, the option types, MI_QualifierSet and MI_ParameterSet.
+// Clients may copy these structures.
 template <class Table>
 struct Handle {
   std::uint64_t reserved1;
@@ -163,7 +164,8 @@ struct OperationFT {
   Function<Operation*, const Class**, Boolean*, Number*, Text*, const Instance**> get_class;
 };
 
-// These are void in the SDK. Ours return 0, because windows_exporter takes the register for a status.
+// The type of the MI_Session functions that start an operation. They return void in the SDK, but 0 here, because
+// windows_exporter reads the return register as a status.
 template <class... Parameters>
 using Start = Function<Session*, Number, Options*, Text, Parameters..., OperationCallbacks*, Operation*>;
 
@@ -279,7 +281,8 @@ struct ClientFT_V1 {
 
 using Initialize = Number(__cdecl*)(Number flags, Text id, Instance** error, Application* application);
 
-// Ours: what clusapi-cim.dll exports as ClusapiLoadMi. It fills in the tables.
+// The type of ClusapiLoadMi, an export of clusapi-cim.dll that is not part of MI. It fills in `tables`, and returns the
+// implementation of MI_Application_InitializeV1.
 using Load = Initialize(__cdecl*)(ClientFT_V1* tables);
 
 }  // namespace clus::wmi::mi

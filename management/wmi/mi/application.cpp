@@ -1,4 +1,5 @@
-// MI_Application. Where the system has MI, it creates all that may be handed to it later: options and input instances.
+// Implements MI_Application. If the system has its own MI, that creates the options and input instances, because the
+// client may later pass them to an operation that is forwarded to the system.
 #include "preload/wmi.hpp"
 #include "wmi/mi/errors.hpp"
 #include "wmi/mi/operation.hpp"
@@ -8,7 +9,7 @@
 namespace clus::wmi::mi {
 namespace {
 
-// Returns null where the system has none.
+// Returns the system's MI_Application that `application` wraps, or null if the system has no MI, as under Wine.
 Application* system_in(const Application* application) {
   return static_cast<Application*>(required(application).reserved2);
 }
@@ -29,10 +30,11 @@ Number close_application(Application* application) {
   return system ? system->ft->close(system.get()) : kOk;
 }
 
-// The system connects only for an operation.
+// Implements MI_Application_NewSession. Unless `host` is another simulated computer, it also creates a session of the
+// system's MI, which does not connect until an operation is forwarded to it.
 void new_session(Application* application, Text protocol, Text host, Options* options, void* callbacks,
                  Instance** error, Session* session) {
-  tell(error, nullptr);
+  set_output(error, nullptr);
   Session wrapped = required(session) = {};
   Application* const system = system_in(application);
   if (system && computer_named(narrow(host)) != Computer::OtherSimulated)
@@ -83,7 +85,8 @@ constexpr ApplicationFT kApplicationTable{
     }),
     Entry([](auto... arguments) { return class_of_declaration(arguments...); })};
 
-// The exported table gets operations of both kinds.
+// Dispatches a call through the operation's own function table. The exported table needs this, because clients pass it
+// both this library's operations and the system's.
 template <auto kEntry>
 constexpr Entry kByItsTable([](Operation* operation, auto... arguments) {
   return (required(required(operation).ft).*kEntry)(operation, arguments...);
@@ -126,7 +129,8 @@ extern "C" Initialize __cdecl ClusapiLoadMi(ClientFT_V1* tables) try {
                                  &kDestinationOptionsTable,
                                  &kOperationOptionsTable,
                                  &kUtilitiesTable};
-  if (!preload::wants_wmi()) return system_entry();  // our mi.dll only happens to lie beside the program
+  // WMI simulation is off, and this mi.dll was loaded only because it is next to the program. Use the system's MI.
+  if (!preload::wants_wmi()) return system_entry();
   tables->application_ft = &kApplicationTable;
   tables->operation_ft = &kAnyOperationTable;
   tables->session_ft = &kSessionTable;

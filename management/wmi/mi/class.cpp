@@ -8,7 +8,8 @@
 namespace clus::wmi::mi {
 namespace {
 
-const char kOwnDeclaration = 0;  // its address stands in the place of a provider's functions
+// Marks the MI_ClassDecls of this library: their `provider_ft` holds this variable's address.
+const char kOwnDeclaration = 0;
 
 std::vector<Element> elements_of(const cim::NamedValues& qualifiers) {
   std::vector<Element> elements;
@@ -28,7 +29,7 @@ const std::vector<Element>& qualifiers_in(const QualifierSet* set) {
 }
 
 constexpr QualifierSetFT kQualifierSetTable{
-    .get_qualifier_count = Entry([](auto* set, Number* count) { tell(count, qualifiers_in(set).size()); }),
+    .get_qualifier_count = Entry([](auto* set, Number* count) { set_output(count, qualifiers_in(set).size()); }),
     .get_qualifier_at = Entry([](auto* set, Number index, Text* name, Number* type, Number* flags, Value* value) {
       item_at(qualifiers_in(set), index, kNotFound).read(name, value, type, flags);
     }),
@@ -36,25 +37,25 @@ constexpr QualifierSetFT kQualifierSetTable{
       return set->ft->get_qualifier_at(set, find_named(qualifiers_in(set), name, index), nullptr, type, flags, value);
     })};
 
-void tell_qualifiers(QualifierSet* set, const std::vector<Element>& qualifiers) {
-  tell(set, QualifierSet{qualifiers.size(), const_cast<std::vector<Element>*>(&qualifiers), &kQualifierSetTable});
+void output_qualifiers(QualifierSet* set, const std::vector<Element>& qualifiers) {
+  set_output(set, QualifierSet{qualifiers.size(), const_cast<std::vector<Element>*>(&qualifiers), &kQualifierSetTable});
 }
 
-void tell_feature(const Feature& feature, Text* name, Number* type, Text* reference_class, QualifierSet* qualifiers) {
+void output_feature(const Feature& feature, Text* name, Number* type, Text* reference_class, QualifierSet* qualifiers) {
   feature.read(name, nullptr, type, nullptr);
-  tell(reference_class, text_or_null(feature.reference_class));
-  tell_qualifiers(qualifiers, feature.qualifiers);
+  set_output(reference_class, text_or_null(feature.reference_class));
+  output_qualifiers(qualifiers, feature.qualifiers);
 }
 
 const Feature& method_in(const ParameterSet* set) { return *static_cast<const Feature*>(required(set).reserved2); }
 
 constexpr ParameterSetFT kParameterSetTable{
     .get_method_return_type = Entry([](auto* set, Number* type, QualifierSet* qualifiers) {
-      tell_feature(method_in(set), nullptr, type, nullptr, qualifiers);
+      output_feature(method_in(set), nullptr, type, nullptr, qualifiers);
     }),
-    .get_parameter_count = Entry([](auto* set, Number* count) { tell(count, method_in(set).parameters.size()); }),
+    .get_parameter_count = Entry([](auto* set, Number* count) { set_output(count, method_in(set).parameters.size()); }),
     .get_parameter_at = Entry([](auto* set, Number index, auto... outputs) {
-      tell_feature(item_at(method_in(set).parameters, index, kNotFound), outputs...);
+      output_feature(item_at(method_in(set).parameters, index, kNotFound), outputs...);
     }),
     .get_parameter =
         Entry([](auto* set, Text name, Number* type, Text* reference_class, QualifierSet* qualifiers, Number* index) {
@@ -78,10 +79,10 @@ void get_parent(const Class* self, Class** parent) {
 }
 
 constexpr ClassFT kClassTable{
-    .get_class_name = Entry([](auto* self, Text* name) { tell(name, described(self).name); }),
-    .get_name_space = Entry([](auto* self, Text* name) { tell(name, required(self).namespace_name); }),
-    .get_server_name = Entry([](auto* self, Text* name) { tell(name, required(self).server_name); }),
-    .get_element_count = Entry([](auto* self, Number* count) { tell(count, described(self).members.size()); }),
+    .get_class_name = Entry([](auto* self, Text* name) { set_output(name, described(self).name); }),
+    .get_name_space = Entry([](auto* self, Text* name) { set_output(name, required(self).namespace_name); }),
+    .get_server_name = Entry([](auto* self, Text* name) { set_output(name, required(self).server_name); }),
+    .get_element_count = Entry([](auto* self, Number* count) { set_output(count, described(self).members.size()); }),
     .get_element = Entry([](auto* self, Text name, Value* value, Boolean* exists, Number* type, Text* reference_class,
                             QualifierSet* qualifiers, Number* flags, Number* index) {
       return self->ft->get_element_at(self, find_named(described(self).members, name, index), nullptr, value, exists,
@@ -90,21 +91,23 @@ constexpr ClassFT kClassTable{
     .get_element_at = Entry([](auto* self, Number index, Text* name, Value* value, Boolean* exists, Number* type,
                                Text* reference_class, QualifierSet* qualifiers, Number* flags) {
       const Feature& member = item_at(described(self).members, index);
-      tell_feature(member, name, type, reference_class, qualifiers);
+      output_feature(member, name, type, reference_class, qualifiers);
       member.read(nullptr, value, nullptr, flags);
-      tell(exists, false);
+      set_output(exists, false);
     }),
     .get_class_qualifier_set =
-        Entry([](auto* self, QualifierSet* set) { tell_qualifiers(set, described(self).class_qualifiers); }),
-    .get_method_count = Entry([](auto* self, Number* count) { tell(count, described(self).operations.size()); }),
+        Entry([](auto* self, QualifierSet* set) { output_qualifiers(set, described(self).class_qualifiers); }),
+    .get_method_count = Entry([](auto* self, Number* count) { set_output(count, described(self).operations.size()); }),
     .get_method_at =
         Entry([](auto* self, Number index, Text* name, QualifierSet* qualifiers, ParameterSet* parameters) {
           const Feature& method = item_at(described(self).operations, index, kMethodNotFound);
-          tell_feature(method, name, nullptr, nullptr, qualifiers);
-          tell(parameters, ParameterSet{method.parameters.size(), const_cast<Feature*>(&method), &kParameterSetTable});
+          output_feature(method, name, nullptr, nullptr, qualifiers);
+          set_output(parameters,
+                     ParameterSet{method.parameters.size(), const_cast<Feature*>(&method), &kParameterSetTable});
         }),
     .get_method = Entry([](auto* self, Text name, QualifierSet* qualifiers, ParameterSet* parameters, Number* index) {
-      described(self).type->method(narrow(name));  // which knows those that are not supported
+      // Throws for an unknown method, with a distinct error for Windows methods that are not simulated.
+      described(self).type->method(narrow(name));
       return self->ft->get_method_at(self, find_named(described(self).operations, name, index), nullptr, qualifiers,
                                      parameters);
     }),
@@ -137,7 +140,8 @@ Description::Description(cim::ClassPtr of)
   }
 }
 
-// The last form of each class with keys is kept, because a list has many instances of it.
+// Returns the Description of a class. Caches the latest one for each class with keys, because all instances of an
+// enumeration need the same Description.
 DescriptionPtr description_of(const cim::ClassPtr& type) {
   if (type->keys().empty()) return std::make_shared<Description>(type);
   static auto* const known = new std::pair<std::mutex, std::map<std::string, DescriptionPtr>>();

@@ -1,20 +1,21 @@
 #pragma once
-// MI_Class.
+// Implements MI_Class.
 //
-// A Description never changes, so classes and instances share it between threads. The strings and sets that a client
-// reads from a class point into it, and are valid until that class is deleted.
+// A Description is immutable, so classes and instances share it between threads. The strings and sets that a client
+// reads from an MI_Class point into its Description, and stay valid until that MI_Class is deleted.
 #include "wmi/mi/element.hpp"
 
 namespace clus::wmi::mi {
 
-// A property, a method or a parameter.
+// The declaration of a property, method or parameter in an MI class.
 struct Feature : Element {
   std::wstring reference_class{};
   std::vector<Element> qualifiers{};
   std::vector<Feature> parameters{};
 };
 
-// Its MI_ClassDecl has only the name: the rest is reached through the functions.
+// A class definition in MI's types. The MI_ClassDecl base lists no members; clients read them through MI_Class's
+// functions.
 struct Description : ClassDecl, std::enable_shared_from_this<Description> {
   explicit Description(cim::ClassPtr of);
 
@@ -27,9 +28,10 @@ struct Description : ClassDecl, std::enable_shared_from_this<Description> {
 using DescriptionPtr = std::shared_ptr<const Description>;
 
 DescriptionPtr description_of(const cim::ClassPtr& type);
-DescriptionPtr own_description(const ClassDecl* declaration);  // null for that of the system
+// Returns the Description that `declaration` is part of, or null if this library did not create `declaration`.
+DescriptionPtr own_description(const ClassDecl* declaration);
 
-// The caller deletes it through its table.
+// Creates an MI_Class, which the caller must free with MI_Class_Delete.
 Class* new_class(DescriptionPtr description, Text name_space, Text server);
 
 }  // namespace clus::wmi::mi

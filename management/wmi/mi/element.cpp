@@ -31,7 +31,7 @@ Value array_item(const Array& array, Number type, Number index) {
   return item;
 }
 
-// Makes values, and keeps what they point to.
+// Builds MI_Values, and collects in `data` the strings, arrays and instances that the values point to.
 class ValueMaker {
  public:
   std::vector<std::shared_ptr<void>> data;
@@ -113,9 +113,9 @@ void Element::assign(const Value* given) {
 
 void Element::read(Text* its_name, Value* its_value, Number* its_type, Number* its_flags) const {
   if (its_value) std::memcpy(its_value, &value, size_of(type));
-  tell(its_name, name.c_str());
-  tell(its_type, type);
-  tell(its_flags, flags);
+  set_output(its_name, name.c_str());
+  set_output(its_type, type);
+  set_output(its_flags, flags);
 }
 
 cim::Value value_of(const Value& value, Number type) {

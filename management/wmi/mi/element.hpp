@@ -1,5 +1,5 @@
 #pragma once
-// A named value of MI that owns its data, and the edge between MI's function tables and exceptions.
+// Defines Element, a named MI value that owns its data, and the conversion between exceptions and MI_Result codes.
 #include "wmi/mi/abi.hpp"
 #include "wmi/routing.hpp"
 
@@ -15,7 +15,8 @@ inline void check(Number result) {
 
 Number current_result() noexcept;
 
-// Converts a lambda without captures to an entry of a table. It returns kOk unless the lambda throws or has a result.
+// Converts a lambda without captures to an entry of an MI function table. An exception becomes an MI_Result, and a
+// lambda that returns void yields kOk.
 template <class Body>
 struct Entry {
   constexpr explicit Entry(Body) {}
@@ -37,9 +38,9 @@ struct Entry {
   }
 };
 
-// Most output parameters are optional.
+// Stores `value` in an optional output parameter, unless `output` is null.
 template <class Target, class Source>
-void tell(Target* output, const Source& value) {
+void set_output(Target* output, const Source& value) {
   if (output != nullptr) *output = static_cast<Target>(value);
 }
 
@@ -59,9 +60,10 @@ struct Element {
   Element(Element&&) = default;
   Element& operator=(Element&&) = default;
 
-  void assign(const Value* given);  // copies it; null clears it
+  void assign(const Value* given);  // stores a deep copy of `given`; a null pointer makes the element null
 
-  // Writes only the member of the union that the type has, because windows_exporter passes no more memory.
+  // Copies the element to optional output parameters. Writes only the active member of the MI_Value union, because
+  // windows_exporter passes a buffer that is smaller than the union.
   void read(Text* its_name, Value* its_value, Number* its_type, Number* its_flags) const;
 
   std::wstring name;
@@ -74,14 +76,14 @@ struct Element {
 
 cim::Value value_of(const Value& value, Number type);
 
-// These take any list of things that have a name.
+// Returns the index of the item called `name`, ignoring case, or list.size() if there is none.
 template <class List>
 Number find_named(const List& list, Text name, Number* index = nullptr) {
   Number found = 0;
   while (found < list.size() &&
          CompareStringOrdinal(list[found].name.c_str(), -1, &required(name), -1, TRUE) != CSTR_EQUAL)
     ++found;
-  tell(index, found);
+  set_output(index, found);
   return found;
 }
 

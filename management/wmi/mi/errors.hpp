@@ -1,5 +1,5 @@
 #pragma once
-// The CIM_Error that comes with a failure.
+// Creates the CIM_Error instances that describe failed MI operations.
 #include "wmi/mi/instance.hpp"
 
 namespace clus::wmi::mi {

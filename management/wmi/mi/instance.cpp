@@ -20,7 +20,8 @@ OwnInstance& own(const Instance* self) {
   return const_cast<OwnInstance&>(static_cast<const OwnInstance&>(required(self)));
 }
 
-// What a caller hands over is copied all the same, and never freed: we do not know its allocator.
+// Implements MI_Instance_SetElementAt. The value is always copied. Even with MI_FLAG_ADOPT the original is not freed,
+// because its allocator is unknown.
 void set_at(Instance* self, Number index, const Value* value, Number type, Number flags) {
   Element& element = item_at(own(self).elements, index);
   const bool is_null = value == nullptr || (flags & kNull) != 0;
@@ -56,12 +57,12 @@ constexpr InstanceFT kInstanceTable{
     .destruct = Entry([](auto* self) { own(self).elements.clear(); }),
     .delete_ = Entry([](auto* self) { delete &own(self); }),
     .is_a = Entry([](auto* self, const ClassDecl* other, Boolean* is) {
-      tell(is, own(self).description->type->is_a(narrow(required(other).name)));
+      set_output(is, own(self).description->type->is_a(narrow(required(other).name)));
     }),
-    .get_class_name = Entry([](auto* self, Text* name) { tell(name, own(self).class_decl->name); }),
+    .get_class_name = Entry([](auto* self, Text* name) { set_output(name, own(self).class_decl->name); }),
     .set_name_space = Entry([](auto* self, Text name) { own(self).set_place(self->server_name, name); }),
-    .get_name_space = Entry([](auto* self, Text* name) { tell(name, own(self).name_space); }),
-    .get_element_count = Entry([](auto* self, Number* count) { tell(count, own(self).elements.size()); }),
+    .get_name_space = Entry([](auto* self, Text* name) { set_output(name, own(self).name_space); }),
+    .get_element_count = Entry([](auto* self, Number* count) { set_output(count, own(self).elements.size()); }),
     .add_element = Entry([](auto... arguments) { add_element(arguments...); }),
     .set_element = Entry(
         [](auto* self, Text name, auto... value) { set_at(self, find_named(own(self).elements, name), value...); }),
@@ -74,7 +75,7 @@ constexpr InstanceFT kInstanceTable{
     .clear_element =
         Entry([](auto* self, Text name) { set_at(self, find_named(own(self).elements, name), nullptr, 0, 0); }),
     .clear_element_at = Entry([](auto* self, Number index) { set_at(self, index, nullptr, 0, 0); }),
-    .get_server_name = Entry([](auto* self, Text* name) { tell(name, own(self).server_name); }),
+    .get_server_name = Entry([](auto* self, Text* name) { set_output(name, own(self).server_name); }),
     .set_server_name = Entry([](auto* self, Text name) { own(self).set_place(name, self->name_space); }),
     .get_class = Entry([](auto... arguments) { get_class(arguments...); })};
 
@@ -115,7 +116,6 @@ Instance* new_instance(Text class_name, const DescriptionPtr& description) {
   return made.release();
 }
 
-// An embedded object can change without its holder.
 cim::NamedValues read_changes(const Instance& instance) {
   cim::NamedValues changes;
   Number count = 0;
@@ -125,6 +125,7 @@ cim::NamedValues read_changes(const Instance& instance) {
     Value value{};
     check(instance.ft->get_element_at(&instance, i, &name, &value, &type, &flags));
     const bool is_null = (flags & kNull) != 0;
+    // Always include embedded objects, because a client can change one without marking the outer element as modified.
     if ((flags & kNotModified) == 0 || (type == kInstance && !is_null))
       changes.emplace_back(narrow(name), is_null ? cim::Value() : value_of(value, type));
   }

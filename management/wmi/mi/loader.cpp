@@ -1,4 +1,5 @@
-// mi.dll. Programs import that name, so it is preloaded into each process. It loads the engine only on demand.
+// The replacement for mi.dll. Programs import that DLL statically, so it is preloaded into each process. It loads the
+// implementation, clusapi-cim.dll, only at the first call.
 #include <windows.h>
 
 #include <cwchar>
@@ -14,7 +15,8 @@ using namespace clus::wmi::mi;
 Number __stdcall map_error(Text type, Number code);
 Number __stdcall make_error(Number code, Text type, Text message, Instance** error);
 
-// Only these functions can be called without an application.
+// Stubs that load clusapi-cim.dll. Only the utility functions need stubs, because only they can be called before
+// MI_Application_Initialize.
 constexpr UtilitiesFT kLoadingUtilities{map_error, make_error};
 ClientFT_V1 tables{{}, {}, {}, {}, {}, {}, {}, {}, {}, &kLoadingUtilities};
 
@@ -22,7 +24,7 @@ Initialize load_engine() {
   static wchar_t path[32'768 + 32];
   if (GetModuleFileNameW(reinterpret_cast<HMODULE>(&__ImageBase), path, 32'768) == 0) return nullptr;
   std::wcscpy(std::wcsrchr(path, L'\\'), L"\\clusapi-cim.dll");
-  const bool is_on_share = std::wcsncmp(path, L"UNC\\", 4) == 0;  // as Wine 8 spells one
+  const bool is_on_share = std::wcsncmp(path, L"UNC\\", 4) == 0;  // Wine 8 reports \\server\share as UNC\server\share
   if (is_on_share) path[2] = L'\\';
   const HMODULE module = LoadLibraryW(is_on_share ? path + 2 : path);
   const auto load =

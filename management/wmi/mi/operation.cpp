@@ -7,7 +7,7 @@
 namespace clus::wmi::mi {
 namespace {
 
-// It stays valid until the next one is taken.
+// One result of an MI operation. The client's pointers into a Result stay valid until the next result is taken.
 struct Result {
   std::shared_ptr<Instance> instance{}, details{};
   std::shared_ptr<Class> description{};
@@ -16,6 +16,7 @@ struct Result {
   std::wstring message{};
 };
 
+// The state of one MI operation.
 class Run {
  public:
   Run(const Session& its_session, Number flags, const std::function<Work()>& prepare) : session(its_session) {
@@ -54,7 +55,7 @@ class Run {
     }
   }
 
-  // These two are for an operation without a callback.
+  // Does the work of a synchronous operation, whose results the client then fetches with pull_next().
   void perform_for_puller() {
     puller_ = GetCurrentThreadId();
     has_unread_results_ = true;
@@ -67,7 +68,8 @@ class Run {
     return result_;
   }
 
-  // If another thread pulls, Windows only waits for it.
+  // Returns whether the calling thread is the one that fetches this operation's results. On Windows, closing early
+  // deadlocks only on that thread; any other thread just waits.
   bool is_pulled_by_this_thread() const { return puller_ == GetCurrentThreadId(); }
   bool has_unread_results() const { return has_unread_results_; }
 
@@ -78,7 +80,7 @@ class Run {
     if (work_.events) work_.events->cancel();
   }
 
-  // As in Windows, it waits for the last callback, unless a callback calls it.
+  // Closes the operation. As in Windows, it waits for the final callback, unless this operation's callback calls it.
   void close() {
     std::unique_lock lock(mutex_);
     is_closed_ = true;
@@ -109,7 +111,8 @@ class Run {
     answer_ = {.failures = {current_failure()}};
   }
 
-  // A failure follows the last object, in a result of its own.
+  // Moves the next instance, class or event into `result_`. A pending failure sets `has_more`, because the failure
+  // follows the last object as a separate result.
   void take_object() {
     if (is_cancelled_) throw cim::Failure(cim::Code::Cancelled, "The operation was cancelled.");
     if (!work_.events && next_ >= answer_.instances.size()) return;
@@ -127,17 +130,18 @@ class Run {
   Work work_;
   cim::Answer answer_;
   std::size_t next_ = 0;
-  bool reports_start_ = false;  // by a first result that is empty
+  bool reports_start_ = false;  // an empty first result is still due (MI_OPERATIONFLAGS_REPORT_OPERATION_STARTED)
   Result result_;
   std::atomic<bool> is_cancelled_ = false, has_unread_results_ = false;
   std::atomic<DWORD> puller_ = 0;
-  std::mutex mutex_;  // of what follows
+  std::mutex mutex_;  // guards `awaits_acknowledgement_`, `is_closed_` and `thread_`
   std::condition_variable changed_;
   bool awaits_acknowledgement_ = false, is_closed_ = false;
   std::thread thread_;
 };
 
-// A handle has a number, so that the copy of a closed one is refused.
+// The open operations of the process. A handle holds a number that is never reused, so a stale copy of a closed handle
+// is refused.
 struct OpenRuns {
   std::mutex mutex;
   std::map<std::uint64_t, std::shared_ptr<Run>> by_number;
@@ -156,7 +160,8 @@ std::shared_ptr<Run> run_of(const Operation* operation) {
   return found->second;
 }
 
-// Source: Microsoft, "MI_Operation_GetInstance" and "MI_Session_Close".
+// Reports a close call that would deadlock on Windows: throws in strict mode, and otherwise warns. Source: Microsoft,
+// "MI_Operation_GetInstance" and "MI_Session_Close".
 void refuse_early_close(const char* call, const char* remedy) {
   cim::refuse(Leniency{"mi-early-close"}, {cim::Code::Failed, "The call would never return.", ERROR_POSSIBLE_DEADLOCK},
               call, remedy);
@@ -166,7 +171,8 @@ void close_operation(Operation* operation) {
   const auto run = run_of(operation);
   if (run->is_pulled_by_this_thread() && run->has_unread_results())
     refuse_early_close("MI_Operation_Close", "Read until moreResults is false, even after cancelling.");
-  const std::uint64_t number = operation->reserved1;  // the last callback may free the handle
+  // Read the number before closing, because the client's final callback may free `*operation`.
+  const std::uint64_t number = operation->reserved1;
   run->close();
   const std::lock_guard lock(open_runs().mutex);
   open_runs().by_number.erase(number);
@@ -174,10 +180,10 @@ void close_operation(Operation* operation) {
 
 const Result& pull(Operation* operation, Boolean* has_more, Number* code, Text* message, const Instance** details) {
   const Result& next = run_of(operation)->pull_next();
-  tell(has_more, next.has_more);
-  tell(code, next.code);
-  tell(message, text_or_null(next.message));
-  tell(details, next.details.get());
+  set_output(has_more, next.has_more);
+  set_output(code, next.code);
+  set_output(message, text_or_null(next.message));
+  set_output(details, next.details.get());
   return next;
 }
 
@@ -186,16 +192,17 @@ const Result& pull(Operation* operation, Boolean* has_more, Number* code, Text* 
 const OperationFT kOperationTable{
     .close = Entry([](auto* operation) { close_operation(operation); }),
     .cancel = Entry([](auto* operation, Number) { run_of(operation)->cancel(); }),
-    .get_session = Entry([](auto* operation, Session* session) { tell(session, run_of(operation)->session); }),
-    .get_instance = Entry(
-        [](auto* operation, auto* instance, auto... more) { tell(instance, pull(operation, more...).instance.get()); }),
+    .get_session = Entry([](auto* operation, Session* session) { set_output(session, run_of(operation)->session); }),
+    .get_instance = Entry([](auto* operation, auto* instance, auto... more) {
+      set_output(instance, pull(operation, more...).instance.get());
+    }),
     .get_indication = Entry([](auto* operation, auto* instance, Text* bookmark, Text* machine, auto... more) {
-      tell(bookmark, nullptr);
-      tell(machine, nullptr);
-      tell(instance, pull(operation, more...).instance.get());
+      set_output(bookmark, nullptr);
+      set_output(machine, nullptr);
+      set_output(instance, pull(operation, more...).instance.get());
     }),
     .get_class = Entry([](auto* operation, auto* description, auto... more) {
-      tell(description, pull(operation, more...).description.get());
+      set_output(description, pull(operation, more...).description.get());
     })};
 
 void start_operation(const Session& session, Yields yields, Number flags, const OperationCallbacks* callbacks,

@@ -22,7 +22,7 @@ void set_option(Options* options, Text name, Number type, const Value& value) {
 const Value& option_of(const Options* options, Text name, Number type, Number* index, Number* flags) {
   const Element& element = item_at(list_in(options), find_named(list_in(options), name, index));
   if (element.type != type) throw Refusal{kTypeMismatch};
-  tell(flags, 0);
+  set_output(flags, 0);
   return element.value;
 }
 
@@ -49,27 +49,27 @@ constexpr Entry kSetCustom([](auto* options, Text name, Number type, const Value
   set_option(options, name, type, required(value));
 });
 constexpr Entry kGetString([](auto* options, Text name, auto* value, auto... more) {
-  tell(value, option_of(options, name, kString, more...).string);
+  set_output(value, option_of(options, name, kString, more...).string);
 });
 constexpr Entry kGetNumber([](auto* options, Text name, auto* value, auto... more) {
-  tell(value, option_of(options, name, kUint32, more...).uint32);
+  set_output(value, option_of(options, name, kUint32, more...).uint32);
 });
 constexpr Entry kGetTime([](auto* options, Text name, auto* value, auto... more) {
-  tell(value, option_of(options, name, kDatetime, more...).datetime);
+  set_output(value, option_of(options, name, kDatetime, more...).datetime);
 });
 constexpr Entry kGetInterval([](auto* options, Text name, auto* value, auto... more) {
-  tell(value, option_of(options, name, kDatetime, more...).datetime.u);
+  set_output(value, option_of(options, name, kDatetime, more...).datetime.u);
 });
-constexpr Entry kCount([](auto* options, Number* count) { tell(count, list_in(options).size()); });
+constexpr Entry kCount([](auto* options, Number* count) { set_output(count, list_in(options).size()); });
 constexpr Entry kAt([](auto* options, Number index, auto... outputs) {
   item_at(list_in(options), index).read(outputs...);
 });
 constexpr Entry kNamed([](auto* options, Text name, Value* value, Number* type, Number* index, Number* flags) {
   item_at(list_in(options), find_named(list_in(options), name, index)).read(nullptr, value, type, flags);
 });
-constexpr Entry kNoChannels([](auto*, Text, Number*, Number, Number* count, Number*) { tell(count, 0); });
+constexpr Entry kNoChannels([](auto*, Text, Number*, Number, Number* count, Number*) { set_output(count, 0); });
 constexpr Entry kIgnore([](auto...) {});
-constexpr Entry kNone([](auto*, Number* count) { tell(count, 0); });
+constexpr Entry kNone([](auto*, Number* count) { set_output(count, 0); });
 constexpr Entry kMissing([](auto...) { return kNotFound; });
 
 }  // namespace

@@ -1,7 +1,8 @@
 #pragma once
-// Options, where the system has no MI. They keep their values, except credentials, and have no effect.
+// Implements MI's option objects for systems without MI, such as Wine. Options are stored, except for credentials, but
+// have no effect.
 //
-// The client owns them, and deletes them through their table. Threads: one at a time.
+// The client owns and deletes each object. Only one thread at a time may use it.
 #include "wmi/mi/abi.hpp"
 
 namespace clus::wmi::mi {

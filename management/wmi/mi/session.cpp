@@ -20,7 +20,7 @@ OwnSession& session_in(const Session* session) {
   return required(static_cast<OwnSession*>(required(session).reserved2));
 }
 
-// ---- what each operation does ----------------------------------------------------------------------------------------
+// ---- the implementation of each MI_Session operation ----------------------------------------------------------------
 
 Work querying(const Target& target, const cim::Query& query) {
   return {[=](const cim::IsCancelled&) { return cim::run_query(target, query); }};
@@ -46,7 +46,8 @@ Work get_instance(const Target& target, const Instance* keys) { return getting(t
 Work create_instance(const Target&, const Instance*) { throw cim::not_supported("MI_Session_CreateInstance"); }
 Work delete_instance(const Target&, const Instance*) { throw cim::not_supported("MI_Session_DeleteInstance"); }
 
-// PyMI tests a connection by asking for __Provider, which every namespace has.
+// Implements MI_Session_GetClass. Also serves __Provider, which every real namespace has, because PyMI requests that
+// class to test a connection.
 Work describe_class(const Target& target, Text name) {
   if (!cim::same_name(narrow(name), "__Provider"))
     return getting(target, cim::describe(cim::class_named(narrow(name))));
@@ -105,9 +106,9 @@ Work subscribe(const Target& target, Text language, Text text, const Options*) {
   return {.events = std::make_shared<cim::Subscription>(target, narrow(text))};
 }
 
-// ---- who does it -----------------------------------------------------------------------------------------------------
+// ---- routing: simulate an operation, or forward it to the system's MI -----------------------------------------------
 
-// An operation on an instance need not repeat its namespace.
+// If the client passed no namespace, takes the namespace of the instance that the operation acts on.
 void take_namespace(Text& name_space, const Instance* instance) {
   if (name_space == nullptr && instance != nullptr) name_space = instance->name_space;
 }
@@ -115,7 +116,8 @@ void take_namespace(Text& name_space, const Instance* instance) {
 template <class Other>
 void take_namespace(Text&, Other) {}
 
-// Where the system has MI, it also has root. But a query that names our namespace must find it.
+// Returns whether a query asks for the __NAMESPACE instance MSCluster by name. Such a query is answered here; other
+// queries in `root` go to the system's MI.
 bool asks_for_namespace(Text, Text query) try {
   const auto selection = std::get<cim::Selection>(cim::parse_query(narrow(query)));
   return selection.type->name == cim::kNamespacesClass && selection.condition.key &&
@@ -135,7 +137,8 @@ bool asks_for_namespace(Others...) {
   return false;
 }
 
-// These tell by an operation's arguments whether it concerns the facts of the own node.
+// These overloads take an operation's arguments, and return whether it concerns a simulated root\cimv2 object of the
+// program's own node.
 bool asks_for_facts(Text, Text query) { return own_node::has_query(narrow(query)); }
 bool asks_for_facts(Text name, Boolean) { return cim::is_computer_class(narrow(name)); }
 bool asks_for_facts(Text name) { return own_node::has_object(narrow(name)); }
@@ -166,7 +169,9 @@ bool goes_to_system(const OwnSession& own, const std::string& name_space, Argume
   return computer == Computer::Real || !has_facts || !asks_for_facts(arguments...);
 }
 
-// In a PowerShell session, the module judges the cmdlets, whose methods have any names.
+// Throws if forwarding an operation to the system's MI would make a forbidden change to the real host. Local sessions
+// in pwsh.exe are exempt, because a cmdlet's WMI method names do not show whether it writes; our PowerShell module
+// checks the cmdlets instead.
 template <auto kEntry, class... Arguments>
 void protect_host_from(const OwnSession& own, [[maybe_unused]] Arguments... arguments) {
   if (cim::is_local(own.host) ? GetModuleHandleW(L"pwsh.exe") != nullptr : !is_own_node(own.host)) return;
@@ -177,7 +182,8 @@ void protect_host_from(const OwnSession& own, [[maybe_unused]] Arguments... argu
   }
 }
 
-// Where the system has no MI, no real computer can be asked.
+// Returns the Target of an operation that is not forwarded. Throws for root\cimv2 of a real remote computer, which only
+// the system's MI could reach.
 Target target_of(const OwnSession& own, const std::string& name_space) {
   if (!is_cluster_namespace(name_space) && !cim::is_local(own.host)) cim::reach_computer(own.host);
   Target target = simulated_target(own.host, name_space);
@@ -223,7 +229,7 @@ constexpr auto routed() {
   }(kPrepare);
 }
 
-// The system cannot reach a simulated computer.
+// Implements MI_Session_TestConnection. Simulated computers are tested here, because the system's MI cannot reach them.
 void test_connection(Session* session, Number flags, OperationCallbacks* callbacks, Operation* operation) {
   OwnSession& own = session_in(session);
   const bool is_local = cim::is_local(own.host);
@@ -238,7 +244,8 @@ void test_connection(Session* session, Number flags, OperationCallbacks* callbac
   });
 }
 
-// With a completion it must not block, because a callback may call it.
+// Implements MI_Session_Close. With a `completion` callback it finishes on another thread, because the caller may be an
+// operation's callback, which must not block.
 Number close_session(Session* session, void* context, Completion completion) {
   if (!completion) require_closed_operations(required(session));
   const std::shared_ptr<OwnSession> own(&session_in(session));
@@ -257,7 +264,7 @@ Number close_session(Session* session, void* context, Completion completion) {
 
 const SessionFT kSessionTable{
     Entry([](auto... arguments) { return close_session(arguments...); }),
-    Entry([](auto* session, Application* application) { tell(application, session_in(session).application); }),
+    Entry([](auto* session, Application* application) { set_output(application, session_in(session).application); }),
     routed<&SessionFT::get_instance, get_instance>(),
     routed<&SessionFT::modify_instance, modify_instance>(),
     routed<&SessionFT::create_instance, create_instance>(),

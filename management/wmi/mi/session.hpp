@@ -1,13 +1,15 @@
 #pragma once
-// MI_Session. The namespace arrives with each operation, so ours wraps that of the system, if there is one.
+// Implements MI_Session. The namespace is not known until an operation starts, so each session wraps a session of the
+// system's MI, if there is one, and routes every operation separately.
 //
-// The client owns the session, and closing it also closes the system's. It holds no handle of the cluster and never
-// changes, so several threads may start operations at once.
+// Closing the session also closes the system's session. A session holds no cluster handle and never changes, so several
+// threads may start operations at once.
 #include "wmi/mi/element.hpp"
 
 namespace clus::wmi::mi {
 
-// `system` has no table where there is none.
+// Creates a session for `host` that forwards to `system` what is not simulated. `system.ft` is null if there is no
+// system session.
 Session wrap_session(const Application& application, const Session& system, Text host);
 
 extern const SessionFT kSessionTable;

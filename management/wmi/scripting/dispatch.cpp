@@ -44,7 +44,8 @@ class ScriptEnumerator final : public Unknown<IEnumVARIANT> {
   std::size_t next_;
 };
 
-// Clients pass null for an optional parameter, which Automation would refuse to convert.
+// Replaces null arguments of optional parameters with their defaults. Clients pass null to omit a parameter, but
+// ITypeInfo::Invoke would refuse to convert it.
 void fill_in_defaults(ITypeInfo& type, DISPID id, std::vector<Variant>& last_first, std::size_t named) {
   FUNCDESC* function = nullptr;
   for (UINT i = 0; SUCCEEDED(type.GetFuncDesc(i, &function)); ++i) {
@@ -66,14 +67,15 @@ void fill_in_defaults(ITypeInfo& type, DISPID id, std::vector<Variant>& last_fir
 
 }  // namespace
 
-// It is never released, like the library.
+// Returns the type information of a WMI scripting interface. Neither it nor the type library is ever released.
 ITypeInfo& type_info_of(REFIID iid) {
   constexpr GUID kWbemScripting{0x565783C6, 0xCB41, 0x11D1, {0x8B, 0x02, 0, 0x60, 0x08, 0x06, 0xD9, 0xB6}};
   ITypeLib* library = nullptr;
   ITypeInfo* type = nullptr;
   check(LoadRegTypeLib(kWbemScripting, 1, 2, LOCALE_NEUTRAL, &library));
   const HRESULT code = library->GetTypeInfoOfGuid(iid, &type);
-  if (FAILED(code) && iid == __uuidof(ISWbemObjectEx)) return type_info_of(__uuidof(ISWbemObject));  // as in Wine
+  // Wine's type library lacks ISWbemObjectEx, so fall back to its base interface.
+  if (FAILED(code) && iid == __uuidof(ISWbemObjectEx)) return type_info_of(__uuidof(ISWbemObject));
   check(code);
   return *type;
 }

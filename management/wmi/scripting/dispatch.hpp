@@ -1,9 +1,9 @@
 #pragma once
-// The base of the scripting objects. They are dual interfaces over those of COM, described by the system's type library.
+// The base classes of the WMI scripting objects, which are dual interfaces described by the system's type library.
 //
-// They only translate: every request goes through IWbemServices. Ownership and threads are as in com/unknown.hpp.
+// The objects only translate: every request goes through IWbemServices. For ownership and threads, see com/unknown.hpp.
 #include "wmi/com/variant.hpp"
-// after <windows.h>
+// This header must follow <windows.h>, which variant.hpp includes.
 #include <wbemdisp.h>
 
 namespace clus::wmi {
@@ -13,7 +13,8 @@ ITypeInfo& type_info_of(REFIID iid);
 HRESULT invoke_declared(void* object, ITypeInfo& type, DISPID id, WORD flags, const DISPPARAMS& arguments,
                         VARIANT* result, EXCEPINFO* error, UINT* wrong);
 
-// Turns a failure into an exception of the script, with the message of the thread's error object.
+// Converts a failed HRESULT to a script exception (DISP_E_EXCEPTION), with the message of the thread's COM error
+// object.
 HRESULT raise_if_failed(HRESULT code, EXCEPINFO* error);
 
 inline VARIANT_BOOL script_bool(bool truth) { return truth ? VARIANT_TRUE : VARIANT_FALSE; }
@@ -48,10 +49,10 @@ class Dual : public Unknown<Interface> {
   }
 };
 
-// For Each. `item` returns null after the last.
+// Creates the enumerator behind a script's For Each. `item` returns the item at an index, or null past the end.
 ComPtr<IEnumVARIANT> make_script_enumerator(std::function<ComPtr<IDispatch>(std::size_t)> item);
 
-// Properties, methods or qualifiers.
+// A scripting collection of named items: properties, methods, qualifiers or keys.
 template <class Interface, class Member>
 class Collection : public Dual<Interface> {
  public:
@@ -69,7 +70,7 @@ class Collection : public Dual<Interface> {
       const std::string wanted = narrow(name);
       const auto found =
           std::ranges::find_if(names_, [&](const std::string& each) { return cim::same_name(each, wanted); });
-      return make_item_(found == names_.end() ? wanted : *found);  // which throws for an unknown one
+      return make_item_(found == names_.end() ? wanted : *found);  // make_item_ throws for an unknown name
     });
   }
   STDMETHODIMP get_Count(LONG* count) override {

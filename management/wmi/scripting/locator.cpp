@@ -16,7 +16,8 @@ ComPtr<ISWbemServices> connect_script(const cim::Location& where, ScriptSecurity
   return make_script_services(std::make_shared<ScriptSession>(services, security));
 }
 
-// Source: Microsoft, "Constructing a Moniker String". Each list of names begins with the value 1.
+// Reads the authentication and impersonation levels from a winmgmts: moniker. Each list of level names below is in
+// numeric order, starting at 1. Source: Microsoft, "Constructing a Moniker String".
 ScriptSecurity security_of_moniker(std::wstring text) {
   std::erase(text, L' ');
   const auto read = [&]<class Level>(Level& level, const std::wstring& key,
@@ -33,7 +34,8 @@ ScriptSecurity security_of_moniker(std::wstring text) {
   return security;
 }
 
-// Both classes stay in the apartment in which COM creates them, because the system's objects must.
+// Implements SWbemLocator. Like MonikerParser, it is not free-threaded, because the system objects that it forwards to
+// must stay in their apartment.
 class ScriptLocator final : public Dual<ISWbemLocator> {
  public:
   STDMETHODIMP ConnectServer(BSTR server, BSTR name_space, BSTR user, BSTR password, BSTR locale, BSTR authority,
@@ -58,7 +60,7 @@ class ScriptLocator final : public Dual<ISWbemLocator> {
   const ComPtr<ISWbemLocator> system_ = create_system_object<ISWbemLocator>(__uuidof(SWbemLocator));
 };
 
-// winmgmts:{security}[locale]!\\host\namespace:object, of which each part is optional.
+// Parses the moniker winmgmts:{security}[locale]!\\host\namespace:object, in which each part is optional.
 class MonikerParser final : public Unknown<IParseDisplayName> {
  public:
   STDMETHODIMP ParseDisplayName(IBindCtx* context, LPOLESTR name, ULONG* eaten, IMoniker** moniker) override {

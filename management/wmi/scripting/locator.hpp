@@ -1,5 +1,6 @@
 #pragma once
-// Where scripts begin: SWbemLocator, and the moniker winmgmts:. Other namespaces get the system's own objects.
+// The entry points for scripts: SWbemLocator and the winmgmts: moniker. For namespaces that are not simulated, both
+// return the system's own scripting objects.
 #include "wmi/scripting/dispatch.hpp"
 
 namespace clus::wmi {

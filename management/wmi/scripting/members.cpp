@@ -26,22 +26,24 @@ class ScriptQualifier final : public Dual<ISWbemQualifier> {
   STDMETHODIMP get_Name(BSTR* name) override {
     return give(name, [&] { return new_bstr(name_); });
   }
-  STDMETHODIMP get_IsLocal(VARIANT_BOOL* is) override { return tell(is, WBEM_FLAVOR_MASK_ORIGIN, false); }
+  STDMETHODIMP get_IsLocal(VARIANT_BOOL* is) override { return give_flavor(is, WBEM_FLAVOR_MASK_ORIGIN, false); }
   STDMETHODIMP get_PropagatesToSubclass(VARIANT_BOOL* is) override {
-    return tell(is, WBEM_FLAVOR_FLAG_PROPAGATE_TO_DERIVED_CLASS, true);
+    return give_flavor(is, WBEM_FLAVOR_FLAG_PROPAGATE_TO_DERIVED_CLASS, true);
   }
   STDMETHODIMP get_PropagatesToInstance(VARIANT_BOOL* is) override {
-    return tell(is, WBEM_FLAVOR_FLAG_PROPAGATE_TO_INSTANCE, true);
+    return give_flavor(is, WBEM_FLAVOR_FLAG_PROPAGATE_TO_INSTANCE, true);
   }
-  STDMETHODIMP get_IsOverridable(VARIANT_BOOL* is) override { return tell(is, WBEM_FLAVOR_NOT_OVERRIDABLE, false); }
-  STDMETHODIMP get_IsAmended(VARIANT_BOOL* is) override { return tell(is, WBEM_FLAVOR_AMENDED, true); }
+  STDMETHODIMP get_IsOverridable(VARIANT_BOOL* is) override {
+    return give_flavor(is, WBEM_FLAVOR_NOT_OVERRIDABLE, false);
+  }
+  STDMETHODIMP get_IsAmended(VARIANT_BOOL* is) override { return give_flavor(is, WBEM_FLAVOR_AMENDED, true); }
   STDMETHODIMP put_Value(VARIANT*) override { return no_schema_changes(); }
   STDMETHODIMP put_PropagatesToSubclass(VARIANT_BOOL) override { return no_schema_changes(); }
   STDMETHODIMP put_PropagatesToInstance(VARIANT_BOOL) override { return no_schema_changes(); }
   STDMETHODIMP put_IsOverridable(VARIANT_BOOL) override { return no_schema_changes(); }
 
  private:
-  HRESULT tell(VARIANT_BOOL* is, LONG bits, bool if_set) const {
+  HRESULT give_flavor(VARIANT_BOOL* is, LONG bits, bool if_set) const {
     return give(is, [&] { return script_bool(((flavor_ & bits) != 0) == if_set); });
   }
 
@@ -104,7 +106,7 @@ struct ScriptProperties final : Collection<ISWbemPropertySet, ISWbemProperty> {
   STDMETHODIMP Add(BSTR, WbemCimtypeEnum, VARIANT_BOOL, LONG, ISWbemProperty**) override { return no_schema_changes(); }
   STDMETHODIMP Remove(BSTR, LONG) override { return no_schema_changes(); }
 
-  // Scripts write Properties_("Name") = value.
+  // Adds support for the assignment Properties_("Name") = value, which the type library does not declare.
   STDMETHODIMP Invoke(DISPID id, REFIID iid, LCID locale, WORD flags, DISPPARAMS* arguments, VARIANT* result,
                       EXCEPINFO* error, UINT* wrong) override {
     if (id != DISPID_VALUE || (flags & DISPATCH_PROPERTYPUT) == 0 || arguments == nullptr || arguments->cArgs != 2)
@@ -147,7 +149,7 @@ class ScriptMethod final : public Dual<ISWbemMethod> {
   ComPtr<IWbemClassObject> input_, output_;
 };
 
-// JScript's arrays are objects with numbered members.
+// Converts a JScript array, which is an object with the members "length", "0", "1" and so on, to a SAFEARRAY.
 Variant items_of_jscript_array(IDispatch& array) {
   wchar_t length[] = L"length";
   DISPID id = 0;
@@ -207,7 +209,7 @@ void Scripted::put(const std::string& property, const VARIANT& value) const {
     inner.vt = VT_UNKNOWN;
     return put(property, inner);
   }
-  if (plain.vt == VT_I2) check(VariantChangeType(&plain, &plain, 0, VT_I4));  // VBScript's small numbers
+  if (plain.vt == VT_I2) check(VariantChangeType(&plain, &plain, 0, VT_I4));  // VBScript passes small integers as VT_I2
   check(object->Put(wide(property).c_str(), 0, &plain, 0));
   if (after_change) after_change();
 }

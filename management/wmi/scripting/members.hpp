@@ -1,14 +1,14 @@
 #pragma once
-// What an SWbemObject tells about itself: Properties_, Methods_ and Qualifiers_.
+// Implements the Properties_, Methods_ and Qualifiers_ collections of an SWbemObject.
 #include "wmi/scripting/session.hpp"
 
 namespace clus::wmi {
 
-// An object, with the values that scripts see.
+// Wraps an IWbemClassObject, and converts its property values to and from the types that scripts use.
 struct Scripted {
   SessionPtr session;
   ComPtr<IWbemClassObject> object;
-  std::function<void()> after_change{};  // stores an embedded object in its holder
+  std::function<void()> after_change{};  // for an embedded object: writes it back to the outer object after each put()
 
   Variant get(const std::string& property) const;
   void put(const std::string& property, const VARIANT& value) const;

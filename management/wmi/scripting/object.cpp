@@ -9,7 +9,8 @@ namespace {
 constexpr IID kOwnScriptObject{0x0B7E92C4, 0x58A6, 0x4D13, {0x8E, 0x2F, 0xC9, 0x34, 0x6A, 0x1B, 0x70, 0x5D}};
 constexpr DISPID kFirstMemberId = 0x0100'0000;
 
-// A name has one id in all objects, because clients remember it.
+// Assigns DISPIDs to the names of WMI properties and methods. A name has the same DISPID in all objects, because
+// clients cache DISPIDs.
 class MemberIds {
  public:
   static MemberIds& all() {
@@ -187,13 +188,15 @@ class ScriptObject final : public Dual<ISWbemObjectEx> {
 
   Bstr path() { return Bstr(it().get("__RELPATH").text()); }
 
-  // System properties are reached only through SystemProperties_.
+  // Returns whether the object has the property `name`. System properties do not count, because scripts reach them only
+  // through SystemProperties_.
   bool has_property(LPCWSTR name) {
     LONG flavor = 0;
     return SUCCEEDED(it().object->Get(name, 0, nullptr, nullptr, &flavor)) && flavor != WBEM_FLAVOR_ORIGIN_SYSTEM;
   }
 
-  // The members of ISWbemObjectEx, where the type library lacks them.
+  // Returns whether `name` is an ISWbemObjectEx member that must be dispatched by hand, because Wine's type library
+  // lacks that interface.
   static bool is_extension(const std::string& name) {
     return cim::same_name(name, "Refresh_") || cim::same_name(name, "SystemProperties_") ||
            cim::same_name(name, "GetText_");
@@ -213,7 +216,8 @@ class ScriptObject final : public Dual<ISWbemObjectEx> {
     return result;
   }
 
-  // An object of the system, in root, stands for its own class.
+  // Returns the class definition of this object. An object from the system's WMI, as found in `root`, is returned
+  // unchanged.
   ComPtr<IWbemClassObject> its_class() {
     ComPtr<IWbemClassObject> found = it().object;
     guard([&] { found = make_class_object(cim::describe(contents_of(found.Get()).now.type)); });
@@ -243,7 +247,8 @@ class ScriptObject final : public Dual<ISWbemObjectEx> {
     return std::move(items[index.ulVal]);
   }
 
-  // Output parameters go to the variables that the script has passed in their places.
+  // Calls a WMI method with positional arguments, and returns its ReturnValue. Output parameters are stored in the
+  // variables that the script passed by reference.
   Variant call(const std::string& name, std::span<VARIANT> last_first) {
     const cim::ClassPtr of = contents_of(it().object.Get()).now.type;
     const cim::Method& method = of->method(name);
@@ -266,7 +271,7 @@ class ScriptObject final : public Dual<ISWbemObjectEx> {
       *variable.plVal = value.lVal;
   }
 
-  Scripted it_;  // only its object changes
+  Scripted it_;  // Refresh_ replaces `it_.object` under the mutex; the other fields never change
 };
 
 }  // namespace

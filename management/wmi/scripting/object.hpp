@@ -1,10 +1,10 @@
 #pragma once
-// SWbemObject. The properties and methods of its class are members of it, too.
+// Implements SWbemObject, which also exposes the properties and methods of its WMI class as IDispatch members.
 #include "wmi/scripting/members.hpp"
 
 namespace clus::wmi {
 
-// Both return null for null.
+// Wraps an IWbemClassObject as an SWbemObject. Like unwrap_script_object(), it returns null if `object` is null.
 ComPtr<ISWbemObject> make_script_object(SessionPtr session, ComPtr<IWbemClassObject> object,
                                         std::function<void()> after_change = {});
 ComPtr<IWbemClassObject> unwrap_script_object(IDispatch* object);

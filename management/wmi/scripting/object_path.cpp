@@ -1,4 +1,4 @@
-// The Path_ of an SWbemObject, which is read-only.
+// Implements a read-only SWbemObjectPath for the Path_ property of an SWbemObject.
 #include "wmi/scripting/object.hpp"
 
 namespace clus::wmi {
@@ -33,13 +33,13 @@ class ScriptPath final : public Dual<ISWbemObjectPath> {
  public:
   explicit ScriptPath(Scripted holder) : holder_(std::move(holder)) {}
 
-  STDMETHODIMP get_Path(BSTR* text) override { return tell(text, "__PATH"); }
-  STDMETHODIMP get_RelPath(BSTR* text) override { return tell(text, "__RELPATH"); }
-  STDMETHODIMP get_Server(BSTR* text) override { return tell(text, "__SERVER"); }
-  STDMETHODIMP get_Namespace(BSTR* text) override { return tell(text, "__NAMESPACE"); }
-  STDMETHODIMP get_Class(BSTR* text) override { return tell(text, "__CLASS"); }
+  STDMETHODIMP get_Path(BSTR* text) override { return give_property(text, "__PATH"); }
+  STDMETHODIMP get_RelPath(BSTR* text) override { return give_property(text, "__RELPATH"); }
+  STDMETHODIMP get_Server(BSTR* text) override { return give_property(text, "__SERVER"); }
+  STDMETHODIMP get_Namespace(BSTR* text) override { return give_property(text, "__NAMESPACE"); }
+  STDMETHODIMP get_Class(BSTR* text) override { return give_property(text, "__CLASS"); }
   STDMETHODIMP get_DisplayName(BSTR* text) override {
-    return tell(text, "__PATH", "WINMGMTS:{authenticationLevel=pktPrivacy,impersonationLevel=impersonate}!");
+    return give_property(text, "__PATH", "WINMGMTS:{authenticationLevel=pktPrivacy,impersonationLevel=impersonate}!");
   }
   STDMETHODIMP get_ParentNamespace(BSTR* text) override {
     return give(text, [&] {
@@ -80,7 +80,7 @@ class ScriptPath final : public Dual<ISWbemObjectPath> {
  private:
   bool is_class() const { return holder_.get("__GENUS").lVal == WBEM_GENUS_CLASS; }
 
-  HRESULT tell(BSTR* text, const char* property, const char* prefix = "") const {
+  HRESULT give_property(BSTR* text, const char* property, const char* prefix = "") const {
     return give(text, [&] { return new_bstr(prefix + holder_.get(property).text()); });
   }
 

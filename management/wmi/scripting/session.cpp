@@ -11,7 +11,7 @@ class ObjectSet final : public Dual<ISWbemObjectSet> {
   ObjectSet(SessionPtr session, ComPtr<IEnumWbemClassObject> list, LONG flags)
       : session_(std::move(session)), list_(std::move(list)), is_forward_only_((flags & wbemFlagForwardOnly) != 0) {}
 
-  // A query that has failed fails For Each at once.
+  // Returns the enumerator for For Each. Reads the first result now, so that a failed query raises its error at once.
   STDMETHODIMP get__NewEnum(IUnknown** items) override {
     return give(items, [&] {
       at(0);
@@ -72,7 +72,7 @@ class EventSource final : public Dual<ISWbemEventSource> {
       : session_(std::move(session)), list_(std::move(list)) {}
 
   STDMETHODIMP NextEvent(LONG timeout_ms, ISWbemObject** event) override {
-    constexpr auto kTimedOut = static_cast<HRESULT>(0x8004'3001);  // wbemErrTimedout
+    constexpr auto kTimedOut = static_cast<HRESULT>(0x8004'3001);  // the scripting API's wbemErrTimedout
     return give(event, [&] {
       ComPtr<IWbemClassObject> next;
       ULONG returned = 0;
@@ -206,7 +206,8 @@ class ScriptServices final : public Dual<ISWbemServices> {
 
 }  // namespace
 
-// A setting that was never made cannot be read.
+// Reads the levels from an SWbemSecurity. Errors are ignored, because reading a level that was never set fails; such a
+// level keeps its default.
 ScriptSecurity settings_in(ISWbemSecurity& security) {
   ScriptSecurity settings;
   security.get_AuthenticationLevel(&settings.level);

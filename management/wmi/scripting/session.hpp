@@ -1,7 +1,7 @@
 #pragma once
-// SWbemServices, and what all objects that come from one connection share.
+// Implements SWbemServices, and ScriptSession, the state that all scripting objects from one connection share.
 //
-// These objects own the ScriptSession together, so a script may release its connection before its results.
+// These objects own the ScriptSession together, so a script may release its connection and keep using the results.
 #include "wmi/scripting/dispatch.hpp"
 
 namespace clus::wmi {
@@ -19,7 +19,7 @@ class ScriptSession {
       : services_(std::move(connected)), given_(given) {}
 
   HRESULT get_security(ISWbemSecurity** security);
-  // Returns the connection with the script's current security settings.
+  // Applies the script's current security settings to the connection, and returns the connection.
   IWbemServices& services();
 
  private:
@@ -33,7 +33,7 @@ using SessionPtr = std::shared_ptr<ScriptSession>;
 
 ComPtr<ISWbemServices> make_script_services(SessionPtr session);
 
-// The sinks of scripts have only private interfaces.
+// Fails an asynchronous scripting call. SWbemSink has only undocumented interfaces for receiving results.
 inline HRESULT no_async_calls() { return unsupported("An asynchronous call with an SWbemSink"); }
 
 }  // namespace clus::wmi
