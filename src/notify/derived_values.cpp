@@ -61,47 +61,11 @@ void add_concerned(const RowChange& row, Mirror& mirror, std::set<Id>& ids) {
   if (id.first == ObjectType::Resource)
     if (const Object* group = mirror.group_of(id.second)) ids.insert({ObjectType::Group, fold_case(group->id)});
   if (id.first != ObjectType::Group) return;
-  using model::value::kDrainedFrom;
-  if (row.number_before(kDrainedFrom) == row.number_after(kDrainedFrom)) return;
+  using model::value::kArrivedFrom, model::value::kDrainedFrom;
+  const auto is_unchanged = [&](const char* name) { return row.number_before(name) == row.number_after(name); };
+  if (is_unchanged(kDrainedFrom) && is_unchanged(kArrivedFrom)) return;
   for (const std::uint32_t node : {row.number_before(kDrainedFrom), row.number_after(kDrainedFrom)})
     ids.insert({ObjectType::Node, std::to_string(node)});
-}
-
-// These do not show in the row of a group. The group of a resource may not be loaded.
-bool may_change_any_drain(const Changes& changes) {
-  constexpr auto kFailed = static_cast<std::uint32_t>(ResourceState::Failed);
-  for (const RowChange& row : changes.rows) {
-    if (row.kind == RowChange::Kind::Node) return true;
-    if (row.kind != RowChange::Kind::Resource) continue;
-    if (row.number_before(model::value::kState) == kFailed || row.number_after(model::value::kState) == kFailed)
-      return true;
-  }
-  for (const KeyChange& key : changes.keys)
-    for (const ValueChange& value : key.values)
-      if (same_folded(value.name, "LockedFromMoving")) return true;
-  return static_cast<bool>(changes.quorum);
-}
-
-// A drained node looks at all its groups, so it is asked only for those that have not arrived elsewhere.
-void add_unfinished_drains(const Changes& changes, Mirror& mirror, std::set<Id>& ids) {
-  std::set<std::string> paused;
-  for (const auto& [id, node] : mirror.all(ObjectType::Node))
-    if (node.state != static_cast<std::uint32_t>(NodeState::Up)) paused.insert(id);
-  if (paused.empty()) return;
-  if (may_change_any_drain(changes))
-    for (const std::string& each : paused) ids.insert({ObjectType::Node, each});
-  const auto add = [&](std::uint32_t node) {
-    if (paused.contains(std::to_string(node))) ids.insert({ObjectType::Node, std::to_string(node)});
-  };
-  const auto add_of_group = [&](const auto& number) {
-    using model::value::kArrivedFrom, model::value::kDrainedFrom;
-    if (number(kArrivedFrom) != number(kDrainedFrom)) add(number(kDrainedFrom));
-  };
-  for (const RowChange& row : changes.rows) {
-    if (type_of(row.kind) != ObjectType::Group) continue;
-    add_of_group([&](const char* name) { return row.number_before(name); });
-    add_of_group([&](const char* name) { return row.number_after(name); });
-  }
 }
 
 // A lock fault shows in the status of a resource and of its group.
@@ -178,7 +142,6 @@ void DerivedValues::expect(const Changes& changes, Mirror& mirror) {
   for (const KeyChange& key : changes.keys) add_concerned(key, mirror, concerned);
   if (changes.quorum) add_concerned_by_quorum(mirror, concerned);
   if (changes.faults) add_concerned_by_faults(*changes.faults, mirror, concerned);
-  add_unfinished_drains(changes, mirror, concerned);
   add_drains_with_open_result(mirror, concerned);
 
   // Time alone ends the wait of a group. Asked at a later time, it would seem never to have waited.
