@@ -194,6 +194,9 @@ TEST_F(ResutilsTables, a_bad_list_is_refused_and_changes_nothing) {
   EXPECT_CODE(ResUtilVerifyPrivatePropertyList(nullptr, 0), 13);
   EXPECT_CODE(ResUtilVerifyPrivatePropertyList(list.data(), list.size()), 0);
   EXPECT_CODE(ResUtilSetPrivatePropertyList(key(), nullptr, 0), 122);
+  const DWORD wrong = CLUSPROP_SYNTAX_LIST_VALUE_SZ;
+  std::memcpy(static_cast<BYTE*>(list.data()) + sizeof(DWORD), &wrong, sizeof wrong);
+  EXPECT_CODE(ResUtilSetPrivatePropertyList(key(), list.data(), list.size()), 87);
 }
 
 TEST_F(ResutilsTables, a_dll_verifies_into_a_copy_and_stores_that) {

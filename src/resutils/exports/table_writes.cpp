@@ -11,6 +11,17 @@ Result<Properties> read_input(const void* list, DWORD cb, Error if_null = Error:
   return property_list::read_property_list(bytes_at(list, cb));
 }
 
+// Returns whether a property list has another syntax than CLUSPROP_SYNTAX_NAME where a property must begin.
+bool has_name_of_wrong_syntax(std::string_view list) {
+  const auto count = property_list::number_in(list.substr(0, sizeof(DWORD)));
+  list.remove_prefix(sizeof(DWORD));
+  for (std::uint64_t i = 0; i < count && list.size() >= sizeof(DWORD); ++i) {
+    if (property_list::number_in(list.substr(0, sizeof(DWORD))) != CLUSPROP_SYNTAX_NAME) return true;
+    if (!property_list::take_value_list(list)) break;
+  }
+  return false;
+}
+
 Status add_writes(std::vector<Write>& writes, const Properties& properties) {
   for (const auto& property : properties)
     if (const Status added = add_write(writes, property); !added) return added;
@@ -132,6 +143,9 @@ DWORD WINAPI ResUtilSetPrivatePropertyList(HKEY hkeyClusterKey, PVOID pInPropert
   return guard([&]() -> Status {
     if (!hkeyClusterKey) return kBadArguments;
     auto writes = private_writes(read_input(pInPropertyList, cbInPropertyListSize, Error::InsufficientBuffer));
+    if (writes.error() == Error::InvalidData &&
+        has_name_of_wrong_syntax(bytes_at(pInPropertyList, cbInPropertyListSize)))
+      return Error::InvalidParameter;  // by the page of this function
     return writes ? write_values(hkeyClusterKey, *std::move(writes), false) : writes.error();
   });
 }
