@@ -27,10 +27,12 @@ Texts free_disk_names(const Handle& cluster, std::size_t count) {
 Handle add_disk(const Caller& caller, const Handle& cluster, const std::string& id, const std::string& name) {
   const Handle storage = system_group(cluster, ClusGroupTypeAvailableStorage);
   Handle disk = create_resource(storage, kDiskType, name, settings_of_disk(id));
-  if (!is_real(cluster) && disks_without_path(cluster, {client::group_state(storage.group()).second}).contains(name))
-    caller.warn(name + " stays offline, because the owner of " + storage.name() + " does not see it.");
-  else
+  if (is_real(cluster) || !disks_without_path(cluster, {client::group_state(storage.group()).second}).contains(name))
     start_resource(caller, disk);
+  else if (const DWORD code = OnlineClusterResource(disk.resource()); code == ERROR_CLUSTER_DISK_NOT_CONNECTED)
+    caller.warn(name + " stays offline, because the owner of " + storage.name() + " does not see it.");
+  else if (check_started(code))
+    wait_for_resource(caller, disk, CLUSAPI_GOAL_ONLINE);
   return disk;
 }
 

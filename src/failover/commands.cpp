@@ -178,7 +178,8 @@ Error start(Group& group, std::size_t resource, const World& world, const Wish& 
   const NodeNumber there = node == place.owner() && place.is_moving() ? place.target() : node;
   if (!can_start(group, resource, there, world) || awaits_other_owner(group, resource, there))
     return Error::NodeCannotHost;
-  if (on_standby(group, there)[resource]) return kNetworkNotAvailable;
+  // The disk of another site is requested all the same, and starts when its group moves there.
+  if (on_standby(group, there)[resource] && group.resources[resource].other_sites.empty()) return kNetworkNotAvailable;
   if (node != place.owner()) place.move(node, MoveReason::Start);
   place.release();
   if (wish.ignores_rules) place.exempt();
@@ -255,6 +256,7 @@ Error outcome_of_start(const Group& group, std::size_t resource, const World& wo
   const Resource& it = group.resources[resource];
   const bool waits = it.state == ResourceState::Offline && !is_under_way(group);
   if (waits && !suits(group, world, group.place.owner())) return Error::NodeCannotHost;
+  if (waits && contains(it.other_sites, group.place.owner())) return kDiskNotConnected;
   if (it.state == ResourceState::Failed) return Error::ResourceFailed;
   for (const std::size_t each : with_needs(group, resource))
     if (it.state == ResourceState::Offline && group.resources[each].state == ResourceState::Failed)

@@ -94,6 +94,7 @@ struct Resource {
   std::string id, name, type;
   std::vector<NodeNumber> possible;                 // where it may run; empty: everywhere
   std::vector<NodeNumber> off_network;              // of an address: the nodes that have no interface on its network
+  std::vector<NodeNumber> other_sites;              // of a disk in Available Storage: the nodes on which it is on standby
   std::optional<std::vector<NodeNumber>> without_link;  // of a real address with a network: see links.hpp
   std::vector<std::vector<std::size_t>> needs;      // every part of it, and of each part one: positions within the group
   bool lacks_required = false;                      // something that its type cannot do without: it cannot come online

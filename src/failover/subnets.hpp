@@ -6,6 +6,9 @@
 // practices and recommendations for SQL Server clustering on EC2", which gives each address one possible owner. Real
 // clusters are excluded: before an agent's first start, runners up to 0.5.0 await probes only from possible owners of
 // the whole group, so they could miss a copy that runs on another node.
+//
+// Available Storage has the disks of another site on standby. Source: Microsoft, "Stretch cluster replication using
+// shared storage", which moves that group to each site in turn.
 #include <vector>
 
 #include "failover/group.hpp"
@@ -13,9 +16,11 @@
 namespace clus::failover {
 
 inline constexpr Error kNetworkNotAvailable = from_win32(5035);  // ERROR_NETWORK_NOT_AVAILABLE
+inline constexpr Error kDiskNotConnected = from_win32(5963);     // ERROR_CLUSTER_DISK_NOT_CONNECTED
 
 // Returns for each resource whether it is on standby on `node`: it cannot run there, for lack of a network or ownership
 // of its own or of a provider, and each of its dependents has an alternative or is also on standby.
+// A disk is on standby on the nodes in its `other_sites`.
 std::vector<bool> on_standby(const Group& group, NodeNumber node);
 inline std::vector<bool> on_standby(const Group& group) { return on_standby(group, group.place.owner()); }
 

@@ -183,6 +183,24 @@ class Setup(Lab):
         self.assertEqual("Failed", self.lab.state("resource", "Cluster Disk 1"))
         self.assertIn("N2 does not see disk 16", self.lab.ctl("resource", "show", "Cluster Disk 1"))
 
+    def test_available_storage_runs_the_disks_of_the_site_that_it_is_moved_to(self):
+        def seen():
+            disks = [each for each in self.lab.json("resource", "list") if each["type"] == "Physical Disk"]
+            return {each["owner"] for each in disks}, [each["state"] for each in disks]
+        self.describe("A1", "A2", disks=["1", "2"])
+        self.describe("B1", "B2", disks=["3"])
+        self.assertEqual(0, self.create(["A1", "A2", "B1", "B2"]))
+        self.assertEqual(({"A1"}, ["Online", "Online", "Offline"]), seen())
+        for node, states in (("B1", ["Offline", "Offline", "Online"]), ("A2", ["Online", "Online", "Offline"])):
+            self.lab.ctl("group", "move", "Available Storage", node)
+            self.assertEqual(({node}, states), seen())
+        disk = self.api.OpenClusterResource(self.handle, "Cluster Disk 3")
+        self.assertEqual(0, self.api.OfflineClusterResource(disk))
+        self.assertEqual(errors.ERROR_CLUSTER_DISK_NOT_CONNECTED, self.api.OnlineClusterResource(disk))
+        self.assertIn("A2 is not connected to the disk", self.lab.ctl("resource", "show", "Cluster Disk 3"))
+        self.lab.ctl("group", "move", "Available Storage", "B2")
+        self.assertEqual(({"B2"}, ["Offline", "Offline", "Online"]), seen())
+
     def test_an_undescribed_node_joins_one_site_and_returns_to_its_own(self):
         self.apply({"name": "C1", "nodes": {"E1": {}, "E2": {}, "W1": {}},
                     "networks": {"East": {"subnet": EAST["subnet"], "nodes": ["E1", "E2"]}, "All": PRIVATE,

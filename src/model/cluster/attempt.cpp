@@ -214,22 +214,6 @@ void give_votes(Transaction& tx, std::map<std::string, Record>& rows) {
   }
 }
 
-// With asymmetric storage, the start of such a disk would fail Available Storage over.
-void leave_unseen_disks_offline(Transaction& tx, const Plan& plan, std::uint32_t owner) {
-  if (!plan.is_of_described || plan.disks.empty()) return;
-  const std::string node = tx.read(keys::reg(plan.cluster_id, node_path(owner))).value_or(Record{}).text("NodeName");
-  const auto clear = [&](const std::string& key, const char* name) {
-    Record row = tx.read(key).value_or(Record{});
-    row.set_number(name, 0);
-    tx.write(key, row);
-  };
-  for (const PlannedDisk& disk : plan.disks) {
-    if (why_disk_is_missing(tx, plan.cluster_id, disk.resource_id, node).empty()) continue;
-    clear(keys::reg_resource(plan.cluster_id, disk.resource_id), "PersistentState");
-    clear(keys::run_resource(plan.cluster_id, disk.resource_id), value::kWanted);
-  }
-}
-
 }  // namespace
 
 Result<std::vector<Error>> complete(Context context, const Plan& plan, const std::vector<PlannedMember>& members,
@@ -265,7 +249,6 @@ Result<std::vector<Error>> complete(Context context, const Plan& plan, const std
     write_types(tx, plan);
     write_groups(tx, plan, owner);
     write_disks(tx, plan);
-    leave_unseen_disks_offline(tx, plan, owner);
     if (plan.is_real) write_real_resources(tx, plan);
     else write_resources(tx, plan);
     write_name_dependency(tx, plan);

@@ -1,6 +1,7 @@
 #include "model/hosting/group_store.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "failover/failback.hpp"
@@ -9,7 +10,9 @@
 #include "model/hosting/group_history.hpp"
 #include "model/hosting/journal.hpp"
 #include "model/hosting/site_witness.hpp"
+#include "model/indexes.hpp"
 #include "model/keys.hpp"
+#include "model/state/computers/computer.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
@@ -95,6 +98,7 @@ std::optional<Group> GroupStore::load(const std::string& group_id) {
   find_lacks(group);
   find_subnets(group);
   find_links(group);
+  if (key->number("GroupType") == kGroupTypeStorage) find_other_sites(group);
   if (group.goes_back && failback_waits_until(tx_, cluster_id_, group, world_) != 0) group.goes_back = false;
   auto simulation = context_.only_looks ? simulation_in(*row) : std::nullopt;
   if (!simulation && context_.simulation) simulation = simulation_for(tx_, cluster_id_, group_id, *context_.simulation);
@@ -159,6 +163,33 @@ void GroupStore::find_subnets(Group& group) {
   if (!addresses_) addresses_.emplace(tx_, cluster_id_);
   for (Resource& each : group.resources)
     if (is_address_type(each.type)) each.off_network = addresses_->nodes_off_network(each.id);
+}
+
+// Finds the nodes on which each disk of Available Storage is on standby. Such a node lacks the disk, and another node
+// sees it. A disk that has been online still fails on a node that sees no disk of the group: that node is no site.
+void GroupStore::find_other_sites(Group& storage) {
+  std::vector<Resource>& all = storage.resources;
+  const auto is_disk = [](const Resource& each) { return same_name(each.type, kDiskType); };
+  std::set<failover::NodeNumber> with_disks;
+  for (const failover::Node& node : world_.nodes) {
+    if (all.empty() || !read_computer(tx_, node.name).disks) continue;
+    for (Resource& each : all) {
+      if (!is_disk(each)) continue;
+      if (why_disk_is_missing(tx_, cluster_id_, each.id, node.name).empty())
+        with_disks.insert(node.number);
+      else
+        each.other_sites.push_back(node.number);
+    }
+  }
+  for (Resource& each : all) {
+    if (each.other_sites.size() == world_.nodes.size()) each.other_sites.clear();
+    if (each.other_sites.empty()) continue;
+    const Record row = tx_.read(keys::run_resource(cluster_id_, each.id)).value_or(Record{});
+    std::erase_if(each.other_sites, [&](failover::NodeNumber node) {
+      const bool runs_there = node == storage.place.owner() && failover::is_active(each);
+      return runs_there || (row.find(value::kStateSince) != nullptr && !with_disks.contains(node));
+    });
+  }
 }
 
 void GroupStore::find_links(Group& group) {

@@ -36,6 +36,7 @@ class GroupStore {
   void find_needs(failover::Group& group);
   void find_links(failover::Group& group);
   void find_subnets(failover::Group& group);
+  void find_other_sites(failover::Group& storage);
 
   bool save_row(const failover::Group& group, GroupState was);
   void save_row(const failover::Resource& resource, ResourceState before);

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/cause.hpp"
+#include "base/contains.hpp"
 #include "base/error_names.hpp"
 #include "failover/candidates.hpp"
 #include "failover/links.hpp"
@@ -74,7 +75,8 @@ const failover::Resource* first_failed(const failover::Group& group, Part part) 
 std::string cause_of_answer(Error answer, const failover::Group& group, Part part, const failover::World& world,
                             failover::NodeNumber node) {
   const auto& all = group.resources;
-  if (answer == failover::kNetworkNotAvailable && part) return why_on_standby(group, *part, world);
+  if ((answer == failover::kNetworkNotAvailable || answer == failover::kDiskNotConnected) && part)
+    return why_on_standby(group, *part, world);
   if (answer == Error::NodeCannotHost && part && failover::awaits_other_owner(group, *part, group.place.owner()))
     return why_on_standby(group, *part, world);
   switch (answer) {
@@ -144,7 +146,9 @@ std::string why_locked(const failover::Resource& resource) {
 std::string why_on_standby(const failover::Group& group, std::size_t resource, const failover::World& world) {
   const failover::NodeNumber owner = group.place.owner();
   const char* lack = " is not in its subnet.";
-  if (failover::awaits_other_owner(group, resource, owner))
+  if (contains(group.resources[resource].other_sites, owner))
+    lack = " is not connected to the disk.";
+  else if (failover::awaits_other_owner(group, resource, owner))
     lack = failover::can_run_on(group.resources[resource], owner) ? " is not a possible owner of its providers."
                                                                   : " is not a possible owner of it.";
   return "Resource " + in_quotes(group.resources[resource].name) + " stays offline, because " +

@@ -185,7 +185,8 @@ Prospect Prospects::of_offline_resource(const failover::Group& group, std::size_
   if (failover::awaits_other_owner(group, resource, group.place.owner()))
     return {Error::NodeCannotHost, why_on_standby(group, resource, world_)};
   if (failover::on_standby(group)[resource])
-    return {failover::kNetworkNotAvailable, why_on_standby(group, resource, world_)};
+    return {it.other_sites.empty() ? failover::kNetworkNotAvailable : failover::kDiskNotConnected,
+            why_on_standby(group, resource, world_)};
   if (!it.wanted)
     return {Error::ResourceNotOnline, "Resource " + in_quotes(it.name) + " of group " + in_quotes(group.name) +
                                           " is offline on " + name_of_node(world_, group.place.owner()) +

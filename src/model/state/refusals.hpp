@@ -39,6 +39,5 @@ inline constexpr Error kNoClusterService = from_win32(1060);     // ERROR_SERVIC
 inline constexpr Error kUnsuitableNetwork = from_win32(5054);    // ERROR_CLUSTER_INVALID_NETWORK
 inline constexpr Error kNoNetworkForAddress = from_win32(5894);  // ERROR_CLUSTER_NETWORK_NOT_FOUND_FOR_IP
 inline constexpr Error kAccountExists = from_win32(5936);        // ERROR_CLUSTER_OBJECT_ALREADY_USED
-inline constexpr Error kDiskNotConnected = from_win32(5963);     // ERROR_CLUSTER_DISK_NOT_CONNECTED
 
 }  // namespace clus::model::refusal

@@ -14,7 +14,6 @@
 #include "model/state/faults/fault_history.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/objects/objects.hpp"
-#include "model/state/refusals.hpp"
 #include "model/state/resources/poll_intervals.hpp"
 #include "model/state/resources/property_rules.hpp"
 #include "model/state/resources/virtual_disks.hpp"
@@ -92,7 +91,7 @@ class SimulatedRunner final : public Runner {
     if (pledge.report) return pledge;
     if (is_in_maintenance(job)) return {};
     if (std::string why = why_no_path(job); !why.empty())
-      return pledge_after(0, job, refusal::kDiskNotConnected, std::move(why));
+      return pledge_after(0, job, failover::kDiskNotConnected, std::move(why));
     if ((pledge.at_ms != 0 && pledge.at_ms <= job.now_ms) || takes_instant_check(job)) {
       if (Pledge failure = check(job); failure.report) return failure;
     }
@@ -171,7 +170,7 @@ class SimulatedRunner final : public Runner {
   Pledge start(const Job& job) {
     if (const auto refused = refusal_of_start(job)) return pledge_after(0, job, refused->error, refused->cause());
     if (std::string why = why_no_disk(job); !why.empty())
-      return pledge_after(0, job, refusal::kDiskNotConnected, std::move(why));
+      return pledge_after(0, job, failover::kDiskNotConnected, std::move(why));
     const Effect effect = meet(job, Step::Start);
     const std::string& id = job.resource.id;
     if (!effect.has_outcome() && is_address_type(job.resource.type)) {

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "failover/group.hpp"
+#include "failover/subnets.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/transaction.hpp"
 
@@ -37,7 +38,7 @@ void move_to_group(Transaction& tx, const std::string& cluster_id, const std::ve
 // What an operation may say of what it has begun: its changes are written all the same.
 inline bool is_begun(Error outcome) {
   return outcome == Error::None || outcome == Error::IoPending || outcome == Error::ResourceFailed || outcome == Error::ProviderFailed ||
-         outcome == Error::DependencyNotFound || outcome == Error::NodeCannotHost;
+         outcome == Error::DependencyNotFound || outcome == Error::NodeCannotHost || outcome == failover::kDiskNotConnected;
 }
 
 // Returns the keys in the registry of the resources that have one of the types, in any case.
