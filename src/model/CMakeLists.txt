@@ -61,7 +61,7 @@ clus_model_room(state
           objects/key_values.cpp objects/object_names.cpp objects/objects.cpp objects/unsimulated.cpp
           objects/private_values.cpp objects/status.cpp resources/backup_mode.cpp
           resources/order_rows.cpp resources/poll_intervals.cpp resources/real_rows.cpp resources/requirements.cpp
-          resources/resource_rows.cpp resources/virtual_disks.cpp
+          resources/identity.cpp resources/resource_rows.cpp resources/virtual_disks.cpp
           standing.cpp nodes/readiness.cpp resources/property_rules.cpp large_erasure.cpp
   USES clus_model_ground clus_failover clus_faults clus_membership)
 # The kinds of runner: each is hosting/runners/NAME.cpp, with a function make_NAME_runner.

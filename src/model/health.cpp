@@ -26,6 +26,7 @@
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/nodes/site_voters.hpp"
 #include "model/state/objects/status.hpp"
+#include "model/state/resources/identity.hpp"
 
 namespace clus::model {
 namespace {
@@ -146,8 +147,7 @@ class RoleExaminer {
     for (const failover::Resource& each : group.resources) {
       if (!each.without_link || each.state != ResourceState::Online) continue;
       if (!probing_) probing_ = probing_addresses(tx_);
-      const auto address =
-          parse_ip(tx_.read(keys::reg_parameters(view_.id, each.id)).value_or(Record{}).text("Address"));
+      const auto address = parse_ip(running_parameters(tx_, view_.id, each.id).text("Address"));
       if (!address || !is_isolated(owner, *address, *probing_)) return {};
       why = owner + " reaches no host on the network of resource " + in_quotes(each.name) + ".";
     }

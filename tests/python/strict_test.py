@@ -174,6 +174,34 @@ class Names(BothModes):
         for name in ("c1", "10.0.0.10"):
             self.check(act, UNAVAILABLE)
 
+    def test_a_new_name_or_address_takes_effect_at_the_next_start(self):
+        def act(lab):
+            lab.run(ROLE, "group online Web")
+            resource = self.resource_of_type(lab, kind)
+            lab.run(f"resource set '{resource}' --private {settings}")
+            self.assertTrue(lab.api.OpenCluster(old))
+            self.assertEqual([], lab.warned())
+            before_restart = lab.code_of(lab.api.OpenCluster(new))
+            lab.run(*restart)
+            self.assertEqual([UNAVAILABLE, 0], [lab.code_of(lab.api.OpenCluster(each)) for each in (old, new)])
+            return before_restart
+        for kind, settings, old, new in (("IP Address", "Address=10.0.0.21", "10.0.0.20", "10.0.0.21"),
+                                         ("Network Name", "Name=SHOP DnsName=shop", "a-long-listener", "shop")):
+            for restart in (["group offline Web", "group online Web"], ["group move Web N3"]):
+                with self.subTest(kind, restart=restart):
+                    self.check(act, UNAVAILABLE)
+
+    def test_a_running_resource_keeps_its_address_from_others(self):
+        def act(lab):
+            lab.run(ROLE, "group online Web", "resource set 'Cluster IP Address' --private Address=10.0.0.11")
+            return lab.code(f"resource set '{self.resource_of_type(lab, 'IP Address')}' --private Address=10.0.0.10")
+        self.check(act, errors.ERROR_CLUSTER_IPADDR_IN_USE)
+
+    @staticmethod
+    def resource_of_type(lab, kind):
+        return next(each["name"] for each in lab.json("resource", "list")
+                    if (each["group"], each["type"]) == ("Web", kind))
+
     def test_the_name_answers_during_a_failover(self):
         self.check(lambda lab: lab.code("node down N1") or lab.code_of(lab.api.OpenCluster("C1")), 0,
                    instant=False, config={"timeouts": {"online_ms": 170000}})

@@ -2,11 +2,13 @@
 // are simulated: what could be there counts as there, and what another one has is taken.
 #include "api/control/answers.hpp"
 #include "model/cluster/name_resource.hpp"
+#include "model/look.hpp"
 #include "model/names.hpp"
 #include "model/properties/property_list.hpp"
 #include "model/resources/leases.hpp"
 #include "model/state/computers/access_names.hpp"
 #include "model/state/refusals.hpp"
+#include "model/state/resources/identity.hpp"
 #include "model/state/resources/standard_types.hpp"
 
 namespace clus::api {
@@ -14,11 +16,17 @@ namespace {
 
 using model::same_name;
 
+Result<model::Record> running_parameters(const Request& request) {
+  return model::look<model::Record>(request.context(), request.cluster_id(), [&](model::Transaction& tx) -> Result<model::Record> {
+    return model::running_parameters(tx, request.cluster_id(), request.id());
+  });
+}
+
 // The private properties of a resource that has a name in the network. InvalidFunction: it has none.
 Result<model::Record> name_of_resource(const Request& request) {
   const auto key = request.key();
   if (!key) return key.error();
-  return model::is_name_type(key->text("Type")) ? request.parameters() : Error::InvalidFunction;
+  return model::is_name_type(key->text("Type")) ? running_parameters(request) : Error::InvalidFunction;
 }
 
 Bytes refuse_name(const Request& request, Error error) {
@@ -63,7 +71,7 @@ Bytes network_name(const Request& request) {
   const auto key = request.key();
   if (!key) return key.error();
   if (!same_name(key->text("Type"), "Network Name")) return Error::InvalidFunction;
-  const auto parameters = request.parameters();
+  const auto parameters = running_parameters(request);
   return parameters ? Bytes(model::text_bytes(model::names_in_parameters(*parameters).network)) : parameters.error();
 }
 

@@ -10,6 +10,7 @@
 #include "model/look.hpp"
 #include "model/state/groups/group_simulation.hpp"
 #include "model/state/refusals.hpp"
+#include "model/state/resources/identity.hpp"
 
 namespace clus::model {
 namespace {
@@ -68,6 +69,8 @@ std::vector<Error> start_new_group(Transaction& tx, Context context, const std::
   failover::advance(*group, world);
   std::vector<Error> statuses = first_statuses(*group, dispatch);  // must precede save(), which clears the journal
   groups.save(*group);
+  for (const failover::Resource& each : group->resources)
+    if (each.state == ResourceState::Online) record_identity(tx, cluster_id, each);
   return statuses;
 }
 

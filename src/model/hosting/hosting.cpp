@@ -26,6 +26,7 @@
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
+#include "model/state/resources/identity.hpp"
 #include "model/state/resources/resource_rows.hpp"
 
 namespace clus::model {
@@ -125,8 +126,10 @@ bool Hosting::is_barred_by_rival(const Group& group) {
 struct Hosting::Outline {
   explicit Outline(const Group& group) : owner(group.place.owner()), is_active(failover::is_active(group)) {
     states.reserve(group.resources.size());
+    orders.reserve(group.resources.size());
     for (const Resource& resource : group.resources) {
       states.push_back(resource.state);
+      orders.push_back(resource.order.number);
       if (resource.is_witness) wants_witness = resource.wanted;
     }
   }
@@ -135,6 +138,7 @@ struct Hosting::Outline {
   bool is_active;
   bool wants_witness = false;
   std::vector<ResourceState> states;
+  std::vector<decltype(failover::Order::number)> orders;  // the number of each resource's last order
 };
 
 void Hosting::advance(Group& group) {
@@ -147,6 +151,7 @@ void Hosting::advance(Group& group) {
     group.due_ms = until_ms;
   else
     failover::advance(group, world_);
+  const Outline after(group);  // saving drops the order numbers of simulated resources
   const bool concerns_dependents = groups_.save(group);
   if (const NodeNumber from = before.owner, to = group.place.owner(); loads_ && from != to) {
     --(*loads_)[from];
@@ -155,7 +160,7 @@ void Hosting::advance(Group& group) {
   if (concerns_dependents)
     for (const std::string& dependent : orders_.dependents_of(group.id)) put_on_agenda(dependent);
   tell_related(before, group);
-  react(before, group);
+  react(before, after, group);
 }
 
 Status Hosting::withdraw(HostedResource hosted, failover::NodeNumber to) {
@@ -181,18 +186,20 @@ void Hosting::tell_related(const Outline& before, const Group& group) {
 
 // Some resources mean something to the whole cluster: its name comes into effect when it is online, and the witness votes
 // unless it has failed or was stopped. Only a witness that is online can end a forced quorum.
-void Hosting::react(const Outline& before, const Group& group) {
+void Hosting::react(const Outline& before, const Outline& after, const Group& group) {
   bool witness_changed = false, has_witness_started = false;
   for (std::size_t i = 0; i < group.resources.size(); ++i) {
     const Resource& resource = group.resources[i];
     const ResourceState was = before.states[i], is = resource.state;
     const bool has_started = is == ResourceState::Online && was != is;
-    if (has_started && is_address_type(resource.type))
-      follow_address(tx_, cluster_id_, resource.id);  // who changed it may not have kept the index
-    if (has_started && is_core(tx_, cluster_id_, resource.id))
-      take_new_name(tx_, cluster_id_, resource.id);
-    else if (has_started && is_name_type(resource.type))
-      advise_of_role_account(tx_, cluster_id_, resource.id);
+    // A move or a restart that takes no time shows only in the orders.
+    if (has_started || (is == ResourceState::Online && before.orders[i] != after.orders[i])) {
+      const bool is_name = is_name_type(resource.type), is_of_cluster = is_name && is_core(tx_, cluster_id_, resource.id);
+      if (is_of_cluster) take_new_name(tx_, cluster_id_, resource.id);
+      const bool is_new = record_identity(tx_, cluster_id_, resource) || has_started;
+      if (is_new && is_address_type(resource.type)) follow_address(tx_, cluster_id_, resource.id);
+      if (is_new && is_name && !is_of_cluster) advise_of_role_account(tx_, cluster_id_, resource.id);
+    }
     const bool other_vote =
         (was == ResourceState::Failed) != (is == ResourceState::Failed) || before.wants_witness != resource.wanted;
     witness_changed = witness_changed || (other_vote && resource.is_witness);

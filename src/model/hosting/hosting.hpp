@@ -105,7 +105,7 @@ class Hosting {
   void read_nodes();
   std::size_t load_of(failover::NodeNumber node);
 
-  void react(const Outline& before, const failover::Group& group);
+  void react(const Outline& before, const Outline& after, const failover::Group& group);
   void tell_related(const Outline& before, const failover::Group& group);
 
   Transaction& tx_;

@@ -17,6 +17,7 @@
 #include "model/state/objects/object_names.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
+#include "model/state/resources/identity.hpp"
 #include "model/state/resources/resource_rows.hpp"
 #include "model/state/nodes/witness.hpp"
 
@@ -267,8 +268,7 @@ Result<std::string> network_name(Context context, const std::string& cluster_id,
       return resource && same_name(resource->text("Type"), "Network Name");
     });
     if (!provider) return Error::DependencyNotFound;
-    const auto parameters = tx.read(keys::reg_parameters(cluster_id, *provider));
-    name = parameters ? names_in_parameters(*parameters).network : std::string();
+    name = names_in_parameters(running_parameters(tx, cluster_id, *provider)).network;
     return {};
   });
   if (!found) return found.error();

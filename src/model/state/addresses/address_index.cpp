@@ -8,6 +8,7 @@
 #include "base/contains.hpp"
 #include "model/keys.hpp"
 #include "model/state/objects/objects.hpp"
+#include "model/state/resources/identity.hpp"
 #include "model/state/resources/resource_rows.hpp"
 #include "model/state/standing.hpp"
 
@@ -75,18 +76,25 @@ std::map<std::string, Record> rows_for(const AddressHolders& holders) {
   return rows;
 }
 
+// Returns the stored address of a resource, and the address that the resource still runs with, if that is another.
+std::vector<std::string> addresses_of(Transaction& tx, const std::string& cluster_id, const std::string& id) {
+  std::vector all{tx.read(keys::reg_parameters(cluster_id, id)).value_or(Record{}).text("Address")};
+  std::string running = running_parameters(tx, cluster_id, id).text("Address");
+  if (parse_ip(running) != parse_ip(all.front())) all.push_back(std::move(running));
+  return all;
+}
+
 void read_resources(Transaction& tx, const std::string& cluster_id, AddressHolders& found) {
-  std::vector<std::string> ids, parameters;
+  std::vector<std::string> ids, rows;
   for (const auto& [key, resource] : address_resources(tx, cluster_id)) {
     ids.push_back(resource.name);
-    parameters.push_back(keys::reg_parameters(cluster_id, resource.name));
+    rows.push_back(keys::reg_parameters(cluster_id, resource.name));
+    rows.push_back(keys::run_resource(cluster_id, resource.name));
   }
-  tx.foresee(parameters);
-  for (std::size_t i = 0; i < ids.size(); ++i) {
-    const auto record = tx.read(parameters[i]);
-    const auto address = record ? parse_ip(record->text("Address")) : std::nullopt;
-    if (address) found[*address].push_back({cluster_id, {}, ids[i]});
-  }
+  tx.foresee(rows);
+  for (const std::string& id : ids)
+    for (const std::string& text : addresses_of(tx, cluster_id, id))
+      if (const auto address = parse_ip(text)) found[*address].push_back({cluster_id, {}, id});
 }
 
 }  // namespace
@@ -228,8 +236,7 @@ void follow_address(Transaction& tx, const std::string& cluster_id, const std::s
   const auto resource = tx.read(keys::reg_resource(cluster_id, resource_id));
   if (!resource) return;
   if (!is_address_type(resource->text("Type"))) return set_addresses(tx, {cluster_id, {}, resource_id}, {});
-  const auto parameters = tx.read(keys::reg_parameters(cluster_id, resource_id));
-  set_addresses(tx, {cluster_id, {}, resource_id}, {parameters ? parameters->text("Address") : std::string()});
+  set_addresses(tx, {cluster_id, {}, resource_id}, addresses_of(tx, cluster_id, resource_id));
 }
 
 void forget_addresses(Transaction& tx, const std::string& cluster_id) {

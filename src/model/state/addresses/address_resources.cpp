@@ -118,7 +118,11 @@ const AddressHolder* AddressResources::rival(const IpAddress& address, const std
                                              const IsOnline& is_online) {
   for (const AddressHolder& holder : book_.holders(address)) {
     if (holder.cluster_id == cluster_id_ && holder.resource_id == resource_id) continue;
-    if (!holder.node.empty() || (is_online ? is_online(holder) : has_online(tx_, holder))) return &holder;
+    if (!holder.node.empty()) return &holder;
+    if (!(is_online ? is_online(holder) : has_online(tx_, holder))) continue;
+    // Only strict mode refuses an address that its holder gives up at the next restart: see violation_of_change().
+    const AddressUse use = address_use(tx_, holder, address);
+    if (use != AddressUse::Outdated && (use != AddressUse::UntilRestart || tx_.context().strict.is_on)) return &holder;
   }
   return nullptr;
 }
@@ -299,6 +303,11 @@ std::optional<Violation> AddressResources::violation_of_change(const Record& res
   if (address && !address->v6 && !has_mask(resource, after))
     return violation(Error::InvalidParameter, has_address + " without a mask.",
                      "Set Address and SubnetMask in one call. (Windows' own code is unpublished.)");
+  if (!address) return std::nullopt;
+  for (const AddressHolder& holder : book_.holders(*address))
+    if (holder.resource_id != resource.name && address_use(tx_, holder, *address) == AddressUse::UntilRestart)
+      return violation(Error::AddressInUse, has_address + ", with which " + describe(holder) + " is still online.",
+                       "Restart that resource first, so that its new address takes effect.");
   return std::nullopt;
 }
 

@@ -7,6 +7,7 @@
 #include "model/keys.hpp"
 #include "model/state/computers/computer.hpp"
 #include "model/state/objects/objects.hpp"
+#include "model/state/resources/identity.hpp"
 #include "model/state/resources/order_rows.hpp"
 #include "model/state/standing.hpp"
 
@@ -24,6 +25,14 @@ bool has_or_gets(Transaction& tx, const AddressHolder& holder) {
   if (has_online(tx, holder)) return true;
   const auto row = tx.read(keys::run_resource(holder.cluster_id, holder.resource_id));
   return row && is_pledged_online(*row);
+}
+
+AddressUse address_use(Transaction& tx, const AddressHolder& holder, const IpAddress& address) {
+  const auto stored = holder.resource_id.empty() ? std::nullopt : tx.read(keys::reg_parameters(holder.cluster_id, holder.resource_id));
+  if (!stored) return AddressUse::InEffect;      // a node, or a cluster that is being created
+  const bool is_running = parse_ip(running_parameters(tx, holder.cluster_id, holder.resource_id).text("Address")) == address;
+  if (parse_ip(stored->text("Address")) == address) return is_running ? AddressUse::InEffect : AddressUse::AfterRestart;
+  return is_running ? AddressUse::UntilRestart : AddressUse::Outdated;
 }
 
 std::optional<Subnet> subnet_of(const Record& network) {
@@ -170,7 +179,9 @@ Result<std::optional<AddressHolder>> find_holder(Context context, const IpAddres
     for (const AddressHolder& holder : book.holders(address)) {
       const auto cluster = tx.read(keys::cluster(holder.cluster_id));
       if (!cluster || !is_seen(*cluster)) continue;
-      const bool answers = has_online(tx, holder);
+      const AddressUse use = address_use(tx, holder, address);
+      if (use == AddressUse::Outdated) continue;
+      const bool answers = use != AddressUse::AfterRestart && has_online(tx, holder);
       if (!found || answers) found = holder;
       if (answers) break;
     }

@@ -21,6 +21,11 @@ bool has_online(Transaction& tx, const AddressHolder& holder);
 // The same, or it is on its way online and will get there.
 bool has_or_gets(Transaction& tx, const AddressHolder& holder);
 
+// How a holder that the index names has an address. The two middle values occur between the change of an online
+// resource's address and its restart.
+enum class AddressUse { InEffect, UntilRestart, AfterRestart, Outdated };
+AddressUse address_use(Transaction& tx, const AddressHolder& holder, const IpAddress& address);
+
 std::optional<Subnet> subnet_of(const Record& network);  // by its key in the registry
 
 // Reads the holders of a block of addresses when it is first asked for one, within a transaction.

@@ -11,6 +11,7 @@
 #include "model/state/objects/objects.hpp"
 #include "model/state/objects/plan.hpp"
 #include "model/state/objects/status.hpp"
+#include "model/state/resources/identity.hpp"
 #include "model/state/resources/resource_rows.hpp"
 #include "model/state/standing.hpp"
 
@@ -30,6 +31,16 @@ bool answers_clients(Transaction& tx, const std::string& cluster_id, const std::
                   : row_or_empty(tx, keys::cluster(cluster_id)).number(kDeclinedName) == 0;
 }
 
+// Returns whether an online resource gets this name or address only at its next start.
+bool awaits_restart(Transaction& tx, const std::string& cluster_id, const AccessName& named) {
+  if (named.resource_id.empty()) return false;
+  const Record parameters = running_parameters(tx, cluster_id, named.resource_id);
+  if (const auto address = parse_ip(named.name)) return parse_ip(parameters.text("Address")) != address;
+  const NamesOfResource running = names_in_parameters(parameters);
+  return !named.is_core &&
+         (!same_name(first_label(running.dns), named.name) || !same_name(running.network, named.netbios_name));
+}
+
 AccessPointState read_access_point(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
   const std::string core = group_of_type(tx, cluster_id, kGroupTypeCore);
   const auto resource = resource_id.empty() ? std::nullopt : tx.read(keys::run_resource(cluster_id, resource_id));
@@ -40,7 +51,7 @@ AccessPointState read_access_point(Transaction& tx, const std::string& cluster_i
   state.is_online = has_quorum(tx, cluster_id) && answers_clients(tx, cluster_id, resource);
   for (const std::string& id : row_or_empty(tx, keys::reg_group(cluster_id, group)).list("Contains")) {
     if (!is_address_type(row_or_empty(tx, keys::reg_resource(cluster_id, id)).text("Type"))) continue;
-    const std::string address = row_or_empty(tx, keys::reg_parameters(cluster_id, id)).text("Address");
+    const std::string address = running_parameters(tx, cluster_id, id).text("Address");
     if (!address.empty()) state.addresses.push_back(address);
   }
   return state;
@@ -58,9 +69,15 @@ std::vector<AccessName> access_names(Transaction& tx, const std::string& cluster
   const std::string own = root.text("ClusterName"), core = root.text("ClusterNameResource");
   std::vector<AccessName> all{{own, netbios_name(own), core, true}};
   for (const auto& [key, each] : resources_of_types(tx, cluster_id, {"Network Name", "Distributed Network Name"})) {
-    const auto [network, dns] = names_in_parameters(row_or_empty(tx, keys::reg_parameters(cluster_id, each.name)));
-    if (!dns.empty())
-      all.push_back({std::string(first_label(dns)), network, each.name, each.name == core, each.text("Name")});
+    const auto add = [&, &resource = each](const NamesOfResource& names) {
+      if (!names.dns.empty())
+        all.push_back({std::string(first_label(names.dns)), names.network, resource.name, resource.name == core,
+                       resource.text("Name")});
+    };
+    const NamesOfResource running = names_in_parameters(running_parameters(tx, cluster_id, each.name));
+    const NamesOfResource stored = names_in_parameters(row_or_empty(tx, keys::reg_parameters(cluster_id, each.name)));
+    add(running);
+    if (stored != running) add(stored);
   }
   return all;
 }
@@ -76,12 +93,16 @@ Result<std::string> why_silent(Context context, const std::string& cluster_id, c
   return look<std::string>(context, cluster_id, [&](Transaction& tx) -> Result<std::string> {
     const std::string id = resource_behind(tx, cluster_id, named);
     const auto row = id.empty() ? std::nullopt : tx.read(keys::run_resource(cluster_id, id));
-    if (answers_clients(tx, cluster_id, row)) return std::string();
+    const auto of_resource = [&](const char* rest) {
+      return named.name + " belongs to resource \"" +
+             row_or_empty(tx, keys::reg_resource(cluster_id, id)).text("Name") + "\"" + rest;
+    };
+    if (answers_clients(tx, cluster_id, row))
+      return awaits_restart(tx, cluster_id, named) ? of_resource(" only after its next start.") : std::string();
     if (!row) return "Cluster " + named.name + " has no administrative access point, so its name is not in DNS.";
     const auto group = tx.read(keys::reg_group(cluster_id, row->text(value::kGroup)));
     if (group && group_state(tx, cluster_id, *group) == GroupState::Pending) return std::string();
-    return named.name + " belongs to resource \"" + row_or_empty(tx, keys::reg_resource(cluster_id, id)).text("Name") +
-           "\", which is not online.";
+    return of_resource(", which is not online.");
   });
 }
 

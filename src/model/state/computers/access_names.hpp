@@ -12,6 +12,7 @@ namespace clus::model {
 // The two names of a Network Name or Distributed Network Name. Either property serves for both if the other is empty.
 struct NamesOfResource {
   std::string network{}, dns{};
+  bool operator==(const NamesOfResource&) const = default;
 };
 NamesOfResource names_in_parameters(const Record& parameters);
 
@@ -22,7 +23,8 @@ struct AccessName {
   std::string resource{};  // its name
 };
 
-// Returns the cluster's own name first, and then those of its other name resources.
+// Returns the cluster's own name first, and then those of its name resources. An online resource whose name was changed
+// is listed twice: with the name that it runs with, and with the new one.
 std::vector<AccessName> access_names(Transaction& tx, const std::string& cluster_id);
 
 struct AccessPointState {

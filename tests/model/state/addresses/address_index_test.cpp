@@ -135,7 +135,7 @@ TEST_F(AddressIndex, follows_the_property_of_a_resource) {
   EXPECT_NE(indexed(), before);
   EXPECT_EQ(indexed(), stored());
   ASSERT_EQ(unset(made("Resources\\" + address_id() + "\\Parameters"), "Address"), Error::None);
-  EXPECT_EQ(indexed().size(), 2U);
+  EXPECT_EQ(indexed().size(), 3U) << "the nodes' addresses, and the one that the resource is online with";
   EXPECT_EQ(indexed(), stored());
 }
 

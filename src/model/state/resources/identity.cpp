@@ -1,0 +1,54 @@
+#include "model/state/resources/identity.hpp"
+
+#include "model/keys.hpp"
+#include "model/state/groups/group_rows.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/resources/resource_rows.hpp"
+#include "model/state/resources/standard_types.hpp"
+
+namespace clus::model {
+namespace {
+
+struct IdentityValue {
+  const char* property;
+  const char* copy;  // name of the value in the run-time row
+};
+constexpr IdentityValue kIdentity[] = {
+    {"Address", "StartedAddress"}, {"DnsName", "StartedDnsName"}, {"Name", "StartedName"}};
+
+// Repeats the row's StateSince. An older version restarts a resource without renewing the copy, and then the two differ.
+constexpr char kStartedAt[] = "StartedAt";
+
+}  // namespace
+
+bool record_identity(Transaction& tx, const std::string& cluster_id, const failover::Resource& resource) {
+  if (!is_address_type(resource.type) && !is_name_type(resource.type)) return false;
+  const std::string key = keys::run_resource(cluster_id, resource.id);
+  const auto before = tx.read(key);
+  if (!before) return false;
+  const Record parameters = tx.read(keys::reg_parameters(cluster_id, resource.id)).value_or(Record{});
+  Record row = *before;
+  bool has_changed = false;
+  for (const auto& [property, copy] : kIdentity) {
+    const std::string text = parameters.text(property);
+    if (row.text(copy) == text) continue;
+    put_text(row, copy, text);
+    has_changed = true;
+  }
+  if (const std::uint64_t since_ms = row.big(value::kStateSince);
+      !row.find(kStartedAt) || row.big(kStartedAt) != since_ms)
+    row.set_big(kStartedAt, since_ms);
+  if (row != *before) tx.write(key, row);
+  return has_changed;
+}
+
+Record running_parameters(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
+  Record parameters = tx.read(keys::reg_parameters(cluster_id, resource_id)).value_or(Record{});
+  const auto row = tx.read(keys::run_resource(cluster_id, resource_id));
+  if (!row || resource_state(*row) != ResourceState::Online) return parameters;
+  if (!row->find(kStartedAt) || row->big(kStartedAt) != row->big(value::kStateSince)) return parameters;
+  for (const auto& [property, copy] : kIdentity) put_text(parameters, property, row->text(copy));
+  return parameters;
+}
+
+}  // namespace clus::model
