@@ -1,5 +1,6 @@
 #pragma once
-// Counts how long machines have been without their alive keys. Only time in which they could have taken them counts.
+// Measures how long each machine's heartbeat key has been missing, to decide when the machine is lost. Only time in
+// which etcd responds counts, because no machine can restore its key otherwise.
 #include <map>
 #include <string>
 
@@ -10,16 +11,18 @@ namespace clus::keeper {
 
 inline constexpr Millis kLostAfter_ms = 3'000;
 
-// The keys of machines that die together go up to so far apart. The first waits for the others, which must not get its vote and groups.
+// The heartbeat keys of machines that fail together expire up to this far apart. Such machines are declared lost
+// together, so that none inherits the vote and groups of another.
 inline constexpr Millis kTogether_ms = 1'500;
 
 class Absences {
  public:
-  // The site has just answered. Of a long time since the last call only a little counts: the keeper or the site stood still.
-  // Forgets the machines that nobody has asked about since then.
+  // Advances all absence timers; call it right after etcd has answered. A step counts at most 500 ms, because a longer
+  // gap means that this process or etcd stalled. Drops machines not passed to is_lost() since the last call.
   void pass(Millis steady_ms);
 
-  // For a machine whose key is missing now: a model::IsLost. Its time begins with the next pass().
+  // Returns whether a machine's heartbeat key has been missing for long enough. `arrived` is the revision at which the
+  // key was last created. A new absence starts counting at the next pass().
   bool is_lost(const std::string& machine, store::Revision arrived);
 
   bool empty() const { return absences_.empty(); }
@@ -27,7 +30,7 @@ class Absences {
 
  private:
   struct Absence {
-    Millis time_ms = -1;  // below 0: it has not begun
+    Millis time_ms = -1;  // duration so far; negative until the first pass()
     bool is_asked = false;
   };
 

@@ -1,5 +1,6 @@
 #pragma once
-// A store that changes only while a key has a value. Afterwards changes are Aborted.
+// A store wrapper that guards every write with a fencing token: a key that must still have a given value. Otherwise the
+// write fails with Aborted, so a deposed leader changes nothing.
 #include <utility>
 
 #include "store/store.hpp"
@@ -12,7 +13,7 @@ class FencedStore final : public store::Store {
       : inner_(inner),
         fence_{.key = std::move(key), .target = store::Guard::Target::Value, .value = std::move(value)} {}
 
-  // `otherwise` only reads.
+  // Runs a transaction, adding the fencing guard if it writes. Its `otherwise` branch must be read-only.
   Result<store::TxnResult> txn(const store::Txn& txn) override;
 
   Result<store::RangeResult> range(const store::Range& query, store::Revision at) override {

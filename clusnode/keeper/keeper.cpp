@@ -16,7 +16,7 @@ namespace {
 
 constexpr Millis kLongestRest_ms = 500;
 
-void tell(const model::ClusterView& view, const model::NodeChange& change) {
+void log_node_change(const model::ClusterView& view, const model::NodeChange& change) {
   using Why = model::NodeChange::Why;
   const std::string node = "Node " + change.node->name + " of " + view.name;
   switch (change.why) {
@@ -59,7 +59,8 @@ Result<std::string> read_term(store::Store& store) {
   return found->kvs.empty() ? std::string() : found->kvs.front().value;
 }
 
-// The renewals of shifts move the count, and have no events.
+// Returns whether the store has changed since the last call. Lease renewals advance change_count() but produce no watch
+// event, so they do not count.
 bool Keeper::has_news() {
   const std::uint64_t count = store_.change_count();
   if (std::exchange(compared_count_, count) == count) return false;
@@ -77,7 +78,7 @@ Status Keeper::round() {
   if (!has_news() && absences_.empty() && inputs_.steady_ms() < compare_again_ms_) return {};
   compare_again_ms_ = inputs_.steady_ms() + kLongestRest_ms;
   const Status kept = keep_all();
-  if (!kept) absences_.clear();  // no machine could take its key either
+  if (!kept) absences_.clear();  // during an outage, no machine could restore its heartbeat key
   return kept;
 }
 
@@ -99,7 +100,7 @@ Status Keeper::keep_all() {
   return {};
 }
 
-// What is due has happened before nodes come or go.
+// Applies one cluster's due timers, and only then marks its nodes up or down.
 Status Keeper::keep(const std::string& cluster_id) {
   model::Context context{store_, inputs_.random, inputs_.clock};
   const auto view = model::read_view(context, cluster_id);
@@ -125,7 +126,7 @@ Status Keeper::keep(const std::string& cluster_id) {
   const bool more_may_follow = changes ? !changes->empty() : concerns_the_site(changes.error());
   if (view->is_real && more_may_follow) compare_within(0);
   if (!changes) return changes.error();
-  for (const model::NodeChange& change : *changes) tell(*view, change);
+  for (const model::NodeChange& change : *changes) log_node_change(*view, change);
   return settled;
 }
 

@@ -1,6 +1,7 @@
 #pragma once
-// One term of a keeper. It compares alive keys and shifts with the nodes of every cluster of machines, and applies what has
-// become due there. It goes by the state alone, never by events, so a new keeper needs nothing of the last one.
+// The keeper is the elected daemon that marks nodes up or down from their heartbeat keys and leases, and applies the
+// clusters' due timers. A Keeper object lasts one term. It acts on stored state, never on events, so it needs no
+// handover from its predecessor.
 #include <algorithm>
 #include <functional>
 #include <map>
@@ -14,13 +15,14 @@
 
 namespace clus::keeper {
 
-// Its value names the term: the keeper's machine, a space, and an id.
+// The election key. Its value identifies the current term: the elected machine's name, a space, and a GUID.
 inline constexpr char kKeeperKey[] = "site/keeper";
-Result<std::string> read_term(store::Store& store);  // empty: there is no keeper
+Result<std::string> read_term(store::Store& store);  // returns the election key's value; empty if nobody is elected
 inline std::string machine_of(const std::string& term) { return term.substr(0, term.find(' ')); }
 
-// So long the keeper leaves what is due to a program that waits for it, with its own scenario. Nobody sees that delay: whoever looks
-// applies what is due, as of its time. In a real cluster clients would see it, so there is none.
+// How long the keeper leaves a due timer to a waiting program, which applies it with its own fault scenario. The delay
+// is invisible, because every reader applies due timers as of their due time. Real clusters get no delay, because their
+// clients would notice it.
 inline constexpr Millis kLeftToPrograms_ms = 1'000;
 
 class Keeper {
@@ -28,19 +30,20 @@ class Keeper {
   struct Inputs {
     store::Store& store;
     Random& random;
-    const Clock& clock;  // of the site
+    const Clock& clock;  // cluster-wide time, not the machine's own
     std::function<Millis()> steady_ms;
-    std::function<config::Config()> configuration;  // how resources behave
+    std::function<config::Config()> configuration;  // returns the settings for simulated resources
   };
 
-  // Changes nothing unless kKeeperKey has this term.
+  // All writes of this keeper are guarded on kKeeperKey still holding `term`.
   Keeper(Inputs inputs, const std::string& term)
       : inputs_(std::move(inputs)), store_(inputs_.store, kKeeperKey, term) {}
 
-  // To be called several times a second. A cluster that fails is logged, and does not hold up the others. Aborted: the term is over.
+  // Updates all clusters; call it several times a second. An error in one cluster is logged and does not block the
+  // others. Returns Aborted if a write finds that this term is over.
   Status round();
 
-  // Returns when a round is needed at the latest, also without a change.
+  // Returns how long the caller may wait before the next round() if the store does not change.
   Millis rest_ms() const { return std::max<Millis>(compare_again_ms_ - inputs_.steady_ms(), 0); }
 
  private:
@@ -52,10 +55,10 @@ class Keeper {
   const Inputs inputs_;
   FencedStore store_;
   Absences absences_;
-  std::uint64_t compared_count_ = 0;      // of the store's changes
-  std::unique_ptr<store::Watch> news_;    // from the last comparison on
-  Millis compare_again_ms_ = 0;           // also without a change
-  std::map<std::string, Error> failing_;  // clusters, as the log has told
+  std::uint64_t compared_count_ = 0;      // the store's change_count() at the last has_news()
+  std::unique_ptr<store::Watch> news_;    // watches for store changes since the last comparison
+  Millis compare_again_ms_ = 0;           // deadline for comparing nodes with machines, even without a change
+  std::map<std::string, Error> failing_;  // last logged error, by cluster id
 };
 
 }  // namespace clus::keeper
