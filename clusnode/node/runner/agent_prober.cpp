@@ -19,7 +19,8 @@ constexpr Millis kBetweenAgentProbes_ms = 20'000, kBetweenUnsettledProbes_ms = 5
 constexpr Millis kToKillAgent_ms = 1'000, kConfirmationLasts_ms = 60'000;
 constexpr std::ptrdiff_t kMostRoutineProbes = 2, kMostProbes = 16;
 
-// PendingTimeout covers the start and the stop. DeadlockTimeout covers a check, and the stop of a termination.
+// Stores the timeouts that an OCF agent's metadata advises. PendingTimeout must cover "start" and "stop", and
+// DeadlockTimeout "monitor" and "stop".
 Status store_advised_timeouts(model::Context context, const model::Assignment& assignment, const runner::Grant& grant) {
   const auto advised = runner::processes::ask_for_timeouts(grant);
   const auto for_both = [](Millis a_ms, Millis b_ms, Millis default_ms) {
@@ -92,7 +93,8 @@ bool AgentProber::is_confirmed(const std::string& resource_id) {
   return job != jobs_.end() && job->second.confirmed_ms;
 }
 
-// Others tell when the site does not answer.
+// Collects finished probes and stops, launches the due ones, and publishes the results. Store errors are logged only at
+// debug level, because other components report an outage.
 void AgentProber::round() try {
   std::unique_lock guard(mutex_);
   changed_.wait_for(guard, std::chrono::seconds(1),
@@ -141,7 +143,8 @@ void AgentProber::load() {
           .runs = probe.runs, .trouble = probe.trouble, .is_unknown = probe.is_unknown, .owes_stop = probe.owes_stop};
 }
 
-// They are read after a new lock, so that the answer is about the properties with which the resource is to start.
+// Reloads the cluster's OCF resources periodically and after each new lock, so that a probe uses the properties with
+// which the resource is about to start.
 void AgentProber::read_agents(const std::vector<runner::Lock>& locks) {
   store::Revision newest = newest_lock_;
   for (const runner::Lock& lock : locks) newest = std::max(newest, lock.revision);
@@ -155,8 +158,8 @@ void AgentProber::read_agents(const std::vector<runner::Lock>& locks) {
     found_.by_resource[assignment.resource_id] = before[assignment.resource_id];
 }
 
-// Returns, by id, the resources whose unknown state on this machine holds up a start. One that was seen running is
-// left alone, because somebody may be using it.
+// Returns, by id, the resources whose unknown state on this machine blocks a start. A resource that was seen running is
+// omitted, and so never stopped, because somebody may be using it.
 std::map<std::string, model::TrackRecord> AgentProber::read_awaited() {
   std::map<std::string, model::TrackRecord> awaited;
   for (const model::Assignment& assignment : agents_) {
@@ -167,7 +170,7 @@ std::map<std::string, model::TrackRecord> AgentProber::read_awaited() {
   return awaited;
 }
 
-// "Unknown" is a safe answer also to a question that came after the probe had begun.
+// Records the result of a probe. "Unknown" is safe to report even for a lock revision that is newer than the probe.
 void AgentProber::note_state(const Job& job, model::AgentProbe& probe, const runner::AgentState& state) {
   const bool stays_unknown = state.is_unknown && job.excusers.empty();
   probe = {.runs = state.runs.value_or(probe.runs),
@@ -185,7 +188,8 @@ void AgentProber::note_stopped(Job& job, model::AgentProbe& probe, store::Revisi
   probe.runs = probe.is_unknown = false;
 }
 
-// A call that cannot be killed counts as failed from its timeout on.
+// Records the results of a resource's finished probe and stop. An action that cannot be killed counts as failed from
+// its timeout on.
 void AgentProber::collect(Job& job, model::AgentProbe& probe) {
   if (has_result(job.monitor.result)) {
     auto [state, excusers] = job.monitor.result.get();
@@ -193,7 +197,7 @@ void AgentProber::collect(Job& job, model::AgentProbe& probe) {
     if (probe.owes_stop && job.lingers) distrust_absence(state);
     if (!job.monitor.cancel.stop_requested()) {
       job.excusers = excusers;
-      // An unknown state holds up the role by itself, until a stop has settled it.
+      // An inconclusive probe need not clear `is_absent`: the unknown state blocks the role until a stop succeeds.
       if (!state.is_unknown) job.is_absent = job.lingers && !state.runs.value_or(true);
       if (state.runs.has_value()) job.confirmed_ms.reset();
       note_state(job, probe, state);
@@ -203,7 +207,7 @@ void AgentProber::collect(Job& job, model::AgentProbe& probe) {
   } else if (job.monitor.result.valid() && !job.monitor.is_in_time()) {
     job.excusers.clear();
     job.monitor.answers = job.asked;
-    job.monitor.cancel.request_stop();  // a late result would be older than that question
+    job.monitor.cancel.request_stop();  // discard a late result, which could predate the current probe request
     note_state(job, probe, {.trouble = "The action \"monitor\" of its agent hangs.", .is_unknown = job.lingers});
   }
   if (has_result(job.stop.result)) {
@@ -218,9 +222,9 @@ void AgentProber::collect(Job& job, model::AgentProbe& probe) {
   if (!job.stuck_ms) job.stuck_ms = boot_ms();
 }
 
-// An error is usual for an agent whose files are on the role's disk. The agent of that disk answers for both, because
-// nothing runs from a disk that is absent. So this excuses a failed stop, too, if that error has led to it: the answer
-// may come after the stop has begun. A later error excuses no stop.
+// Returns whether a failed probe can be ignored because a provider is known to be absent here. An agent whose files are
+// on the role's disk usually fails without that disk, but cannot be running either. That also excuses a failed stop
+// that this error caused, since the provider's result may arrive after the stop began. A later error excuses no stop.
 bool AgentProber::is_excused(const Job& job, const model::AgentProbe& probe) const {
   return std::ranges::any_of(probe.owes_stop ? job.excusers_of_stop : job.excusers, [&](const std::string& id) {
     const auto needed = jobs_.find(id);
@@ -228,6 +232,8 @@ bool AgentProber::is_excused(const Job& job, const model::AgentProbe& probe) con
   });
 }
 
+// Advances one resource: applies finished actions and root's confirmation, and then launches a stop if a start
+// elsewhere needs one, or else a probe if one is due.
 void AgentProber::tend(const model::Assignment& assignment, const std::vector<runner::Lock>& locks,
                        const model::TrackRecord* awaited) {
   Job& job = jobs_[assignment.resource_id];
@@ -253,7 +259,8 @@ void AgentProber::tend(const model::Assignment& assignment, const std::vector<ru
   if (has_owed && !probe.owes_stop && !is_held_here) processes_.forget_stop(job.lock);
   const bool needs_stop = awaited != nullptr && is_held_elsewhere && !is_held_here && probe.is_unknown && !probe.runs &&
                           !probe.is_refused && probe.answers == job.asked;
-  // A stop that has failed with other properties holds up the start, but a corrected typo must not cost a machine.
+  // A stop that failed with earlier properties still blocks the start, but a corrected typo must not get this machine
+  // fenced.
   const bool is_corrected = !job.first_stopped_lock.empty() && job.first_stopped_lock != job.lock;
   if (!needs_stop || stays || !((awaited->has_started && !is_corrected) || job.stop_hangs)) job.stuck_ms.reset();
   if (job.monitor.is_in_time() || job.stop.is_in_time()) return;
@@ -262,8 +269,8 @@ void AgentProber::tend(const model::Assignment& assignment, const std::vector<ru
     job.excusers_of_stop = job.excusers;
     job.awaits_first_stop = true;
   }
-  if (published_.machine.empty() || !published_.by_resource[assignment.resource_id].owes_stop)
-    return;  // for the next runner
+  // Begin the stop only once `owes_stop` is stored in etcd, so that the next runner knows of it.
+  if (published_.machine.empty() || !published_.by_resource[assignment.resource_id].owes_stop) return;
   job.stop.due_ms = boot_ms() + kBetweenUnsettledProbes_ms;
   if (const auto grant = grant_for(job, probe)) launch_stop(job, *grant);
 }
@@ -287,7 +294,8 @@ void AgentProber::probe_if_due(Job& job, model::AgentProbe& probe, const std::ve
   probe.answers = job.asked;
 }
 
-// Answers the question itself if the agent may not run. The inspector reports that.
+// Returns the allowlist's permission to run an agent. If the allowlist refuses, answers the pending probe request
+// without a probe; the Inspector reports the refusal.
 std::optional<runner::Grant> AgentProber::grant_for(Job& job, model::AgentProbe& probe) {
   const runner::Verdict verdict = permissions_->judge(job.assignment, {}, [](const runner::Grant&) { return false; });
   if (const auto* const grant = std::get_if<runner::Grant>(&verdict)) return *grant;
@@ -337,7 +345,7 @@ void AgentProber::publish() {
   for (const model::Assignment& assignment : agents_)
     if (found_.by_resource[assignment.resource_id].runs && !published_.by_resource[assignment.resource_id].runs)
       log::warning("Resource \"" + assignment.name + "\" is running on this machine outside the cluster's control.");
-  published_.machine.clear();  // a write that fails may still be made
+  published_.machine.clear();  // forces the next write, because a write that fails may still take effect
   const std::string key = model::keys::agent_probes(shift_.machine);
   const auto stored = must(site_.origin().range({.key = key, .keys_only = true})).kvs;
   const store::Guard is_not_late{.key = key, .number = stored.empty() ? 0 : stored.front().mod_rev};

@@ -1,18 +1,20 @@
 #pragma once
-// Keeps the machine's model::AgentProbes true. It runs "monitor" for each allowed agent whose lock the machine does not
-// hold: when the shift begins, when another machine takes the lock, and every 20 seconds.
-// It also gives a new resource the timeouts that its agent advises.
+// Probes for OCF resources that run on this machine outside the cluster's control, and publishes the results as
+// model::AgentProbes. It runs "monitor" for each allowed agent whose lock this machine does not hold: when the lease
+// begins, when another machine takes the lock, and every 20 seconds. It also gives a new resource the timeouts that its
+// agent advises.
 //
-//   - Each question gets an answer within the probe's timeout, even if the agent cannot be killed.
-//   - A probe that fails does not undo an earlier "running". Only "not running", a reboot, a start here or root does.
-//   - After a probe that fails, the state is unknown. While a start elsewhere waits for that, the agent's "stop" settles
-//     it. A stop that fails makes the resource stuck, like one that the cluster has started, if the start is on
-//     another machine than the last. Before a first start it does so only if it hangs.
+//   - Each probe yields a result by its timeout, even if the agent cannot be killed.
+//   - A failed probe does not undo an earlier "running". Only "not running", a reboot, a start on this machine or
+//     root's confirmation does.
+//   - After a failed probe, the state is unknown. If a start elsewhere is waiting, the agent's "stop" runs to settle
+//     the state. If that stop fails, the resource is stuck and can get this machine fenced, unless the start is on the
+//     resource's last owner. Before a resource's first start, only a stop that hangs makes it stuck.
 //   - Once a stop has failed, "not running" no longer settles the state. A repeated stop does so only as
 //     runner/core/agent_rules.hpp permits. That also holds for a new resource with the same lock.
-//   - No probe overlaps a start on this machine, so it never takes the cluster's own resource for a stray one.
+//   - A start on this machine first cancels the probes of its lock, so the cluster's own resource is never reported.
 //
-// The shift owns it. It has a thread of its own, and one for each call. The public methods are for any other.
+// The prober lasts one lease. It has its own thread, plus one per agent action. The public methods are thread-safe.
 #include <condition_variable>
 #include <future>
 #include <map>
@@ -38,19 +40,22 @@ class AgentProber {
  public:
   AgentProber(const Files& files, SiteLine& site, model::Shift shift, runner::Processes& processes);
 
-  void note_change();  // of the site
+  void note_change();  // wakes the prober's thread after the cluster state has changed
 
-  // To be called after this machine has taken the lock. Cancels its probes, and returns whether all have ended.
+  // Cancels the probes and stops that use `lock`, and returns whether all have ended. Call it after this machine has
+  // acquired the lock.
   bool make_way(const std::string& lock);
 
-  // To be called when a start begins. Only from then on does the lock cover what was found: a stop must follow.
+  // Records that a start under `lock` has begun, which clears the resource's probe result. Only from then on does the
+  // lock cover what a probe found, because a stop must follow.
   void note_start(const std::string& lock);
 
-  // Returns the resources of unknown state whose stops have failed since that time or longer, while a start waits.
+  // Returns the resources whose state here is unknown and blocks a start elsewhere, and whose stops have been failing
+  // since `time_ms` or earlier. They are reasons to fence this machine.
   std::vector<model::Assignment> stuck_since(Millis time_ms);
 
-  // Root's word that a resource has stopped. It answers for the agent for a minute, and spares the machine a fence until
-  // the agent works again.
+  // Sets or clears root's confirmation that a resource has stopped. A confirmation overrides failed probes for a
+  // minute, and keeps the resource from causing a fence of this machine until its agent works again.
   void set_confirmed(const std::string& resource_id, bool is_confirmed);
   bool is_confirmed(const std::string& resource_id);
 
@@ -59,6 +64,7 @@ class AgentProber {
   struct Call {
     std::future<T> result{};
     std::stop_source cancel{};
+    // Revision of the resource's lock to which the agent's result applies.
     store::Revision answers = 0;
     Millis due_ms = 0, overdue_ms = 0;
 
@@ -67,24 +73,28 @@ class AgentProber {
 
   struct Monitored {
     runner::AgentState state{};
-    std::vector<std::string> excusers{};  // the resources whose absence would explain its error
+    std::vector<std::string> excusers{};  // ids of providers whose absence here would explain the probe's error
   };
 
   struct Job {
     model::Assignment assignment{};
     bool lingers = false;
     std::string lock{};
+    // Highest revision seen of the resource's lock. Each new revision requests a fresh probe.
     store::Revision asked = 0;
-    bool is_absent = false;               // it lingers, and a probe or a stop has shown that it does not run here
-    std::vector<std::string> excusers{};  // of the last probe
-    std::vector<std::string> excusers_of_stop{};  // of the probe that has led to the stop
+    bool is_absent = false;  // the resource requires fencing, and a probe or stop has shown that it does not run here
+    std::vector<std::string> excusers{};  // ids of providers whose absence would explain the last probe's error
+
+    // Ids of providers whose absence would explain the probe error that led to the stop.
+    std::vector<std::string> excusers_of_stop{};
     Call<Monitored> monitor{};
     Call<runner::Outcome> stop{};
-    std::optional<store::Revision> stopped_for{};  // the question that a stop has answered, whatever later probes fail
+    // The lock revision for which a stop has succeeded; later failed probes do not undo that.
+    std::optional<store::Revision> stopped_for{};
     std::optional<Millis> stuck_ms{}, confirmed_ms{};
     bool stop_hangs = false;
-    std::string first_stopped_lock{};  // by the first of the stops that it owes; empty: unknown
-    bool awaits_first_stop = false;    // owes_stop is set before a stop begins, and none has begun since
+    std::string first_stopped_lock{};  // lock name with which the owed stop was first attempted; empty if unknown
+    bool awaits_first_stop = false;    // a stop is recorded as owed, but has not been launched yet
     std::future<Status> timeouts{};
 
     bool has_calls() const { return is_running(monitor.result) || is_running(stop.result); }
@@ -112,18 +122,19 @@ class AgentProber {
   runner::Processes& processes_;
   const std::unique_ptr<runner::Permissions> permissions_;
   std::vector<model::Assignment> agents_;
-  store::Revision newest_lock_ = 0;  // when they were read
+  store::Revision newest_lock_ = 0;  // highest lock revision when `agents_` was read
   Millis agents_due_ms_ = 0;
   model::AgentProbes found_, published_;
-  std::vector<model::Assignment> forgiven_;  // by root, and not yet in the history
+  // Failed stops that root has confirmed, not yet written to the role's history.
+  std::vector<model::Assignment> forgiven_;
 
-  std::mutex mutex_;  // of what follows
+  std::mutex mutex_;  // guards the members below
   std::condition_variable changed_;
   bool has_changed_ = true;
-  bool has_taken_lock_ = false;      // since the round has read the locks
-  std::ptrdiff_t running_ = 0;       // probes that are not overdue
-  std::map<std::string, Job> jobs_;  // by the id of the resource
-  std::set<std::string> started_;    // the locks of this machine under which a start has begun
+  bool has_taken_lock_ = false;      // this machine has taken a lock or begun a start since round() read the locks
+  std::ptrdiff_t running_ = 0;       // number of running probes that are not overdue
+  std::map<std::string, Job> jobs_;  // by resource id
+  std::set<std::string> started_;    // names of this machine's locks under which a start has begun
 
   Rounds rounds_{std::chrono::milliseconds(50), [this] { round(); }};
 };

@@ -10,7 +10,7 @@
 namespace clus::node {
 namespace {
 
-// A timeout with one descriptor, see unix(7).
+// A socket message that carries the watchdog's timeout and one file descriptor; see SCM_RIGHTS in unix(7).
 struct ControlMessage {
   ControlMessage() {
     message.msg_iov = &data;

@@ -1,6 +1,6 @@
 #pragma once
-// Keeps an armed watchdog open when the shift that has opened it dies. Only one process can open such a device, and the
-// next one could disarm it or prolong its timeout, on which other machines count.
+// Keeps an armed watchdog device open when the child process that opened it dies. Only one process can open the device,
+// and another program could otherwise disarm it or extend the timeout on which other machines rely.
 #include <optional>
 
 #include "base/clock.hpp"
@@ -8,7 +8,8 @@
 
 namespace clus::node {
 
-// Made before fork(), and shared by the runner and its shifts: the device waits in a socket that all of them have.
+// Holds the watchdog's descriptor as an unread message in a socket pair. Create it before fork(), so that the runner
+// and its child processes share the sockets.
 class ArmedDevice {
  public:
   struct Kept {
@@ -16,10 +17,10 @@ class ArmedDevice {
     Millis timeout_ms = 0;
   };
 
-  ArmedDevice();  // throws
+  ArmedDevice();  // throws if the socket pair cannot be created
 
-  void keep(int device, Millis timeout_ms) const;  // instead of what it had; throws
-  std::optional<Kept> find() const;                // it stays kept
+  void keep(int device, Millis timeout_ms) const;  // replaces the held descriptor; throws on failure
+  std::optional<Kept> find() const;                // returns a duplicate of the held descriptor, if any
   void drop() const;
 
  private:

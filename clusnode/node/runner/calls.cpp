@@ -23,7 +23,7 @@ Outcome perform(runner::Driver& driver, Call call, const std::stop_token& token)
   }
 }
 
-void tell_failure(const model::Assignment& assignment, const std::string& what, const Outcome& outcome) {
+void log_call_failure(const model::Assignment& assignment, const std::string& what, const Outcome& outcome) {
   log::warning("Resource \"" + assignment.name + "\" " + what + " with " + error_in_words(outcome.status) + ". " +
                outcome.why);
 }
@@ -32,14 +32,14 @@ bool is_forgiven(Call call, const Outcome& outcome) {
   return (call == Call::Stop || call == Call::Terminate) && outcome.status == Error::None && !outcome.why.empty();
 }
 
-void tell_outcome(const model::Assignment& assignment, Call call, const Outcome& outcome) {
+void log_call_outcome(const model::Assignment& assignment, Call call, const Outcome& outcome) {
   const bool has_failed = outcome.status != Error::None;
   if (call == Call::LooksAlive || call == Call::IsAlive || call == Call::CheckAfterMaintenance) {
-    if (has_failed) tell_failure(assignment, "failed its health check", outcome);
+    if (has_failed) log_call_failure(assignment, "failed its health check", outcome);
     return;
   }
   const std::string done = call == Call::Start ? "started" : call == Call::Stop ? "stopped" : "terminated";
-  if (has_failed) return tell_failure(assignment, "was not " + done + ": the call failed", outcome);
+  if (has_failed) return log_call_failure(assignment, "was not " + done + ": the call failed", outcome);
   if (is_forgiven(call, outcome))
     return log::warning("Resource \"" + assignment.name + "\" counts as stopped, although its stop failed. " +
                         outcome.why);
@@ -67,7 +67,7 @@ runner::Voice Calls::voice_of(const model::Assignment& assignment, std::uint64_t
   const auto fails = [this, assignment, is_current](const Outcome& outcome) {
     inbox_.post([assignment, is_current, outcome](runner::Foreman& foreman) {
       if (!is_current()) return;
-      tell_failure(assignment, "failed", outcome);
+      log_call_failure(assignment, "failed", outcome);
       foreman.fail(assignment.resource_id, outcome);
     });
   };
@@ -106,11 +106,12 @@ runner::Driver* Calls::driver_of(const std::string& resource_id) {
   return found == driven_.end() ? nullptr : found->second.driver.get();
 }
 
-// A call that was cancelled counts as failed, so terminate() follows on the same driver.
+// Reports a finished driver call to the Foreman, and destroys the driver once the resource is gone. A cancelled call
+// counts as failed, so its driver stays for terminate().
 void Calls::end(const model::Assignment& assignment, Call call, const Outcome& outcome, runner::Foreman& foreman) {
   if (std::jthread& thread = driven_.at(assignment.resource_id).call; thread.joinable()) thread.join();
   if (is_forgiven(call, outcome)) forgiven_stops_.push_back({assignment, outcome.why});
-  tell_outcome(assignment, call, outcome);
+  log_call_outcome(assignment, call, outcome);
   foreman.end_call(assignment.resource_id, outcome, boot_ms());
   if (foreman.is_on_machine(assignment.resource_id)) return;
   driven_.erase(assignment.resource_id);

@@ -1,5 +1,6 @@
 #pragma once
-// Runs the calls of drivers, each in a thread of its own, and brings what they say to the foreman. For the main thread.
+// Runs each call of a resource driver (start, check, stop) in its own thread, and passes the result to the runner's
+// state machine, the Foreman. Use it only from the main thread.
 #include <map>
 #include <memory>
 #include <thread>
@@ -18,16 +19,18 @@ class Calls {
 
   void begin(const model::Assignment& assignment, const runner::Grant& grant, runner::Call call);
   void cancel(const std::string& resource_id);
-  runner::Driver* driver_of(const std::string& resource_id);  // null: it has none
+  runner::Driver* driver_of(const std::string& resource_id);  // returns null if the resource has no driver
 
-  // What drivers have found, with the assignments of their starts. The caller erases what it has stored.
+  // Read-only property values that a driver has reported, with the assignment that started the resource. The caller
+  // erases each entry from findings() after storing it.
   struct Finding {
     model::Assignment assignment;
     model::PropertyTexts values;
   };
   std::map<std::string, Finding>& findings() { return findings_; }
 
-  // Failed stops that drivers have forgiven, oldest first. The caller erases what it has stored.
+  // A failed stop that a driver now counts as successful, with the reason. The caller erases each entry from
+  // forgiven_stops(), oldest first, after storing it.
   struct ForgivenStop {
     model::Assignment assignment;
     std::string why;
@@ -36,7 +39,7 @@ class Calls {
 
  private:
   struct Driven {
-    std::uint64_t number = 0;  // tells it from earlier drivers of the resource
+    std::uint64_t number = 0;  // distinguishes this driver from earlier drivers of the resource
     runner::Timing timing{};
     std::unique_ptr<runner::Driver> driver{};
     std::jthread call{};
@@ -51,7 +54,7 @@ class Calls {
   runner::Processes& processes_;
   runner::Dlls& dlls_;
   Inbox& inbox_;
-  std::map<std::string, Driven> driven_;  // by resource, while the machine may have anything of it
+  std::map<std::string, Driven> driven_;  // by resource id, while any part of the resource may be on this machine
   std::map<std::string, Finding> findings_;
   std::vector<ForgivenStop> forgiven_stops_;
   std::uint64_t count_ = 0;

@@ -40,7 +40,7 @@ std::optional<runner::FenceEntry> DeviceWatch::entry_of(const std::string& machi
   return entry && !entry->devices.empty() ? entry : std::nullopt;
 }
 
-// A file that cannot be read may forbid it.
+// An unusable fencing.json forbids fencing this machine, because the file may contain after_failed_stop=false.
 bool DeviceWatch::permits_own_fence() {
   const std::lock_guard lock(mutex_);
   const auto entry = runner::fence_entry_of(entries_, site_.self().name);
@@ -94,7 +94,8 @@ void DeviceWatch::describe(model::Readiness& readiness) {
   }
 }
 
-// The name is spelled as in the file, as in the marks of 0.3.0.
+// Returns the path of the file that marks a device as wrong. The hash uses the machine's name as fencing.json spells
+// it, to match the files of version 0.3.0.
 Path DeviceWatch::mark_of(const std::string& machine, const runner::FenceDevice& device) const {
   const auto entry = std::ranges::find_if(entries_, [&](const auto& each) { return same_folded(each.first, machine); });
   std::string all = (entry == entries_.end() ? machine : entry->first) + '\n' + device.agent;
@@ -135,7 +136,8 @@ DeviceWatch::Check DeviceWatch::check(const std::string& machine, const runner::
   try {
     if (must(read_roster(site_.origin())).find(machine) == nullptr) return {"It is not a machine of the site."};
     if (is_powered_on(device)) return {};
-    // It is asked again, because the machine may have booted since.
+    // A device is wrong if it reports "off" for a machine that renews its heartbeat. Query the device again after the
+    // heartbeat, because the machine may have booted in between.
     const bool is_wrong = last.is_wrong || (site_.renews_heartbeat(machine) && !is_powered_on(device));
     return is_wrong ? Check{kWrongDevice, true} : Check{};
   } catch (const Refusal& refusal) {

@@ -1,10 +1,12 @@
 #pragma once
-// Follows fencing.json, and asks each device of another machine for its power once a minute.
+// Reloads fencing.json, and queries the power status of each other machine's fence devices once a minute.
 //
-// A device that reports "off" for a running machine is wrong: it would free that machine's locks as soon as it is cut
-// off. It is not used until it reports "on". A file in /run tells later shifts, which could no longer find out.
+// A device that reports "off" for a running machine is wrong: it would release that machine's locks during a mere
+// network failure. A wrong device is not used until it reports "on". A marker file in /run preserves that verdict for
+// later leases, under which the machine may already be unreachable.
 //
-// The Fencer owns it and calls round(). The other methods are for any thread, and none waits for an agent.
+// The Fencer owns the DeviceWatch and calls round(). The other methods are thread-safe, and never wait for a fence
+// agent.
 #include <future>
 #include <map>
 #include <mutex>
@@ -26,14 +28,15 @@ class DeviceWatch {
 
   void round();
 
-  std::optional<runner::FenceEntry> entry_of(const std::string& machine);  // only one that has devices
-  bool permits_own_fence();                                                // after a failed stop
-  std::string mistake();                                                   // why the file cannot be used; empty: it can
+  // Returns a machine's entry in fencing.json, or nothing if the entry is missing or has no devices.
+  std::optional<runner::FenceEntry> entry_of(const std::string& machine);
+  bool permits_own_fence();  // returns whether this machine may request its own fence after a failed stop
+  std::string mistake();     // returns why fencing.json is unusable; empty if it is valid
 
   bool is_wrong(const std::string& machine, const runner::FenceDevice& device);
   void note_wrong(const std::string& machine, const runner::FenceDevice& device);
 
-  void check_again(const std::string& machine);  // in the next round: those of its devices that seem to work
+  void check_again(const std::string& machine);  // rechecks the machine's healthy devices in the next round()
 
   void describe(model::Readiness& readiness);
 
@@ -45,10 +48,10 @@ class DeviceWatch {
 
   struct Watched {
     Check check{};
-    bool works = false;  // it has passed its last check
+    bool works = false;  // the device passed its last check
     Millis due_ms = 0;
     std::future<Check> checking{};
-    bool is_overruled = false;  // the running check began before a fence showed the device to be wrong
+    bool is_overruled = false;  // discard the running check, because a fence has since shown the device to be wrong
   };
 
   Path mark_of(const std::string& machine, const runner::FenceDevice& device) const;
@@ -59,10 +62,10 @@ class DeviceWatch {
 
   const Path file_, marks_;
   SiteLine& site_;
-  std::mutex mutex_;  // of what follows
+  std::mutex mutex_;  // guards the members below
   std::string mistake_;
   runner::FenceEntries entries_;
-  std::map<Path, Watched> watched_;  // by mark
+  std::map<Path, Watched> watched_;  // by the path of the device's marker file
 };
 
 }  // namespace clus::node

@@ -10,7 +10,7 @@
 namespace clus::node {
 namespace {
 
-// InvalidState: a resource is starting or stopping.
+// Returns whether a rejected move is worth retrying. InvalidState means that a resource is starting or stopping.
 bool may_move_later(Error refusal) {
   return refusal == Error::InvalidState || refusal == Error::GroupMoving || refusal == Error::Unavailable ||
          refusal == Error::OutcomeUnknown;
@@ -33,7 +33,7 @@ bool Evacuation::advance(model::Context context, const model::Shift& shift,
   for (const auto& [group_id, time_ms] : stops_ms) {
     Leaver& leaver = leavers_.try_emplace(group_id, Leaver{boot_ms() + time_ms}).first->second;
     if (boot_ms() >= leaver.until_ms) continue;
-    if (leaver.is_sent) {  // one that is online here has come back
+    if (leaver.is_sent) {  // a moved role that is online here again has returned, and is not awaited
       waits = waits || is_changing[group_id];
       continue;
     }

@@ -1,9 +1,9 @@
 #pragma once
 // Moves the healthy roles off a machine that is about to be fenced after a failed stop.
 //
-// These are ordinary moves. A drain would pause the node, and somebody would have to resume it. Each role is moved
-// once, and waited for as long as the stops of its resources may take. The Fencer has one for each such request, and
-// calls it in its own thread.
+// It uses ordinary moves, because a drain would pause the node until somebody resumes it. Each role is moved once, and
+// awaited for the sum of its resources' PendingTimeout. The Fencer uses one Evacuation per fence request, in its own
+// thread.
 #include <map>
 
 #include "model/hosting/assignments.hpp"
@@ -12,7 +12,8 @@ namespace clus::node {
 
 class Evacuation {
  public:
-  // Returns whether no role is still on its way out. `stuck`: their roles stay. Throws a Refusal.
+  // Starts the remaining moves, and returns true once no role is still leaving. The roles of the `stuck` resources
+  // stay. Throws if the cluster cannot be read.
   bool advance(model::Context context, const model::Shift& shift, const std::vector<model::Assignment>& stuck);
 
  private:
@@ -21,10 +22,11 @@ class Evacuation {
     bool is_sent = false;
   };
 
-  std::map<std::string, Leaver> leavers_;  // by the id of the group
+  std::map<std::string, Leaver> leavers_;  // by group id
 };
 
-// Lets the groups go on that have waited because the machine of the shift took none. Throws a Refusal.
+// Reschedules the groups that have been waiting because this machine accepted none while it awaited a fence. Throws on
+// failure.
 void wake_waiting_groups(model::Context context, const model::Shift& shift);
 
 }  // namespace clus::node

@@ -16,7 +16,8 @@ namespace {
 
 constexpr int kPowerIsOff = 2;  // the exit status of the action "status"
 
-// Agents have many names for their secrets, so all values go but flags. The longest go first: one may contain another.
+// Masks the option values in a fence agent's output. Agents have many names for secrets, so every value longer than one
+// character is masked, longest first because one may contain another.
 std::string without_values(std::string output, const runner::FenceDevice& device) {
   std::vector<std::string> values;
   for (const auto& [name, value] : device.options)
@@ -28,10 +29,12 @@ std::string without_values(std::string output, const runner::FenceDevice& device
   return output;
 }
 
-// The stock agents print the reason first, and a crashed script prints it last.
+// Condenses a fence agent's output into one line. Keeps both ends, because stock agents print the reason first and a
+// crashed script prints it last.
 std::string message_in(std::string output, const runner::FenceDevice& device) {
   constexpr std::ptrdiff_t kLinesAtEachEnd = 5;
-  if (output.size() == runner::kToolOutputBytes) output.erase(0, output.find('\n'));  // it may begin within a secret
+  // Truncated output may begin in the middle of a secret, so drop its first line.
+  if (output.size() == runner::kToolOutputBytes) output.erase(0, output.find('\n'));
   std::vector<std::string> lines;
   std::istringstream all(without_values(std::move(output), device));
   for (std::string line; std::getline(all, line);)

@@ -1,6 +1,6 @@
 #pragma once
-// Calls a fence agent, which gets its options on standard input. A call takes up to two minutes. It throws a Refusal
-// whose text quotes nothing of the agent's output, because all readers of the cluster see it.
+// Runs fence agents, which get their options on standard input. Each action may take two minutes. A failure throws a
+// Refusal whose text never quotes the agent's output, because all readers of the cluster can see that text.
 #include "node/refusal.hpp"
 #include "runner/permissions/fence_file.hpp"
 
@@ -8,15 +8,15 @@ namespace clus::node {
 
 struct FenceAgentFailure : Refusal {
   FenceAgentFailure(const std::string& what, std::string printed) : Refusal(what), message(std::move(printed)) {}
-  std::string message;  // of the agent, in one line and without the values of its options; for root only
+  std::string message;  // the agent's output in one line, with option values masked; for root only
 };
 
-// Writes the agent's message to the runner's log, if there is one. Returns what all readers may see.
+// Logs the fence agent's output, if the error has any. Returns an error text that is safe to show to all users.
 std::string log_and_summarize(const Refusal& refusal);
 
 bool is_powered_on(const runner::FenceDevice& device);
 
-// Each returns only if a second call confirms the result.
+// Switches the power off or on. Both functions throw unless a "status" action then confirms the new state.
 void power_off(const runner::FenceDevice& device);
 void power_on(const runner::FenceDevice& device);
 

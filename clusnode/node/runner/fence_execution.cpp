@@ -16,13 +16,14 @@ constexpr Millis kBetweenLeasePolls_ms = 250;
 constexpr Millis kLeaseEnds_ms = model::kLongestHold_ms + 10'000;
 constexpr int kTriesToPowerOn = 3, kTriesToCount = 5;
 
-// Only silence shows that the device has switched this machine off, and not another. A long lease is cut short, but
-// never on less evidence than the default lease gives.
+// Returns how long a machine must miss renewals after "off" before its lease is closed early. Only that silence shows
+// that the device switched the right machine, so the time is never shorter than the default lease timeout.
 constexpr Millis silence_after_off_ms(Millis hold_ms) {
   return std::max(model::kDefaultHold_ms, 2 * hold_ms / runner::kRenewalsPerHold);
 }
 
-// After an unknown outcome the fence may count twice, which spares a machine.
+// Counts a fence toward the limit of the resource that caused it. A retry after an unknown outcome may count twice,
+// which errs toward fewer fences.
 void count_against_resource(SiteLine& site, const model::Fence& fence) {
   for (int tries = 1;; ++tries) {
     const Status counted = model::count_fence(site.context(), fence.cluster_id, fence.resource_id);
@@ -37,7 +38,8 @@ class FenceExecution {
   FenceExecution(SiteLine& site, DeviceWatch& devices, const runner::Fences& fences, const model::Fence& fence)
       : site_(site), devices_(devices), fences_(fences), fence_(fence), machine_(fence.machine) {}
 
-  // Does nothing if another machine has been quicker, or the request has changed.
+  // Fences the target with one device; throws on failure. Does nothing if another machine has claimed the request, or
+  // the request has changed.
   void use(const runner::FenceDevice& device, bool powers_on) {
     if (devices_.is_wrong(machine_, device)) throw Refusal(kWrongDevice);
     const bool was_on = is_powered_on(device);
@@ -48,7 +50,8 @@ class FenceExecution {
       power_off(device);
       record_fence(site_, finish(*attempt, device), attempt->locks);
     } catch (const Refusal&) {
-      if (is_test() && was_on) restore_power(device);  // of whichever machine that was
+      // A failed test must restore the power, even if the device has switched off the wrong machine.
+      if (is_test() && was_on) restore_power(device);
       throw;
     }
     if (powers_on || is_test()) (void)fences_.note_power_on(machine_, restore_power(device));
@@ -67,7 +70,8 @@ class FenceExecution {
     return must(attempt);
   }
 
-  // The machine may have been the leader of etcd, so any request can fail. A longer outage ends this process.
+  // Waits for the target to fall silent, and then releases its locks. Throws if the target keeps running. Store errors
+  // are retried, because the target may have been etcd's leader; a long outage ends this process with its lease.
   model::Fence finish(const runner::Fences::Attempt& attempt, const runner::FenceDevice& device) {
     for (;; std::this_thread::sleep_for(std::chrono::milliseconds(kBetweenLeasePolls_ms))) {
       try {
@@ -81,8 +85,8 @@ class FenceExecution {
     throw Refusal(kWrongDevice);
   }
 
-  // Returns false if the machine goes on renewing its heartbeat or its lease. A runner outlives its daemon, so both must
-  // end. Time in which etcd does not answer is not counted.
+  // Waits until the target's heartbeat and lease have both ended, since a runner can outlive its daemon. Returns false
+  // if the target keeps renewing either. Time in which etcd does not answer is not counted as silence.
   bool await_silence(const runner::Fences::Attempt& attempt) {
     const Millis last_ms = boot_ms() + kLeaseEnds_ms;
     store::Revision seen = 0;
@@ -101,7 +105,8 @@ class FenceExecution {
     }
   }
 
-  // Returns why it has failed. It does not keep trying, because somebody may soon be working on the machine.
+  // Powers the target on, and returns an error text, or an empty string on success. Gives up after three attempts,
+  // because somebody may soon be working on the machine.
   std::string restore_power(const runner::FenceDevice& device) {
     for (int tries = 1;; ++tries) {
       try {

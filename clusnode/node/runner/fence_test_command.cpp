@@ -13,7 +13,7 @@
 namespace clus::node {
 namespace {
 
-// Returns whether the device works.
+// Prints the power status that a fence device reports, or its error. Returns whether the device works.
 bool report_status(SiteLine& site, const std::string& machine, const runner::FenceEntry& entry, std::size_t at) {
   const std::string label = entry.label_of(at);
   try {
@@ -29,7 +29,8 @@ bool report_status(SiteLine& site, const std::string& machine, const runner::Fen
   return false;
 }
 
-// A wrong entry would crash that machine, and its failover would then rely on the same untested file.
+// Throws if any machine runs a resource that requires fencing. A wrong entry could cut that machine's power, and its
+// failover would then rely on the same untested file.
 void refuse_if_data_is_at_risk(const runner::FenceView& view) {
   const auto held = std::ranges::find_if(view.locks, &runner::Lock::lingers);
   if (held == view.locks.end()) return;
@@ -37,7 +38,8 @@ void refuse_if_data_is_at_risk(const runner::FenceView& view) {
                 "instead. Take such roles offline first, or accept that risk with --force.");
 }
 
-// Returns the shift that will execute it.
+// Stores the request for a test power cycle, or throws if the test is unsafe. Returns the lease of the local runner,
+// which will execute the request.
 model::Shift request_test(SiteLine& site, const std::string& machine, std::uint32_t device, bool is_forced) {
   const std::string& self = site.self().name;
   if (same_folded(machine, self)) throw Refusal("A machine does not fence itself. Run this on another node.");
@@ -61,7 +63,7 @@ model::Shift request_test(SiteLine& site, const std::string& machine, std::uint3
 }
 
 void await_test(SiteLine& site, const std::string& machine, const model::Shift& shift) {
-  constexpr int kMostFailedReads = 5;  // more than an election causes
+  constexpr int kMostFailedReads = 5;  // more consecutive failures than an etcd election causes
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(15);
   for (int failed_reads = 0; failed_reads < kMostFailedReads && std::chrono::steady_clock::now() < deadline;) {
     std::this_thread::sleep_for(std::chrono::milliseconds(500));

@@ -12,7 +12,8 @@
 namespace clus::node {
 namespace {
 
-// A healthy machine gets time to open its next shift, and more after an outage that has ended this machine's, too.
+// Grace periods in which a healthy machine can acquire a new lease before it is fenced. The longer one counts from the
+// start of this machine's lease, because the same outage may have ended both leases.
 constexpr Millis kFenceGrace_ms = 3'000, kFenceGraceOfNewShift_ms = 20'000;
 constexpr Millis kRequestLasts_ms = 2'500;
 
@@ -52,7 +53,8 @@ void Fencer::set_stuck(std::vector<model::Assignment> stuck) {
   stuck_ = std::move(stuck);
 }
 
-// Others tell when the site does not answer.
+// Creates, withdraws and executes fence requests. Store errors are logged only at debug level, because other components
+// report an outage.
 void Fencer::round() try {
   devices_.round();
   runner::Fences::Round now;
@@ -80,7 +82,8 @@ void Fencer::round() try {
   log::debug(refusal.what());
 }
 
-// The planner gives this machine no group while its request is open, and does not notice the end by itself.
+// Reschedules waiting groups when the request to fence this machine has ended. The planner places no group here while
+// the request is open, and does not notice its end by itself.
 void Fencer::follow_own_request() try {
   const auto rows = must(site_.store().range({.key = model::keys::fence(shift_.machine)})).kvs;
   if (rows.empty() || rows.front().mod_rev == followed_) return;
@@ -91,7 +94,8 @@ void Fencer::follow_own_request() try {
   log::debug(refusal.what());
 }
 
-// An idle site gets no request from here: the copy answers.
+// Returns whether any fence is needed, open or in doubt. Reads only the local replica, so an idle Fencer sends etcd no
+// requests.
 bool Fencer::has_work() {
   {
     const std::lock_guard lock(mutex_);
@@ -119,7 +123,8 @@ std::vector<model::Fence> Fencer::wanted_for_starts(const runner::FenceView& vie
   return wanted;
 }
 
-// A request that nobody could carry out would move the other roles for nothing.
+// Returns whether a stuck resource justifies fencing this machine, and another machine could do it. A request that
+// nobody can execute would move the other roles for nothing.
 bool Fencer::fences_for(const runner::FenceView& view, const model::Assignment& stuck) {
   if (!devices_.permits_own_fence() ||
       !is_offered(view, fence_for(shift_.machine, model::Fence::Cause::FailedStop, stuck)) ||
@@ -137,7 +142,8 @@ std::string Fencer::announce(const model::Assignment& assignment) try {
   return {};
 }
 
-// The roles leave only once the request is stored, so that everybody can see why.
+// Returns the request to fence this machine after a failed stop, if one is justified, and moves the healthy roles away.
+// The moves begin only once the request is stored, so that users can see the reason.
 std::optional<model::Fence> Fencer::wanted_for_stops(const runner::FenceView& view) {
   std::unique_lock lock(mutex_);
   const std::vector<model::Assignment> all_stuck = stuck_;
@@ -166,7 +172,8 @@ bool Fencer::is_offered(const runner::FenceView& view, const model::Fence& fence
   });
 }
 
-// A test is executed even without an entry, which ends it.
+// Starts an attempt at a fence request if this machine has a device for it. A test is attempted even without a device,
+// so that it fails and ends.
 void Fencer::execute(const model::Fence& fence) {
   const auto entry = devices_.entry_of(fence.machine);
   if (!entry && fence.cause != model::Fence::Cause::Test) return;
@@ -174,7 +181,8 @@ void Fencer::execute(const model::Fence& fence) {
   launch(fence, [this, fence] { return execute_fence(site_, devices_, fences_, fence); });
 }
 
-// It is repeated like a failed attempt, because the device may obey the "off" late.
+// Restores the power after an abandoned fence test. Always reports a failure so that it is repeated, because the device
+// may obey the earlier "off" late.
 void Fencer::undo_test(const model::Fence& test) {
   launch(test, [this, test] {
     undo_fence_test(devices_, test);

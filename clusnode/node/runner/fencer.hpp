@@ -1,11 +1,11 @@
 #pragma once
-// This machine's part in fencing, by the rules of runner/core/fences.hpp. It requests the fence of a lost machine that
-// a start waits for, and its own after a failed stop. It executes any request for which it has a device.
+// This machine's part in fencing, following the protocol in runner/core/fences.hpp. The Fencer requests the fence of a
+// lost machine that blocks a start, and of its own machine after a failed stop. It executes any request for which it
+// has a device.
 //
-//   - It lives in the process of a shift, so it acts only while this machine is with the majority.
-//   - It requests nothing that no running machine has a device for.
-//   - It has a thread of its own, and one for each execution. The public methods are for any other, and none waits for
-//     an agent.
+//   - The Fencer lives in the lease holder's process, so it acts only while this machine is with the majority.
+//   - It makes no request unless some running machine has a device for the target.
+//   - It has its own thread, plus one per attempt. The public methods are thread-safe, and never wait for an agent.
 #include "node/daemon/rounds.hpp"
 #include "node/host/lease_clock.hpp"
 #include "node/runner/device_watch.hpp"
@@ -14,7 +14,8 @@
 
 namespace clus::node {
 
-// From the begin of a termination to the request, if it has failed by then. A quick one is repeated meanwhile.
+// Time from the beginning of a failed termination until this machine requests its own fence. A termination that fails
+// quickly is retried meanwhile.
 inline constexpr Millis kFenceAfterStuck_ms = 15'000;
 
 class Fencer {
@@ -22,17 +23,19 @@ class Fencer {
   Fencer(const Files& files, SiteLine& site, const model::Shift& shift)
       : site_(site), shift_(shift), devices_(files, site), fences_(site.origin(), shift) {}
 
-  // To be called each second while the start of an assignment waits for that lock, whose machine has no open shift.
-  // Returns what is being done, in whole sentences; empty: nothing.
+  // Requests the fence of a lost machine whose lock `awaited` blocks a start. Call it every second, or the request
+  // lapses. Returns the progress as text for the user, which may be empty.
   std::string request(const runner::Lock& awaited, const model::Assignment& assignment);
 
-  // The same for a lost machine on which the resource may run without a lock.
+  // Requests the fence of a lost machine on which the resource may be running without a lock. Call it every second, or
+  // the request lapses. Returns the progress as text, which may be empty.
   std::string request_for_stray(const std::string& machine, const model::Assignment& assignment);
 
-  // Sets all resources that have been stuck on this machine for kFenceAfterStuck_ms.
+  // Replaces the list of resources that this machine has failed to stop for at least kFenceAfterStuck_ms.
   void set_stuck(std::vector<model::Assignment> stuck);
 
-  // Returns a sentence to append to the error of a failed stop; empty: no fence would follow.
+  // Returns a warning that this machine will be fenced, to append to the error of a failed stop. Empty if no fence
+  // would follow.
   std::string announce(const model::Assignment& assignment);
 
   void describe(model::Readiness& readiness) { devices_.describe(readiness); }
@@ -46,7 +49,7 @@ class Fencer {
 
   struct Execution {
     std::future<bool> has_failed{};
-    Millis request_ms = 0;  // tells one request from the next
+    Millis request_ms = 0;  // the request's timestamp, which distinguishes it from the next request
     Millis rests_until_ms = 0;
   };
 
@@ -68,11 +71,11 @@ class Fencer {
   DeviceWatch devices_;
   runner::Fences fences_;
   Evacuation evacuation_;
-  store::Revision followed_ = 0;                 // of this machine's request
-  std::map<std::string, Execution> executions_;  // by machine
+  store::Revision followed_ = 0;                 // last processed revision of the request to fence this machine
+  std::map<std::string, Execution> executions_;  // by target machine
 
-  std::mutex mutex_;                                           // of the next two
-  std::map<std::pair<std::string, std::string>, Need> needs_;  // by machine and resource
+  std::mutex mutex_;                                           // guards needs_ and stuck_
+  std::map<std::pair<std::string, std::string>, Need> needs_;  // by target machine and resource id
   std::vector<model::Assignment> stuck_;
 
   Rounds rounds_{std::chrono::seconds(1), [this] { round(); }};

@@ -1,5 +1,5 @@
 #pragma once
-// Looks at work in another thread without waiting for it.
+// Non-blocking queries of a std::future.
 #include <future>
 
 namespace clus::node {
@@ -9,7 +9,7 @@ bool has_result(const std::future<T>& work) {
   return work.valid() && work.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
 }
 
-// Destroying such a future would wait.
+// Returns whether an asynchronous task is unfinished. Destroying its future would then block.
 template <class T>
 bool is_running(const std::future<T>& work) {
   return work.valid() && !has_result(work);

@@ -1,5 +1,6 @@
 #pragma once
-// The way from other threads to the foreman, who belongs to the main thread.
+// A queue of callbacks through which other threads reach the Foreman, the state machine that only the main thread may
+// use.
 #include <condition_variable>
 #include <functional>
 #include <mutex>
@@ -23,7 +24,7 @@ class Inbox {
     post([](runner::Foreman&) {});
   }
 
-  // Waits for a note, and runs all that there are.
+  // Waits up to `wait_ms` for a callback, and then runs all queued callbacks.
   void run(Millis wait_ms, runner::Foreman& foreman) {
     std::unique_lock lock(mutex_);
     posted_.wait_for(lock, std::chrono::milliseconds(wait_ms), [this] { return !notes_.empty(); });

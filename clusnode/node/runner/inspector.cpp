@@ -37,7 +37,8 @@ void Inspector::set_kept_locks(std::vector<model::Readiness::Warning> warnings) 
   kept_locks_ = std::move(warnings);
 }
 
-// Others tell when the site does not answer.
+// Inspects the resources if that is due, and publishes the report. Store errors are logged only at debug level, because
+// other components report an outage.
 void Inspector::round() try {
   for (const auto& [address, lapse_ms] : network_.take_lapses()) {
     ++lapses_;
@@ -49,7 +50,8 @@ void Inspector::round() try {
   const bool is_edited = allowlist_time(files_) != inspected_.allowlist_time, is_due = began_ms >= due_ms_;
   if (is_edited || (began_ms >= rests_until_ms_ && (has_site_changed_.exchange(false) || is_due))) {
     const auto assignments = must(model::read_possible_assignments(site_.context(), site_.self().name));
-    const Millis read_ms = std::min<Millis>(boot_ms() - began_ms, std::ssize(assignments));  // the rest was waiting
+    // Estimate the read's cost as at most 1 ms per resource. Any further time was spent waiting.
+    const Millis read_ms = std::min<Millis>(boot_ms() - began_ms, std::ssize(assignments));
     rests_until_ms_ = boot_ms() + kRestPerWork * read_ms;
     if (is_edited || is_due || assignments != assignments_) inspect(assignments);
   }
@@ -81,11 +83,12 @@ void Inspector::inspect(const std::vector<model::Assignment>& assignments) {
   due_ms_ = boot_ms() + std::clamp(kRestPerWork * (boot_ms() - began_ms), least_ms, kLongestRest_ms);
 }
 
-// The files of an application may be on a disk that its role mounts first.
+// Records what would keep each resource from starting here. An application's missing files are ignored if its role may
+// first mount a disk.
 void Inspector::foresee_all(const std::vector<model::Assignment>& assignments, const runner::Reserved& reserved,
                             model::Readiness& found) {
   const bool has_watchdog = permissions_->watchdog().has_value();
-  std::set<std::string> may_mount;  // ids of groups
+  std::set<std::string> may_mount;  // ids of the groups with a resource that requires fencing, such as a mount
   std::vector<const model::Assignment*> without_files;
   for (const model::Assignment& assignment : assignments) {
     const auto [start, lingers] = foresee(assignment, reserved);
@@ -99,7 +102,8 @@ void Inspector::foresee_all(const std::vector<model::Assignment>& assignments, c
     if (may_mount.contains(assignment->group_id)) found.obstacles.erase(assignment->resource_id);
 }
 
-// A lost carrier is the planner's business, which knows of it sooner.
+// Predicts the outcome of starting a resource here. A missing carrier is ignored, because the failover logic learns of
+// it sooner.
 runner::processes::Forecast Inspector::foresee(const model::Assignment& assignment, const runner::Reserved& reserved) {
   constexpr Error kNoCarrier = from_win32(5035);  // ERROR_NETWORK_NOT_AVAILABLE
   const runner::Verdict verdict = permissions_->judge(assignment, reserved, [](const runner::Grant&) { return false; });
@@ -142,7 +146,7 @@ void Inspector::publish() {
   const std::set<std::string> known = std::exchange(logged_, {});
   for (const auto& warning : now.warnings)
     if (logged_.insert(warning.text).second && !known.contains(warning.text)) log::warning(warning.text);
-  published_.clear();  // a write that fails may still be made
+  published_.clear();  // forces the next write, because a write that fails may still take effect
   must(site_.origin().txn({.guards = {runner::takes_orders_guard(renewer_.shift())},
                            .then = {store::Put{model::keys::readiness(now.machine), row}}}));
   published_ = std::move(row);

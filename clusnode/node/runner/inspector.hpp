@@ -1,7 +1,7 @@
 #pragma once
-// Keeps the machine's model::Readiness true, in a thread of its own. It starts nothing and takes no lock.
-// Readiness is what would keep each resource from starting here, with warnings and counters.
-// The shift owns it, and what it is given outlives it. The public methods are for any thread.
+// Publishes this machine's model::Readiness from a background thread: what would keep each resource from starting here,
+// plus warnings and counters. The Inspector starts no resource and takes no resource lock. Its constructor's references
+// must outlive it. The public methods are thread-safe.
 #include <atomic>
 #include <map>
 #include <mutex>
@@ -25,7 +25,7 @@ class Inspector {
 
  private:
   struct Rivalry {
-    Millis due_ms = 0;  // of the next probe
+    Millis due_ms = 0;  // when to check next whether another host answers for the address
     std::string mac{};
   };
 
@@ -44,16 +44,16 @@ class Inspector {
   Fencer& fencer_;
   const std::unique_ptr<runner::Permissions> permissions_;
   runner::processes::Forecaster forecaster_;
-  std::optional<model::Readiness> earlier_;  // of the last shift, for its counts
+  std::optional<model::Readiness> earlier_;  // the previous lease's report, whose counters this lease continues
   model::Readiness inspected_;
-  std::vector<model::Assignment> assignments_;  // that were inspected
+  std::vector<model::Assignment> assignments_;  // the resources as of the last inspection
   std::map<runner::Ip, Rivalry> rivalries_;
   std::uint32_t lapses_ = 0;
   std::string published_;
   std::set<std::string> logged_;
   Millis due_ms_ = 0, rests_until_ms_ = 0;
   std::atomic<bool> has_site_changed_{false};
-  std::mutex mutex_;  // of kept_locks_
+  std::mutex mutex_;  // guards kept_locks_
   std::vector<model::Readiness::Warning> kept_locks_;
   Rounds rounds_{std::chrono::milliseconds(250), [this] { round(); }};
 };

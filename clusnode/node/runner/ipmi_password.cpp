@@ -11,7 +11,7 @@ namespace {
 
 constexpr char kIpmitoolVariable[] = "CLUSNODE_IPMITOOL";
 
-// These are one program under several names.
+// Returns whether a fence agent is fence_ipmilan under one of its names.
 bool calls_ipmitool(const std::filesystem::path& agent) {
   return std::set<std::string>{"fence_ipmilan", "fence_ipmilanplus", "fence_idrac", "fence_ilo3",
                                "fence_ilo4",    "fence_ilo5",        "fence_imm"}
@@ -28,8 +28,9 @@ runner::FenceDevice move_ipmi_password(runner::FenceDevice device, std::vector<s
   const auto tool = options.extract("ipmitool_path");
   environment.push_back("IPMI_PASSWORD=" + (password ? password : older).mapped());
   environment.push_back(std::string(kIpmitoolVariable) + '=' + (tool ? tool.mapped() : "/usr/bin/ipmitool"));
-  options["ipmitool_path"] = "/proc/" + std::to_string(::getpid()) + "/exe";  // which outlasts an upgrade
-  options.erase("use_sudo");  // root needs none, and it would clear the environment
+  // This path stays valid even if an upgrade replaces the clusnode binary.
+  options["ipmitool_path"] = "/proc/" + std::to_string(::getpid()) + "/exe";
+  options.erase("use_sudo");  // root needs no sudo, which would clear the environment
   options.erase("sudo");
   return device;
 }

@@ -1,16 +1,18 @@
 #pragma once
-// fence_ipmilan gives its password to ipmitool as an argument, which every user can read. So the agent gets no
-// password, and calls this program in place of ipmitool, which is then told to take it from the environment.
+// Keeps IPMI passwords off command lines. fence_ipmilan passes its password to ipmitool as an argument, which every
+// user can read. So the agent gets no password and calls clusnode as its ipmitool, which runs the real one with the
+// password in the environment.
 #include <vector>
 
 #include "runner/permissions/fence_file.hpp"
 
 namespace clus::node {
 
-// Returns the device unchanged if it has another agent.
+// Moves an IPMI device's password from its options into `environment`, and makes the agent call this program as
+// ipmitool. Returns other devices unchanged.
 runner::FenceDevice move_ipmi_password(runner::FenceDevice device, std::vector<std::string>& environment);
 
-// Returns only if no such agent has started this process.
+// Replaces this process with ipmitool if an IPMI fence agent has started it as its ipmitool. Otherwise just returns.
 void become_ipmitool_if_asked(char** arguments);
 
 }  // namespace clus::node

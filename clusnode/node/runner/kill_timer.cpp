@@ -19,7 +19,7 @@ KillTimer::KillTimer() {
 KillTimer::~KillTimer() { ::timer_delete(timer_); }
 
 void KillTimer::set(Millis at_ms) {
-  at_ms = std::max<Millis>(at_ms, 1);  // 0 would disarm it
+  at_ms = std::max<Millis>(at_ms, 1);  // 0 would disarm the timer
   const itimerspec time{{}, {at_ms / 1'000, at_ms % 1'000 * 1'000'000}};
   if (::timer_settime(timer_, TIMER_ABSTIME, &time, nullptr) != 0) ::raise(SIGKILL);
 }

@@ -1,5 +1,5 @@
 #pragma once
-// Has the kernel kill this process at a time, also while the process is stopped.
+// A timer that makes the kernel send this process SIGKILL at a deadline, even while the process is frozen.
 #include <ctime>
 
 #include "node/host/lease_clock.hpp"
@@ -8,12 +8,12 @@ namespace clus::node {
 
 class KillTimer {
  public:
-  KillTimer();  // throws
+  KillTimer();  // throws if the kernel cannot create the timer
   ~KillTimer();
   KillTimer(const KillTimer&) = delete;
   KillTimer& operator=(const KillTimer&) = delete;
 
-  void set(Millis at_ms);  // by boot_ms(); a time that has passed kills at once
+  void set(Millis at_ms);  // sets the deadline, in CLOCK_BOOTTIME; a past deadline kills the process at once
 
  private:
   timer_t timer_{};

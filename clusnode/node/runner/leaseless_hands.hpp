@@ -1,7 +1,9 @@
 #pragma once
-// The hands of the foreman until the runner has a lease. They stop the resources of the StopList, and need no site.
+// Executes the decisions of the runner's state machine while there is no lease yet. It only stops the resources in the
+// StopList, which an earlier lease has left behind, and needs no access to etcd.
 //
-// The locks stay. MachineHands continues the stops once there is a lease, and frees the locks. For the main thread.
+// Their locks stay held. Once there is a lease, MachineHands continues the stops and releases the locks. Main thread
+// only.
 #include "node/runner/calls.hpp"
 #include "node/runner/stop_list.hpp"
 
@@ -12,10 +14,10 @@ class LeaselessHands final : public runner::Hands {
   LeaselessHands(Calls& calls, runner::Processes& processes, StopList& stop_list)
       : calls_(calls), processes_(processes), stop_list_(stop_list) {}
 
-  // Has the foreman stop the listed resources that the allowlist permits.
+  // Schedules the stop of each resource that an earlier lease has left behind, if the allowlist permits it.
   void adopt_leftovers(runner::Permissions& permissions, runner::Foreman& foreman);
 
-  // Returns the adopted resources that have not stopped, by lock.
+  // Returns the resources left by an earlier lease that are still being stopped, by lock name.
   const std::map<std::string, Adoption>& adoptions() const { return adoptions_; }
 
   Result<Claim> claim(const model::Assignment&) override { return Error::Unavailable; }

@@ -38,7 +38,8 @@ sigset_t signals_of_runner() {
   ::_exit(1);
 }
 
-// The lifetimes of addresses stand still while the machine is suspended.
+// Removes the cluster IP addresses of an ended lease. Their expiry is not enough, because address lifetimes pause while
+// the machine is suspended.
 void remove_addresses_of_last_shift() {
   try {
     runner::remove_floating_addresses();
@@ -48,18 +49,18 @@ void remove_addresses_of_last_shift() {
 }
 
 struct ShiftEnd {
-  bool is_told = false;     // the runner was told to end meanwhile
-  bool is_orderly = false;  // the lease holder has tried every stop
+  bool is_stop_requested = false;  // SIGTERM or SIGINT arrived while the child was running
+  bool is_orderly = false;         // the child exited with 0, so it has attempted every stop
 };
 
 ShiftEnd await_shift(pid_t child) {
   const sigset_t signals = signals_of_runner();
-  bool is_told = false;
+  bool is_stop_requested = false;
   int status = 0;
   while (::waitpid(child, &status, WNOHANG) == 0) {
     const int signal = ::sigwaitinfo(&signals, nullptr);
     if (signal != SIGTERM && signal != SIGINT) continue;
-    is_told = true;
+    is_stop_requested = true;
     ::kill(child, SIGTERM);
   }
   remove_addresses_of_last_shift();
@@ -69,17 +70,18 @@ ShiftEnd await_shift(pid_t child) {
                        "it cannot renew in time."
                      : "The lease holder was killed by signal " + std::to_string(WTERMSIG(status)) +
                            ", with the resources that do not require fencing.");
-  return {is_told, status == 0};
+  return {is_stop_requested, status == 0};
 }
 
-bool is_told_within_a_second() {
+bool is_stop_requested_within_a_second() {
   sigset_t ends = signals_of_runner();
   ::sigdelset(&ends, SIGCHLD);
   const timespec second{1, 0};
   return ::sigtimedwait(&ends, nullptr, &second) > 0;
 }
 
-// A shutdown that went on would give the device to systemd, which sets a timeout of minutes.
+// If the watchdog is still armed, waits for it to reset the machine. Exiting would let a shutdown hand the device to
+// systemd, which sets a timeout of minutes.
 void await_reset(const ArmedDevice& armed) {
   const auto kept = armed.find();
   if (!kept) return;
@@ -103,20 +105,22 @@ void run_runner(const Files& files) {
   ::sigprocmask(SIG_BLOCK, &signals, nullptr);
   std::signal(SIGCHLD, SIG_DFL);
   std::signal(SIGPIPE, SIG_IGN);
-  runner::raise_session_priority(runner::Priority::Leases);  // applications and agents get sessions of their own
+  // Applications and agents run in sessions of their own, so they do not share this raised priority.
+  runner::raise_session_priority(runner::Priority::Leases);
   ServiceManager().tell("READY=1");
 
   const pid_t self = ::getpid();
   const ArmedDevice armed;
   remove_addresses_of_last_shift();
-  // A runner that is to end, and has lost its lease holder, starts a last one for the stops that remain.
+  // Fork one child per lease. If the child dies while the runner is stopping, a last child performs the remaining
+  // stops.
   for (bool is_last = false;;) {
     const pid_t child = ::fork();
     if (child == 0) be_shift(files, armed, self, is_last);
     if (child < 0) log::error(std::string("Cannot start the lease holder: ") + std::strerror(errno) + ".");
     const ShiftEnd end = child > 0 ? await_shift(child) : ShiftEnd{};
-    if (is_last || (end.is_told && end.is_orderly) || !exists(files.permissions())) break;
-    is_last = is_told_within_a_second() || end.is_told;
+    if (is_last || (end.is_stop_requested && end.is_orderly) || !exists(files.permissions())) break;
+    is_last = is_stop_requested_within_a_second() || end.is_stop_requested;
   }
   await_reset(armed);
   log::info("The runner ends.");

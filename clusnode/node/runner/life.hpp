@@ -1,10 +1,11 @@
 #pragma once
-// The runner's first process. It does nothing but begin a new shift, in a child, whenever one has ended.
+// The runner's parent process. It forks one child per lease, and the next child whenever one has ended.
 #include "node/host/files.hpp"
 
 namespace clus::node {
 
-// Returns when it is told to end and the last shift has, or when root's file has gone. Throws.
+// Runs the runner until SIGTERM or SIGINT, or until the allowlist is deleted. Returns after the last child has exited.
+// Throws if it cannot start.
 void run_runner(const Files& files);
 
 }  // namespace clus::node

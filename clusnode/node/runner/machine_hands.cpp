@@ -17,7 +17,7 @@ namespace {
 
 using Kind = runner::Hands::Claim::Kind;
 
-constexpr Millis kTakenFor_ms = 600'000;  // so long an address that has answered a probe is not leased
+constexpr Millis kTakenFor_ms = 600'000;  // how long EnableDhcp skips an address that another host was using
 
 runner::Hands::Claim refuse_claim(const model::Assignment& assignment, const runner::Outcome& refusal) {
   log::warning("Resource \"" + assignment.name + "\" is refused. " + refusal.why);
@@ -47,7 +47,7 @@ bool MachineHands::is_taken(const runner::Grant& grant, const model::Assignment&
 }
 
 Result<runner::Hands::Claim> MachineHands::claim(const model::Assignment& assignment) {
-  if (!has_swept_) return Error::Aborted;  // what earlier shifts have left is not known yet
+  if (!has_swept_) return Error::Aborted;  // retry once sweep() has found what earlier leases left running
   const auto all = read_reserved(site_.context());
   if (!all) return all.error();
   runner::Verdict verdict =
@@ -100,7 +100,8 @@ bool MachineHands::lingers(const model::Assignment& assignment) {
   return grant != nullptr && tools_.processes.lingers(*grant).value_or(true);
 }
 
-// The lock is taken twice: to ask the other nodes, and directly before the start, as for any resource.
+// Acquires an OCF agent's lock, and waits for the other nodes' probes. The lock is written twice: first to request the
+// probes, and again directly before the start, as for any resource.
 Result<runner::Hands::Claim> MachineHands::claim_agent(const model::Assignment& assignment, runner::Grant grant) {
   const auto held = holdings_.find(assignment.resource_id);
   auto inquiry = held != holdings_.end() && held->second.grant.lock == grant.lock ? held->second.inquiry : std::nullopt;
@@ -115,7 +116,8 @@ Result<runner::Hands::Claim> MachineHands::claim_agent(const model::Assignment& 
   const auto wait = inquiry->wait_of(site_, tools_.prober, tools_.fencer, assignment, grant);
   if (!wait) return wait.error();
   if (*wait) return Claim{Kind::Waits, {.why = **wait}};
-  auto own = model::read_agent_probes(site_.store(), shift_.machine);  // the start takes the finding over
+  // Pass this machine's own probe result to the driver, which takes responsibility for whatever was found.
+  auto own = model::read_agent_probes(site_.store(), shift_.machine);
   if (!own) return own.error();
   const model::AgentProbe& found = own->by_resource[assignment.resource_id];
   auto& script = std::get<runner::ScriptGrant>(grant.what);
@@ -124,7 +126,8 @@ Result<runner::Hands::Claim> MachineHands::claim_agent(const model::Assignment& 
   return claim_lock(assignment, grant);
 }
 
-// Others count on the watchdog of an earlier shift. So it is not fed again until what that has left is gone.
+// Acquires a resource's lock, first arming the watchdog if the resource requires fencing. Other machines rely on an
+// earlier lease's watchdog, so the claim waits instead of feeding it while that lease's locks remain.
 Result<runner::Hands::Claim> MachineHands::claim_lock(const model::Assignment& assignment, const runner::Grant& grant) {
   runner::Lock wanted{.name = grant.lock,
                       .cluster_id = assignment.cluster_id,
@@ -149,6 +152,8 @@ Result<runner::Hands::Claim> MachineHands::claim_lock(const model::Assignment& a
   return face(**obstacle, assignment, grant);
 }
 
+// Handles a lock that blocks a start: waits for it, requests its lost holder's fence, or refuses the start if another
+// resource is online with the lock.
 Result<runner::Hands::Claim> MachineHands::face(const runner::Locks::Obstacle& obstacle,
                                                 const model::Assignment& assignment, const runner::Grant& grant) {
   const runner::Lock& lock = obstacle.lock;
@@ -176,7 +181,8 @@ Result<runner::Hands::Claim> MachineHands::face(const runner::Locks::Obstacle& o
   return waits(lock.machine + " has not stopped what it runs with it. See its runner.log.");
 }
 
-// The resource has stopped. Returns a function that frees its lock, needs no daemon, and may run in any thread.
+// Removes a stopped resource from the stop list, and returns a function that releases its lock. That function needs no
+// daemon, and may run in any thread.
 std::function<Status()> MachineHands::release_of(const std::string& resource_id) {
   const Holding& holding = holdings_.at(resource_id);
   unlist_stopped(resource_id);
@@ -201,8 +207,8 @@ Status MachineHands::free_holding(const std::string& resource_id) {
   return {};
 }
 
-// Only a runner that winds up frees locks in other threads. Otherwise such a thread could free a lock that the runner
-// has taken again.
+// Releases a stopped resource's lock. Only during the shutdown does that happen in the background; otherwise a late
+// thread could release a lock that the runner has acquired again.
 Status MachineHands::release(const model::Assignment& assignment) {
   const auto holding = holdings_.find(assignment.resource_id);
   if (holding == holdings_.end()) return {};
@@ -217,7 +223,8 @@ Status MachineHands::release(const model::Assignment& assignment) {
 
 Status MachineHands::report(const model::Assignment& assignment, const runner::Outcome& outcome, bool releases) {
   if (releases) unlist_stopped(assignment.resource_id);
-  if (releases) record_forgiven_stops();  // before the move that the report may cause
+  // In the history, a forgiven stop must precede the move that this report may cause.
+  if (releases) record_forgiven_stops();
   model::Answer answer{{assignment.order, outcome.status, outcome.why}};
   answer.is_refusal = assignment.task == failover::Task::Start && releases;
   if (assignment.task == failover::Task::Start && outcome.status == Error::None)
@@ -239,7 +246,7 @@ Status MachineHands::report(const model::Assignment& assignment, const runner::O
   const Status answered = model::answer(site_.context(), shift_, as_started, answer);
   if (answered && releases) holdings_.erase(assignment.resource_id);
   if (!answered && answered.error() != Error::Unavailable)
-    tell_once("Cannot report a result. " + in_words(answered.error()));
+    warn_once("Cannot report a result. " + in_words(answered.error()));
   return answered;
 }
 
@@ -250,7 +257,8 @@ Status MachineHands::note_wait(const model::Assignment& assignment, const std::s
 
 void MachineHands::begin(const model::Assignment& assignment, runner::Call call) {
   const runner::Grant& grant = holdings_.at(assignment.resource_id).grant;
-  tools_.calls.begin(assignment, grant, call);  // first, so that the driver has noted a stop that the prober forgets
+  // Begin the call first, so that the driver records any unfinished stop before note_start() clears it in the prober.
+  tools_.calls.begin(assignment, grant, call);
   if (call == runner::Call::Start && std::holds_alternative<runner::ScriptGrant>(grant.what))
     tools_.prober.note_start(grant.lock);
 }
@@ -276,7 +284,7 @@ void MachineHands::resolve(const std::vector<model::HostName>& names) {
   if (!all) return;
   for (const model::HostName& name : names)
     if (auto grant = permissions_->judge(name, *all)) permitted.push_back(*std::move(grant));
-  if (const Status written = tools_.network.resolve(permitted); !written) tell_once(in_words(written.error()));
+  if (const Status written = tools_.network.resolve(permitted); !written) warn_once(in_words(written.error()));
 }
 
 void MachineHands::follow_dlls(const model::Assignments& assignments, bool reads_file) {
@@ -306,7 +314,8 @@ void MachineHands::sweep(runner::Foreman& foreman) {
   }
 }
 
-// Nothing may be run for it, so root's word is all there is.
+// Releases the lock of a resource that is no longer in the allowlist, if root has confirmed its stop. Its agent must
+// not be run to verify that. Returns whether the lock was released.
 bool MachineHands::frees_if_confirmed(const Leftover& unlisted) {
   const auto& [lock, assignment] = unlisted;
   if (!take_stop_confirmation(files_, lock.resource_id) ||
@@ -335,7 +344,7 @@ std::vector<model::Readiness::Warning> MachineHands::describe_kept_locks(const r
   return warnings;
 }
 
-// Only a process that has the device open can disarm it.
+// Disarms a watchdog that an earlier lease has left armed. That requires opening the device, so it is armed first.
 void MachineHands::disarm_left_watchdog() {
   const auto watchdog = tools_.watchdog.is_left_armed() ? permissions_->watchdog() : std::nullopt;
   if (!watchdog) return;
@@ -343,7 +352,7 @@ void MachineHands::disarm_left_watchdog() {
     tools_.watchdog.arm(*watchdog);
     tools_.watchdog.disarm();
   } catch (const Refusal& refusal) {
-    tell_once(refusal.what());
+    warn_once(refusal.what());
   }
 }
 
@@ -373,7 +382,8 @@ std::string MachineHands::resource_of(const std::string& holding_id) const {
   return left ? left->resource_id : holding_id;
 }
 
-// The prober hears only of one that the driver has accepted.
+// Passes root's stop confirmations to the drivers of stuck resources, and retries their termination. The prober learns
+// of a confirmation only once the resource counts as stopped.
 void MachineHands::follow_confirmations(runner::Foreman& foreman) {
   for (const model::Assignment& assignment : foreman.stuck_since(boot_ms())) {
     runner::Driver* const driver = tools_.calls.driver_of(assignment.resource_id);
@@ -412,8 +422,8 @@ Status MachineHands::free_all_unused(const runner::Foreman& foreman) {
   return {};
 }
 
-void MachineHands::tell_once(const std::string& warning) {
-  if (told_.insert(warning).second) log::warning(warning);
+void MachineHands::warn_once(const std::string& warning) {
+  if (logged_warnings_.insert(warning).second) log::warning(warning);
 }
 
 }  // namespace clus::node

@@ -1,5 +1,6 @@
 #pragma once
-// The hands of the foreman on a real machine: root's file, the locks and reports in the site, and the drivers.
+// Executes the decisions of the runner's state machine, the Foreman, under a lease: checks the allowlist, acquires and
+// releases locks, calls the resource drivers, and stores their results.
 #include <future>
 #include <map>
 #include <memory>
@@ -29,7 +30,7 @@ class MachineHands final : public runner::Hands {
     AgentProber& prober;
   };
 
-  // `adopted` has the leftovers that the foreman is stopping already, by lock.
+  // `adopted` has the resources that an earlier lease has left behind and that are already being stopped, by lock name.
   MachineHands(const Files& files, SiteLine& site, const model::Shift& shift, Tools tools,
                const std::map<std::string, Adoption>& adopted);
 
@@ -43,39 +44,40 @@ class MachineHands final : public runner::Hands {
   bool is_blocked(const model::Assignment& assignment) override;
   bool has_running_action(const model::Assignment& assignment) override;
 
-  // From now on, no call of the foreman and no tidy() waits for the site, which may have lost its majority.
+  // Begins the shutdown. From now on, neither release() nor tidy() waits for etcd, which may have lost its majority.
   void wind_up() { winds_up_ = true; }
 
-  // Has the machine resolve those of the names that root's file permits.
+  // Writes the network names that the allowlist permits to the machine's hosts file.
   void resolve(const std::vector<model::HostName>& names);
 
-  // Has the cluster know the resource DLLs of root's file, and hosts them. The file is read only if `reads_file`.
+  // Hosts the cluster's resource DLLs. With `reads_file`, also registers the allowlist's DLLs in the cluster.
   void follow_dlls(const model::Assignments& assignments, bool reads_file);
 
-  // Frees locks that protect nothing, and has the foreman terminate what earlier shifts have left.
+  // Releases this machine's locks that protect nothing, and schedules the termination of resources that earlier leases
+  // have left behind.
   void sweep(runner::Foreman& foreman);
   bool awaits_leftovers() const { return !has_swept_ || is_watched_for_leftovers_; }
 
-  // To be called after the foreman has worked: stores what drivers have found, tells the fencer what is stuck,
-  // passes on root's confirmations, and disarms a watchdog that is idle.
+  // Does the housekeeping after each Foreman::work(): stores the drivers' property values, reports stuck resources to
+  // the Fencer, applies root's stop confirmations, and disarms an unneeded watchdog.
   void tidy(runner::Foreman& foreman);
 
-  // Returns a warning for each lock that may never be freed without a fence, a reboot or root.
+  // Returns a warning for each lock that may never be released without a fence, a reboot or root's confirmation.
   std::vector<model::Readiness::Warning> describe_kept_locks(const runner::Foreman& foreman) const;
 
-  // Lets the groups go on whose stuck resources the foreman has terminated since, by its own retries.
+  // Unblocks the groups whose stuck resources this runner has since terminated by its own retries.
   void report_recovered(const model::Assignments& assignments, const runner::Foreman& foreman);
 
-  // At the end of the shift. It needs no daemon.
+  // Releases the locks of all stopped resources at the end of the lease. Works without the local daemon.
   Status free_all_unused(const runner::Foreman& foreman);
 
  private:
   struct Holding {
     runner::Grant grant;
-    model::Wish wish{};                  // of which the grant was made
-    std::optional<runner::Lock> left{};  // by an earlier shift
+    model::Wish wish{};                  // the resource's properties when `grant` was issued
+    std::optional<runner::Lock> left{};  // the lock, if an earlier lease has left it behind
     std::optional<StartInquiry> inquiry{};
-    std::future<Status> release{};  // frees the lock while the runner winds up
+    std::future<Status> release{};  // releases the lock in the background during the shutdown
   };
 
   bool is_taken(const runner::Grant& grant, const model::Assignment& assignment);
@@ -95,7 +97,7 @@ class MachineHands final : public runner::Hands {
   void follow_confirmations(runner::Foreman& foreman);
   void record_forgiven_stops();
   void disarm_left_watchdog();
-  void tell_once(const std::string& warning);
+  void warn_once(const std::string& warning);
 
   const Files files_;
   SiteLine& site_;
@@ -103,14 +105,17 @@ class MachineHands final : public runner::Hands {
   const Tools tools_;
   const std::unique_ptr<runner::Permissions> permissions_;
   runner::Locks locks_;
-  std::map<std::string, Holding> holdings_;    // by resource, from before its lock is taken until that is freed
-  std::map<std::string, Millis> answered_ms_;  // when a probe has met another machine, by the lock of the address
-  std::map<std::string, std::string>
-      confirmed_;                      // resources that root says it has stopped, by the ids of their assignments
-  std::vector<std::string> unlisted_;  // locks of earlier shifts, whose resources the allowlist lacks
-  std::set<std::string> told_;
+  // The resources whose locks this runner holds or is acquiring, by resource id. A resource left by an earlier lease
+  // has its lock's name as the key.
+  std::map<std::string, Holding> holdings_;
+  // When another host was last found using an IP address, by the address's lock name.
+  std::map<std::string, Millis> answered_ms_;
+  std::map<std::string, std::string> confirmed_;  // root's pending stop confirmations: resource ids by key of holdings_
+  std::vector<std::string> unlisted_;  // locks of earlier leases whose resources are no longer in the allowlist
+  std::set<std::string> logged_warnings_;
   bool has_swept_ = false, winds_up_ = false;
-  bool is_watched_for_leftovers_ = false;  // others count on the watchdog of an earlier shift
+  // Other machines rely on the watchdog that an earlier lease has armed, so it must not be fed or disarmed.
+  bool is_watched_for_leftovers_ = false;
 };
 
 }  // namespace clus::node

@@ -11,16 +11,19 @@
 namespace clus::node {
 namespace {
 
-constexpr Millis kLongestHang_ms = 120'000;  // well beyond the longest call of the store
+// Renewals stop if the main thread hangs for this long, which is far longer than any store call takes.
+constexpr Millis kLongestHang_ms = 120'000;
 constexpr Millis kAfterFailedRenewal_ms = 50;
 constexpr Millis kLateRenewal_ms = 300, kWhileLate_ms = 100, kCountedDelay_ms = 1'000;
 
-// An address needs no time to be killed, so it may use most of the margin that the daemons leave for that.
+// How long IP addresses may outlive the lease. They expire without being killed, so they can use most of the 250 ms
+// safety margin that other machines allow for killing processes.
 constexpr Millis kGraceOfAddresses_ms = 180;
 
 std::string new_shift_id(SiteLine& site) { return make_guid(site.context().clock, site.context().random); }
 
-// A slewed clock would make a long pause too long, so the caller looks at its own clock each second.
+// Sleeps for at most one second. Clock slewing would stretch a longer sleep, so the caller must recheck the lease
+// clock.
 void pause_for(Millis pause_ms, const std::stop_token& stop) {
   std::mutex mutex;
   std::unique_lock lock(mutex);
@@ -28,10 +31,11 @@ void pause_for(Millis pause_ms, const std::stop_token& stop) {
   std::condition_variable_any().wait_for(lock, stop, pause, [] { return false; });
 }
 
-// The renewals that one member has not answered yet.
+// The lease renewals in flight to one etcd member.
 class OpenRenewals {
  public:
-  // One that was refused, as during an election, is repeated at once.
+  // Returns whether to send this member another renewal: after `interval_ms`, or at once if the last one has ended, for
+  // example rejected during an election.
   bool wants_another(Millis interval_ms) {
     const auto has_ended = [](const std::future<bool>& each) {
       return each.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
@@ -44,12 +48,12 @@ class OpenRenewals {
   void add(std::function<bool()> attempt) try {
     attempts_.push_back(std::async(std::launch::async, std::move(attempt)));
     sent_ms_ = lease_ms();
-  } catch (const std::system_error&) {  // there is no thread to be had now
+  } catch (const std::system_error&) {  // no thread is available now; the caller retries
   }
 
  private:
   std::list<std::future<bool>> attempts_;
-  std::optional<Millis> sent_ms_;  // of the last one
+  std::optional<Millis> sent_ms_;  // when the last renewal was sent; reset once it has ended
 };
 
 }  // namespace
@@ -73,7 +77,8 @@ void Renewer::set_deadline() {
 
 bool Renewer::is_vouched_for() const { return lease_ms() - vouched_ms_ < kLongestHang_ms; }
 
-// Returns whether there was an answer. Nothing here writes the log, which may wait for a disk.
+// Sends one lease renewal and updates the kill timer. Returns whether etcd answered. Must not log, because logging can
+// block on a disk.
 bool Renewer::renew(const Send& send) {
   std::unique_lock lock(mutex_);
   const Millis sent_ms = lease_ms(), hold_ms = hold_ms_;
@@ -99,11 +104,11 @@ void Renewer::keep_renewing(const std::stop_token& stop) {
   }
 }
 
-// A member whose disk has stalled takes a renewal and says nothing. So while one is late, every member gets its own.
-// They keep their schedule and do not wait for each other, or the delays of two would add up.
+// While a renewal is late, sends further renewals to every etcd member, because a member with a stalled disk accepts a
+// request and never answers. The renewals keep their schedule without waiting for each other, so delays do not add up.
 void Renewer::watch_renewals(const std::stop_token& stop) {
   runner::raise_thread_priority(runner::Priority::Leases);
-  std::map<std::string, OpenRenewals> open;  // by member
+  std::map<std::string, OpenRenewals> open;  // by etcd member address
   while (!stop.stop_requested() && is_vouched_for()) {
     if (const Millis rest_ms = next_ms_ + kLateRenewal_ms - lease_ms(); rest_ms > 0) {
       pause_for(rest_ms, stop);

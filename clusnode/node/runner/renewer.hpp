@@ -1,5 +1,6 @@
 #pragma once
-// Opens a shift and renews it, in threads of its own. When the shift runs out, the kernel kills the process.
+// Acquires the runner's lease, and renews it in background threads. If the lease expires, a kernel timer kills the
+// process.
 #include <atomic>
 #include <functional>
 #include <mutex>
@@ -14,19 +15,20 @@ namespace clus::node {
 
 class Renewer {
  public:
-  // `last`: as for Tenure::opening(). `on_renewal` is told until when an address may answer, by boot_ms(). Throws.
+  // Acquires the lease, or throws. `last` is the revision of the machine's previous, closed lease, or 0. `on_renewal`
+  // receives the time, by boot_ms(), until which cluster IP addresses may stay up.
   Renewer(SiteLine& site, store::Revision last, std::function<void(Millis until_ms)> on_renewal);
 
   const model::Shift& shift() const { return shift_; }
   void set_hold(Millis hold_ms) { hold_ms_ = hold_ms; }
 
-  // Says that the runner still works. One that hangs is not renewed for ever.
+  // Signals that the runner's main thread is alive. Renewals stop if no signal comes for two minutes.
   void vouch() { vouched_ms_ = lease_ms(); }
 
-  // Counts the times that the lease has gone a second longer without a renewal than it should.
+  // Returns how many lease renewals have completed at least a second late.
   std::uint32_t late_renewals() const { return late_renewals_; }
 
-  // For a runner that has stopped everything.
+  // Stops renewing and releases the lease. Call it only after all resources have stopped.
   Status close();
 
  private:
@@ -35,17 +37,17 @@ class Renewer {
   void keep_renewing(const std::stop_token& stop);
   void watch_renewals(const std::stop_token& stop);
   bool renew(const Send& send);
-  void set_deadline();  // under the mutex
+  void set_deadline();  // sets the kill timer and address lifetimes; requires mutex_
   bool is_vouched_for() const;
 
   SiteLine& site_;
   const std::function<void(Millis)> on_renewal_;
-  std::mutex mutex_;  // of the tenure and the timer
+  std::mutex mutex_;  // guards tenure_ and timer_
   runner::Tenure tenure_;
   const model::Shift shift_ = tenure_.shift();
   KillTimer timer_;
   std::atomic<Millis> hold_ms_{model::kDefaultHold_ms}, vouched_ms_{lease_ms()};
-  std::atomic<Millis> next_ms_{lease_ms()};  // when a renewal is due, after the last one that was answered
+  std::atomic<Millis> next_ms_{lease_ms()};  // when the next renewal is due, counted from the last answered one
   std::atomic<std::uint32_t> late_renewals_{0};
   Rounds members_{std::chrono::seconds(2), [this] { site_.keep_members(); }};
   std::jthread renewing_, watching_;

@@ -20,11 +20,14 @@
 namespace clus::node {
 namespace {
 
-constexpr Millis kLongestWait_ms = 250;  // of the main thread, which looks for signals in between
-constexpr Millis kChores_ms = 2'000;     // assignments, locks and root's file are looked at so often without a reason
-constexpr Millis kLongestBlind_ms = 20'000;  // a restart of the daemon takes far less
+constexpr Millis kLongestWait_ms = 250;  // the main thread checks for signals at least this often
+constexpr Millis kChores_ms = 2'000;     // how often assignments, locks and the allowlist are reread routinely
 
-bool is_told_to_end() {
+// The runner gives up its lease after being unable to read the cluster for this long, or for the lease timeout if
+// longer. A restart of the daemon takes far less.
+constexpr Millis kLongestBlind_ms = 20'000;
+
+bool take_stop_signal() {
   sigset_t ends;
   ::sigemptyset(&ends);
   for (const int signal : {SIGTERM, SIGINT}) ::sigaddset(&ends, signal);
@@ -32,10 +35,11 @@ bool is_told_to_end() {
   return ::sigtimedwait(&ends, nullptr, &no_wait) > 0;
 }
 
-// Only a runner that has no copy to read hears of those.
+// Returns whether an event is a lease renewal. The local replica omits renewals, so only a runner that watches etcd
+// directly sees them.
 bool is_renewal(const store::Event& event) { return event.kv.key.starts_with(model::keys::kPulses); }
 
-// The parts of a runner that need no lease. They are never destroyed, which would cancel the stops that are running.
+// The parts of a runner that need no lease. They are never destroyed, because that would cancel running stops.
 struct Workshop {
   Workshop(const Files& files, SiteLine& site, runner::Processes& machine_processes)
       : processes(machine_processes),
@@ -53,7 +57,8 @@ struct Workshop {
   runner::Foreman foreman{leaseless_hands};
 };
 
-// Returns the revision of the machine's last shift, if that is closed and the daemon serves. Throws a Refusal.
+// Checks that this machine may acquire a new lease: the daemon works, and the previous lease is closed. Returns that
+// lease's revision, or 0 if there is none. Otherwise throws the reason.
 store::Revision read_turn(SiteLine& site) {
   site.keep_members();
   must(site.store().catch_up());
@@ -75,14 +80,15 @@ store::Revision await_turn(SiteLine& site) {
   }
 }
 
-// Stops what the last shift has left while the site is awaited. Returns as await_turn() does, without waiting for
-// these stops: other machines fence one that has no lease. A runner that is to end completes the stops, and exits.
+// Stops the resources left by the previous lease until a new lease may be acquired, and returns the previous lease's
+// revision. Does not wait for the stops, because a machine without a lease may be fenced. If the runner is stopping,
+// completes the stops and exits the process instead.
 store::Revision stop_leftovers_until_turn(const Files& files, SiteLine& site, Workshop& shop, bool ends) {
   constexpr Millis kBetweenPolls_ms = 20;
   shop.leaseless_hands.adopt_leftovers(*runner::open_permissions(files.permissions(), site.self().name), shop.foreman);
   std::future<store::Revision> turn;
   for (;;) {
-    ends = ends || is_told_to_end() || !exists(files.permissions());
+    ends = ends || take_stop_signal() || !exists(files.permissions());
     if (ends) shop.foreman.wind_up();
     const Millis next_ms = shop.foreman.work(boot_ms());
     if (shop.foreman.has_wound_up()) ::_exit(0);
@@ -136,7 +142,7 @@ class Shift {
 
   void look_around() {
     const Millis now_ms = boot_ms();
-    if (is_told_to_end()) return wind_up("The runner was asked to stop.");
+    if (take_stop_signal()) return wind_up("The runner was asked to stop.");
     if (now_ms >= chores_ms_) {
       if (!exists(files_.permissions())) return wind_up(files_.permissions().string() + " has gone.");
       if (const auto roster = read_roster(site_.store()); roster && !roster->has(site_.self()))
@@ -150,7 +156,8 @@ class Shift {
     if (now_ms >= may_read_ms_ && is_stale_.exchange(false)) read_assignments();
   }
 
-  // Programs that change the site without a pause get a quarter of this thread.
+  // Reads this machine's pending operations and passes them to the state machine. Pauses between reads, so that
+  // constant changes in the cluster take only about a quarter of the main thread.
   void read_assignments() {
     const Millis began_ms = boot_ms();
     const auto assignments = model::read_assignments(site_.context(), renewer_.shift());
@@ -191,7 +198,7 @@ class Shift {
     if (!is_stale_.exchange(true)) inbox_.wake();
   }
 
-  // The stops do not wait for the site, which may have lost its majority.
+  // Begins the graceful stop of all resources. The stops do not wait for etcd, which may have lost its majority.
   void wind_up(const std::string& why) {
     log::info(why + " All resources are stopped.");
     winds_up_ = true;
@@ -200,7 +207,8 @@ class Shift {
     notice_ = std::jthread([this] { (void)site_.repeat(runner::notice_of_end(renewer_.shift())); });
   }
 
-  // What could not be terminated dies with the process, or keeps its lock. Others must then wait for the hold time.
+  // Releases the locks of stopped resources, and the lease if all have stopped. A resource that could not be terminated
+  // dies with this process or keeps its lock, and other machines must wait for the lease to expire.
   void end() {
     if (!exists(files_.permissions())) hands_.resolve({});
     const Status freed = hands_.free_all_unused(foreman_);
@@ -221,11 +229,11 @@ class Shift {
   MachineHands hands_;
   Inspector inspector_;
   Rounds solicitations_{std::chrono::milliseconds(kChores_ms), [this] { solicit_silent_hosts(site_); }};
-  std::jthread notice_;                        // tells the site that the runner winds up
-  std::atomic<bool> is_stale_{true};           // the assignments may have changed
-  std::atomic<bool> has_site_changed_{false};  // since the stop list was refreshed
+  std::jthread notice_;               // announces in etcd that the runner is stopping, which takes its node down
+  std::atomic<bool> is_stale_{true};  // the assignments may have changed
+  std::atomic<bool> has_site_changed_{false};  // the cluster state has changed since the stop list was refreshed
   Millis seen_ms_ = boot_ms(), hold_ms_ = 0, may_read_ms_ = 0, chores_ms_ = 0;
-  bool has_chores_ = false;  // for the next reading of the assignments
+  bool has_chores_ = false;  // the next read_assignments() also rereads the allowlist's DLLs
   bool winds_up_ = false;
 };
 

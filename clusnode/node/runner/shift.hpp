@@ -1,14 +1,14 @@
 #pragma once
-// One shift, from its opening to its end, as the one job of a process. The process first begins to stop the resources
-// that the previous shift has left.
+// The runner's child process, which holds one lease (a "shift") from its acquisition to its end. The process first
+// begins to stop the resources that the previous lease has left behind.
 #include "node/host/files.hpp"
 #include "node/runner/armed_device.hpp"
 
 namespace clus::node {
 
-// Never returns: it ends the process, without waiting for threads. The process has no other thread yet, and has SIGTERM
-// and SIGINT blocked. They end the shift in order. Throws if it cannot begin. With `only_stops`, the process stops what
-// the previous shift has left, and opens no shift.
+// Acquires a lease and runs resources until the lease ends, then exits the process without joining threads. With
+// `only_stops`, just stops what the previous lease has left running. The caller must be single-threaded, with SIGTERM
+// and SIGINT blocked; either signal causes a graceful stop. Throws if the setup fails.
 [[noreturn]] void work_shift(const Files& files, const ArmedDevice& armed, bool only_stops);
 
 }  // namespace clus::node

@@ -22,7 +22,7 @@
 namespace clus::node {
 namespace {
 
-// A renewal that went to a leader who has died is sent again soon after the election.
+// Short timeouts, so that a lease renewal sent to a dead etcd leader is resent soon after the election.
 constexpr store::etcd::Timing kTimingOfRunner{
     .silence = std::chrono::milliseconds(150), .proof = std::chrono::milliseconds(700), .is_polled = true};
 
@@ -75,8 +75,8 @@ bool SiteLine::is_alive(const std::string& machine) {
   return !must(origin_->range({.key = model::keys::alive(machine)})).kvs.empty();
 }
 
-// An election prolongs all of etcd's leases, so only another lease can measure one. Those that expire during a stall
-// are revoked in any order, which is why a second one follows.
+// An election extends all etcd leases, so only another etcd lease can time the heartbeat's lease. Leases that expire
+// during a stall are revoked in any order, so the heartbeat must outlive two in succession.
 bool SiteLine::renews_heartbeat(const std::string& machine) {
   for (int lifetimes = 0; lifetimes < 2; ++lifetimes) {
     if (!is_alive(machine)) return false;
@@ -88,7 +88,8 @@ bool SiteLine::renews_heartbeat(const std::string& machine) {
   return is_alive(machine);
 }
 
-// The stored voters lag by seconds, but know of learners and of members whose disk has stalled, which still answer.
+// Combines live status queries with the stored list of voters. That list lags by seconds, but excludes learners and
+// marks members with a stalled disk as down, although both answer status queries.
 model::SiteVoters SiteLine::ask_voters_but(const std::string& spared) {
   Settings asked = settings_;
   asked.roster = must(read_roster(*origin_));

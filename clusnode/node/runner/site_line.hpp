@@ -1,6 +1,7 @@
 #pragma once
-// How root reaches the site from a machine. It reads the machine's copy, and sends its changes straight to etcd. So the
-// daemon needs no door for the keys that programs must not write, and a shift is renewed while the daemon restarts.
+// Access to the cluster state for the runner and root's commands. Reads use the local replica, and writes go directly
+// to etcd. So the daemon never has to accept writes to the protected keys, and leases are renewed while the daemon
+// restarts.
 #include <functional>
 #include <memory>
 
@@ -13,38 +14,42 @@
 
 namespace clus::node {
 
-// May be used from several threads.
+// A connection to the site's etcd and local replica. Thread-safe.
 class SiteLine {
  public:
-  explicit SiteLine(const Files& files);  // throws
+  explicit SiteLine(const Files& files);  // throws if the machine's settings or keys cannot be loaded
 
   const Machine& self() const { return settings_.self; }
   store::Store& store() { return copy_ ? *copy_ : *origin_; }
-  store::Store& origin() { return *origin_; }  // reads etcd itself
+  store::Store& origin() { return *origin_; }  // reads from etcd directly, bypassing the local replica
   model::Context context() { return {store(), random_, clock_}; }
 
-  // For a change that does no harm when it is made twice, and that names no revision. It is sent until a member answers.
+  // Resends a transaction until an etcd member answers or the request times out. The transaction must be idempotent,
+  // and must name no revision, because the offset of a restored site is not applied.
   Result<store::TxnResult> repeat(const store::Txn& txn);
 
-  // Sends it once to one of members(), over a connection of its own, and waits as long as the answer is awaited.
+  // Sends a transaction once to one etcd member, over a new connection, and waits for the answer while `is_awaited`
+  // returns true.
   static Result<store::TxnResult> send_to(const net::Address& member, const store::Txn& txn,
                                           const std::function<bool()>& is_awaited);
   std::vector<net::Address> members() const { return members_->all(); }
 
-  // Returns the real resource of that name in this machine's cluster. Throws.
+  // Returns the real resource named `name` in this machine's cluster. Throws if there is none.
   model::Assignment find_resource(const std::string& name);
 
-  // Returns whether the daemon of a machine has its heartbeat key. Throws.
+  // Returns whether a machine's heartbeat key exists in etcd. Throws if etcd fails.
   bool is_alive(const std::string& machine);
 
-  // Returns true once that key has provably been renewed since the call began, and false once it is gone. It takes two
-  // lifetimes of the key, and as much longer as etcd is slow. Throws.
+  // Returns true once a machine has provably renewed its heartbeat key since the call began, or false once the key is
+  // gone. Blocks for two lifetimes of the key, or longer if etcd is slow. Throws if etcd fails.
   bool renews_heartbeat(const std::string& machine);
 
-  // Returns the voters as they answer now. `spared` is not asked, and counts as down. It may take a second. Throws.
+  // Asks the etcd voters for their status, and returns which are up. `spared` is not asked and counts as down. May take
+  // a second; throws if etcd fails.
   model::SiteVoters ask_voters_but(const std::string& spared);
 
-  // Follows the roster as the daemon has noted it, and returns to the machine's own member. It may take a second. Throws.
+  // Reloads the list of etcd members from the machine's settings, and switches back to the local member if that works.
+  // May take a second; throws on failure.
   void keep_members();
 
  private:

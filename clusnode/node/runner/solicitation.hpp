@@ -1,12 +1,13 @@
 #pragma once
-// The daemon judges a host that answers no probe by the kernel's ARP entry. A probe that the local firewall stops never
-// makes the kernel ask, and only root can do that otherwise.
-// The shift calls it regularly, in a thread of its own.
+// Triggers ARP and neighbor solicitations for the daemon, which judges a host that answers no network probe by the
+// kernel's neighbor entry. A probe that the local firewall drops triggers no solicitation, and only root can request
+// one. The runner does so periodically, in a background thread.
 #include "node/runner/site_line.hpp"
 
 namespace clus::node {
 
-// Has the kernel ask for the hosts that the daemon reports as not answering. Throws.
+// Makes the kernel send ARP or neighbor solicitations to the hosts that do not answer the daemon's probes. Throws on
+// failure.
 void solicit_silent_hosts(SiteLine& site);
 
 }  // namespace clus::node

@@ -11,7 +11,8 @@ Result<std::optional<std::string>> StartInquiry::wait_of(SiteLine& site, AgentPr
                                                          const runner::Grant& grant) const {
   using Wait = std::optional<std::string>;
   constexpr Millis kUsual_ms = 900, kForOwnAgent_ms = 30'000;
-  Result<model::ProbeVerdict> verdict = model::ProbeVerdict{};  // see Processes::probe()
+  // Only an agent that requires fencing waits for other nodes' probes. Any other agent ends with its processes.
+  Result<model::ProbeVerdict> verdict = model::ProbeVerdict{};
   if (grant.lingers) verdict = model::judge_by_probes(site.context(), assignment, site.self().name, asked);
   if (!verdict) return verdict.error();
   std::string fencing;

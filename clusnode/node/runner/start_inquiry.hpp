@@ -1,9 +1,9 @@
 #pragma once
-// What the start of an agent waits for once it has its lock: the other nodes' probes, the end of this machine's own,
-// and the timeouts of a new resource. It waits for other nodes without a limit. An agent that hangs on this machine
-// holds it up only for a while, so that the start can fail and the role move on.
+// Decides when an OCF agent that has its lock may start. The start waits for the other nodes' probes, for the end of
+// this machine's own probe, and for a new resource's advised timeouts. The wait for other nodes is unlimited. A hanging
+// local agent delays the start only for a while, so that the start can fail and the role can move.
 //
-// MachineHands has one for each such start, in the main thread.
+// MachineHands keeps one StartInquiry per waiting start, in the main thread.
 #include "node/runner/agent_prober.hpp"
 #include "node/runner/fencer.hpp"
 
@@ -11,10 +11,11 @@ namespace clus::node {
 
 struct StartInquiry {
   std::uint32_t order = 0;
-  store::Revision asked = 0;  // of the lock
+  store::Revision asked = 0;  // revision of the resource's lock, which the other nodes' probes must have seen
   Millis began_ms = 0;
 
-  // Returns nothing when the start may begin; otherwise why it waits, which is empty for the usual first moments.
+  // Returns nothing once the start may begin. Otherwise returns why it waits, which is empty during a usual, brief
+  // wait.
   Result<std::optional<std::string>> wait_of(SiteLine& site, AgentProber& prober, Fencer& fencer,
                                              const model::Assignment& assignment, const runner::Grant& grant) const;
 };

@@ -15,7 +15,8 @@
 namespace clus::node {
 namespace {
 
-// The id comes from the cluster, so it must not choose the path.
+// Returns the path of a resource's stop confirmation. The resource id is hashed, because it is untrusted and must not
+// choose the path.
 Path stop_confirmation_of(const Files& files, const std::string& resource_id) {
   return files.runner_run() / ("stopped-" + runner::digest_of(resource_id));
 }
@@ -24,7 +25,8 @@ model::AgentProbe read_own_probe(SiteLine& site, const std::string& resource_id)
   return must(model::read_agent_probes(site.origin(), site.self().name)).by_resource[resource_id];
 }
 
-// A fence cannot begin once its lock or its finding is gone. So one that has not begun by now is withdrawn.
+// Waits until any request to fence this machine is withdrawn, and throws if the power may still be cut. A fence cannot
+// begin once the lock or probe result behind it is gone.
 void await_end_of_fence(SiteLine& site) {
   model::Fence fence;
   const auto is_called_off = [&] {
@@ -49,14 +51,15 @@ model::Shift read_own_shift(SiteLine& site) {
   return rows.empty() ? model::Shift{} : model::decode_shift(rows.front().value).value_or(model::Shift{});
 }
 
-// What a confirmation is to settle on this machine.
+// The locks and the probe result on this machine that root's confirmation must clear.
 struct Confirmation {
   std::string subject{};
-  std::string found_id{};  // of the resource, if a probe has found that it may run
+  std::string found_id{};  // the resource's id if a probe has found that it may be running; otherwise empty
   std::vector<runner::Lock> locks{};
 };
 
-// The lock that a resource wants may still be that of a deleted one with the same properties.
+// Returns what confirming a resource's stop must clear; throws if there is nothing. That includes a lock that the
+// resource needs, but that a deleted resource with the same properties still holds.
 Confirmation confirmation_of_resource(const Files& files, SiteLine& site, const model::Assignment& resource) {
   const std::string& machine = site.self().name;
   Confirmation confirmation{"Resource \"" + printable(resource.name) + '"'};
@@ -72,7 +75,8 @@ Confirmation confirmation_of_resource(const Files& files, SiteLine& site, const 
   const model::Shift shift = read_own_shift(site);
   for (const runner::Lock& lock : read_own_locks(site)) {
     const bool is_its = lock.resource_id == resource.resource_id;
-    const bool awaits_start = is_its && probe.may_run() && lock.is_of(shift);  // a start ends the finding
+    // A lock taken for a waiting start stays. Had the start begun, it would have cleared the probe result.
+    const bool awaits_start = is_its && probe.may_run() && lock.is_of(shift);
     if (!awaits_start && (is_its || (wanted != nullptr && lock.name == wanted->lock)))
       confirmation.locks.push_back(lock);
   }
@@ -95,7 +99,8 @@ Confirmation find_confirmation(const Files& files, SiteLine& site, const std::st
   }
 }
 
-// Returns whether the runner has accepted it.
+// Leaves a confirmation file for the runner, and waits up to 14 seconds for `is_accepted`. Returns whether the runner
+// has accepted the confirmation.
 bool submit(const Files& files, SiteLine& site, const std::string& resource_id,
             const std::function<bool()>& is_accepted) {
   if (is_accepted()) return true;
@@ -121,7 +126,8 @@ void confirm_stopped(const Files& files, const std::string& name) {
     throw Refusal(subject + " is online on " + machine + ". Take it offline instead.");
   if (!found_id.empty() && !submit(files, site, found_id, [&] { return !read_own_probe(site, found_id).may_run(); }))
     throw Refusal("The runner of " + machine + " does not answer. See \"clusnode status\".");
-  // A start that has waited takes its lock anew. The runner takes a confirmation only for what is stuck.
+  // A lock also counts as released if the runner has consumed the confirmation, which it does only for a stuck
+  // resource, and a waiting start has acquired the lock again.
   const auto is_freed = [&](const runner::Lock& lock) {
     return submit(files, site, lock.resource_id, [&] {
       const auto now = must(runner::read_lock(site.origin(), lock.name));

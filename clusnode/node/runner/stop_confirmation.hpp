@@ -1,8 +1,10 @@
 #pragma once
-// `clusnode confirm-stopped`: root says that a resource does not run on this machine, where no probe can tell.
+// `clusnode confirm-stopped`: root confirms that a resource has stopped on this machine, where no probe can verify
+// that.
 //
-// Only the runner writes the machine's findings and frees its locks. So the command leaves a file for it, and waits
-// until the site shows the result. It succeeds only if it has freed a lock or ended a finding, and no fence is pending.
+// Only the runner writes the machine's probe results and releases its locks. So the command leaves a file for the
+// runner, and waits until etcd shows the effect. The command succeeds only if a lock was released or a probe result
+// cleared, and no fence is pending.
 #include <string>
 
 #include "model/hosting/assignments.hpp"
@@ -11,13 +13,14 @@
 
 namespace clus::node {
 
-// `name` is that of a resource, or of a lock of this machine, whose resource may be gone. Throws a Refusal.
+// Confirms that a resource has stopped on this machine. `name` is a resource's name, or one of the machine's locks,
+// whose resource may have been deleted. Throws if the confirmation is not accepted.
 void confirm_stopped(const Files& files, const std::string& name);
 
-// Removes root's confirmation for a resource, and returns whether there was one.
+// Consumes the file that `clusnode confirm-stopped` has left for a resource. Returns whether there was one.
 bool take_stop_confirmation(const Files& files, const std::string& resource_id);
 
-// Adds to the role's history why a resource counts as stopped on this machine, although its stop failed.
+// Records in the role's history why a resource counts as stopped on this machine, although its stop failed.
 Status record_forgiven_stop(SiteLine& site, const model::Assignment& assignment, const std::string& why);
 
 }  // namespace clus::node

@@ -1,8 +1,9 @@
 #pragma once
-// The resources that require fencing and may run on this machine, with the order and the timeouts of their stops.
+// Lists the resources that require fencing and may be running on this machine, with the order and timeouts of their
+// stops.
 //
-// The list is a folder below /run, with a file for each lock, so that a runner without a lease can stop the resources.
-// A resource is listed from before its start until it has stopped. For the main thread.
+// The list is a folder below /run with one file per lock, so that a runner without a lease can stop the resources. A
+// resource is listed from before its start until it has stopped. Main thread only.
 #include <map>
 
 #include "node/host/files.hpp"
@@ -12,17 +13,18 @@ namespace clus::node {
 
 class StopList {
  public:
-  // Reads what earlier runners of this boot have listed.
+  // Loads the entries that earlier runners have written since this boot, and deletes all other files.
   StopList(Path folder, std::string boot);
 
-  std::vector<Leftover> leftovers() const;  // providers first
+  std::vector<Leftover> leftovers() const;  // returns all entries, providers before their dependents
 
-  void add(const Leftover& started);  // throws a Refusal
+  void add(const Leftover& started);  // throws if the entry's file cannot be written
 
-  // Does nothing if the lock is listed for another resource.
+  // Removes a lock's entry, unless the entry belongs to another resource.
   void remove(const std::string& lock, const std::string& resource_id);
 
-  // Follows changes of dependencies and timeouts. An entry stays as it is if its resource is gone, or /run is full.
+  // Updates the entries' dependencies and timeouts from the cluster. An entry stays unchanged if its resource was
+  // deleted, or /run is full.
   Status refresh(model::Context context, const std::string& machine);
 
  private:
@@ -30,7 +32,7 @@ class StopList {
 
   const Path folder_;
   const std::string boot_;
-  std::map<std::string, Leftover> entries_;  // by lock
+  std::map<std::string, Leftover> entries_;  // by lock name
 };
 
 }  // namespace clus::node

@@ -13,8 +13,8 @@ constexpr Millis kLeftoverLimit_ms = 300'000;  // the default of DeadlockTimeout
 
 }  // namespace
 
-// A dependent has more providers than each of its own. A deleted resource has none, but took its lock directly before
-// its start, and so after its providers.
+// Sorts by the number of direct and indirect providers, which is higher for a dependent than for any of its providers.
+// Deleted resources have none, and sort by lock revision, because each took its lock after its providers had started.
 void sort_providers_first(std::vector<Leftover>& leftovers) {
   std::ranges::sort(leftovers, {}, [](const Leftover& each) {
     return std::pair(each.assignment.providers.size(), each.lock.revision);
@@ -23,14 +23,14 @@ void sort_providers_first(std::vector<Leftover>& leftovers) {
 
 std::vector<Adoption> plan_adoptions(const std::vector<Leftover>& leftovers, runner::Permissions& permissions) {
   std::vector<Adoption> adoptions;
-  std::set<std::string> needed;  // by what nobody may stop
+  std::set<std::string> needed;  // ids of the providers of resources that may not be stopped
   for (auto [lock, assignment] : leftovers) {
     auto grant = permissions.find(lock.name);
     if (!grant) {
       needed.insert(assignment.providers.begin(), assignment.providers.end());
       continue;
     }
-    grant->lingers = true;  // as when the resource was started, whatever the allowlist says now
+    grant->lingers = true;  // the resource required fencing when it started, whatever the allowlist says now
     if (auto* const script = std::get_if<runner::ScriptGrant>(&grant->what)) {
       script->owes_stop = !lock.notes_stops;
       script->resource_id = lock.resource_id;

@@ -1,7 +1,7 @@
 #pragma once
-// Keeps the order of a role's stops when its runner is lost: dependents stop before their providers.
+// Orders the stops of resources that a lost lease has left behind: dependents stop before their providers.
 //
-// The hands of the foreman call these functions in the main thread. They keep nothing.
+// These functions are stateless, and run in the runner's main thread.
 #include <functional>
 #include <vector>
 
@@ -13,26 +13,28 @@ namespace clus::node {
 
 struct Leftover {
   runner::Lock lock;
-  model::Assignment assignment;  // of its resource, or with default timeouts if that is gone
+  model::Assignment assignment;  // the lock's resource; has default timeouts if the resource was deleted
 };
 
-// A leftover as the foreman stops it.
+// A resource left behind by an earlier lease, with all that the current runner needs to stop it.
 struct Adoption {
   runner::Lock lock;
   runner::Grant grant;
-  model::Assignment assignment;  // has the lock's name as its id, because the resource may have an assignment, too
+  // Uses the lock's name as `resource_id`, so that it cannot collide with the resource's regular assignment.
+  model::Assignment assignment;
 };
 
 void sort_providers_first(std::vector<Leftover>& leftovers);
 
-// Returns the leftovers that may be stopped, in their order. One that the allowlist lacks stays, with its providers.
+// Selects, among the resources left by an earlier lease, those that may be stopped, and keeps their order. Omits each
+// resource that is no longer in the allowlist, and its providers.
 std::vector<Adoption> plan_adoptions(const std::vector<Leftover>& leftovers, runner::Permissions& permissions);
 
-// Returns what an earlier shift has left under these locks, providers first.
+// Returns the resources for which an earlier lease has left these locks, providers before their dependents.
 Result<std::vector<Leftover>> read_leftovers(model::Context context, const std::string& machine,
                                              const std::vector<runner::Lock>& locks);
 
-// Returns whether a resource that depends on this one, directly or not, has a lock that lingers.
+// Returns whether any direct or indirect dependent of `provider` requires fencing, as decided by `lingers`.
 Result<bool> has_lingering_dependent(model::Context context, const std::string& machine,
                                      const model::Assignment& provider,
                                      const std::function<bool(const model::Assignment&)>& lingers);

@@ -14,11 +14,12 @@ namespace clus::node {
 namespace {
 
 constexpr char kFood = '.', kMagicClose = 'V';
-constexpr std::chrono::milliseconds kFeedEvery{250};  // the shortest timeout is a second
+constexpr std::chrono::milliseconds kFeedEvery{250};  // well below the shortest watchdog timeout, one second
 
 bool send_byte(int device, char byte) { return ::write(device, &byte, 1) == 1; }
 
-// The device that an earlier shift has left armed cannot be opened a second time.
+// Opens the watchdog device. Reuses the descriptor that an earlier lease has left armed, because the device cannot be
+// opened twice.
 Descriptor open_device(const Path& path, const ArmedDevice& armed) {
   struct stat wanted = {}, left = {};
   if (auto kept = armed.find(); kept && ::stat(path.c_str(), &wanted) == 0 && ::fstat(*kept->device, &left) == 0) {
@@ -34,7 +35,7 @@ Watchdog::~Watchdog() {
   if (device_ >= 0) ::close(device_);
 }
 
-// A FIFO stands for a watchdog that a program of root keeps.
+// The device may also be a FIFO to another root program that manages the real watchdog. A FIFO gets no ioctl().
 Millis Watchdog::arm(const runner::Watchdog& wanted) {
   const std::lock_guard lock(mutex_);
   if (device_ >= 0) return timeout_ms_;

@@ -1,6 +1,6 @@
 #pragma once
-// The device that resets the machine unless it is fed. It is armed only while something runs that may linger. A process
-// that is killed leaves it armed. It is fed as long as the process lives, which is no longer than its shift.
+// The watchdog device, which resets the machine unless it is fed. It is armed only for resources that require fencing.
+// The lease holder's process feeds it, so feeding ends with the lease, and a killed process leaves it armed.
 #include <mutex>
 
 #include "node/daemon/rounds.hpp"
@@ -12,16 +12,18 @@ namespace clus::node {
 
 class Watchdog {
  public:
-  // `mark` is a file that stands while the device is armed, and that a reboot removes.
+  // `mark` is a file that exists while the watchdog is armed, and that a reboot removes.
   Watchdog(Path mark, const ArmedDevice& armed) : mark_(std::move(mark)), armed_(armed) {}
   ~Watchdog();
   Watchdog(const Watchdog&) = delete;
   Watchdog& operator=(const Watchdog&) = delete;
 
-  // Returns the time that the device takes, which may be longer than was asked for. Throws a Refusal.
+  // Arms the watchdog and starts feeding it. Returns the device's actual timeout, which may be longer than requested.
+  // Throws if the device is unusable.
   Millis arm(const runner::Watchdog& wanted);
   void disarm();
-  bool is_left_armed() const { return is_left_armed_; }  // by an earlier shift, and not touched since
+  // Returns whether an earlier lease has left the watchdog armed, and this lease has not armed it since.
+  bool is_left_armed() const { return is_left_armed_; }
 
  private:
   void feed();
