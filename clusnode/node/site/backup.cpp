@@ -14,7 +14,8 @@
 namespace clus::node {
 namespace {
 
-// The mark of the address index has its meaning in its revision. Without it, the next create makes the index anew.
+// Returns whether a key belongs in a backup. kAddressesSeq is omitted because its meaning lies in its revision, which a
+// restore changes; without it, older libraries rebuild their address index.
 bool is_backed_up(std::string_view key) {
   static const std::string kAlive = model::keys::alive(""), kArrived = model::keys::arrived("");
   return key != kRosterKey && key != keeper::kKeeperKey && key != model::keys::kAddressesSeq &&
@@ -24,8 +25,8 @@ bool is_backed_up(std::string_view key) {
          !key.starts_with(model::keys::kAgentProbes);
 }
 
-// Each page is read at the newest revision, after the changes since the last one to the keys that are saved already. So
-// the store may forget its history while a long backup runs.
+// Copies the store to the backup page by page, and returns the final revision. Each page is read at the newest
+// revision, and later changes to keys already saved are appended. So compaction does not disturb a long backup.
 Result<store::Revision> save_pages(store::Store& store, BackupWriter& backup, std::size_t page) {
   constexpr std::int64_t kLongestWait_ms = 30'000;
   if (const auto newest = store.catch_up(); !newest) return newest;
@@ -58,7 +59,8 @@ Result<store::Revision> save_pages(store::Store& store, BackupWriter& backup, st
   }
 }
 
-// Nobody else writes, so a transaction whose answer was lost can be sent again.
+// Writes one batch of a backup to the store. There is no other writer, so a transaction with an unknown outcome can
+// safely be resent.
 void load_piece(store::Store& store, std::map<std::string, std::optional<std::string>>&& piece) {
   constexpr int kTries = 3;
   store::Txn txn;
@@ -69,7 +71,8 @@ void load_piece(store::Store& store, std::map<std::string, std::optional<std::st
   must(std::move(written));
 }
 
-// Without the row, its node would count as one that has no runner, on which every start fails.
+// Returns a lease row marked as closed. Dropping the row would make its node look like one without a runner, on which
+// every start fails.
 std::optional<std::string> as_closed(const std::string& row) {
   const auto shift = model::decode_shift(row);
   return shift ? std::optional(model::encode_shift({shift->machine, shift->id})) : std::nullopt;

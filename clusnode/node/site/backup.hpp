@@ -1,6 +1,7 @@
 #pragma once
-// Moves the state of a site between a store and a backup. What belongs to its machines and to running programs stays out:
-// the roster, alive keys, interfaces, the keeper, owners and tickets. Failures are thrown.
+// Saves a site's state to a backup file, and loads it into a new store. A backup omits what belongs to the machines and
+// to running programs: the machine list, heartbeat keys, interfaces, readiness reports, fence requests, probe results,
+// the election key, and the keys of calls in progress. Failures are thrown.
 #include <set>
 #include <string>
 
@@ -9,21 +10,23 @@
 
 namespace clus::node {
 
-// A page may be of nothing but large values. etcd takes a while for each, and a copy does not.
+// Keys per read during a backup, from the local replica and from etcd. Pages are small because every value may be
+// large, but larger for etcd, where each request is slow.
 inline constexpr std::size_t kPageOfCopy = 16, kPageOfEtcd = 128;
 
-// Writes the state at one revision, and returns that. It has all that was acknowledged before the call. Others may write
-// meanwhile. `page`: so many keys are read at once.
+// Writes a consistent snapshot to `file`, and returns its revision. The snapshot includes every write acknowledged
+// before the call, and other writers can continue. `page` is the number of keys per read.
 store::Revision save_state(store::Store& store, const BackupSource& source, const Path& file, std::size_t page);
 
-// Refuses a state that a machine with this /run and this memory cannot serve. It may have twice the limit of capacity_of().
+// Throws if this machine's /run or memory is too small for the state in a backup. Accepts up to twice the quota of
+// capacity_of().
 void require_room(BackupReader& backup, const Space& run, std::int64_t memory);
 
-// What becomes of shifts, renewals and locks. They tell what runs now only in a state that was just taken from the site.
-// A shift that is forgotten stays as a closed one.
+// Whether load_state() drops or keeps the runners' leases, renewals and locks. They describe what is running only if
+// the state was just taken from the site. A dropped lease remains as a closed one.
 enum class Runners { Forgotten, Kept };
 
-// Fills an empty store, in small transactions. Returns the names of the locks that it has forgotten.
+// Loads a backup into an empty store, in small transactions. Returns the names of the resource locks that were dropped.
 std::set<std::string> load_state(BackupReader& backup, store::Store& store, Runners runners = Runners::Forgotten);
 
 }  // namespace clus::node

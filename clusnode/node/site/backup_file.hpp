@@ -1,13 +1,12 @@
 #pragma once
-// The file of a backup. Failures are thrown.
+// Reads and writes the backup file format. Failures are thrown.
 //
 //   file    "clusnode backup\n", format, a record S, records P and D, a record E
 //   record  kind (one byte), size of the key, size of the value, key, value, checksum
 //
-// Numbers have 4 bytes, the lowest first. A checksum is the CRC-32 of the checksum before it and the rest of its record, so
-// no record can be missing or out of place. S has the site, the time and an allowlist as JSON, and E the revision
-// as 8 bytes.
-// The records P (put) and D (delete) give the state at that revision when they are applied in their order.
+// Numbers are 32-bit little-endian. A checksum is the CRC-32 of the previous checksum and the rest of its record, so a
+// missing or misplaced record is detected. Record S has the site, the time and an allowlist as JSON. Record E has the
+// revision in 8 bytes. Applying the records P (put) and D (delete) in order gives the state at that revision.
 #include <fstream>
 #include <functional>
 #include <optional>
@@ -19,8 +18,8 @@
 namespace clus::node {
 
 struct SavedAllowlist {
-  std::string machine{};  // on which the backup was made
-  std::string text{};     // empty: it had none, or an older version has made the backup
+  std::string machine{};  // the machine on which the backup was made
+  std::string text{};  // the allowlist's contents; empty if the machine had none, or an older version made the backup
 };
 
 struct BackupSource {
@@ -31,12 +30,12 @@ struct BackupSource {
 
 class BackupWriter {
  public:
-  // Refuses to replace a file that is no backup.
+  // Begins a backup. Throws if `file` exists and is not a backup.
   BackupWriter(const Path& file, const BackupSource& source);
 
   void put(std::string_view key, std::string_view value);
   void erase(std::string_view key);
-  void finish(store::Revision revision);  // only now the file appears
+  void finish(store::Revision revision);  // completes the backup; the file appears under its name only now
 
  private:
   void add(char kind, std::string_view key, std::string_view value);
@@ -47,13 +46,13 @@ class BackupWriter {
 
 class BackupReader {
  public:
-  // Reads the whole file, and refuses one that is damaged or cut off.
+  // Verifies the whole backup file, and throws if it is damaged or truncated.
   explicit BackupReader(Path file);
 
   const BackupSource& source() const { return source_; }
   store::Revision revision() const { return revision_; }
 
-  // Reads it again. A key without a value is deleted.
+  // Receives each record of the backup in order from replay(). A missing value means that the key is deleted.
   using Take = std::function<void(std::string key, std::optional<std::string> value)>;
   void replay(const Take& take);
 

@@ -4,8 +4,9 @@
 
 namespace clus::node {
 
-// The state takes an eighth. The rest is for what databases waste, for history, for changes that are on their way, and
-// for a change that deletes everything: its entry in the history is as large as the state.
+// Returns a machine's limits. The state may take an eighth of /run and of etcd's quota. The rest is for database
+// overhead, history, writes in flight, and a transaction that deletes everything, whose history entry is as large as
+// the state.
 Capacity capacity_of(const Supplies& supplies, const std::string& machine) {
   Capacity capacity;
   const auto limit_by = [&](std::int64_t bytes, const char* what) {

@@ -1,5 +1,6 @@
 #pragma once
-// How large the state of a site may become. Every machine holds all of it, so the smallest one decides.
+// Computes the size limit of a site's state. Every machine holds the whole state, so the smallest machine sets the
+// limit.
 #include <cstdint>
 #include <nlohmann/json.hpp>
 #include <string>
@@ -9,21 +10,22 @@
 
 namespace clus::node {
 
-// The bytes that a machine has; 0: not known, or not needed there.
+// The sizes in bytes that limit a machine's capacity. 0 means unknown or not applicable.
 struct Supplies {
-  std::int64_t run = 0;    // the file system of its copy
-  std::int64_t quota = 0;  // of its etcd member
+  std::int64_t run = 0;    // size of the file system that holds the local replica
+  std::int64_t quota = 0;  // backend quota of the machine's etcd member
   std::int64_t memory = 0;
 };
 
 struct Capacity {
   static constexpr std::int64_t kMostBytes = 256 << 20;
-  static constexpr std::int64_t kMostKeys = 150'000;  // one change may delete all of them, and must not hold etcd long
+  // Limits the number of keys, because one transaction may delete all of them and must not block etcd for long.
+  static constexpr std::int64_t kMostKeys = 150'000;
 
-  std::int64_t bytes = kMostBytes;                   // as store::weight_of() counts them
-  std::string set_by{};                              // "the size of /run on n2"; empty: no site takes more
-  std::int64_t history_bytes = store::Kept().bytes;  // of changes that etcd may keep
-  std::string lack{};  // other files take the room that the limit counts on, as this says; empty: they do not
+  std::int64_t bytes = kMostBytes;  // limit of the state's size, as measured by store::weight_of()
+  std::string set_by{};  // What sets the limit, such as "the size of /run on n2". Empty if the limit is kMostBytes.
+  std::int64_t history_bytes = store::Kept().bytes;  // bytes that may be written between two compactions of etcd
+  std::string lack{};  // error text while other files fill /run, so that the site counts as full; otherwise empty
 
   std::int64_t largest_change() const { return bytes / 4; }
   bool is_reached_by(const store::Size& state) const {
@@ -35,9 +37,9 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Capacity, bytes, set_by, history
 Capacity capacity_of(const Supplies& supplies, const std::string& machine);
 Capacity smaller_of(const Capacity& a, const Capacity& b);
 
-// Returns the sentences that say why a site with this state is full, and what helps.
+// Returns a message that explains why the site is full, with the remedy.
 std::string why_full(const Capacity& capacity, const store::Size& state);
 
-std::string bytes_text(std::int64_t bytes);  // "3.5 MiB"
+std::string bytes_text(std::int64_t bytes);  // formats a size, such as "3.5 MiB"
 
 }  // namespace clus::node

@@ -1,5 +1,5 @@
 #pragma once
-// Says from afar what is wrong with a machine, and what to do.
+// Diagnoses a machine from its observed status for `clusnode status`, and suggests a remedy.
 #include <optional>
 #include <string>
 #include <vector>
@@ -9,21 +9,24 @@
 
 namespace clus::node {
 
-// Returns the troubles that `machine` has told, or else the one that follows from what is seen of it; none: it is well.
+// Returns the problems that `machine` has reported, or else the problem that its status implies. Empty if the machine
+// is healthy.
 std::vector<std::string> diagnose(const MachineStatus& machine, bool site_has_majority);
 
-// What the copy and the report of a machine say of its runner.
+// What is known about a machine's runner, from the local replica and from the report of that machine's daemon.
 struct RunnerFacts {
   std::optional<model::Shift> shift{};
-  std::optional<Report> report{};  // none: its daemon does not answer
-  bool is_starting = false;        // its daemon has just started, and its runner follows that
-  bool is_real_node = false;       // of a real cluster
+  std::optional<Report> report{};  // absent if the machine's daemon does not answer
+  bool is_starting = false;        // the daemon has just started, so the runner may not be up yet
+  bool is_real_node = false;       // the machine is a node of a real cluster
   bool site_has_real_cluster = false;
 };
 
-std::string runner_state(const RunnerFacts& facts);  // as in MachineStatus
+// Returns the lease's state: "open", "closed", or "none" without a runner.
+std::string runner_state(const RunnerFacts& facts);
 
-// Returns why no real resource runs on a machine that serves, with the remedy; empty: it is well, or has worse troubles.
+// Returns why a machine whose daemon works cannot run real resources, or that the daemon is too old, with the remedy.
+// Empty if all is well, or the daemon does not work.
 std::string runner_trouble(const RunnerFacts& facts);
 
 }  // namespace clus::node

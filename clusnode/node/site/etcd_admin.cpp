@@ -91,7 +91,7 @@ json MemberList::ask(const std::string& target, const json& request) {
   }
 }
 
-// A member lists what it knows. After a read that a majority has confirmed, that is everything.
+// Returns etcd's member list. A member answers from its local state, so a linearizable read first brings it up to date.
 json MemberList::list() {
   ask(kRange, smallest_read());
   return ask("/v3/cluster/member/list", json::object()).at("members");

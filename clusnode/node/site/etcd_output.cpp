@@ -13,7 +13,7 @@ std::string log_field(const nlohmann::json& entry, const char* name) {
 
 std::string log_text(const nlohmann::json& entry) {
   std::string text = log_field(entry, "msg");
-  if (text == "discovery failed") text = "failed to start";  // etcd calls every failed start so
+  if (text == "discovery failed") text = "failed to start";  // etcd's wording for any failed start
   if (const std::string error = log_field(entry, "error"); !error.empty()) text += ": " + error;
   if (const std::string site = log_field(entry, "determined-cluster-version"); !site.empty()) text += ' ' + site;
   return text;
@@ -28,7 +28,7 @@ std::string EtcdOutput::take(const std::string& line) {
   if (entry.is_object()) {
     const std::string level = log_field(entry, "level");
     text = log_text(entry);
-    // etcd 3.4 warns of a compaction that has nothing to do, which daemons request on purpose.
+    // Suppress etcd 3.4's warning about a redundant compaction, which the daemons request on purpose.
     if (text == "failed to apply request: mvcc: required revision has been compacted") return {};
     is_fatal = level == "fatal" || level == "panic" || log_field(entry, "msg") == "server error";
   } else {

@@ -1,15 +1,16 @@
 #pragma once
-// Reads what one run of etcd prints: lines of JSON, and plain text when it crashes or refuses its flags.
+// Parses the output of one etcd process: JSON log lines, or plain text when etcd crashes or rejects its flags.
 #include <string>
 
 namespace clus::node {
 
 class EtcdOutput {
  public:
-  // Returns the line as the log takes it; empty: it repeats the last one, or belongs to a dump of stacks or flags.
+  // Returns the text to log for a line of etcd's output. Empty for a repeated or harmless message, a stack dump or the
+  // usage text.
   std::string take(const std::string& line);
 
-  // Returns the line that says why etcd ends, or else its last one.
+  // Returns the message that explains why etcd exited, or else its last message.
   const std::string& last_words() const { return fatal_.empty() ? last_ : fatal_; }
 
  private:

@@ -34,7 +34,7 @@ std::optional<Path> locate_program(const std::string& name) {
   return std::nullopt;
 }
 
-// Returns the beginning of what a program prints, and ends it.
+// Runs a command, returns the beginning of its output, and kills it.
 std::string first_output(const Command& command) {
   constexpr int kSilence_ms = 20'000;
   constexpr std::size_t kEnough = 4'096;
@@ -80,7 +80,7 @@ EtcdProgram find_etcd(const std::string& name) {
   require_reach(name);
   const auto path = locate_program(name);
   if (!path) throw Refusal("The program " + name + " cannot be run." + kGetEtcd);
-  if (path->string().find('=') != std::string::npos)  // env would take it for a variable
+  if (path->string().find('=') != std::string::npos)  // env(1) would parse such a path as a variable
     throw Refusal("The path " + path->string() + " has a \"=\". Name a link to it with --etcd.");
   Command command = etcd_command(*path, "/");
   command.emplace_back("--version");
@@ -115,7 +115,7 @@ void settle_etcd(Settings& settings, const Tls& tls) {
 
 Command etcd_command(const Path& program, const Path& folder, const std::vector<std::string>& variables) {
   Command command = {"env", "--ignore-environment", "--chdir=" + folder.string()};
-  // The PATH is for a script that wraps etcd. Without the last one, etcd 3.4 does not start on ARM.
+  // Pass on only these variables. A wrapper script needs PATH, and etcd 3.4 needs ETCD_UNSUPPORTED_ARCH on ARM.
   for (const char* name : {"PATH", "ETCD_QUOTA_BACKEND_BYTES", "ETCD_UNSUPPORTED_ARCH"}) {
     if (const char* const value = std::getenv(name)) command.push_back(std::string(name) + '=' + value);
   }

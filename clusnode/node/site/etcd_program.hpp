@@ -1,5 +1,5 @@
 #pragma once
-// The etcd that is installed on this machine. Failures are thrown.
+// Locates the etcd program on this machine, and checks its version. Failures are thrown.
 #include <optional>
 
 #include "node/host/process.hpp"
@@ -9,26 +9,27 @@
 namespace clus::node {
 
 struct EtcdProgram {
-  Path path{};  // absolute. Links stay, so that an update may turn them
+  Path path{};  // absolute, with symbolic links unresolved so that an upgrade can repoint them
   EtcdVersion version{};
 };
 
-// Finds a program by its path or in the PATH, and asks for its version. Refuses one that no site can use.
+// Finds etcd by its path or in PATH, and queries its version. Throws if that version is unsupported.
 EtcdProgram find_etcd(const std::string& name);
 
-// Refuses a program that does not fit the other voters, or the data that `before` has left.
+// Throws if this etcd version is incompatible with the other voters, or with the data that version `before` has
+// written.
 void check_etcd_fits(const EtcdProgram& program, const Settings& settings, const Tls& tls,
                      const std::optional<EtcdVersion>& before = {});
 
-// For a machine that enters the site of its roster, or gets a vote there. Puts the full path into `settings.etcd`, so
-// that a service with another PATH runs the same program. A voter is refused unless its etcd can be a member.
+// Stores etcd's full path in `settings.etcd`, so that a service with another PATH runs the same program. Call it when a
+// machine joins a site or becomes a voter. For a voter, throws unless its etcd is compatible.
 void settle_etcd(Settings& settings, const Tls& tls);
 
-// Returns the command that runs the program in a folder, without flags. etcd would take each ETCD_* variable as a flag,
-// so it gets an environment of its own.
+// Returns the command that runs etcd in `folder`, without flags. The command has a clean environment, because etcd
+// treats every ETCD_* variable as a flag.
 Command etcd_command(const Path& program, const Path& folder, const std::vector<std::string>& variables = {});
 
-// The version with which the member was last started.
+// Returns the path of the file that records the etcd version last started on this machine.
 Path started_version_file(const Files& files);
 std::optional<EtcdVersion> started_version(const Files& files);
 

@@ -7,7 +7,8 @@ namespace {
 
 constexpr EtcdVersion kOldestEtcd{3, 4, 0};
 constexpr EtcdVersion kFirstSound35{3, 5, 3};
-constexpr EtcdVersion kLastStopBefore36{3, 5, 26};  // mends the list of members, which 3.6 takes from the database
+// Required before an upgrade to 3.6: this version repairs the member list that 3.6 reads from the database.
+constexpr EtcdVersion kLastStopBefore36{3, 5, 26};
 
 std::string by_way_of(const std::string& from, const std::string& next) {
   return from + ", and etcd can be upgraded only one minor version at a time. Upgrade all voters to etcd " + next +
@@ -32,11 +33,13 @@ std::optional<EtcdVersion> parse_etcd_version(std::string_view text) {
   return version;
 }
 
-// etcd holds in memory the changes since its last snapshot, and the catch-up entries before it: 5,000 unless it is told.
+// The snapshot flags bound etcd's memory, which holds the Raft entries since the last snapshot, plus 5,000 catch-up
+// entries by default.
 std::vector<std::string> flags_for(const EtcdVersion& version) {
   const std::string young = version < EtcdVersion{3, 6, 0} ? "--experimental-" : "--";
   std::vector<std::string> flags = {
-      young + "peer-skip-client-san-verification",  // the site's key decides, not the address that a peer comes from
+      // Peers are authenticated by the site's certificate authority, not by their source address.
+      young + "peer-skip-client-san-verification",
       "--snapshot-count=1000",
       "--max-wals=2",
   };
@@ -45,7 +48,7 @@ std::vector<std::string> flags_for(const EtcdVersion& version) {
   return flags;
 }
 
-// In between, etcd's gateway calls the socket by an address that its own gRPC refuses.
+// From 3.4.28 to 3.5.12, etcd's gateway dials the Unix socket by an address that its own gRPC client rejects.
 bool serves_socket(const EtcdVersion& version) {
   return version < EtcdVersion{3, 4, 28} || version >= EtcdVersion{3, 5, 13};
 }

@@ -1,5 +1,5 @@
 #pragma once
-// What clusnode knows of the versions of etcd. docs/operations/maintenance.md
+// The differences between etcd versions, and their upgrade rules. See docs/operations/maintenance.md.
 #include <compare>
 #include <optional>
 #include <string>
@@ -11,28 +11,29 @@ namespace clus::node {
 struct EtcdVersion {
   int major = 0, minor = 0, patch = 0;
 
-  std::string text() const;    // "3.5.16"
-  std::string series() const;  // "3.5"
+  std::string text() const;    // returns the full version, such as "3.5.16"
+  std::string series() const;  // returns major and minor version, such as "3.5"
   auto operator<=>(const EtcdVersion&) const = default;
 };
 
-// Reads "3.5.16", whatever follows it.
+// Parses a version such as "3.5.16", ignoring any text after it.
 std::optional<EtcdVersion> parse_etcd_version(std::string_view text);
 
-// Returns the flags that depend on the version, or bound what etcd keeps.
+// Returns the etcd flags that depend on the version, or that limit its log and snapshots.
 std::vector<std::string> flags_for(const EtcdVersion& version);
 
-// Returns whether it can serve a Unix socket beside its port.
+// Returns whether this etcd version can serve clients on a Unix socket as well as on its TCP port.
 bool serves_socket(const EtcdVersion& version);
 
-// What a member that starts has to fit. What is not known is left to etcd.
+// The versions with which a starting etcd member must be compatible. An unknown version is not checked.
 struct EtcdSurroundings {
-  std::optional<EtcdVersion> site{};    // as etcd has decided it: the oldest series among the members. It never falls
-  std::optional<EtcdVersion> before{};  // of the last start on this data
+  // etcd's cluster version: the oldest minor version among the members; never decreases
+  std::optional<EtcdVersion> site{};
+  std::optional<EtcdVersion> before{};  // the version that last ran on this machine's data
   bool has_peers = false;
 };
 
-// Returns why this version cannot be the member, and what to do; empty: it can.
+// Returns why this etcd version cannot be used, with the remedy. Empty if it can.
 std::string objection_to(const EtcdVersion& version, const EtcdSurroundings& around = {});
 
 }  // namespace clus::node

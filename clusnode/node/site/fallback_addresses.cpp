@@ -13,7 +13,7 @@ namespace {
 net::Fallbacks stored_fallbacks(const Files& files) {
   try {
     return must(runner::parse_json_file(read_file(fallbacks_file(files)).value_or("{}"))).get<net::Fallbacks>();
-  } catch (const std::exception&) {  // this user may not read it, or the daemon writes it anew
+  } catch (const std::exception&) {  // this user may not read the file, or it is damaged and the daemon will rewrite it
     return {};
   }
 }
@@ -60,7 +60,7 @@ void note_fallback_addresses(const Files& files, const Settings& settings, store
       if (auto list = model::interfaces_of_machine(tx, machine.name)) addresses[machine.name] = *std::move(list);
     return Status();
   });
-  if (!read) return;  // others tell why
+  if (!read) return;  // other components report why the store cannot be read
   const net::Fallbacks before = stored_fallbacks(files), fallbacks = fallbacks_among(settings, addresses, before);
   net::set_fallbacks(fallbacks);
   if (fallbacks != before) write_file(fallbacks_file(files), nlohmann::json(fallbacks).dump(2) + '\n', 0600);

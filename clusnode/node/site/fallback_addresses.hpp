@@ -1,6 +1,6 @@
 #pragma once
-// The addresses at which this machine reaches the others when the network of their --address fails. The daemon learns
-// them from the site, and keeps them in a file for the other processes and for the next boot.
+// Alternative addresses at which this machine reaches the others when the network of their --address fails. The daemon
+// derives them from the stored interfaces, and saves them in a file for other processes and the next boot.
 #include <map>
 #include <string>
 #include <vector>
@@ -13,17 +13,18 @@ namespace clus::node {
 
 inline Path fallbacks_file(const Files& files) { return files.data() / "addresses.json"; }
 
-using AddressesOfMachines = std::map<std::string, std::vector<model::MachineAddress>>;  // by name
+using AddressesOfMachines = std::map<std::string, std::vector<model::MachineAddress>>;  // by machine name
 
-// Returns the addresses of other machines that lie in a subnet of this one. One that several machines have, as on a
-// container bridge, does not count. Nor does a machine that has a single adapter then, unless it had more `before`: a
-// network manager takes the address from an adapter that has lost its link.
+// Returns the other machines' addresses in this machine's subnets. Skips an address that several machines have, as on a
+// container bridge. Also skips a machine with only one such adapter, unless it is in `before`, because a network
+// manager removes the address of an adapter that loses its link.
 net::Fallbacks fallbacks_among(const Settings& settings, const AddressesOfMachines& addresses,
                                const net::Fallbacks& before);
 
-void note_fallback_addresses(const Files& files, const Settings& settings, store::Store& site);  // throws
+// Recomputes the fallback addresses, applies them to this process and saves them. Throws if the file cannot be written.
+void note_fallback_addresses(const Files& files, const Settings& settings, store::Store& site);
 
-// Puts what the file has into effect for this process. Returns whether there is any.
+// Applies the saved fallback addresses to this process. Returns whether there are any.
 bool use_fallback_addresses(const Files& files);
 
 }  // namespace clus::node

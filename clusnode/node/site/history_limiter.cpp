@@ -13,13 +13,14 @@ constexpr char kMissingKey[] = "site/nothing";
 
 }  // namespace
 
-// The guard makes it a Txn request, which etcd checks against its quota like any change. A bare deletion is cheaper.
+// The guard makes this no-op a Txn request, which etcd checks against its quota like any write. A bare deletion would
+// be cheaper, but would skip that check.
 Status propose_nothing(store::Store& origin) {
   return origin.txn({.guards = {{.key = kMissingKey}}, .then = {store::Delete{kMissingKey}}}).error();
 }
 
 void HistoryLimiter::thin_out(std::int64_t bytes) {
-  constexpr std::int64_t kAtOnce = 16;  // they share a write to the disk
+  constexpr std::int64_t kAtOnce = 16;  // concurrent empty writes, which share one disk sync
   std::atomic<std::int64_t> owed = 0;
   {
     const std::lock_guard lock(mutex_);
@@ -30,7 +31,7 @@ void HistoryLimiter::thin_out(std::int64_t bytes) {
   }
   const auto pay = [&] {
     while (owed-- > 0) {
-      // After a failure, the change itself will meet the same trouble, and report it.
+      // Give up after a failure. The caller's own write will then fail too, and report the error.
       if (!origin_.txn({.then = {store::Delete{kMissingKey}}})) owed = 0;
     }
   };
@@ -51,7 +52,8 @@ Status HistoryLimiter::shorten_history(std::int64_t written, store::Revision rev
 }
 
 Status HistoryLimiter::drop_renewals(store::Revision revision, std::int64_t kept_bytes) {
-  constexpr std::int64_t kRenewalBytes = 256, kSteps = 10;  // in etcd's database; within what is kept
+  // A renewal's size in etcd's database, and the number of compactions per span of kept history.
+  constexpr std::int64_t kRenewalBytes = 256, kSteps = 10;
   const store::Revision kept = std::min(store::Kept().revisions, kept_bytes / kRenewalBytes), first = revision - kept;
   if (first - dropped_ <= kept / kSteps) return {};
   const Status done = origin_.compact(first);

@@ -1,11 +1,11 @@
 #pragma once
-// Keeps what etcd holds of past changes small, however large they were. May be used from several threads.
+// Bounds the memory and disk space that etcd uses for past writes, however large they were. Thread-safe.
 //
-//   - etcd's memory has the last 6,000 changes whole, and no flag lowers that in all versions. So large changes are
-//     thinned out with empty ones, which push them out.
-//   - etcd's database has all changes since the last compaction, and the leader's daemon compacts only now and then.
-//     So whoever writes much compacts, too.
-//   - Renewals are in no copy, where changes are counted. So they are compacted by their number.
+//   - etcd keeps up to 6,000 whole Raft entries in memory, and not all versions can lower that. So large writes are
+//     interleaved with empty ones, which push them out sooner.
+//   - etcd's database holds all revisions since the last compaction, and the leader's daemon compacts only
+//     periodically. So a daemon that writes much also compacts.
+//   - Lease renewals are not in the local replica, which counts the written bytes. So they are compacted by number.
 #include <cstdint>
 #include <mutex>
 
@@ -13,37 +13,40 @@
 
 namespace clus::node {
 
-// Sends a change through etcd's log that changes nothing and makes no revision.
+// Sends a no-op write through etcd's Raft log. The write creates no revision.
 Status propose_nothing(store::Store& origin);
 
 class HistoryLimiter {
  public:
-  static constexpr std::int64_t kBytesPerChange = 8 << 10;  // the average that thin_out() keeps
-  static constexpr std::int64_t kBurst = 16 << 20;          // bytes that may exceed that average
+  static constexpr std::int64_t kBytesPerChange = 8 << 10;  // average Raft entry size that thin_out() maintains
+
+  // Bytes by which writes may exceed kBytesPerChange before thin_out() acts.
+  static constexpr std::int64_t kBurst = 16 << 20;
 
   explicit HistoryLimiter(store::Store& origin) : origin_(origin) {}
 
-  // To be called before a change of so many bytes is sent.
+  // Sends enough empty writes to keep the average Raft entry small. Call it before sending a write of `bytes`.
   void thin_out(std::int64_t bytes);
 
-  // `written` and `revision` are those of the copy now. Leaves between one and two times `kept_bytes` of history.
+  // Compacts etcd so that between one and two times `kept_bytes` of history remain. `written` and `revision` are the
+  // local replica's current byte counter and revision.
   Status shorten_history(std::int64_t written, store::Revision revision, std::int64_t kept_bytes);
 
-  // Leaves the last Kept::revisions before `revision`, or as many renewals as `kept_bytes` has room for. Compacts in
-  // large steps, because each compaction goes through all keys. One thread at a time.
+  // Compacts the history of lease renewals, keeping at most about Kept::revisions before `revision`, and no more than
+  // fit in `kept_bytes`. Works in large steps, because each compaction scans all keys. Not thread-safe.
   Status drop_renewals(store::Revision revision, std::int64_t kept_bytes);
 
  private:
   struct Mark {
     std::int64_t written = 0;
-    store::Revision revision = 0;  // 0: none yet
+    store::Revision revision = 0;  // 0 until the first shorten_history()
   };
 
   store::Store& origin_;
   std::mutex mutex_;             // guards the members below
-  std::int64_t excess_ = 0;      // bytes beyond the average
-  Mark mark_;                    // the next compaction goes up to here
-  store::Revision dropped_ = 0;  // renewals before this revision are gone
+  std::int64_t excess_ = 0;      // bytes written in excess of kBytesPerChange per write
+  Mark mark_;                    // the point up to which shorten_history() compacts next
+  store::Revision dropped_ = 0;  // revision up to which drop_renewals() has compacted
 };
 
 }  // namespace clus::node

@@ -25,7 +25,9 @@ Statuses ask_all(const std::vector<net::Address>& members, const Question& quest
   return statuses;
 }
 
-// The first answer may have needed a handshake. The gap between the limits keeps equal members from taking turns.
+// Returns an etcd member's status if it answers promptly. Asks twice, because the first request may need a TLS
+// handshake. The leader gets more time than followers, so that equally slow members do not keep swapping the
+// leadership.
 std::optional<MemberStatus> prompt_status(const net::Address& member, net::KeptConnections& kept) {
   const auto status = member_status(member, &kept, 2 * kSlowAnswer);
   return status ? member_status(member, &kept, status->leads ? kSlowAnswer : kQuickAnswer) : std::nullopt;
@@ -33,7 +35,7 @@ std::optional<MemberStatus> prompt_status(const net::Address& member, net::KeptC
 
 using Lines = std::vector<std::unique_ptr<net::HttpConnection>>;
 
-// Returns those that have connected.
+// Opens several connections to an etcd member in parallel, and returns the successful ones.
 Lines connect_lines(const net::Address& member) {
   constexpr std::size_t kLines = 10;
   const net::Deadline deadline = net::Clock::now() + std::chrono::seconds(6);
@@ -83,9 +85,10 @@ std::optional<SlowLeader> find_slow_leader(const std::vector<net::Address>& memb
   return leader.successors.size() >= membership::majority_of(voters) ? std::optional(leader) : std::nullopt;
 }
 
-// A leader takes no writes until its successor has confirmed the last one, but gives up after the election timeout. On a
-// slow link that is too soon. A request for another successor restarts that time, so the requests alternate. Each needs a
-// connection of its own, and the handshakes come first, or their differences would leave gaps.
+// During a transfer, etcd's leader accepts no writes until its successor has caught up, but gives up after the election
+// timeout, which is too soon on a slow link. A request for another successor restarts that timeout, so the requests
+// alternate between successors. Each needs its own connection, and all are opened first so that handshakes leave no
+// gaps.
 Handover replace_leader(const SlowLeader& leader, const std::vector<net::Address>& members,
                         net::KeptConnections& kept) {
   constexpr std::chrono::milliseconds kBetweenRequests{250};

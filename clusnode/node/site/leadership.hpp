@@ -1,6 +1,6 @@
 #pragma once
-// Moves the leadership of etcd, through which every write passes. `members` begins with this machine's own.
-// All three functions block. LeaderWatch calls the last two in its thread, and the Supervisor the first when it ends.
+// Transfers etcd's leadership away from a leader that is stopping or slow, since every write passes through the leader.
+// All functions block, and `members` must begin with this machine's own member.
 #include <optional>
 #include <string>
 #include <vector>
@@ -9,21 +9,24 @@
 
 namespace clus::node {
 
-// For a member that is about to stop. etcd itself would first wait for its clients.
+// Hands the leadership to another voter if the local etcd member leads. Call it before stopping the member, because
+// etcd itself would first wait for its clients.
 void resign_leadership(const std::vector<net::Address>& members);
 
 struct SlowLeader {
   std::string id{}, term{};
-  std::vector<net::Address> silent{};     // the members that answer late; the leader is one of them
-  std::vector<std::string> successors{};  // the ids of the others, the own one first
+  std::vector<net::Address> silent{};     // the etcd members that answer late, including the leader
+  std::vector<std::string> successors{};  // ids of the voters that answer promptly, the local member first
 };
 
-// Finds a leader that holds up a majority which is quick without it. Nothing is found if all are slow, as during a large
-// change, or if only this machine's link to the leader is. Only one member of that majority finds it.
+// Returns the etcd leader if it slows down a majority that is fast without it. Returns nothing if all members are slow,
+// as during a large write, or if only this machine's link to the leader is. Only the member with the lowest id in that
+// majority gets a result.
 std::optional<SlowLeader> find_slow_leader(const std::vector<net::Address>& members, net::KeptConnections& kept);
 
-// Looks a second time, and then asks the leader to hand over. It takes a few seconds.
+// The result of replace_leader(). NotNeeded means that a second check no longer found that leader slow.
 enum class Handover { NotNeeded, Done, Failed };
+// Checks again that the etcd leader is slow, and then asks it to transfer its leadership. Takes a few seconds.
 Handover replace_leader(const SlowLeader& leader, const std::vector<net::Address>& members, net::KeptConnections& kept);
 
 }  // namespace clus::node

@@ -6,7 +6,7 @@
 namespace clus::node {
 namespace {
 
-constexpr std::size_t kFirstIdSize = 36;  // a GUID
+constexpr std::size_t kFirstIdSize = 36;  // length of a GUID
 
 std::string first_id(const std::string& site_id) { return site_id.substr(0, kFirstIdSize); }
 
@@ -20,7 +20,8 @@ store::Revision base_of(const std::string& site_id) {
 }
 
 std::string successor_of(const std::string& site_id, store::Revision known, Millis now_ms) {
-  constexpr store::Revision kUnknownChanges = 10'000'000'000;  // that may have followed
+  // Margin for revisions that the old site may have reached since.
+  constexpr store::Revision kUnknownChanges = 10'000'000'000;
   const store::Revision least = std::max(known, base_of(site_id)), now_us = now_ms * 1'000;
   return first_id(site_id) + '-' + std::to_string(now_us > least ? now_us : least + kUnknownChanges);
 }

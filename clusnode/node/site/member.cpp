@@ -18,8 +18,8 @@ namespace {
 
 std::string url_of(const std::string& host, std::uint16_t port) { return "https://" + net::text_of({host, port}); }
 
-// While any thread of a Go program works, its runtime wakes every 20 microseconds to look after it. In a quiet member
-// that is a quarter of all work. A process inherits the slack, by which the kernel may delay the end of each sleep.
+// Starts etcd with a timer slack of 1 ms, which the child inherits. While any thread works, Go's runtime wakes every 20
+// microseconds, which is a quarter of all work in a quiet member.
 pid_t spawn_with_lax_timers(const Command& command, int output) {
   constexpr unsigned long kSlack_ns = 1'000'000, kDefault = 0;
   ::prctl(PR_SET_TIMERSLACK, kSlack_ns);
@@ -27,7 +27,7 @@ pid_t spawn_with_lax_timers(const Command& command, int output) {
   return spawn(command, output, Lifetime::PartOfThisService);
 }
 
-// Without its log of changes, etcd would take itself for a new member.
+// Returns whether etcd's write-ahead log exists. Without it, etcd would start as a new member.
 bool has_member_log(const Files& files) {
   if (!has_member_data(files)) return false;
   const std::filesystem::directory_iterator entries(files.member_data() / "member" / "wal");
@@ -35,7 +35,8 @@ bool has_member_log(const Files& files) {
                      [](const auto& entry) { return entry.path().extension() == ".wal"; });
 }
 
-// The other voters are asked only when the version is new here, so that a usual start waits for nobody.
+// Returns the installed etcd after checking its version. The other voters are asked only if the version has changed, so
+// that a normal start waits for nobody.
 EtcdProgram admit_program(const Files& files, const Settings& settings, const net::Identity& identity,
                           const std::optional<FirstStart>& first) {
   EtcdProgram program = find_etcd(settings.etcd);
@@ -68,10 +69,11 @@ Command prepare_member(const Files& files, const Settings& settings, const net::
   const EtcdProgram program = admit_program(files, settings, identity, first);
   write_file(files.member_identity(), identity.certificate + identity.key, 0600);
   write_file(files.member_authorities(), identity.authorities, 0600);
-  remove(files.member_socket());  // etcd does not replace the socket of one that was killed
+  remove(files.member_socket());  // etcd does not replace a socket left by a killed process
 
   const std::string listen = settings.listen.empty() ? "0.0.0.0" : settings.listen;
-  const std::string socket = ",unix://" + files.member_socket().filename().string();  // etcd 3.4 takes no path here
+  // Etcd 3.4 accepts no path in this URL, so the socket is relative to etcd's working directory.
+  const std::string socket = ",unix://" + files.member_socket().filename().string();
   const Command flags = {
       "--name=" + self.name,
       "--data-dir=" + files.member_data().string(),
@@ -85,13 +87,14 @@ Command prepare_member(const Files& files, const Settings& settings, const net::
       "--max-txn-ops=20000",
       "--max-request-bytes=12582912",
       "--heartbeat-interval=50",
-      "--election-timeout=500",  // so that several elections fit into the time that a call waits
+      "--election-timeout=500",  // several elections must fit within an API call's timeout
       "--pre-vote",
       "--logger=zap",
       "--log-level=warn",
   };
   std::vector<std::string> variables;
-  // etcd's gateway connects to etcd itself. Version 3.4 takes the URL of the socket for a host with a port.
+  // Route peer traffic through the proxy, but exempt the connections of etcd's gateway to etcd itself. Version 3.4
+  // parses the socket's URL as a host and port.
   if (proxy_port != 0)
     variables = {"HTTPS_PROXY=http://127.0.0.1:" + std::to_string(proxy_port), "NO_PROXY=[unix://etcd]:0," + listen};
   Command command = etcd_command(program.path, files.data(), variables);
@@ -120,7 +123,7 @@ Member::Member(const Command& command) {
   process_ = spawn_with_lax_timers(command, *input);
 }
 
-// A member loses nothing when it is killed.
+// Stops etcd, and kills it after a second. Killing an etcd member loses no data.
 Member::~Member() {
   if (process_ == 0) return;
   ::kill(process_, SIGTERM);

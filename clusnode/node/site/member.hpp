@@ -1,5 +1,5 @@
 #pragma once
-// The etcd member of a voter. Failures are thrown.
+// Configures and runs the etcd member of a voting machine. Failures are thrown.
 #include <string>
 #include <thread>
 
@@ -12,29 +12,30 @@ namespace clus::node {
 std::string peer_url(const Machine& machine);
 bool has_member_data(const Files& files);
 
-// Returns the members as the daemon asks them. It reaches its own through a Unix socket, if that etcd serves one: TLS
-// would cost etcd twice, because its gateway speaks that to etcd itself, too.
+// Returns the etcd members' addresses for the daemon. The local member is reached through its Unix socket if its
+// version supports that: TLS would cost etcd twice, because its gateway also uses TLS internally.
 std::vector<net::Address> members_for_daemon(const Files& files, const Settings& settings, const Tls& tls);
 
-// Only init and join know this. So a member that has lost its data never founds a second site.
+// Bootstrap options for a new etcd member. Only commands that create a member pass them, so a member that has lost its
+// data never founds a second site.
 struct FirstStart {
-  std::string members{};  // "name=url,...", with the new one
+  std::string members{};  // value of --initial-cluster: "name=url,...", including the new member
   bool founds_site = false;
 };
 
-// Writes the certificates of the member, and returns the command that starts it. Refuses an etcd that cannot be the
-// member. `proxy_port`: of a PeerProxy; 0: etcd connects by itself.
+// Writes the etcd member's certificates, and returns the command that starts it. Throws if its data is missing or the
+// etcd version is incompatible. `proxy_port` is a PeerProxy's port, or 0 for direct peer connections.
 Command prepare_member(const Files& files, const Settings& settings, const net::SiteKeys& keys,
                        const std::optional<FirstStart>& first = {}, std::uint16_t proxy_port = 0);
 
 struct Ending {
-  int status = 0;  // of waitpid()
+  int status = 0;  // wait status from waitpid()
   std::string last_words{};
 
   std::string text() const;
 };
 
-// Runs while this object and the thread that made it exist. What it prints goes to the log.
+// An etcd child process, which runs while this object and the thread that created it exist. Its output goes to the log.
 class Member {
  public:
   explicit Member(const Command& command);
@@ -42,16 +43,16 @@ class Member {
   Member(const Member&) = delete;
   Member& operator=(const Member&) = delete;
 
-  void require_running();  // refuses with its last words
+  void require_running();  // throws with etcd's last message if it has exited
   bool has_ended();
-  Ending ending();  // of one that has ended
+  Ending ending();  // returns how etcd exited; call it only after has_ended()
 
  private:
   void pass_on(int output);
 
-  pid_t process_ = 0;  // 0: it has ended
+  pid_t process_ = 0;  // 0 once etcd has exited
   int status_ = 0;
-  EtcdOutput output_;  // the thread's
+  EtcdOutput output_;  // only reader_ may use it until that thread is joined
   std::jthread reader_;
 };
 

@@ -19,9 +19,9 @@ namespace clus::node {
 namespace {
 
 constexpr std::chrono::milliseconds kToReachPeer{1'500};
-constexpr int kPatience_ms = 5'000;  // with a client
+constexpr int kPatience_ms = 5'000;  // how long to wait for a client's request
 
-// Returns whether `socket` is readable in time, and nobody has asked to stop.
+// Waits for `socket` to become readable. Returns false on a timeout, or if `stop` is signaled.
 bool await_input(int socket, int stop, int timeout_ms) {
   std::array<pollfd, 2> sources{{{socket, POLLIN, 0}, {stop, POLLIN, 0}}};
   while (::poll(sources.data(), sources.size(), timeout_ms) < 0 && errno == EINTR) {
@@ -29,7 +29,8 @@ bool await_input(int socket, int stop, int timeout_ms) {
   return sources[0].revents != 0 && sources[1].revents == 0;
 }
 
-// Reads "CONNECT n2:3345 HTTP/1.1" and its headers. The client says no more until it has the answer.
+// Reads a request such as "CONNECT n2:3345 HTTP/1.1", and returns its target. The client sends nothing after the
+// headers until it has the response.
 std::optional<config::Endpoint> read_target(int client, int stop) {
   constexpr std::string_view kMethod = "CONNECT ";
   std::array<char, 2'048> bytes{};
@@ -45,14 +46,14 @@ std::optional<config::Endpoint> read_target(int client, int stop) {
   return config::parse_endpoint(head.substr(0, head.find(' ')));
 }
 
-// One direction of a tunnel. It reads only when it has passed on all that it had.
+// One direction of a proxy tunnel. It reads again only after forwarding all buffered bytes.
 class Flow {
  public:
   Flow(int from, int to) : from_(from), to_(to) {}
 
   pollfd awaited() const { return rest_.empty() ? pollfd{from_, POLLIN, 0} : pollfd{to_, POLLOUT, 0}; }
 
-  // Returns whether both ends are still there.
+  // Forwards what it can without blocking. Returns false once either socket has closed or failed.
   bool advance() {
     if (rest_.empty()) {
       const ssize_t size = ::recv(from_, bytes_.data(), bytes_.size(), MSG_DONTWAIT);
@@ -116,7 +117,7 @@ void PeerProxy::accept_clients() {
       tunnel.thread = std::jthread([this, &tunnel, client = std::move(client)] {
         try {
           serve(*client);
-        } catch (const std::exception&) {  // etcd connects again
+        } catch (const std::exception&) {  // drop the tunnel; etcd reconnects
         }
         tunnel.has_ended = true;
       });

@@ -1,6 +1,7 @@
 #pragma once
-// An HTTP proxy on loopback through which etcd connects to its peers, so that it gets their fallback addresses. TLS
-// passes through it. etcd's own lists of peer URLs do worse: it takes five seconds to leave a dead one, and prefers none.
+// An HTTP CONNECT proxy on loopback through which etcd reaches its peers, so that it can use their fallback addresses.
+// TLS passes through unchanged. Giving etcd several peer URLs works worse: it takes five seconds to abandon a dead URL,
+// and prefers none.
 #include <atomic>
 #include <cstdint>
 #include <list>
@@ -11,10 +12,10 @@
 
 namespace clus::node {
 
-// Serves the user of this process alone.
+// The proxy for etcd's peer connections. It accepts only clients of this process's user.
 class PeerProxy {
  public:
-  PeerProxy();  // throws
+  PeerProxy();  // starts listening on a free loopback port; throws on failure
   ~PeerProxy();
   PeerProxy(const PeerProxy&) = delete;
   PeerProxy& operator=(const PeerProxy&) = delete;
@@ -30,9 +31,9 @@ class PeerProxy {
   void accept_clients();
   void serve(int client) const;
 
-  Descriptor listener_, stop_;  // the second is readable when all is to end
+  Descriptor listener_, stop_;  // stop_ is an eventfd that tells all threads to exit
   std::uint16_t port_ = 0;
-  std::list<Tunnel> tunnels_;  // the thread's
+  std::list<Tunnel> tunnels_;  // used only by thread_
   std::jthread thread_;
 };
 

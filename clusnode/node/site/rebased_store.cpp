@@ -7,7 +7,7 @@
 namespace clus::node {
 namespace {
 
-// 0 stands for "none".
+// Adds the offset to a revision, except to 0, which means "none".
 void lift(store::Revision& revision, store::Revision base) { revision += revision == 0 ? 0 : base; }
 
 void lift(store::Kv& kv, store::Revision base) {
@@ -92,7 +92,8 @@ class RebasedStore final : public store::Store {
  private:
   bool is_old(store::Revision revision) const { return revision > 0 && revision <= base_; }
 
-  // An old revision becomes 1, that of the empty store: it is above that of a missing key, and below those of all others.
+  // Converts a revision to the inner store's numbering. A revision from before the offset becomes 1, the empty store's
+  // revision, which is above a missing key's and below every existing key's.
   store::Revision lower(store::Revision revision) const {
     return revision <= 0 ? revision : std::max<store::Revision>(revision - base_, 1);
   }

@@ -1,12 +1,12 @@
 #pragma once
-// A store whose revisions begin above those of another history.
+// A store wrapper that offsets all revisions, so that they keep increasing after a restore into a new etcd.
 #include <memory>
 
 #include "store/store.hpp"
 
 namespace clus::node {
 
-// Adds `base` to every revision. Those up to `base` count as compacted, and no key has one of them.
+// Returns a view of `inner` that adds `base` to every revision. Revisions up to `base` appear compacted.
 std::unique_ptr<store::Store> rebase(std::unique_ptr<store::Store> inner, store::Revision base);
 
 }  // namespace clus::node

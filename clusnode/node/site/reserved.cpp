@@ -5,7 +5,8 @@
 
 namespace clus::node {
 
-// A Network Name is a single label, to which DNS adds a zone.
+// Returns the machines' names and addresses. Only a host name's first label is reserved, because a Network Name is a
+// single label.
 runner::Reserved reserved_in(const Roster& roster) {
   runner::Reserved reserved;
   for (const Machine& machine : roster.machines) {

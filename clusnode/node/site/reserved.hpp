@@ -1,5 +1,5 @@
 #pragma once
-// The names and addresses by which the machines of a site reach each other. No resource may take them.
+// The names and addresses by which a site's machines reach each other. No cluster resource may use them.
 #include "node/site/roster.hpp"
 #include "runner/permissions/permissions.hpp"
 
@@ -7,7 +7,8 @@ namespace clus::node {
 
 runner::Reserved reserved_in(const Roster& roster);
 
-// The same with the addresses of all interfaces of those machines, and with this one's gateways.
+// Returns the names and addresses that no resource may use: the machines' names, all their interface addresses, and
+// this machine's gateways.
 Result<runner::Reserved> read_reserved(model::Context context);
 
 }  // namespace clus::node

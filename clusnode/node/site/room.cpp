@@ -70,7 +70,7 @@ Capacity Room::of_site() const {
 }
 
 std::vector<std::string> Room::shortages(bool has_member) const {
-  constexpr std::int64_t kForMember = 128 << 20;  // etcd takes 64 MiB at a time for its log
+  constexpr std::int64_t kForMember = 128 << 20;  // etcd allocates its write-ahead log 64 MiB at a time
   std::vector<std::string> found;
   const auto tell = [&](const Path& folder, const Space& space, const char* outcome) {
     found.push_back("The file system of " + folder.string() + " has only " + bytes_text(space.free) +

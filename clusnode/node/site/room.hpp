@@ -1,5 +1,6 @@
 #pragma once
-// What a daemon knows of the room on its machine, and on the others. May be used from several threads.
+// Tracks the storage capacity of this machine and of the others, from which the daemon derives the site's quota.
+// Thread-safe.
 #include <map>
 #include <mutex>
 #include <optional>
@@ -9,37 +10,38 @@
 
 namespace clus::node {
 
-// Returns the quota that a member has; 0: it does not answer.
+// Returns an etcd member's backend quota in bytes, or 0 if the member does not answer.
 std::int64_t quota_of(const net::Address& member);
 
 class Room {
  public:
   Room(Files files, std::string machine);
 
-  void measure();  // the file system of the copy and the memory, which may change while the daemon runs
+  void measure();  // rereads the sizes of /run and of memory, which can change while the daemon runs
   void note_quota(std::int64_t bytes);
 
-  // What this machine asks of the others. Nothing while /run is nearly full: it has not helped, and one sick machine must
-  // not stop the site.
+  // Returns the capacity limit that this machine asks the others to respect. Returns nothing while /run is nearly full:
+  // the limit has not prevented that, and one unhealthy machine must not stop the site.
   std::optional<Capacity> demand() const;
 
-  // The last demand of a machine counts while it is down, and until it leaves the roster.
+  // Records another machine's capacity limit. The limit still applies while that machine is down, until it leaves the
+  // site.
   void note_demand(const Machine& machine, const std::optional<Capacity>& demand);
   void keep_only(const Roster& roster);
 
   Capacity of_site() const;
 
-  // Returns what lacks space on this machine, with the remedies.
+  // Returns a warning, with its remedy, for each file system of this machine that is nearly full.
   std::vector<std::string> shortages(bool has_member) const;
 
  private:
   const Files files_;
   const std::string machine_;
-  mutable std::mutex mutex_;  // of what follows
+  mutable std::mutex mutex_;  // guards the members below
   Supplies supplies_;
   Capacity own_;
   bool is_run_short_ = false;
-  std::map<std::string, Capacity> others_;  // by the ids of their machines
+  std::map<std::string, Capacity> others_;  // the other machines' limits, by machine id
 };
 
 }  // namespace clus::node

@@ -1,5 +1,6 @@
 #pragma once
-// The machines of a site, and the rules by which they join and leave. Only commands of clusnode change who votes.
+// The roster: the list of a site's machines, and the rules by which they join and leave. Only clusnode commands change
+// who votes.
 #include <cstdint>
 #include <functional>
 #include <nlohmann/json.hpp>
@@ -14,13 +15,13 @@ namespace clus::node {
 
 struct Machine {
   std::string name{};
-  std::string id{};    // tells it from an earlier one of that name
-  std::string host{};  // at which the others reach it
+  std::string id{};    // distinguishes this machine from an earlier one with the same name
+  std::string host{};  // host name or IP address at which the other machines reach it
   std::uint16_t port = config::kDaemonPort;
-  bool votes = false;  // it has a member of etcd
+  bool votes = false;  // the machine runs an etcd member
   Millis joined_ms = 0;
 
-  std::uint16_t client_port() const { return static_cast<std::uint16_t>(port + 1); }  // of that member
+  std::uint16_t client_port() const { return static_cast<std::uint16_t>(port + 1); }  // etcd's client port
   std::uint16_t peer_port() const { return static_cast<std::uint16_t>(port + 2); }
   bool operator==(const Machine&) const = default;
 };
@@ -28,29 +29,30 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Machine, name, id, host, port, votes, joined_
 
 bool share_address(const Machine& a, const Machine& b);
 
-// Returns the command by which another machine joins the site of this one.
+// Returns the command with which another machine joins the site of `machine`.
 std::string join_command(const Machine& machine);
 
-// The functions that change it throw a Refusal where the rules forbid that.
+// The list of a site's machines. Its mutators throw if a change would break the membership rules.
 struct Roster {
-  std::string id{};  // of the site
+  std::string id{};  // the site's id
   std::size_t wanted_voters = 3;
   std::vector<Machine> machines{};  // in the order in which they joined
 
-  // Those of the sites that this one has replaced, until a machine joins at their address. They may have recovered, too.
+  // Machines of the sites that this site has replaced, each until a machine joins at its address. They are polled
+  // because they may have recovered separately.
   std::vector<Machine> former{};
 
-  const Machine* find(const std::string& name) const;  // in any case
+  const Machine* find(const std::string& name) const;  // ignores case; returns null if not found
   bool has(const Machine& machine) const;
   std::vector<Machine> voters() const;
 
-  // Adds a machine, as a voter while there are fewer than wanted. One that is there already stays as it is.
+  // Adds a machine, as a voter if there are fewer than `wanted_voters`. Does nothing if the machine is already listed.
   void admit(Machine machine);
   void dismiss(const Machine& machine);
 
-  void succeed(const Roster& replaced);  // takes note of its machines
+  void succeed(const Roster& replaced);  // adds the machines of a replaced site to `former`
 
-  void give_vote(const Machine& machine);  // a free one, unless it has a vote
+  void give_vote(const Machine& machine);  // makes a machine a voter; throws if no vote is free
   void take_vote(const Machine& machine);
 
   bool operator==(const Roster&) const = default;
@@ -58,13 +60,15 @@ struct Roster {
 void to_json(nlohmann::json& json, const Roster& roster);
 void from_json(const nlohmann::json& json, Roster& roster);
 
-// The store has it as JSON.
+// The store key that holds the site's list of machines, as JSON.
 inline constexpr char kRosterKey[] = "site";
 
-Result<Roster> read_roster(store::Store& store);  // NotFound, DatabaseCorrupt
+// Reads the site's list of machines. Fails with NotFound if it is missing, or DatabaseCorrupt if it is damaged.
+Result<Roster> read_roster(store::Store& store);
 
-// Applies `change`, which has to do nothing the second time, and returns what stands then. A machine that goes loses its
-// alive key and its interfaces. Its shift and its locks stay: its runner may still be at work. Throws.
+// Updates the stored list of machines, and returns the result. `change` may be repeated, so it must be idempotent. A
+// removed machine loses its heartbeat key and interfaces, but keeps its lease and locks, because its runner may still
+// be active. Throws on failure.
 Roster change_roster(store::Store& store, const std::function<void(Roster&)>& change);
 
 }  // namespace clus::node

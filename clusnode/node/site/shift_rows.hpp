@@ -1,5 +1,5 @@
 #pragma once
-// The rows of runners, as far as the site's own commands and daemons deal with them.
+// Helpers with which the daemon and commands handle the runners' leases ("shifts") and allowlist.
 #include <string_view>
 
 #include "node/host/files.hpp"
@@ -7,17 +7,18 @@
 
 namespace clus::node {
 
-// Returns whether this is the key of a shift, a renewal, a lock, a fence request or the probes of agents.
+// Returns whether a key belongs to the runners: a lease, renewal, lock, fence request or probe result.
 bool is_of_runners(std::string_view key);
 
-// Returns whether root's file is on this machine. In doubt it is.
+// Returns whether this machine has an allowlist, and so needs a runner. Returns true if that cannot be determined.
 bool wants_runner(const Files& files);
 
-// Returns what tells one version of that file from the next.
+// Returns the allowlist's modification time, which identifies its version.
 std::uint64_t allowlist_time(const Files& files);
 
-// Deletes the closed shifts that no runner will follow, with their renewals: those of machines that are not in the site
-// or expected back after a restore, and that of `without_runner`, if it names a machine. Open shifts and all locks stay.
+// Deletes the closed leases that no runner will replace, with their renewals and readiness reports: those of machines
+// that are neither in the site nor expected back after a restore, and that of the machine `without_runner`. Open leases
+// and all locks stay.
 Status sweep_shifts(store::Store& store, const std::string& without_runner);
 
 }  // namespace clus::node

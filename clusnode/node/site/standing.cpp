@@ -36,7 +36,7 @@ std::vector<Sighting> ask_around(const std::vector<Machine>& machines, const Tls
     try {
       Roster site = answers[i].get();
       if (!site.voters().empty()) sightings.push_back({machines[i], std::move(site)});
-    } catch (const std::exception&) {  // it says nothing
+    } catch (const std::exception&) {  // skip a daemon that does not answer
     }
   }
   return sightings;
@@ -80,7 +80,7 @@ std::optional<Dismissal> find_dismissal(const Files& files, const Settings& sett
   try {
     auto found = must(runner::parse_json_file(*text)).get<Dismissal>();
     if (found.machine_id == settings.self.id) return found;
-  } catch (const std::exception&) {  // the daemon finds out again
+  } catch (const std::exception&) {  // ignore a damaged file; the daemon detects the removal again
   }
   return std::nullopt;
 }

@@ -1,6 +1,6 @@
 #pragma once
-// Whether a machine still belongs to its site. It may have been taken out while it was off, or the site may have been
-// replaced by a restore or a recovery. The daemons of the other machines know.
+// Determines whether this machine still belongs to its site, by asking the other machines' daemons. It may have been
+// removed while it was off, or a restore or recovery may have replaced the site.
 #include <optional>
 #include <string>
 #include <vector>
@@ -9,26 +9,29 @@
 
 namespace clus::node {
 
-// What answers at the address of a machine: a daemon of any site that has the same key.
+// The list of machines that the daemon at a machine's address has returned. That daemon may belong to any site with the
+// same key.
 struct Sighting {
   Machine machine{};
   Roster site{};
 };
 
-// Asks all at once, and leaves out those that do not answer within a second and a half.
+// Asks the machines' daemons in parallel for their lists of machines. Omits those that do not answer within 1.5
+// seconds.
 std::vector<Sighting> ask_around(const std::vector<Machine>& machines, const Tls& tls);
 
 std::vector<Machine> other_machines(const Settings& settings);
 
 struct Dismissal {
   std::string machine_id{};
-  bool is_replaced = false;  // the whole site
-  std::string reason{};      // with the remedy
+  bool is_replaced = false;  // a restore or recovery has replaced the whole site
+  std::string reason{};      // message for the user, including the remedy
 };
 
 Dismissal taken_out(const Settings& settings, const Roster& site);
 
-// A daemon may have an old roster. So its word that the machine was taken out counts only when a majority confirms it.
+// Returns why this machine no longer belongs to its site, or nothing. A daemon's list may be stale, so a removal counts
+// only if an etcd majority confirms it.
 std::optional<Dismissal> judge_standing(const Settings& settings, const std::vector<Sighting>& sightings,
                                         const Tls& tls);
 
@@ -36,14 +39,16 @@ Path dismissal_file(const Files& files);
 void remember_dismissal(const Files& files, const Dismissal& found);
 std::optional<Dismissal> find_dismissal(const Files& files, const Settings& settings);
 
-// Returns the reason that this machine remembers. Empty: there is none, or this user may not read it.
+// Returns the saved reason why this machine no longer belongs to its site. Empty if there is none, or this user may not
+// read it.
 std::string dismissal(const Files& files);
 
-// Returns whether this machine is to run a member of etcd now. `clusnode vote` changes that while the daemon runs.
+// Returns whether this machine should run an etcd member now. Rereads the settings, because `clusnode vote` can add a
+// vote while the daemon runs.
 bool has_vote(const Files& files, const Settings& settings);
 
-// Returns whether a `clusnode vote` was killed: the site may count on a member that nobody starts.
-// Not for a process that holds the lock of commands.
+// Returns whether `clusnode vote` was interrupted, so that the site may count on an etcd member that nobody starts. The
+// caller must not hold the command lock.
 bool is_vote_unfinished(const Files& files);
 inline constexpr char kUnfinishedVote[] =
     "A vote of this machine did not finish, so its etcd is not running. \"clusnode vote\" on it resumes the change, "

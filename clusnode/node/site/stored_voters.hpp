@@ -1,18 +1,22 @@
 #pragma once
-// The row in which the keeper's daemon stores the voters for real clusters. Failures are thrown.
+// The stored list of etcd voters and their states, which the elected daemon maintains for real clusters. Failures are
+// thrown.
 #include "model/state/nodes/site_voters.hpp"
 #include "node/site/roster.hpp"
 
 namespace clus::node {
 
-model::SiteVoters stored_voters(store::Store& copy);  // none while there is no row
+model::SiteVoters stored_voters(store::Store& copy);  // returns an empty list if none is stored
 
-void store_as_down(store::Store& site, const std::string& voter);  // unless the row is missing, or changes meanwhile
+// Marks a voter as down in the stored list. Does nothing if the list is missing, or changes concurrently.
+void store_as_down(store::Store& site, const std::string& voter);
 
-// Returns whether the row is to be kept: it exists, or the site has a runner and all its daemons know the row.
+// Returns whether the stored list of voters must be maintained: it exists already, or the site has a runner and all
+// daemons support the list.
 bool wants_stored_voters(store::Store& copy, const Roster& roster);
 
-// Returns whether the row is wanted, and does not name the voters of the roster yet, or has this machine as down.
+// Returns whether the stored list of voters needs an update, because it differs from `roster` or has the machine `self`
+// as down.
 bool are_stored_voters_behind(store::Store& copy, const Roster& roster, const std::string& self);
 
 }  // namespace clus::node

@@ -15,8 +15,8 @@ namespace clus::node {
 namespace {
 
 constexpr std::chrono::seconds kLongestRestartPause{16};
-constexpr std::chrono::seconds kWellAfter{5};     // a member that has run so long has overcome what ended it
-constexpr std::chrono::seconds kSteadyAfter{60};  // and now its next end begins a new count
+constexpr std::chrono::seconds kWellAfter{5};     // after running this long, etcd counts as recovered
+constexpr std::chrono::seconds kSteadyAfter{60};  // after running this long, etcd's count of exits is reset
 constexpr int kEndsOfLoop = 3;
 
 bool has_several_adapters() {
@@ -29,7 +29,8 @@ bool has_several_adapters() {
 Supervisor::Supervisor(const Files& files, const Settings& settings, const net::SiteKeys& keys)
     : files_(files), settings_(settings), keys_(keys) {
   if (!settings.self.votes) publish_trouble(files, {});
-  if (!member_trouble(files).empty()) trouble_.emplace();  // of an earlier process
+  // Adopt an error that an earlier process has published, so that it is cleared once etcd runs.
+  if (!member_trouble(files).empty()) trouble_.emplace();
 }
 
 Supervisor::~Supervisor() {
@@ -37,7 +38,7 @@ Supervisor::~Supervisor() {
   try {
     follow_roster();
     if (const auto all = members(); settings_.self.votes && all.size() > 1) resign_leadership(all);
-  } catch (const std::exception& e) {  // the others hold an election
+  } catch (const std::exception& e) {  // without a transfer, the other members hold an election
     log::debug(e.what());
   }
 }
@@ -51,14 +52,14 @@ void Supervisor::look(Clock::time_point now) {
   if (now >= next_start_) start(now);
 }
 
-// The remedy depends on who else has the state.
+// Reloads the list of machines, because the remedy for an etcd failure depends on which other voters have the state.
 void Supervisor::follow_roster() {
   try {
     const Settings stored = load_settings(files_);
     if (stored.self.id != settings_.self.id) return;
     settings_.roster = stored.roster;
     settings_.self = stored.self;
-  } catch (const Refusal&) {  // the last one has to do
+  } catch (const Refusal&) {  // keep the last known list of machines
   }
 }
 
@@ -77,21 +78,22 @@ void Supervisor::start(Clock::time_point now) {
     member_.emplace(prepare_member(files_, settings_, keys_, {}, proxy_ ? proxy_->port() : 0));
     started_ = now;
   } catch (const std::exception& e) {
-    tell(diagnose(e.what(), files_, settings_).value_or(Trouble{.cause = e.what()}));
+    report_trouble(diagnose(e.what(), files_, settings_).value_or(Trouble{.cause = e.what()}));
     pause(now);
   }
 }
 
-// One end without a known cause is no trouble: the member is back in a moment.
+// Handles an exit of etcd, and schedules the restart. An exit without a known cause is only logged, until it becomes a
+// crash loop.
 void Supervisor::see_end(Clock::time_point now) {
   const Ending ending = member_->ending();
   member_.reset();
   ++ends_;
   follow_roster();
   if (const auto known = diagnose(ending.last_words, files_, settings_))
-    tell(*known);
+    report_trouble(*known);
   else if (ends_ >= kEndsOfLoop)
-    tell(crash_loop(ending.text(), files_, settings_));
+    report_trouble(crash_loop(ending.text(), files_, settings_));
   else
     log::warning(ending.text());
   pause(now);
@@ -112,7 +114,7 @@ void Supervisor::pause(Clock::time_point now) {
   pause_ = std::clamp(2 * pause_, std::chrono::seconds(1), kLongestRestartPause);
 }
 
-void Supervisor::tell(const Trouble& trouble) {
+void Supervisor::report_trouble(const Trouble& trouble) {
   if (member_trouble(files_) != trouble.text()) publish_trouble(files_, trouble.text());
   if (!trouble_ || trouble_->cause != trouble.cause) log::error(trouble.text());
   trouble_ = trouble;
@@ -142,7 +144,8 @@ int run_member(const Files& files, const Settings& settings, const net::SiteKeys
 
   Supervisor supervisor(files, settings, keys);
   const timespec second{1, 0};
-  while (dismissal(files).empty()) {  // else it would be a vote for the old machines of a replaced site
+  // Stop once the machine is removed, or its etcd would give a vote to the old machines of a replaced site.
+  while (dismissal(files).empty()) {
     supervisor.look();
     if (::sigtimedwait(&ends, nullptr, &second) >= 0) break;
   }

@@ -1,5 +1,6 @@
 #pragma once
-// Keeps the etcd member of a voter running. While it does not, the daemon uses the others, and member_trouble() says why.
+// Keeps a voter's etcd member running. While the member is down, the daemon uses the other members, and
+// member_trouble() gives the reason.
 #include <chrono>
 #include <optional>
 
@@ -9,15 +10,15 @@
 
 namespace clus::node {
 
-// The files and the keys outlive it.
+// Starts and restarts the local etcd member. The constructor's `files` and `keys` must outlive this object.
 class Supervisor {
  public:
   using Clock = std::chrono::steady_clock;
 
   Supervisor(const Files& files, const Settings& settings, const net::SiteKeys& keys);
-  ~Supervisor();  // a leader hands over first
+  ~Supervisor();  // transfers the etcd leadership, if held, before stopping the member
 
-  // Starts the member if that does not run. The pause before that grows while it keeps ending.
+  // Checks on the etcd member, and restarts it if it has exited, with exponential backoff.
   void look(Clock::time_point now = Clock::now());
 
  private:
@@ -27,22 +28,23 @@ class Supervisor {
   void see_end(Clock::time_point now);
   void see_running(Clock::time_point now);
   void pause(Clock::time_point now);
-  void tell(const Trouble& trouble);
-  std::vector<net::Address> members() const;  // none without the certificates of the member
+  void report_trouble(const Trouble& trouble);
+  std::vector<net::Address> members() const;  // returns the etcd members; empty if the certificates cannot be loaded
   bool hears_leader() const;
 
   const Files& files_;
-  Settings settings_;  // with the roster that the daemon has last stored
+  Settings settings_;  // includes the list of machines that the daemon last saved
   const net::SiteKeys& keys_;
-  std::optional<PeerProxy> proxy_;  // on a machine with several networks
+  std::optional<PeerProxy> proxy_;  // only on a machine with several networks
   std::optional<Member> member_;
   Clock::time_point started_{}, next_start_{};
   std::chrono::seconds pause_{0};
-  int ends_ = 0;  // in a row, without a long run between them
+  int ends_ = 0;  // consecutive exits of etcd without a long run in between
   std::optional<Trouble> trouble_;
 };
 
-// Runs the member without a daemon, as its systemd unit does, until SIGTERM or SIGINT. Returns the exit status.
+// Runs the etcd member without a daemon, for its systemd unit, until SIGTERM, SIGINT or the machine's removal from the
+// site. Returns the exit status.
 int run_member(const Files& files, const Settings& settings, const net::SiteKeys& keys);
 
 }  // namespace clus::node

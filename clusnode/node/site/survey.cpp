@@ -34,14 +34,14 @@ void offer_free_vote(SiteStatus& status, const Roster& roster) {
     taker->troubles.emplace_back(R"(A vote is free. "clusnode vote" there takes it.)");
 }
 
-// Returns the alarms of etcd, which make it refuse changes.
+// Returns a message for each etcd alarm that blocks writes.
 std::vector<std::string> alarms_at(const net::Address& member) {
   std::string alarms;
   try {
     alarms = ask_json(member, "/v3/maintenance/status", nlohmann::json::object(), std::chrono::seconds(1))
                  .value("errors", nlohmann::json())
                  .dump();
-  } catch (const Refusal&) {  // the table shows that
+  } catch (const Refusal&) {  // the status table already shows a member that does not answer
   }
   std::vector<std::string> found;
   if (alarms.find("NOSPACE") != std::string::npos)
@@ -54,7 +54,8 @@ std::vector<std::string> alarms_at(const net::Address& member) {
   return found;
 }
 
-// The rest of the status tells why a copy cannot be read.
+// Returns the health findings of all clusters of machines. Read errors are ignored, because the rest of the status
+// explains them.
 std::vector<ClusterFinding> findings_in(store::Store& copy, const Clock& clock) {
   SystemRandom random;
   const model::Context context{copy, random, clock};
@@ -152,7 +153,7 @@ std::optional<Report> Survey::report_of(const Machine& machine, const Settings& 
     Report found = ask_json(known.address_of(machine, machine.port, tls_), kReportTarget, nlohmann::json::object(),
                             std::chrono::seconds(1), kept);
     if (found.id == machine.id) return found;
-  } catch (const std::exception&) {  // that is the finding
+  } catch (const std::exception&) {  // a missing report marks the daemon as down
   }
   return std::nullopt;
 }
@@ -177,12 +178,14 @@ Result<RunnerFacts> Survey::runner_facts(const std::string& machine, const std::
 
 SiteStatus Survey::status() {
   Status tried = propose_nothing(replica_.origin());
-  for (int again = 0; again < 2 && tried.error() == Error::OutcomeUnknown; ++again)  // as the library would
+  // Retry after an unknown outcome, as the library does for a program's write.
+  for (int again = 0; again < 2 && tried.error() == Error::OutcomeUnknown; ++again)
     tried = propose_nothing(replica_.origin());
   const std::string why_not = tried ? std::string() : in_words(tried.error());
   std::vector<std::optional<Report>> reports;
   SiteStatus status = look_around(nullptr, &reports);
-  status.majority = tried.error() != Error::Unavailable || !status.leader.empty();  // the leader may be out of reach
+  // A leader proves a majority even if this machine's write could not reach it.
+  status.majority = tried.error() != Error::Unavailable || !status.leader.empty();
   for (MachineStatus& each : status.machines) each.troubles = diagnose(each, status.majority);
   if (!status.majority) return status;
 
@@ -232,7 +235,7 @@ SiteStatus Survey::look_around(net::KeptConnections* kept, std::vector<std::opti
 
   SiteStatus status{.site = known.roster.id, .seen_from = known.self.name};
   std::string term;
-  std::map<std::string, Millis> first_seen_ms;  // of each term, by any daemon
+  std::map<std::string, Millis> first_seen_ms;  // by Raft term: when any daemon first saw it
   for (std::size_t i = 0; i < machines.size(); ++i) {
     const Machine& machine = machines[i];
     const auto told = reports[i].get();

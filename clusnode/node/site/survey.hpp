@@ -1,5 +1,5 @@
 #pragma once
-// What a daemon knows of its site, and how it finds out more. Threads: any.
+// Collects a daemon's view of its site, for `clusnode status` and for other daemons. Thread-safe.
 #include <map>
 #include <mutex>
 
@@ -13,7 +13,7 @@
 
 namespace clus::node {
 
-// Returns the name of the cluster of which a machine is a node; empty: none, or the store does not say.
+// Returns the name of the cluster that a machine is a node of. Empty if there is none, or the store cannot be read.
 std::string cluster_of(store::Store& store, const std::string& machine);
 
 class Survey {
@@ -28,28 +28,31 @@ class Survey {
         room_(room),
         settings_(std::move(settings)) {}
 
-  Settings settings();  // with the roster of the copy when that is current, else with the last one
+  // Returns this machine's settings, with the list of machines from the local replica, or the last known list if the
+  // replica is stale.
+  Settings settings();
   void see_term(const std::string& term);
   Report report();
-  std::string keeper();  // its machine; empty: none is known
+  std::string keeper();  // returns the elected daemon's machine; empty if unknown
 
-  // Asks all daemons and members at once, and notes who is missing and what room they have. It takes a second when one of
-  // them does not answer.
+  // Queries all daemons and etcd members in parallel, and records which daemons are missing and their capacity limits.
+  // Takes a second if any does not answer.
   SiteStatus look_around(net::KeptConnections* kept, std::vector<std::optional<Report>>* told_by_each = nullptr);
 
-  // The same over new connections, after it has tried a change. Without a majority that may take as long as a call of
-  // a program.
+  // Returns the full status for `clusnode status`: tries a write, and then queries all machines over new connections.
+  // Without a majority, that can take as long as an API call's timeout.
   SiteStatus status();
 
  private:
   std::optional<Report> report_of(const Machine& machine, const Settings& known, net::KeptConnections* kept);
   bool is_current() { return static_cast<bool>(replica_.wait(0, 0)); }
-  std::string version_of(const Machine& machine);  // as in MachineStatus
+  // Returns the version in the machine's heartbeat key; empty if unknown.
+  std::string version_of(const Machine& machine);
 
   Result<RunnerFacts> runner_facts(const std::string& machine, const std::optional<Report>& report);
   std::vector<std::string> troubles(const Settings& known);
   bool awaits_voters();
-  std::string copy_fault();  // empty: none
+  std::string copy_fault();  // returns why the local replica cannot be written; empty if it can
 
   const Files files_;
   const SiteClock& clock_;
@@ -58,11 +61,11 @@ class Survey {
   store::Replica& replica_;
   store::Store& copy_;
   Room& room_;
-  std::mutex mutex_;  // of what follows
+  std::mutex mutex_;  // guards the members below
   Settings settings_;
   std::string term_;
   Millis term_since_ms_ = started_ms_;
-  std::map<std::string, Millis> missed_since_ms_;  // by the id of the machine
+  std::map<std::string, Millis> missed_since_ms_;  // when each daemon first failed to answer, by machine id
 };
 
 }  // namespace clus::node

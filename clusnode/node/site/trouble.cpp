@@ -9,12 +9,14 @@ namespace {
 
 constexpr char kStartsAgain[] = " etcd then starts by itself.";
 
-// The first works while the disk is full, and the second while /run is.
+// Returns the two places for etcd's error text: the first is writable while the disk is full, and the second while /run
+// is.
 std::array<Path, 2> trouble_files(const Files& files) {
   return {files.run() / "member.trouble", files.data() / "member.trouble"};
 }
 
-// How the machine gets the state anew. It can leave only while the other voters are a majority.
+// Returns instructions for rebuilding this machine's etcd data. A plain `clusnode leave` works only while the other
+// voters are a majority.
 std::string way_to_new_data(const Settings& settings) {
   std::vector<Machine> others = settings.roster.voters();
   std::erase_if(others, [&](const Machine& each) { return each.id == settings.self.id; });
@@ -38,7 +40,7 @@ std::string Trouble::text() const {
   return cause + (remedy.empty() ? "" : " " + remedy) + (evidence.empty() ? "" : " (" + evidence + ")");
 }
 
-// The faults of the system come first: etcd reports them in the same sentences as damage.
+// Operating system errors are matched first, because etcd reports them in the same messages as damaged data.
 std::optional<Trouble> diagnose(const std::string& last_words, const Files& files, const Settings& settings) {
   const auto says = [&](std::initializer_list<const char*> signs) {
     return std::any_of(signs.begin(), signs.end(),
@@ -46,7 +48,8 @@ std::optional<Trouble> diagnose(const std::string& last_words, const Files& file
   };
   const std::string data = files.data().string();
   const Machine& self = settings.self;
-  if (says({"o space left on device", "isk quota exceeded"}))  // Go writes them in lower case, and C does not
+  // The patterns omit the first letter, because Go's error texts are in lower case and C's are capitalized.
+  if (says({"o space left on device", "isk quota exceeded"}))
     return Trouble{"The disk of " + data + " is full.", last_words,
                    std::string("Free up at least 200 MB there.") + kStartsAgain};
   if (says({"ead-only file system", "nput/output error"}))
@@ -109,12 +112,13 @@ void publish_trouble(const Files& files, const std::string& text) {
   for (const Path& file : trouble_files(files)) {
     try {
       if (!is_told) {
-        if (!exists(file.parent_path())) make_folder(file.parent_path(), 0700);  // the daemon opens it to programs
+        // Create the folder as private. The daemon opens it to programs later.
+        if (!exists(file.parent_path())) make_folder(file.parent_path(), 0700);
         write_file(file, text, 0644);
         is_told = true;
         continue;
       }
-    } catch (const std::exception&) {  // the log has it, too
+    } catch (const std::exception&) {  // try the next file; the error text is also in the log
     }
     std::error_code ignored;
     remove(file, ignored);

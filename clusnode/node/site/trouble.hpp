@@ -1,5 +1,5 @@
 #pragma once
-// Why the etcd member of this machine does not run, and what to do about it.
+// Diagnoses why this machine's etcd member does not run, and suggests a remedy.
 #include <optional>
 #include <string>
 
@@ -8,24 +8,25 @@
 namespace clus::node {
 
 struct Trouble {
-  std::string cause{};     // the same at each attempt
-  std::string evidence{};  // what etcd or the system has said
+  std::string cause{};     // summary of the failure, identical for each restart attempt
+  std::string evidence{};  // the error message of etcd or the system
   std::string remedy{};
-  bool shows_with_leader = false;  // a member that hears no leader seems well
-  bool needs_long_run = false;     // the member may end again after many seconds
+  bool shows_with_leader = false;  // the failure recurs only once etcd hears from a leader
+  bool needs_long_run = false;     // etcd may exit again after many seconds, so a short run proves nothing
 
   std::string text() const;
 };
 
-// Returns the trouble that these last words stand for, if they are known.
+// Returns the known failure that matches etcd's last error message, if any.
 std::optional<Trouble> diagnose(const std::string& last_words, const Files& files, const Settings& settings);
 
-// `ending`: how the last run has ended, with its last words.
+// Returns the diagnosis for an etcd that keeps exiting. `ending` describes the last exit, with etcd's last message.
 Trouble crash_loop(const std::string& ending, const Files& files, const Settings& settings);
 Trouble missing_data(const Files& files, const Settings& settings);
 
-// The process that runs the member tells the others by a file. An empty text takes it back. Neither function throws.
+// Writes why etcd is not running to a file, for other processes. An empty `text` removes the file. Never throws.
 void publish_trouble(const Files& files, const std::string& text);
-std::string member_trouble(const Files& files);  // empty: none
+// Returns the published reason why etcd is not running, or an empty string; never throws.
+std::string member_trouble(const Files& files);
 
 }  // namespace clus::node

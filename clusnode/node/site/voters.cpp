@@ -11,14 +11,16 @@
 namespace clus::node {
 namespace {
 
-// A member that has had no majority since its start answers only at the port for its peers.
+// Returns whether an etcd member answers on its peer port. A member that has had no majority since its start answers
+// only there.
 bool member_answers_peers(const Settings& settings, const Machine& voter, const Tls& tls) {
   const auto deadline = net::Clock::now() + std::chrono::seconds(3);
   net::HttpConnection connection(settings.address_of(voter, voter.peer_port(), tls));
   return connection.connect(deadline) && connection.get("/version", deadline) && connection.answer(deadline);
 }
 
-// Peers ask this of each other to detect damage. It reads the whole database.
+// Returns an etcd member's revision through its peer port. Uses etcd's corruption check, which reads the whole
+// database.
 std::optional<store::Revision> revision_for_peers(const Settings& settings, const Machine& voter, const Tls& tls) {
   const auto deadline = net::Clock::now() + std::chrono::seconds(30);
   net::HttpConnection connection(settings.address_of(voter, voter.peer_port(), tls));

@@ -1,5 +1,5 @@
 #pragma once
-// What a voter can find out about the others, also while the site has no majority.
+// Queries about the other etcd voters that work even while the site has no majority.
 #include <optional>
 #include <string>
 #include <vector>
@@ -8,13 +8,14 @@
 
 namespace clus::node {
 
-// Returns whether the members that run would be a majority together with the own one.
+// Returns whether the running etcd members would form a majority together with this machine's member.
 bool could_be_majority(const Settings& settings, const Tls& tls);
 
-// Returns the names of the voters whose members do not answer, or have no leader. It takes a second at most.
+// Returns the names of the voters whose etcd members do not answer, or have no leader. Takes at most a second.
 std::vector<std::string> voters_down(const Settings& settings, const Tls& tls);
 
-// Returns the revision of the data on a voter's disk, as etcd counts it; nothing: its member does not say.
+// Returns the etcd revision of a voter's data, without a restored site's offset. Returns nothing if its member does not
+// answer.
 std::optional<store::Revision> revision_at(const Settings& settings, const Machine& voter, const Tls& tls);
 
 struct Progress {
@@ -22,7 +23,8 @@ struct Progress {
   std::optional<store::Revision> revision{};
 };
 
-// Throws a Refusal that names the newest of the others, if that is ahead. Returns a warning for each that cannot be compared.
+// Throws if another voter has a newer revision than `own`, and names the newest. Returns a warning for each voter that
+// cannot be compared.
 std::vector<std::string> require_newest(std::optional<store::Revision> own, const std::vector<Progress>& others);
 
 }  // namespace clus::node
