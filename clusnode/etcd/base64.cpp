@@ -13,9 +13,9 @@ void append_base64(std::string& text, std::string_view bytes) {
                   static_cast<int>(bytes.size()));
 }
 
-// OpenSSL decodes padding as zeros, wherever it stands.
 std::optional<std::string> from_base64(std::string_view text) {
   if (text.empty()) return "";
+  // OpenSSL decodes '=' as zeros at any position, so validate the padding here.
   const std::string_view padding = text.substr(std::min(text.find('='), text.size()));
   if (text.size() % 4 != 0 || !std::string_view("==").starts_with(padding)) return std::nullopt;
   std::string bytes(text.size() / 4 * 3, '\0');

@@ -7,7 +7,7 @@
 namespace clus::store {
 namespace {
 
-const Bytes kFirst(1, '\0');  // key
+const Bytes kFirst(1, '\0');  // the smallest possible key
 
 }  // namespace
 
@@ -28,7 +28,7 @@ Status Compactor::begin() {
   return {};
 }
 
-// The oldest revision that is known and may stay.
+// Finds, by binary search, the oldest revision that is not compacted and is within the limit on revisions.
 Result<Revision> Compactor::oldest(Revision newest) {
   Revision forgotten = std::max<Revision>(newest - kept_.revisions, 1) - 1, known = newest;
   while (known - forgotten > 1) {
@@ -54,11 +54,13 @@ Status Compactor::follow() {
   return {};
 }
 
-// The history of a copy begins where the copy has begun, or where it has trimmed itself. Only the second is a reason to
-// forget as much in its origin. It is assumed from half the limit on, because trimming drops whole revisions, also large ones.
+// Compacts the revisions that exceed the limits.
 Status Compactor::forget() {
   const Counted newest = history_.back();
   while (newest.revision - history_.front().revision > kept_.revisions) history_.pop_front();
+  // A local replica's history starts where the replica was loaded, or where it trimmed itself. Only after trimming
+  // should etcd be compacted that far. Assume trimming from half the byte limit on, because trimming drops whole
+  // revisions, which can be large.
   const bool is_large = newest.bytes - history_.front().bytes > kept_.bytes / 2;
   while (newest.bytes - history_.front().bytes > kept_.bytes) history_.pop_front();
   const Revision first = is_large ? history_.front().revision : newest.revision - kept_.revisions;

@@ -1,24 +1,25 @@
 #pragma once
-// Forgets the history that is not Kept. etcd leaves that to whoever runs the cluster, and has no limit in bytes.
+// Compacts a store's history to the limits in `Kept`. etcd leaves compaction to its operator, and has no limit in
+// bytes.
 #include <deque>
 
 #include "store/store.hpp"
 
 namespace clus::store {
 
-// For one user of a store at a time. Two do no harm: the history is then as long as the shorter of their limits.
+// Limits the history of one store. One Compactor per store is enough; with several, the smallest limit applies.
 class Compactor {
  public:
   Compactor(Store& store, Kept kept) : store_(store), kept_(kept) {}
 
-  // Counts what has changed since the last call, and compacts the store when that is too much. The first call counts the
-  // history that is there. Errors are those of the store; the next call then begins anew.
+  // Measures the changes since the last call, and compacts the store if its history exceeds the limits. The first call,
+  // and the first after a store error, measures the whole existing history.
   Status run();
 
  private:
   struct Counted {
     Revision revision = 0;
-    std::int64_t bytes = 0;  // of all changes up to this revision
+    std::int64_t bytes = 0;  // total size of the changes up to this revision
   };
 
   Status begin();
@@ -28,7 +29,7 @@ class Compactor {
 
   Store& store_;
   const Kept kept_;
-  std::deque<Counted> history_;  // the oldest revision that is counted, and those after it
+  std::deque<Counted> history_;  // running totals by revision, oldest first
   Revision compacted_ = 0;
 };
 

@@ -45,10 +45,10 @@ Status Connection::call(std::string_view method, const std::string& message, net
   return grpc_->call(method, message, deadline);
 }
 
-// A call that brings a message has succeeded, so its end is not waited for.
 Result<net::Answer> Connection::answer(net::Deadline deadline) {
   if (!has_called_) return gateway_.answer(deadline);
   auto message = grpc_->message(deadline);
+  // A gRPC call that returns a message has succeeded, so do not wait for its final status.
   if (message) return net::Answer{200, *std::move(message)};
   if (message.error() != Error::NoMoreItems) return message.error();
   return net::Answer{500, refusal_body(grpc_->end())};
@@ -58,7 +58,7 @@ Result<std::string> Connection::line(net::Deadline deadline) {
   return has_called_ ? grpc_->message(deadline) : gateway_.line(deadline);
 }
 
-// Only a watch is woken, and that goes by gRPC where it can.
+// Interrupts a blocked read. Only watches are interrupted, and watches use gRPC wherever it is available.
 void Connection::wake() { grpc_ ? grpc_->wake() : gateway_.wake(); }
 
 void Connection::close() noexcept {

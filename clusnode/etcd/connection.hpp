@@ -1,7 +1,7 @@
 #pragma once
-// A connection to a member of etcd. Over a Unix socket, which is how a daemon reaches its own member, reads, transactions
-// and watches go by gRPC: turning JSON into gRPC and back is more work for a member than the request itself. All else goes to
-// the gateway.
+// A connection to one etcd member. Over a Unix socket, which a daemon uses for its local member, reads, transactions
+// and watches use gRPC, because converting JSON costs etcd more than the request itself. All other requests use etcd's
+// JSON gateway.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,25 +12,26 @@
 
 namespace clus::store::etcd {
 
-// A request refers to what it is made of.
+// A request to etcd's JSON gateway. Like the other requests, it references its arguments and does not copy them.
 struct GatewayRequest {
   std::string_view path;
   const std::string& json;
 };
 struct RangeRequest {
   const Range& query;
-  Revision at;  // 0: the newest
+  Revision at;  // the revision to read; 0 for the newest
 };
 struct TxnRequest {
   const Txn& txn;
 };
-struct WatchRequest {  // of every key
+struct WatchRequest {  // watches all keys
   Revision from;
   bool with_before;
 };
 using Request = std::variant<GatewayRequest, RangeRequest, TxnRequest, WatchRequest>;
 
-// Works like a net::HttpConnection to the gateway. messages.hpp reads the answers, whichever way they came.
+// Sends requests to an etcd member, with the semantics of net::HttpConnection. messages.hpp parses both the JSON and
+// the gRPC responses.
 class Connection {
  public:
   explicit Connection(net::Address member);
@@ -38,10 +39,11 @@ class Connection {
   const net::Address& address() const noexcept { return gateway_.address(); }
   bool connected() const noexcept { return gateway_.connected() || (grpc_ && grpc_->connected()); }
 
-  // A Unix socket is connected by the first request that needs it: a member does not end while a client has said nothing.
+  // Connects over TCP. A Unix socket is connected only by its first request, because a connected client that has sent
+  // nothing keeps etcd from exiting.
   Status connect(net::Deadline deadline) { return grpc_ ? Status{} : gateway_.connect(deadline); }
 
-  // A member without a leader refuses the request at once.
+  // Sends a request, which the member rejects immediately if it has no leader.
   Status post(const Request& request, net::Deadline deadline);
   Status post(std::string_view path, const net::Headers& headers, const std::string& json, net::Deadline deadline);
 
@@ -56,7 +58,7 @@ class Connection {
 
   net::HttpConnection gateway_;
   std::optional<grpc::Channel> grpc_;
-  bool has_called_ = false;  // the last request went by gRPC
+  bool has_called_ = false;  // whether the last request used gRPC
 };
 
 }  // namespace clus::store::etcd

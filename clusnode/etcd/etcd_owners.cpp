@@ -10,12 +10,13 @@
 namespace clus::store::etcd {
 namespace {
 
-// So long may a machine stand still without losing what its callers are about to do.
+// The lease TTL: how long a machine can stall before its setup calls count as abandoned.
 constexpr std::chrono::seconds kTime{10};
 
 Bytes key_of(const std::string& id) { return Bytes(kOwners) + id; }
 
-// A lease that is granted when a hold has ended, so that the next one need not wait for a majority twice.
+// An etcd lease that is requested in advance whenever a hold ends, so that the next hold needs one majority round trip
+// instead of two.
 class SpareLease {
  public:
   explicit SpareLease(std::shared_ptr<Members> members) : members_(std::move(members)) {}
@@ -28,7 +29,7 @@ class SpareLease {
     });
   }
 
-  // Null: there is none.
+  // Returns the spare lease, or null if there is none with enough time left.
   std::unique_ptr<Lease> take() {
     std::unique_lock lock(mutex_);
     auto ordered = std::move(ordered_);

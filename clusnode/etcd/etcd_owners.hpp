@@ -1,5 +1,6 @@
 #pragma once
-// Owners as keys on leases. One who dies lets go after the time of the lease.
+// Implements Owners, which tracks whether the caller of a setup call is still alive, with one leased etcd key per
+// owner. A dead owner's key disappears when its lease expires.
 #include <memory>
 #include <string_view>
 
@@ -8,7 +9,7 @@
 
 namespace clus::store::etcd {
 
-inline constexpr std::string_view kOwners = "owners/";  // the id follows
+inline constexpr std::string_view kOwners = "owners/";  // key prefix, followed by the owner ID
 
 std::unique_ptr<Owners> make_owners(std::shared_ptr<Members> members);
 

@@ -42,8 +42,8 @@ class EtcdStore final : public Store {
     return contain(Error::NoSystemResources, [&]() -> Result<RangeResult> {
       auto answer = members_->range(query, at);
       if (!answer || at == 0) return answer;
-      // The revision before is the one that etcd was compacted to, when this is the oldest that compact() has left. So when
-      // that is gone, this one was to go, too.
+      // compact() leaves one extra revision in etcd, which must count as compacted. So fail unless the preceding
+      // revision is readable, too.
       if (at > 1) {
         const auto before = members_->range({.key = query.key, .count_only = true}, at - 1);
         if (!before) return before.error();
@@ -57,12 +57,12 @@ class EtcdStore final : public Store {
     return make_watch(std::move(key), std::move(end), from, true);
   }
 
-  // etcd reads what was before for each key by itself, which is very slow for large transactions.
+  // Watches all keys without their previous values, which etcd reads key by key, very slowly for large transactions.
   Result<std::unique_ptr<Watch>> follow(Revision from) override {
     return make_watch(Bytes(kNoEnd), Bytes(kNoEnd), from, false);
   }
 
-  // Leaves one revision more than asked for: a watch needs it to tell what was there before.
+  // Compacts etcd, but keeps one revision more than requested, which watches need for the previous values.
   Status compact(Revision revision) override {
     return contain(Error::NoSystemResources, [&]() -> Status {
       const auto newest = members_->revision();
@@ -70,14 +70,14 @@ class EtcdStore final : public Store {
       if (revision > *newest) return Error::InvalidData;
       if (revision <= 2) return {};
       const auto body = members_->ask("/v3/kv/compaction", compaction_request(revision - 1), true);
-      return body.error() == Error::InvalidData ? Status{} : body.error();  // which says that this is done already
+      return body.error() == Error::InvalidData ? Status{} : body.error();  // InvalidData: already compacted
     });
   }
 
   std::uint64_t change_count() const noexcept override {
     const auto newest = contain(Error::NoSystemResources, [&] { return members_->revision(); });
     if (newest) return static_cast<std::uint64_t>(*newest);
-    return ~std::uint64_t{0} - unknown_++;  // whoever compares it has to look
+    return ~std::uint64_t{0} - unknown_++;  // a new value each time, so that callers assume a change
   }
 
  private:
@@ -94,7 +94,8 @@ class EtcdStore final : public Store {
     });
   }
 
-  // A transaction of guards alone. Without a read in it, a member would answer by what it knows, and not ask a majority.
+  // Evaluates a transaction that has only guards. Adds a dummy read, without which a member would answer from its local
+  // state instead of asking a majority.
   Result<TxnResult> compare(const Txn& guards) {
     const Op read = Range{.key = Bytes(1, '\0'), .count_only = true};
     auto result = txn({.guards = guards.guards, .then = {read}, .otherwise = {read}});

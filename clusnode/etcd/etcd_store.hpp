@@ -1,14 +1,14 @@
 #pragma once
-// The store in etcd 3.4 or newer, for a daemon beside one of its members. No program that calls the library links it.
+// Implements Store on etcd 3.4 or later. Only clusnode links this code; the client library does not.
 //
-//   - The members are started with --max-txn-ops 20000 --max-request-bytes 12582912: etcd's defaults refuse large transactions.
-//   - A changed leader is waited for. Without a majority each function ends with Unavailable, within 5 seconds. That includes
-//     Watch::next(), which never says that there is nothing new without having asked a majority.
-//   - A change whose answer was lost is OutcomeUnknown. It may still come to pass later, but never twice.
-//   - History is not forgotten by itself, because all users share it: one of them runs a Compactor. The first revision, in
-//     which there is nothing, is known for ever.
-//   - Every transaction is durable, and change_count() asks a majority.
-//   - An owner who dies lets go 10 seconds later. One who lives may lose his hold, and never takes it again.
+// - Members need --max-txn-ops 20000 --max-request-bytes 12582912, because the defaults reject large transactions.
+// - Calls wait for a leader election. Without a majority, they fail with Unavailable within 5 seconds. So does
+//   Watch::next(), which reports a timeout only after it has asked a majority.
+// - A write whose response is lost fails with OutcomeUnknown. It may still be applied later, but never twice.
+// - History is shared by all clients and is not compacted automatically, so one client must run a Compactor.
+//   Compacting to revision 2 has no effect, so the empty revision 1 then stays readable.
+// - Every transaction is durable, and change_count() asks a majority.
+// - A dead owner's hold ends after 10 seconds. A live owner can lose its hold, and never reacquires it.
 #include <chrono>
 #include <vector>
 
@@ -17,8 +17,8 @@
 
 namespace clus::store {
 
-// The first member is asked as long as it answers, then the next. Connects when it is first used. `longest`: how long a call
-// waits for a member that is well and does not answer.
+// Opens a store that uses the first member until it fails, then the next. Connects on first use. `longest` limits how
+// long a call waits for a healthy member that does not respond.
 Opened open_etcd(std::vector<net::Address> members, std::chrono::milliseconds longest = std::chrono::seconds(30));
 Opened open_etcd(const std::shared_ptr<etcd::Members>& members);
 

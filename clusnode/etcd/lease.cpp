@@ -16,10 +16,10 @@ Result<std::unique_ptr<Lease>> Lease::take(std::shared_ptr<Members> members, con
   return error == Error::NotFound ? Error::Unavailable : error;
 }
 
-// All requests may be repeated: a lease that is granted twice ends by itself, and a key that is on the lease is ours.
 Result<std::unique_ptr<Lease>> Lease::grant(std::shared_ptr<Members> members, std::chrono::seconds time) {
   return contain(Error::NoSystemResources, [&]() -> Result<std::unique_ptr<Lease>> {
     const auto asked = net::Clock::now();
+    // Retrying is safe, because a duplicate lease expires by itself.
     const auto granted = members->ask("/v3/lease/grant", grant_request(time), true);
     if (!granted) return granted.error();
     const auto lease = lease_answer(*granted);
@@ -30,6 +30,7 @@ Result<std::unique_ptr<Lease>> Lease::grant(std::shared_ptr<Members> members, st
 
 Status Lease::claim(const Claim& claim) {
   return contain(Error::NoSystemResources, [&]() -> Status {
+    // Retrying is safe, because claim_answer() accepts a key that is already on this lease.
     const auto claimed = members_->ask("/v3/kv/txn", claim_request(claim, id_), true);
     if (!claimed) return claimed.error();
     const auto ours = claim_answer(*claimed, id_);
@@ -60,7 +61,7 @@ void Lease::keep(const std::stop_token& stop) {
   std::mutex mutex;
   std::condition_variable_any stopped;
   std::unique_lock lock(mutex);
-  // Counts from the start of a renewal, so one that has failed slowly is repeated at once.
+  // The interval counts from the start of each renewal, so a renewal that times out is retried immediately.
   auto next = net::Clock::now() + interval_;
   while (!lost_ && !stopped.wait_until(lock, stop, next, [&] { return stop.stop_requested(); })) {
     next = net::Clock::now() + interval_;

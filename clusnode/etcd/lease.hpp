@@ -1,5 +1,5 @@
 #pragma once
-// A key that stands as long as its holder lives.
+// An etcd key that exists as long as its holder is alive.
 #include <atomic>
 #include <chrono>
 #include <memory>
@@ -10,46 +10,48 @@
 
 namespace clus::store::etcd {
 
-// Holds a key on a lease of its own, which a thread renews while this object exists.
+// Holds a key on its own etcd lease, which a thread renews while this object exists.
 //
-//   - The key goes when its holder has not been heard for the time of the lease. A new leader grants the whole time again.
-//   - A lost key is never taken again, because others may have acted upon its absence.
+// - The key is deleted if no renewal arrives for the lease's TTL. A new etcd leader restarts the TTL.
+// - A lost key is never put again, because other machines may have acted on its absence.
 class Lease {
  public:
-  // ObjectAlreadyExists: the claim does not hold. etcd lengthens a `time` below two of its election timeouts.
+  // Creates a lease with the TTL `time`, and puts the claim's key on it. Fails with ObjectAlreadyExists if the claim's
+  // conditions do not hold. etcd raises a TTL that is below about two election timeouts.
   static Result<std::unique_ptr<Lease>> take(std::shared_ptr<Members> members, const Claim& claim,
                                              std::chrono::seconds time);
 
-  // The same in two steps, so that the first can be made ahead. NotFound: the lease has ended. After another error than
-  // that or ObjectAlreadyExists the key may be on the lease.
+  // grant() and claim() split take() into two steps, so that the lease can be created in advance. claim() fails with
+  // NotFound if the lease has expired. After any error but NotFound or ObjectAlreadyExists, the key may be on the
+  // lease.
   static Result<std::unique_ptr<Lease>> grant(std::shared_ptr<Members> members, std::chrono::seconds time);
   Status claim(const Claim& claim);
 
-  // Returns whether it is known to have a third of its time left.
+  // Returns whether the lease is known to have at least a third of its TTL left.
   bool is_fresh() const noexcept { return !lost_ && net::Clock::now() < renewed_.load() + 2 * interval_; }
 
-  // Removes the key. Without a majority it stays until the lease ends.
+  // Revokes the lease, which deletes the key. Without a majority, the key stays until the lease expires.
   ~Lease();
   Lease(const Lease&) = delete;
   Lease& operator=(const Lease&) = delete;
 
-  // Returns whether etcd has said that the lease has ended. The holder hears of that later than others may.
+  // Returns whether etcd has reported the lease as expired. Other clients may notice the expiry earlier.
   bool lost() const noexcept { return lost_; }
 
-  // The key is to stay when this object ends, for the rest of its time.
+  // Makes the destructor leave the key until its lease expires, instead of revoking the lease.
   void let_run_out() noexcept { runs_out_ = true; }
 
  private:
   Lease(std::shared_ptr<Members> members, LeaseId id, std::chrono::seconds time, net::Deadline asked);
   void keep(const std::stop_token& stop);
-  bool renew();  // false: it has ended
+  bool renew();  // returns false only if etcd reports the lease as expired
 
   const std::shared_ptr<Members> members_;
   const LeaseId id_;
   const std::chrono::milliseconds interval_;
-  std::atomic<net::Deadline> renewed_;  // when the last renewal that has succeeded was asked for
+  std::atomic<net::Deadline> renewed_;  // when the last successful renewal was sent
   std::atomic<bool> lost_{false};
-  bool runs_out_ = true;  // as it does until it has a key
+  bool runs_out_ = true;  // whether the destructor skips revoking the lease; cleared by claim()
   std::jthread keeper_;
 };
 

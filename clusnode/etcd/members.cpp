@@ -14,24 +14,25 @@ namespace {
 using net::Clock;
 using std::chrono::milliseconds;
 
-constexpr milliseconds kPause{50};   // before a request is tried again
-constexpr milliseconds kFresh{100};  // so long after an answer the member needs not show that it has a leader
-constexpr milliseconds kBelief{
-    2'000};  // so long a member may believe in a leader that has no majority: four election timeouts
+constexpr milliseconds kPause{50};   // delay before a request is retried
+constexpr milliseconds kFresh{100};  // a write this soon after a response skips the check for a leader
+
+// How long a member may still report a leader that has lost its majority: four election timeouts.
+constexpr milliseconds kBelief{2'000};
 
 constexpr std::string_view kMemberList = "/v3/cluster/member/list";
 
 constexpr char kAtQuota[] = "The state of the site has reached the quota of etcd.";
 
-// What a refused request ends with; nothing when it was not carried out and may be sent again.
+// Maps etcd's rejection of a request to an Error. Returns nullopt if the request can safely be sent again.
 std::optional<Error> end_of(const Refusal& refusal, bool repeatable) {
   const auto says = [&](std::string_view text) { return refusal.text.find(text) != std::string::npos; };
   enum Code { InvalidArgument = 3, Missing = 5, ResourceExhausted = 8, OutOfRange = 11, DataLoss = 15 };
   switch (refusal.code) {
     case OutOfRange:
-      return Error::InvalidData;  // a revision that is compacted, or not there yet
+      return Error::InvalidData;  // the revision is compacted or in the future
     case Missing:
-      return Error::NotFound;  // a lease
+      return Error::NotFound;  // the lease does not exist
     case DataLoss:
       return Error::DatabaseCorrupt;
     case ResourceExhausted:
@@ -82,7 +83,7 @@ Result<std::string> Members::ask_for(const Request& request, bool repeatable, ne
       }
       done = answer ? Error::Unavailable : answer.error();
     }
-    // A member that was started anew has closed the connections that it had, and may be well.
+    // Switch to the next member, unless only a reused connection broke: that member may just have restarted.
     if (!reused || done.error() != Error::ReadFault) leave(line->http.address());
     if (timing_.is_polled) last = std::max(last, heard_.load() + kPatience);
     if (Clock::now() >= std::min(last, longest)) return cause::keep(Error::Unavailable, kNoMajority);
@@ -103,7 +104,8 @@ Result<Revision> Members::revision(net::Deadline last) {
   return answer->revision;
 }
 
-// `before`: a revision that the store had reached before the change was sent.
+// Returns the error for a write that exceeded etcd's quota: DiskFull if the revision is still `before`, which was seen
+// before the write was sent, and otherwise OutcomeUnknown.
 Error Members::end_at_quota(Revision before) {
   if (const auto now = revision(); now && *now == before) return cause::keep(Error::DiskFull, kAtQuota);
   return cause::keep(Error::OutcomeUnknown, std::string(kAtQuota) + " The change may have been made anyway.");
@@ -158,7 +160,8 @@ void Members::give_back(std::unique_ptr<Line> line) {
   idle_.push_back(std::move(line));
 }
 
-// After an error the member has not got the request.
+// Sends a request; for a write, first checks that the member has a leader. After an error, the member has not received
+// the request.
 Status Members::send(Line& line, const Request& request, bool repeatable, net::Deadline& last) {
   if (const Status connected = line.http.connect(std::min(last, Clock::now() + timing_.proof)); !connected)
     return connected;
@@ -168,7 +171,8 @@ Status Members::send(Line& line, const Request& request, bool repeatable, net::D
   return line.http.post(request, Clock::now() + kPatience);
 }
 
-// Asks for a read that a majority has to confirm, or for something that a member refuses without a leader.
+// Checks that the member has a leader, by a linearizable read or, if `is_polled`, by a request that needs only a
+// leader.
 Status Members::follow_leader(Line& line, net::Deadline& last) {
   const auto deadline = std::min(last, Clock::now() + timing_.proof);
   if (const Status connected = line.http.connect(deadline); !connected) return connected;
@@ -177,7 +181,7 @@ Status Members::follow_leader(Line& line, net::Deadline& last) {
   if (!sent) return sent;
   const auto answer = line.http.answer(deadline);
   if (!answer) {
-    line.http.close();  // the answer to this is none to the next request
+    line.http.close();  // else the late response would be mistaken for that of the next request
     return answer.error();
   }
   if (answer->status != 200) return Error::Unavailable;
@@ -187,8 +191,8 @@ Status Members::follow_leader(Line& line, net::Deadline& last) {
   return {};
 }
 
-// Waits as long as the member follows the leader that it had when the request was sent. What was on its way to another
-// one is lost, as a rule, and then the member itself would only say so after 7 seconds.
+// Waits for the response while the member keeps the leader that it had when the request was sent. A leader change
+// usually loses the request, which the member itself would report only after 7 seconds.
 Result<net::Answer> Members::await_answer(Line& line, net::Deadline& last) {
   std::optional<Line> other;
   for (const auto longest = Clock::now() + timing_.longest; Clock::now() < longest;) {
@@ -197,7 +201,7 @@ Result<net::Answer> Members::await_answer(Line& line, net::Deadline& last) {
     if (answer || answer.error() != Error::WaitTimeout) return answer;
     if (!other) other.emplace(line.http.address());
     if (const Status following = follow_leader(*other, last); !following) {
-      leave(line.http.address());  // here, because the caller may end with this error
+      leave(line.http.address());  // switch members now, because the caller may return without doing so
       return following.error();
     }
     if (line.term.empty()) line.term = other->term;

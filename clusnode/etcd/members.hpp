@@ -1,12 +1,12 @@
 #pragma once
-// Requests to a cluster of etcd members, of which one is asked until it fails. A request has one of four ends: an answer,
-// a refusal, Unavailable, or, when it was to change something, OutcomeUnknown.
+// Sends requests to an etcd cluster, using one member until it fails. A request ends with a response, a rejection,
+// Unavailable or, for a write, OutcomeUnknown.
 //
-//   - A change is sent only to a member that has just shown that it follows a leader, so that it is rarely lost.
-//   - A request waits for a leader up to kPatience. Then it ends with Unavailable.
-//   - A request that only reads is asked again, here or elsewhere. One that changes something never is, once it was sent.
-//   - etcd may make the change that fills it, and refuse it all the same. So a change ends with DiskFull only when the
-//     revision shows that it was not made. Otherwise its outcome is unknown, and the next attempt tells.
+// - A write is sent only to a member that has just shown that it has a leader, so writes are rarely lost.
+// - A request waits up to kPatience for a leader, and then fails with Unavailable.
+// - An idempotent request is retried on any member. Any other write is never resent if it may have been applied.
+// - etcd can apply the write that exceeds its quota and still report an error. So a write fails with DiskFull only if
+//   the revision is unchanged, and otherwise with OutcomeUnknown.
 #include <atomic>
 #include <chrono>
 #include <memory>
@@ -24,13 +24,13 @@ namespace clus::store::etcd {
 inline constexpr std::chrono::milliseconds kPatience{kPatience_ms};
 
 struct Timing {
-  std::chrono::milliseconds silence{1'000};   // of a member, before it is asked whether it has a leader
-  std::chrono::milliseconds proof{2'000};     // for the answer to that
-  std::chrono::milliseconds longest{30'000};  // of a request in all, even at a member that follows a leader
+  std::chrono::milliseconds silence{1'000};   // wait for a response before checking that the member has a leader
+  std::chrono::milliseconds proof{2'000};     // timeout for checking that a member has a leader
+  std::chrono::milliseconds longest{30'000};  // total timeout of a request, even if the member has a leader
 
-  // Somebody calls last_contact() all the time, as a daemon does. Then kPatience counts from that contact, so requests that follow
-  // each other wait no longer than one. And a member's word that it has a leader is proof enough: while it applies a large change,
-  // it answers no read. It is left only when another member does.
+  // Set if last_contact() is called regularly, as in a daemon. kPatience then counts from the last contact, so
+  // consecutive requests share one timeout. A member that reports a leader then counts as healthy, because it answers
+  // no reads while it applies a large write. It is abandoned only if another member does answer reads.
   bool is_polled = false;
 };
 
@@ -39,8 +39,8 @@ class Members {
   explicit Members(std::vector<net::Address> addresses, const Timing& timing = {})
       : timing_(timing), addresses_(std::move(addresses)) {}
 
-  // The body of the answer. A request that may be repeated changes nothing, or the same thing twice. `last`: of the time
-  // without a leader.
+  // Sends a request to the JSON gateway, and returns the response body. Only an idempotent request may be `repeatable`.
+  // `last` is the deadline for reaching a member that has a leader.
   Result<std::string> ask(std::string_view path, const std::string& body, bool repeatable,
                           net::Deadline last = net::Clock::now() + kPatience) {
     return ask_for(GatewayRequest{path, body}, repeatable, last);
@@ -48,19 +48,21 @@ class Members {
   Result<std::string> ask_for(const Request& request, bool repeatable,
                               net::Deadline last = net::Clock::now() + kPatience);
 
-  // What a majority knows now; `at` 0: the newest revision.
+  // Performs a linearizable read at revision `at`, or at the newest revision if `at` is 0.
   Result<RangeResult> range(const Range& query, Revision at = 0, net::Deadline last = net::Clock::now() + kPatience);
   Result<Revision> revision(net::Deadline last = net::Clock::now() + kPatience);
 
-  // Returns the latest time at which there surely was a majority. Asks a member when that is a while ago.
+  // Returns the latest time at which etcd certainly had a majority. Asks a member first if that time is not recent.
   net::Clock::time_point last_contact();
 
-  // The member that is asked now; the next one when that has failed.
+  // Returns the member that requests currently go to.
   net::Address current() const;
+  // Switches to the next member, if `failed` is the current member.
   void leave(const net::Address& failed);
   std::vector<net::Address> all() const;
 
-  // Names the members anew, at least one. The one that is asked now stays so if it is among them, unless `to_first` is set.
+  // Replaces the member list, which must not be empty. The current member stays current if it is still listed, unless
+  // `to_first` is set.
   void use(std::vector<net::Address> addresses, bool to_first);
 
  private:
@@ -68,8 +70,8 @@ class Members {
     explicit Line(const net::Address& address) : http(address) {}
 
     Connection http;
-    net::Clock::time_point heard{};  // when the member last had a leader
-    std::string term;                // of that leader
+    net::Clock::time_point heard{};  // when the member last showed that it has a leader
+    std::string term;                // the Raft term of the member's last response
   };
 
   void hear(Line& line, const net::Answer& answer, std::chrono::milliseconds age = {});
@@ -77,7 +79,7 @@ class Members {
   std::unique_ptr<Line> take();
   void give_back(std::unique_ptr<Line> line);
 
-  // These put `last` off whenever the member shows that it has a leader.
+  // send(), await_answer() and follow_leader() extend the deadline `last` whenever the member proves to have a leader.
   Status send(Line& line, const Request& request, bool repeatable, net::Deadline& last);
   Result<net::Answer> await_answer(Line& line, net::Deadline& last);
   Status follow_leader(Line& line, net::Deadline& last);
@@ -85,8 +87,8 @@ class Members {
   const Timing timing_;
   StallDetector stalls_{timing_.proof};
   std::atomic<net::Deadline> heard_{net::Clock::now()};  // when any member last had a leader
-  std::atomic<Revision> seen_{0};                        // in some recent answer
-  mutable std::mutex mutex_;                             // of what follows
+  std::atomic<Revision> seen_{0};                        // the revision of a recent response
+  mutable std::mutex mutex_;                             // guards the following members
   std::vector<net::Address> addresses_;
   std::size_t current_ = 0;
   std::vector<std::unique_ptr<Line>> idle_;
@@ -94,7 +96,7 @@ class Members {
 
 const Range& smallest_read();
 
-// Without a leader the member refuses at once, instead of waiting for one.
+// Returns the headers that make a member without a leader reject a request immediately instead of waiting.
 const net::Headers& with_leader();
 
 }  // namespace clus::store::etcd

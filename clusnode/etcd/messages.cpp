@@ -13,7 +13,7 @@ namespace {
 
 using Json = nlohmann::json;
 
-// ---- requests ----------------------------------------------------------------------------------------------------------
+// ---- Building JSON requests -----------------------------------------------------------------------------------------
 
 void begin_field(std::string& json, std::string_view name) {
   if (json.back() != '{') json += ',';
@@ -53,7 +53,8 @@ void append(std::string& json, const Range& query, Revision at) {
   json += '}';
 }
 
-// Without its number or value a guard would compare with 0, and hold for a missing key.
+// Appends a guard as an etcd Compare. The operand must be included: etcd would default to 0, which matches a missing
+// key.
 void append(std::string& json, const Guard& guard) {
   static constexpr std::string_view kResults[] = {"EQUAL", "NOT_EQUAL", "GREATER", "LESS"};
   json += '{';
@@ -113,9 +114,10 @@ void add_list(std::string& json, std::string_view name, const std::vector<T>& it
   json += ']';
 }
 
-// ---- answers -----------------------------------------------------------------------------------------------------------
+// ---- Parsing JSON responses -----------------------------------------------------------------------------------------
 
-// The functions below throw when something else is there than etcd sends; understand() catches it.
+// Returns the named field, or null if it is missing. Like the following readers, throws on malformed JSON, which
+// understand() catches.
 const Json* field(const Json& object, const char* name) {
   if (!object.is_object()) throw std::invalid_argument(name);
   const auto found = object.find(name);
@@ -205,9 +207,9 @@ Event event(const Json& object) {
   return result;
 }
 
-// Returns the text that follows `opening` in the header, without parsing all of the answer.
+// Returns the quoted value that follows `opening` in a response's header, without parsing the whole response.
 std::string_view header_field(std::string_view body, std::string_view opening) {
-  body = body.substr(0, 300);  // the header comes first
+  body = body.substr(0, 300);  // a response starts with its header
   const auto begin = body.find(opening);
   if (begin == std::string_view::npos) return {};
   body.remove_prefix(begin + opening.size());
@@ -253,7 +255,7 @@ std::string watch_request(Revision from, bool with_before) {
   add_keys(json, Bytes(1, '\0'), Bytes(1, '\0'));
   add(json, "start_revision", from);
   if (with_before) add_true(json, "prev_kv");
-  add_true(json, "fragment");  // else a thousand revisions come as one line, however large they are
+  add_true(json, "fragment");  // else up to 1,000 revisions arrive as one line of any size
   return json += "}}";
 }
 

@@ -1,6 +1,6 @@
 #pragma once
-// The JSON of etcd's gateway: its requests, and what its answers mean. Keys and values are base64, 64-bit numbers are
-// strings, and a field that is 0, empty or false is missing. Answers that came by gRPC are passed on to grpc/protobuf.hpp.
+// Builds requests for etcd's JSON gateway, and parses its responses. Keys and values are Base64, 64-bit numbers are
+// strings, and a field that is 0, empty or false is omitted. gRPC responses are passed on to grpc/protobuf.hpp.
 #include <chrono>
 #include <string>
 #include <string_view>
@@ -13,55 +13,55 @@ namespace clus::store::etcd {
 std::string range_request(const Range& query, Revision at);
 std::string txn_request(const Txn& txn);
 std::string compaction_request(Revision revision);
-std::string watch_request(Revision from, bool with_before);  // of every key
+std::string watch_request(Revision from, bool with_before);  // watches all keys
 
 using LeaseId = std::int64_t;
 std::string grant_request(std::chrono::seconds time);
-std::string lease_request(LeaseId lease);  // to renew or to end it
+std::string lease_request(LeaseId lease);  // body for renewing or revoking a lease
 
-// Puts a key on a lease.
+// A conditional put of a key on an etcd lease.
 struct Claim {
   Bytes key{}, value{};
-  Revision replaces = 0;        // the revision at which the key was last changed; 0: it has to be missing
-  std::vector<Guard> guards{};  // have to hold, too
-  Bytes lasting_key{};          // gets the same value in the same transaction, without a lease; empty: none
+  Revision replaces = 0;        // the key's required modification revision; 0 requires a missing key
+  std::vector<Guard> guards{};  // further conditions of the put
+  Bytes lasting_key{};          // optional second key that gets the same value atomically, without a lease
 };
 std::string claim_request(const Claim& claim, LeaseId lease);
 
-// Returns the count that the query asks for. `found` has that of etcd, which always counts all.
+// Returns the RangeResult::count for `query`: etcd's total in `found`, or for an uncounted query only the keys seen.
 std::size_t count_for(const Range& query, const RangeResult& found);
 
-// BadStubData: the text is not what etcd answers.
+// Parses the response to a range request. Like the other parsers, fails with BadStubData if it is malformed.
 Result<RangeResult> range_answer(const Range& query, std::string_view body);
 Result<TxnResult> txn_answer(const Txn& txn, std::string_view body);
 
 struct LeaseState {
   LeaseId id = 0;
-  std::int64_t seconds = 0;  // 0: it has ended
+  std::int64_t seconds = 0;  // the TTL; 0 if the lease has expired
 };
-Result<LeaseState> lease_answer(std::string_view body);           // to one that was granted or renewed
-Result<bool> claim_answer(std::string_view body, LeaseId lease);  // whether the key is on the lease now
+Result<LeaseState> lease_answer(std::string_view body);           // parses the response to a grant or renewal
+Result<bool> claim_answer(std::string_view body, LeaseId lease);  // returns whether the claimed key is on `lease`
 
-// A line of a watch.
+// One message of a watch stream.
 struct Notice {
   std::vector<Event> events;
-  bool continued = false;  // the next line begins with the same revision
-  bool ended = false;      // no more will come
-  bool compacted = false;  // because the first revision asked for is compacted
+  bool continued = false;  // a fragment: the next message may continue the last revision
+  bool ended = false;      // the stream has ended
+  bool compacted = false;  // the watch's start revision is compacted
 };
 Result<Notice> watch_notice(std::string_view line);
 
 struct Refusal {
-  int code = 0;  // of gRPC; 0: the answer is none of etcd's
+  int code = 0;  // the gRPC status code; 0 if the body is not an etcd error
   std::string text;
 };
 Refusal refusal(std::string_view body);
-std::string refusal_body(const Refusal& refusal);  // as the gateway writes it
+std::string refusal_body(const Refusal& refusal);  // formats the error as etcd's JSON gateway does
 
-// The term of the leader that an answer names; empty when it names none.
+// Returns the Raft term in a response's header, or an empty string if there is none.
 std::string term_of(std::string_view body);
 
-// The revision of the store that an answer names; 0 when it names none.
+// Returns the revision in a response's header, or 0 if there is none.
 Revision header_revision(std::string_view body);
 
 }  // namespace clus::store::etcd

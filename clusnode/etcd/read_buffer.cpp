@@ -14,9 +14,6 @@ bool has_inflated_buffers(const TxnResult& result) {
   return rows > kMaxOps;
 }
 
-// A lease is a write without a key. It frees the buffer for writes, which would otherwise become the next one for reads.
-// A physical compaction makes the member that is asked commit, even if there is nothing to compact. Two commits must
-// follow the lease with no renewal between them, so several are requested at once, and then again.
 void BufferShrinker::start(const std::vector<net::Address>& members) noexcept {
   constexpr int kAtOnce = 3, kRounds = 2;
   const std::lock_guard lock(mutex_);
@@ -30,6 +27,9 @@ void BufferShrinker::start(const std::vector<net::Address>& members) noexcept {
     });
   };
   (void)contain(Error::NoSystemResources, [&]() -> Status {
+    // Granting a lease is a write without a key. It frees the write buffer, which would otherwise become the next read
+    // buffer. A physical compaction forces the member to commit, even with nothing to compact. Two commits must follow
+    // the grant with no renewal in between, so request several at once, in two rounds.
     for (const net::Address& member : members) {
       requests_.emplace_back(ask, member, "/v3/lease/grant", grant_request(std::chrono::seconds(1)), 1);
       for (int i = 0; i < kAtOnce; ++i)

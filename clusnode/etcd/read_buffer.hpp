@@ -1,5 +1,5 @@
 #pragma once
-// Undoes the lasting cost of a large deletion in etcd 3.4 and 3.5.
+// Undoes the lasting slowdown that a large deletion causes in etcd 3.4 and 3.5.
 //
 // A member keeps recent writes in a buffer, which grows to the rows of the largest transaction. Reads copy the whole
 // buffer, even its unused part, and so do guarded writes in 3.4 (etcd-io/etcd, pull request 16508). After 100,000 rows,
@@ -14,14 +14,14 @@
 
 namespace clus::store::etcd {
 
-// Returns whether a transaction has deleted more rows than any transaction can write.
+// Returns whether a transaction has enlarged etcd's read buffer, by deleting more rows than any transaction can put.
 bool has_inflated_buffers(const TxnResult& result);
 
-// Makes the members commit without a key. This changes no key, revision or history. It works in the background for up to
-// kPatience, and ignores errors: a member that is missed only stays slow. May be used from several threads.
+// Makes etcd members free their read buffers, by forcing commits that change no key, revision or history. Runs in the
+// background for up to kPatience, and ignores errors, because a missed member only stays slow. Thread-safe.
 class BufferShrinker {
  public:
-  // Waits for the previous run, as the destructor does.
+  // Starts shrinking the members' buffers in the background, after waiting for any previous run.
   void start(const std::vector<net::Address>& members) noexcept;
 
  private:

@@ -8,7 +8,7 @@ namespace clus::store::etcd {
 namespace {
 
 constexpr std::chrono::milliseconds kToConnect{400}, kToAnswer{20};
-constexpr std::chrono::seconds kForgotten{3};  // a race that nobody looks at
+constexpr std::chrono::seconds kForgotten{3};  // a race that is not polled for this long is discarded
 
 bool send_read(Connection& member) {
   const auto deadline = net::Clock::now() + kToConnect;
@@ -35,7 +35,8 @@ bool StallDetector::has_stalled(const net::Address& silent, const std::vector<ne
   return race->overtaken && race->looked - *race->overtaken >= grace_;
 }
 
-// A member that refuses, as during an election, is asked again the next time.
+// Returns whether a member other than the suspect has answered a read. A member that rejects the read, as during an
+// election, is asked again in the next call.
 bool StallDetector::is_overtaken(Race& race, const std::vector<net::Address>& all) {
   for (const net::Address& member : all) {
     if (member == race.suspect.address()) continue;

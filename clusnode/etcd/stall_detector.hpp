@@ -1,6 +1,6 @@
 #pragma once
-// Tells a member that has stalled from one that is busy. Both leave a request unanswered, and both say from memory that
-// they have a leader. But a large change holds up all members, and a stalled disk only one.
+// Distinguishes a stalled etcd member from a busy one. Both leave requests unanswered and still report a leader. But a
+// large write delays all members, while a stalled disk delays only one.
 #include <chrono>
 #include <list>
 #include <mutex>
@@ -11,13 +11,14 @@
 
 namespace clus::store::etcd {
 
-// Threads that wait at the same member share its connections.
+// Detects a stalled etcd member by racing a read on it against reads on the other members. Thread-safe; threads that
+// wait for the same member share one race.
 class StallDetector {
  public:
   explicit StallDetector(std::chrono::milliseconds grace) : grace_(grace) {}
 
-  // To be called again and again while a request waits at `silent`. Returns whether that has not answered a small read
-  // for the grace time after another of `all` has.
+  // Returns whether the member `silent` has stalled: another member of `all` has answered a small read, and the grace
+  // period later `silent` still has not. Call this repeatedly while a request waits for `silent`.
   bool has_stalled(const net::Address& silent, const std::vector<net::Address>& all);
 
  private:
@@ -25,7 +26,7 @@ class StallDetector {
     explicit Race(const net::Address& member) : suspect(member) {}
 
     Connection suspect;
-    std::list<Connection> others;  // each with a read under way
+    std::list<Connection> others;  // connections to the other members, each with a pending read
     std::optional<net::Deadline> overtaken;
     net::Deadline looked = net::Clock::now();
   };

@@ -13,32 +13,33 @@ namespace {
 using net::Clock;
 using std::chrono::milliseconds;
 
-constexpr milliseconds kHeartbeat{1'000};  // while nothing comes, the newest revision is asked for so often
-constexpr milliseconds kOverdue{3'000};    // a stream that owes a revision and is silent for so long is dead
-constexpr milliseconds kHopeless{60'000};  // so long without a new revision that is owed, over any number of streams
-constexpr milliseconds kGlance{250};       // a stream is listened to for so long before anything else is considered
-constexpr milliseconds kRenewal{50};       // before the next stream
-constexpr std::chrono::years kForever{1};  // what no clock could add to the present is cut off
+constexpr milliseconds kHeartbeat{1'000};  // how often an idle watch asks for the newest revision
+constexpr milliseconds kOverdue{3'000};    // a stream that lags and is silent for this long is replaced
+constexpr milliseconds kHopeless{60'000};  // the watch fails after lagging this long without progress
+constexpr milliseconds kGlance{250};       // how long to read the stream before checking anything else
+constexpr milliseconds kRenewal{50};       // delay before reconnecting
+constexpr std::chrono::years kForever{1};  // caps the timeout, so that the deadline cannot overflow
 
-// A change of a key that was there comes without what was before when that has been compacted meanwhile.
+// Returns whether an event has its previous value, or needs none. etcd omits the value if it was compacted meanwhile.
 bool is_whole(const Event& event) { return event.before || (event.type == Event::Type::Put && event.kv.version == 1); }
 
 }  // namespace
 
 Result<Batch> EtcdWatch::next(std::int64_t timeout_ms) {
   auto batch = contain(Error::NoSystemResources, [&] { return wait(milliseconds(timeout_ms)); });
-  // A line may be lost, and comes again with the next stream.
+  // An exception may have dropped a message, so reconnect to receive the message again.
   if (batch.error() == Error::NoSystemResources && stream_) stream_->close();
   return batch;
 }
 
-// Asks for the newest revision, and reads the stream until it has come so far.
+// Waits for the next batch. Reports a timeout only once the stream has reached the newest revision that a majority
+// confirms.
 Result<Batch> EtcdWatch::wait(milliseconds timeout) {
   const auto start = Clock::now(), deadline = start + std::min<milliseconds>(timeout, kForever);
-  Revision newest = 0;              // 0: to be asked for
-  auto heard = start;               // when a majority or the stream last said something
-  auto moved = start;               // when the stream last owed nothing, or brought some of it
-  milliseconds overdue = kOverdue;  // doubles with each stream: what is owed may be large
+  Revision newest = 0;              // etcd's newest revision; 0 until it is requested
+  auto heard = start;               // time of the last response or stream message
+  auto moved = start;               // when the stream was last up to date or made progress
+  milliseconds overdue = kOverdue;  // doubles with each reconnection, since a revision may be large
   if (const Status listened = listen(std::min(deadline, start + kGlance)); !listened) return listened.error();
   for (;;) {
     if (cancelled_) return Error::Aborted;
@@ -64,7 +65,7 @@ Result<Batch> EtcdWatch::wait(milliseconds timeout) {
     if (received.error() == Error::InvalidData) return Error::InvalidData;
     if (now >= moved + kHopeless) return Error::ReadFault;
     const bool late = received.error() == Error::WaitTimeout;
-    if (late && !owes && now < heard + kHeartbeat) continue;  // it was woken, or the time is up
+    if (late && !owes && now < heard + kHeartbeat) continue;  // interrupted, or the deadline has passed
     if (late && owes && now < heard + overdue) continue;
     if (late && owes) overdue *= 2;
     if (!late || owes) change_stream(received.error());
@@ -72,7 +73,8 @@ Result<Batch> EtcdWatch::wait(milliseconds timeout) {
   }
 }
 
-// Takes a batch that comes by itself. While changes follow each other, that spares a question to the majority for each.
+// Reads the open stream until a batch arrives or the deadline passes. With frequent changes, this saves a linearizable
+// read per batch.
 Status EtcdWatch::listen(net::Deadline deadline) {
   while (found_.empty() && has_stream() && !cancelled_ && !interrupted_ && Clock::now() < deadline) {
     const Error error = receive(deadline).error();
@@ -82,19 +84,20 @@ Status EtcdWatch::listen(net::Deadline deadline) {
   return {};
 }
 
-// A member that has failed other requests is not waited for.
+// Returns whether the stream is open and uses the current member, rather than a member that other requests have
+// abandoned.
 bool EtcdWatch::has_stream() const {
   return stream_ && stream_->connected() && stream_->address() == members_->current();
 }
 
-// The member that ended the stream in order may be well; one that is silent or gone is not.
+// Closes the stream. Also switches to the next member, unless the member ended the stream cleanly.
 void EtcdWatch::change_stream(Error reason) {
   if (reason != Error::NoMoreItems) members_->leave(stream_->address());
   stream_->close();
   std::this_thread::sleep_for(kRenewal);
 }
 
-// Takes one line of the stream, if any comes in time.
+// Receives and processes one stream message, connecting first if necessary.
 Status EtcdWatch::receive(net::Deadline deadline) {
   if (!has_stream()) {
     if (const Status connected = connect(); !connected || cancelled_ || interrupted_) return connected;
@@ -103,8 +106,8 @@ Status EtcdWatch::receive(net::Deadline deadline) {
   return line ? take(*line) : line.error();
 }
 
-// Asks for one revision more than it needs. etcd still sends the changes of the revision that it was compacted to, but not
-// all of them, and not what was there before; here they are compacted, too.
+// Opens a stream from one revision before position_, so that a watch from the compaction revision fails. etcd would
+// accept that watch, but omit some events and the previous values.
 Status EtcdWatch::connect() {
   {
     const std::lock_guard lock(mutex_);

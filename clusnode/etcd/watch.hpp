@@ -1,5 +1,5 @@
 #pragma once
-// A watch of etcd.
+// Implements Watch on an etcd watch stream.
 #include <algorithm>
 #include <atomic>
 #include <chrono>
@@ -12,8 +12,8 @@
 
 namespace clus::store::etcd {
 
-// Follows the changes of all keys and picks those of its range. So it sees every revision and knows how far it has come:
-// etcd says nothing to a watch for whose keys there is no change, and nothing when its connection is dead, either.
+// Watches a key range by streaming the changes of all keys and filtering them. Seeing every revision lets the watch
+// detect a dead connection, which a filtered etcd stream could not distinguish from a range without changes.
 class EtcdWatch final : public Watch {
  public:
   EtcdWatch(std::shared_ptr<Members> members, Bytes key, Bytes end, Revision from, bool with_before)
@@ -21,7 +21,7 @@ class EtcdWatch final : public Watch {
         key_(std::move(key)),
         end_(std::move(end)),
         with_before_(with_before),
-        position_(std::max<Revision>(from, 2)) {}  // nothing has happened in the first revision
+        position_(std::max<Revision>(from, 2)) {}  // revision 1 has no events
 
   Result<Batch> next(std::int64_t timeout_ms) override;
   void interrupt() override;
@@ -41,10 +41,10 @@ class EtcdWatch final : public Watch {
   const std::shared_ptr<Members> members_;
   const Bytes key_, end_;
   const bool with_before_;
-  Revision position_;  // the first revision that has not wholly arrived
-  Batch arriving_;     // of which more may come
+  Revision position_;  // the first revision that is not completely received
+  Batch arriving_;     // the partly received revision
   std::deque<Batch> found_;
-  std::mutex mutex_;  // for who changes stream_, and who wakes it from another thread
+  std::mutex mutex_;  // guards replacing stream_ against wake() from another thread
   std::unique_ptr<Connection> stream_;
   std::atomic<bool> interrupted_{false}, cancelled_{false};
 };

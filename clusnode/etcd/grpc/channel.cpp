@@ -20,9 +20,9 @@
 namespace clus::store::etcd::grpc {
 namespace {
 
-constexpr std::size_t kAtOnce = 65'536;    // bytes that are read, or gathered for one write
-constexpr std::int32_t kWindow = 1 << 20;  // so much the member may send ahead
-constexpr std::size_t kMessageHead = 5;    // whether it is compressed, and its size
+constexpr std::size_t kAtOnce = 65'536;    // bytes per socket read, and batch size for writes
+constexpr std::int32_t kWindow = 1 << 20;  // the HTTP/2 receive window
+constexpr std::size_t kMessageHead = 5;    // gRPC message prefix: compression flag and length
 
 std::string with_head(std::string_view message) {
   const std::uint32_t size = htonl(static_cast<std::uint32_t>(message.size()));
@@ -42,7 +42,7 @@ std::string_view as_text(const std::uint8_t* bytes, std::size_t size) {
   return {reinterpret_cast<const char*>(bytes), size};
 }
 
-// nghttp2 only copies the two.
+// Builds an HTTP/2 header field. The const_cast is safe, because nghttp2 only copies the name and value.
 nghttp2_nv header_field(std::string_view name, std::string_view value) {
   const auto bytes = [](std::string_view text) {
     return reinterpret_cast<std::uint8_t*>(const_cast<char*>(text.data()));
@@ -50,7 +50,8 @@ nghttp2_nv header_field(std::string_view name, std::string_view value) {
   return {bytes(name), bytes(value), name.size(), value.size(), NGHTTP2_NV_FLAG_NONE};
 }
 
-// WaitTimeout also when `wake` is set; -1: there is none.
+// Waits for `events` on the socket. Fails with WaitTimeout at the deadline, or when the eventfd `wake` (-1 for none) is
+// signaled.
 Status await_socket(int socket, short events, int wake, net::Deadline deadline) {
   constexpr std::int64_t kLongest_ms = 60'000;
   for (;;) {
@@ -67,7 +68,8 @@ Status await_socket(int socket, short events, int wake, net::Deadline deadline) 
 
 }  // namespace
 
-// What a session tells of the call. What still comes for earlier calls is dropped. No exception may pass through nghttp2.
+// The nghttp2 callbacks, which record the current call's response and drop frames of earlier calls. They must not
+// throw.
 struct Channel::Callbacks {
   static nghttp2_session* new_session(Call& call) {
     nghttp2_session_callbacks* callbacks = nullptr;
@@ -150,10 +152,10 @@ void Channel::close() noexcept {
   output_.clear();
 }
 
-// ---- sending -----------------------------------------------------------------------------------------------------------
+// ---- Sending requests -----------------------------------------------------------------------------------------------
 
 Status Channel::call(std::string_view method, std::string_view message, net::Deadline deadline) {
-  if (std::exchange(call_, {}).is_cut_short) close();  // the session would ask for the rest
+  if (std::exchange(call_, {}).is_cut_short) close();  // else nghttp2 would ask for the rest of the old request
   Status sent = takes_calls() ? Status{} : connect(deadline);
   if (sent) sent = send(method, with_head(message), deadline);
   call_.is_cut_short = !std::exchange(call_.unsent, {}).empty();
@@ -161,7 +163,8 @@ Status Channel::call(std::string_view method, std::string_view message, net::Dea
   return sent;
 }
 
-// Nobody reads between two calls. The member may have said goodbye meanwhile.
+// Returns whether the connection can take another call. First reads pending input, because the member may have sent
+// GOAWAY or disconnected since the last call.
 bool Channel::takes_calls() {
   Status read;
   while (connected() && read) read = flush_and_receive(net::Clock::now(), false);
@@ -170,7 +173,7 @@ bool Channel::takes_calls() {
 
 Status Channel::connect(net::Deadline deadline) {
   close();
-  net::HttpConnection opener(member_);  // which can say why there is no connection
+  net::HttpConnection opener(member_);  // used only to connect, for its error messages
   if (const Status opened = opener.connect(deadline); !opened) return opened;
   socket_ = ::fcntl(opener.descriptor(), F_DUPFD_CLOEXEC, 0);
   session_ = Callbacks::new_session(call_);
@@ -183,7 +186,8 @@ Status Channel::connect(net::Deadline deadline) {
   return {};
 }
 
-// A member that does not want all of the body ends the call before. Nothing can fail once the last byte is written.
+// Sends a request. Succeeds once the last byte is written, or if the member ends the call without reading the whole
+// body.
 Status Channel::send(std::string_view method, std::string_view body, net::Deadline deadline) {
   const std::array fields{header_field(":method", "POST"),
                           header_field(":scheme", "http"),
@@ -203,7 +207,7 @@ Status Channel::send(std::string_view method, std::string_view body, net::Deadli
   return {};
 }
 
-// Writes all that flow control permits. The frames of a small request go in one write.
+// Writes as much pending output as flow control permits. The frames of a small request share one write.
 Status Channel::flush(net::Deadline deadline) {
   for (;;) {
     while (output_.size() < kAtOnce) {
@@ -223,7 +227,7 @@ Status Channel::flush(net::Deadline deadline) {
   }
 }
 
-// ---- receiving ---------------------------------------------------------------------------------------------------------
+// ---- Receiving responses --------------------------------------------------------------------------------------------
 
 Result<std::string> Channel::message(net::Deadline deadline) {
   while (connected()) {
@@ -244,12 +248,12 @@ Result<std::string> Channel::message(net::Deadline deadline) {
 }
 
 Status Channel::flush_and_receive(net::Deadline deadline, bool may_be_woken) {
-  (void)flush(deadline);  // a member that takes no more may still have answered
+  (void)flush(deadline);  // a member that stopped reading may still have responded
   return receive(deadline, may_be_woken);
 }
 
-// Takes what comes next. Answers to the member go with the next flush(), and only then does a session give up on one that
-// has broken the rules.
+// Reads from the socket once, and passes the bytes to nghttp2. Any replies, including the GOAWAY after a protocol
+// error, wait for the next flush().
 Status Channel::receive(net::Deadline deadline, bool may_be_woken) {
   if (call_.is_closed || nghttp2_session_want_read(session_) == 0) return Error::ReadFault;
   if (const Status ready = await_socket(socket_, POLLIN, may_be_woken ? wake_ : -1, deadline); !ready) return ready;

@@ -1,5 +1,5 @@
 #pragma once
-// Calls of gRPC over a Unix socket, one after the other. HTTP/2 is left to nghttp2.
+// A minimal gRPC client for sequential calls over a Unix socket. nghttp2 implements HTTP/2.
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -11,8 +11,8 @@ struct nghttp2_session;
 
 namespace clus::store::etcd::grpc {
 
-// Has the errors of net::HttpConnection. An error closes it; only a message() that is late can be called again. Not shared
-// between threads, except for wake().
+// A gRPC connection to an etcd member, with the errors of net::HttpConnection. Any error but a timeout of message()
+// closes the connection. Not thread-safe, except for wake().
 class Channel {
  public:
   explicit Channel(net::Address member);
@@ -22,15 +22,15 @@ class Channel {
 
   bool connected() const noexcept { return socket_ >= 0; }
 
-  // Connects if need be, and sends the only message of a call that a member refuses without a leader. After an error the
-  // member has not got all of it.
+  // Starts a call with a single request message, connecting first if necessary. A member without a leader rejects the
+  // call. After an error, the member has not received the whole request.
   Status call(std::string_view method, std::string_view message, net::Deadline deadline);
 
-  // Returns the next message of the answer. NoMoreItems: the call has ended, and end() says how.
+  // Returns the next response message. Fails with NoMoreItems when the call has ended; end() then has its status.
   Result<std::string> message(net::Deadline deadline);
   const Refusal& end() const noexcept { return call_.end; }
 
-  // From any thread: a message() that waits, or else the next that would, returns WaitTimeout at once.
+  // Makes a blocked message(), or else the next that would block, return WaitTimeout. Any thread may call this.
   void wake() const noexcept;
 
   void close() noexcept;
@@ -38,11 +38,11 @@ class Channel {
  private:
   struct Call {
     std::int32_t stream = 0;
-    std::string_view unsent;  // of the request, while call() runs
+    std::string_view unsent;  // the rest of the request; valid only during call()
     std::string messages;
-    bool has_ended = false;     // by the member
-    bool is_cut_short = false;  // it ended before all of the request was sent
-    bool is_closed = false;     // nothing more comes: it has ended, was left out by a GOAWAY, or its answer is no HTTP
+    bool has_ended = false;     // the member has sent trailers or reset the stream
+    bool is_cut_short = false;  // the call ended before the whole request was sent
+    bool is_closed = false;     // the HTTP/2 stream is closed: normally, by GOAWAY or by a protocol error
     Refusal end;
   };
   struct Callbacks;
@@ -57,8 +57,8 @@ class Channel {
   const net::Address member_;
   const int wake_;
   int socket_ = -1;
-  nghttp2_session* session_ = nullptr;  // while connected
-  std::string output_;                  // of the session, and not yet written
+  nghttp2_session* session_ = nullptr;  // null unless connected
+  std::string output_;                  // bytes from nghttp2 that are not yet written to the socket
   Call call_;
 };
 

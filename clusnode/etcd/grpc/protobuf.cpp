@@ -12,10 +12,10 @@ namespace {
 using protozero::pbf_reader;
 using protozero::pbf_writer;
 
-// ---- requests ----------------------------------------------------------------------------------------------------------
+// ---- Encoding requests ----------------------------------------------------------------------------------------------
 
 void add_guard(pbf_writer& request, unsigned field, const Guard& guard) {
-  static constexpr int kResults[] = {0, 3, 1, 2};  // of Eq, Ne, Gt and Lt
+  static constexpr int kResults[] = {0, 3, 1, 2};  // etcd's codes for Eq, Ne, Gt and Lt
   pbf_writer compare(request, field);
   compare.add_enum(1, kResults[static_cast<std::size_t>(guard.cmp)]);
   compare.add_bytes(3, guard.key);
@@ -49,8 +49,9 @@ void add_delete(pbf_writer& request, const Delete& erase) {
   if (!erase.end.empty()) request.add_bytes(2, erase.end);
 }
 
-// One unguarded deletion is sent as a DeleteRange. For each Txn, every member of etcd 3.4 copies its read buffer, which
-// is large after a large change. That is also when a daemon pads the log with thousands of empty deletions.
+// Returns the transaction's deletion if it has just one and no guards, or else null. Such a transaction is sent as a
+// DeleteRange, because etcd 3.4 copies its read buffer for each Txn. The buffer is large after a large write, just when
+// the daemon pads the Raft log with thousands of empty deletions.
 const Delete* single_delete(const Txn& txn) {
   return txn.guards.empty() && txn.then.size() == 1 ? std::get_if<Delete>(&txn.then.front()) : nullptr;
 }
@@ -86,12 +87,13 @@ void add_watch(pbf_writer& request, Revision from, bool with_before) {
   create.add_bool(kInFragments, true);
 }
 
-// ---- answers -----------------------------------------------------------------------------------------------------------
+// ---- Parsing responses ----------------------------------------------------------------------------------------------
 
-// The functions below throw a protozero::exception at what etcd does not send.
+// Thrown by the parsers below for a response that etcd would not send.
 struct NotOfEtcd : protozero::exception {};
 
-// protozero only asserts the type of a field. Its get_bool() reads behind a message that is cut off.
+// Reads a varint field, and throws for any other wire type, which protozero only asserts. Also used for booleans,
+// because get_bool() reads past the end of a truncated message.
 std::int64_t take_number(pbf_reader& field) {
   if (!field.has_wire_type(protozero::pbf_wire_type::varint)) throw NotOfEtcd();
   return field.get_int64();
@@ -105,7 +107,7 @@ std::string_view take_bytes(pbf_reader& field) {
 
 pbf_reader fields_of(std::string_view message) { return {message.data(), message.size()}; }
 
-// A field that is missing is 0 or empty.
+// Returns the value of a numeric field, or 0 if the field is missing.
 std::int64_t number_in(std::string_view message, unsigned field) {
   pbf_reader fields = fields_of(message);
   return fields.next(field) ? take_number(fields) : 0;

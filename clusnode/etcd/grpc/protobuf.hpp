@@ -1,5 +1,6 @@
 #pragma once
-// Those of ../messages.hpp that are sent often, as protocol buffers. The numbers of the fields are from the API reference of etcd.
+// Protocol buffer versions of the frequent requests and responses in ../messages.hpp. The field numbers are from etcd's
+// API reference.
 #include <string>
 #include <string_view>
 
@@ -9,17 +10,18 @@ namespace clus::store::etcd::grpc {
 
 std::string range_request(const Range& query, Revision at);
 std::string txn_request(const Txn& txn);
-std::string_view txn_method(const Txn& txn);  // which takes that request
+std::string_view txn_method(const Txn& txn);  // returns the gRPC method that takes txn_request(txn)
 std::string watch_request(Revision from, bool with_before);
 
-// Each answer begins with its header, whose tag no JSON of the gateway begins with.
+// Returns whether `body` is a protocol buffer rather than JSON. Each gRPC response starts with the tag of its header
+// field.
 inline bool is_answer(std::string_view body) { return body.starts_with('\x0A'); }
 
 Result<RangeResult> range_answer(const Range& query, std::string_view body);
 Result<TxnResult> txn_answer(const Txn& txn, std::string_view body);
 Result<Notice> watch_notice(std::string_view body);
 
-// Of the header; 0: it has none.
+// Returns the Raft term in a response's header, or 0 if there is none.
 std::int64_t term_number(std::string_view body);
 Revision header_revision(std::string_view body);
 
