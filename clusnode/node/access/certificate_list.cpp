@@ -23,7 +23,7 @@ void put_entry(store::Store& store, const std::string& key, const ListedCertific
   }
 }
 
-// An entry that is damaged counts by its key, and must not keep anybody from revoking.
+// Parses a list entry. A damaged entry yields empty fields, so that its key still counts and revocation still works.
 ListedCertificate decode_entry(const std::string& text) {
   try {
     return nlohmann::json::parse(text).get<ListedCertificate>();
@@ -32,7 +32,7 @@ ListedCertificate decode_entry(const std::string& text) {
   }
 }
 
-// Returns the entries by what follows the prefix in their keys.
+// Returns the entries below `prefix`, indexed by the rest of their keys.
 std::map<std::string, ListedCertificate> entries_below(store::Store& store, const std::string& prefix) {
   std::map<std::string, ListedCertificate> entries;
   for (const store::Kv& row : must(store.range(store::below(prefix))).kvs)
@@ -40,7 +40,7 @@ std::map<std::string, ListedCertificate> entries_below(store::Store& store, cons
   return entries;
 }
 
-// One that is revoked again keeps its time.
+// Sets the entry's revocation time, unless it is already revoked.
 void mark_revoked(ListedCertificate& entry, Millis now_ms) {
   if (entry.revoked_ms == 0) entry.revoked_ms = std::max<Millis>(now_ms, 1);
 }

@@ -1,12 +1,12 @@
 #pragma once
-// The certificates of programs that a site knows of. Each value is a ListedCertificate as JSON.
+// The site's list of issued and revoked client certificates. Each value is a ListedCertificate as JSON.
 //
-//   site/issued/<SERIAL>         "clusnode certificate" has written it
-//   site/revoked/<SERIAL>        it counts no more
-//   site/revoked-names/<NAME>    of this name, only certificates below site/issued/ count
+//   site/issued/<SERIAL>         issued by "clusnode certificate"
+//   site/revoked/<SERIAL>        revoked
+//   site/revoked-names/<NAME>    certificates with this name are valid only if listed in site/issued/
 //
-// A certificate does not say when it was made, and older versions kept no list. So the last key is what ends theirs, and
-// still lets the name have a new one.
+// Certificates carry no issue date, and older versions kept no list. The last key therefore revokes a name's unlisted
+// certificates, while a new certificate can still reuse the name.
 #include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
@@ -16,13 +16,13 @@
 
 namespace clus::node {
 
-// What is not known is empty or 0.
+// A client certificate in the site's list. Unknown fields are empty or 0.
 struct ListedCertificate {
-  std::string serial{};  // empty: all certificates of the name that are not listed
+  std::string serial{};  // empty for the entry that revokes all unlisted certificates with this name
   std::string name{};
-  std::string right{};  // "read" or "change"
+  std::string right{};  // the access right: "read" or "change"
   Millis issued_ms = 0, expires_ms = 0;
-  Millis revoked_ms = 0;  // 0: it is not revoked
+  Millis revoked_ms = 0;  // 0 if not revoked
 };
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(ListedCertificate, serial, name, right, issued_ms, expires_ms, revoked_ms)
 
@@ -30,14 +30,15 @@ ListedCertificate entry_for(const net::CertificateFacts& certificate);
 
 Result<bool> is_revoked(store::Store& store, const net::CertificateFacts& certificate);
 
-// The others throw a Refusal, and may be repeated then.
-std::vector<ListedCertificate> list_certificates(store::Store& store);  // by name, the oldest first
+// Returns all issued and revoked certificates, sorted by name and age. Like the following functions, throws a Refusal
+// on failure, and can then be retried.
+std::vector<ListedCertificate> list_certificates(store::Store& store);
 void list_as_issued(store::Store& store, ListedCertificate certificate, Millis now_ms);
 
-// Returns the certificate as it is listed now. The list need not have known it.
+// Revokes a certificate by its serial number, even an unlisted one, and returns its new list entry.
 ListedCertificate revoke_certificate(store::Store& store, ListedCertificate certificate, Millis now_ms);
 
-// Revokes all certificates that the name has now, in any case of its letters. Returns those that were listed.
+// Revokes all certificates issued so far with this name, ignoring case. Returns the listed ones.
 std::vector<ListedCertificate> revoke_name(store::Store& store, const std::string& name, Millis now_ms);
 
 }  // namespace clus::node

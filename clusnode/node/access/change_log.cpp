@@ -14,7 +14,7 @@
 namespace clus::node {
 namespace {
 
-// Nothing that a caller has chosen can end the line or the quotation.
+// Quotes, truncates and escapes client-supplied text, so that it cannot end the quotation or the log line.
 std::string in_quotes(std::string_view text) {
   constexpr std::size_t kLongest = 200;
   std::string quotation = "\"";
@@ -36,7 +36,7 @@ std::string stamp_of(Millis time_ms) {
   return std::string(text, size) + std::to_string(1'000 + time_ms % 1'000).substr(1);
 }
 
-// Names the first few changes of a transaction, and counts the others.
+// Summarizes a transaction for the log: names its first few puts and deletions, and counts the rest.
 class Summary {
  public:
   void add(const store::Op& op) {
@@ -52,9 +52,10 @@ class Summary {
  private:
   static constexpr std::size_t kMostNamed = 5;
 
-  // Every change of the library signs a row, which says nothing beside the others.
+  // Returns whether `key` is one of the "seq" keys, which the library updates in every transaction. The log names such
+  // a key only if nothing else has changed.
   static bool is_signature(std::string_view key) {
-    constexpr std::size_t kId = 2;  // behind "c/"
+    constexpr std::size_t kId = 2;  // offset of the cluster ID, after "c/"
     if (key == model::keys::kSeq) return true;
     return key.ends_with("/seq") && key == model::keys::seq(key.substr(kId, key.find('/', kId) - kId));
   }

@@ -1,6 +1,6 @@
 #pragma once
-// The log of who has changed what through this daemon. It has keys, never values. Lines are collected and written
-// several times a second, so that no change waits for the file. Threads: any.
+// The audit log: records who wrote which keys through this daemon, but never the values. Lines are buffered and flushed
+// five times per second, so that writes rarely wait for the file. Thread-safe.
 #include <cstddef>
 #include <mutex>
 #include <string>
@@ -16,18 +16,18 @@ namespace clus::node {
 
 inline Path change_log_of(const Files& files) { return files.log().parent_path() / "changes.log"; }
 
-// Returns who the peer is, in words for one line.
+// Describes a client for a log line, by its user and process or by its certificate.
 std::string caller_text(const net::Peer& peer);
 
 class ChangeLog {
  public:
-  // A file that would exceed `most_bytes` replaces the one before it, whose name ends with ".1".
+  // Opens the log, which rotates to "<file>.1" when it would exceed `most_bytes`.
   ChangeLog(const Path& file, const Clock& clock, std::size_t most_bytes = 16u << 20);
   ~ChangeLog();
   ChangeLog(const ChangeLog&) = delete;
   ChangeLog& operator=(const ChangeLog&) = delete;
 
-  // A transaction that is known to have changed nothing gets no line.
+  // Logs a transaction, unless it is known to have changed nothing.
   void note(const net::Peer& peer, const store::Txn& txn, const Result<store::TxnResult>& result);
   void note_refusal(const net::Peer& peer, const store::Txn& txn);
 
@@ -37,7 +37,7 @@ class ChangeLog {
 
   const Clock& clock_;
   const std::size_t most_waiting_;
-  std::mutex file_mutex_;  // is taken first
+  std::mutex file_mutex_;  // locked before mutex_
   log::LogFile file_;
   std::mutex mutex_;
   std::string waiting_;

@@ -1,7 +1,7 @@
 #pragma once
-// The certificate in the daemon's folder, by which a program under Wine shows that its user may enter that folder.
-// Only the one that is in the file opens a connection, so a copy is soon of no use. The library reads the file for each
-// connection. Threads: any.
+// Rotates the certificate with which programs under Wine, which has no Unix sockets, prove that they can read the
+// daemon's folder. Only the current certificate opens a connection, so a copy soon becomes useless. The library rereads
+// the file for each connection. Thread-safe.
 #include <chrono>
 #include <map>
 #include <mutex>
@@ -17,26 +17,28 @@ class LocalCertificate {
   using Time = std::chrono::steady_clock::time_point;
   static constexpr std::chrono::hours kLife{1};
 
-  // Begins with the one that open_to_programs() has written.
+  // Starts with the certificate that open_to_programs() has written.
   LocalCertificate(const Files& files, net::SiteKeys keys, Machine self, Time now);
 
-  // Returns whether the peer is on this machine, and its certificate was the one in the file when it connected.
+  // Returns whether the peer is on loopback, and its certificate was the current one when it connected.
   bool admits(const net::Peer& peer) const;
 
-  // Returns whether a program may have read the file just before it was replaced.
+  // Returns whether the certificate was replaced so shortly before `now` that a program may still have read the old
+  // file.
   bool is_new(Time now) const;
 
-  // Replaces the file after kLife. Throws a Refusal, and the old one goes on counting then. One thread at a time.
+  // Replaces the certificate file once it is kLife old. On failure, throws a Refusal and the old certificate stays
+  // valid. Calls must not overlap.
   void renew_if_due(Time now);
 
  private:
   const Path file_;
   const net::SiteKeys keys_;
   const Machine self_;
-  mutable std::mutex mutex_;  // of what follows
+  mutable std::mutex mutex_;  // guards the following members
   std::string serial_, next_serial_;
   Time written_;
-  std::map<std::string, Time> replaced_;  // when, by serial
+  std::map<std::string, Time> replaced_;  // when each earlier certificate was replaced, by serial number
 };
 
 }  // namespace clus::node

@@ -13,7 +13,7 @@
 namespace clus::node {
 namespace {
 
-// Calls getpwuid_r() or getgrnam_r(). The texts of the entry stand in `room`.
+// Calls getpwuid_r() or getgrnam_r(), and returns whether the entry exists. The entry's strings point into `room`.
 template <class Key, class Entry>
 bool look_up_account(int (*find)(Key, Entry*, char*, std::size_t, Entry**), std::type_identity_t<Key> key, Entry& entry,
                      std::vector<char>& room) {

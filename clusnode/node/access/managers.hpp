@@ -1,6 +1,6 @@
 #pragma once
-// The users of this machine who may change real clusters: root, the group clusapi, and the daemon's own user, who has
-// the key of the site anyway. Threads: any.
+// Identifies the local users who may change real clusters: root, members of the group clusapi, and the daemon's own
+// user, which has full access to etcd anyway. Thread-safe.
 #include <sys/types.h>
 
 #include <optional>
@@ -11,10 +11,11 @@ namespace clus::node {
 
 class Managers {
  public:
-  Managers();  // with the group that the system has now
+  Managers();  // looks up the group clusapi now
   explicit Managers(gid_t group) : group_(group) {}
 
-  // Over the socket the groups of the process count. Over TCP only its user is known, whose groups are looked up.
+  // Returns whether the client may change real clusters. Uses the process's groups on a Unix socket. Over TCP only the
+  // user is known, so the groups come from the user database.
   bool include(const net::Peer& peer) const;
 
  private:

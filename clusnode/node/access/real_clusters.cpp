@@ -26,7 +26,7 @@ constexpr char kWhoMayChange[] =
     "only root and the group clusapi may change it. Use sudo, or have root add this user to the group: \"usermod -aG "
     "clusapi USER\", and log in again.";
 
-// Ends the judgement.
+// Thrown to abort the permission check with an error.
 struct Verdict {
   Error error;
 };
@@ -39,7 +39,8 @@ T read_or_end(Result<T> read) {
   return *std::move(read);
 }
 
-// The model puts an id into keys as it is. So one with a slash leads into the rows of another cluster.
+// Returns `text` up to its first slash. IDs are not escaped in keys, so an ID with a slash addresses the rows of the
+// cluster that its first part names.
 std::string leading_id(std::string_view text) { return std::string(text.substr(0, text.find('/'))); }
 
 bool meets_prefix(store::Span span, std::string_view prefix) {
@@ -58,14 +59,16 @@ bool deletes_key(const std::vector<store::Op>& branch, const std::string& key) {
 
 class Judgement {
  public:
-  // `knows_real`: the caller may change real clusters that still count their own votes.
+  // `is_manager`: the caller has administrator rights. `knows_real`: its library also supports real clusters, though
+  // perhaps not those that use the site's etcd votes.
   Judgement(bool is_manager, bool knows_real, store::Store& copy)
       : is_manager_(is_manager), knows_real_(knows_real), copy_(copy) {}
 
-  // For a caller who must leave real clusters alone.
+  // Throws a Verdict if `txn` touches a real cluster that the caller may not change. Otherwise returns guards that fail
+  // if a touched row has since become part of a real cluster.
   std::vector<store::Guard> keep_out(const store::Txn& txn) {
     for (const store::Op& op : txn.otherwise) visit(op);
-    if (!relied_on_.empty())  // no guard holds there
+    if (!relied_on_.empty())  // guards cannot protect the `otherwise` branch
       deny("Rows that may come to belong to a real cluster can only be changed in the first branch of a transaction.");
     for (const store::Op& op : txn.then) visit(op);
     std::vector<store::Guard> guards;
@@ -79,7 +82,7 @@ class Judgement {
     return guards;
   }
 
-  // For every caller.
+  // Throws a Verdict if the branch would switch a cluster between real and simulated, which no caller may do.
   void keep_kinds(const std::vector<store::Op>& branch) {
     for (const store::Op& op : branch) {
       if (const auto* const put = std::get_if<store::Put>(&op); put != nullptr && put->key.starts_with(keys::kClusters))
@@ -129,7 +132,8 @@ class Judgement {
     return *real_clusters_;
   }
 
-  // One guard for each prefix, so that a change of many rows has room for them.
+  // Records that the check depends on `key`. Keys with the same prefix share one range guard, so that a large
+  // transaction stays within its limit of operations.
   void rely_on(std::string_view prefix, const std::string& key) {
     auto& [first, last] = relied_on_.try_emplace(prefix, key, key).first->second;
     first = std::min(first, key);
@@ -175,7 +179,8 @@ class Judgement {
       touch_cluster(key.substr(behind_block + 1));
   }
 
-  // No library deletes a range beyond one cluster. Such a range counts as a change of all of them.
+  // Checks a range deletion. No library deletes a range that spans clusters, so such a range counts as touching all of
+  // them.
   void touch_range(store::Span span) {
     if (span.key.starts_with(kInClusters)) {
       const std::string all = keys::all_of_cluster(leading_id(span.key.substr(kInClusters.size())));
@@ -227,10 +232,11 @@ class Judgement {
 
   const bool is_manager_, knows_real_;
   store::Store& copy_;
-  store::Revision as_of_ = 0;  // of the first read
+  store::Revision as_of_ = 0;  // the replica's revision at the first read, which the guards use
   std::set<std::string> touched_;
   std::optional<std::vector<store::Kv>> real_clusters_;
-  std::map<std::string_view, std::pair<std::string, std::string>> relied_on_;  // the first and last key, by prefix
+  // For each key prefix, the first and last key that the permission check depends on.
+  std::map<std::string_view, std::pair<std::string, std::string>> relied_on_;
 };
 
 }  // namespace

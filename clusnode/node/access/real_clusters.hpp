@@ -1,22 +1,22 @@
 #pragma once
-// Who may change a real cluster. These rows are its own:
+// Restricts who may write the rows of a real cluster, which runs real resources on machines. These rows belong to it:
 //
-//   c/ID/..., clusters/ID, addresses/<block>/ID    by their keys
-//   names/, hosts/, attempts/                      where the row names it, before the change or after it
-//   faults/create/NAME                             while it has that name
-//   turns/                                         a ticket that makes its changes wait
+//   c/ID/..., clusters/ID, addresses/<block>/ID    if the key has the cluster's ID
+//   names/, hosts/, attempts/                      if the old or new value has the cluster's ID
+//   faults/create/NAME                             while the cluster has that name
+//   turns/                                         if the ticket would delay the cluster's writes
 #include <vector>
 
 #include "node/access/rights.hpp"
 
 namespace clus::node {
 
-// Judges both branches of a change by what the copy has. That may be behind, so this returns guards which fail if a row
-// has become that of a real cluster meanwhile. Errors, each with a cause:
+// Checks whether the caller may write the rows in both branches of `txn`, based on the local replica `copy`. The
+// replica may lag, so returns guards that fail if a row has since become part of a real cluster. Errors:
 //
-//   AccessDenied           the role is below Administrator; or the change would make a cluster real or simulated
-//   IncompatibleVersions   the change is one of a released library
-//   those of reading the copy
+//   AccessDenied           the role is below Administrator, or a cluster would switch between real and simulated
+//   IncompatibleVersions   the caller's library is too old for the cluster
+//   any error from reading the replica
 Result<std::vector<store::Guard>> check_real_clusters(Role role, const store::Txn& txn, store::Store& copy);
 
 }  // namespace clus::node

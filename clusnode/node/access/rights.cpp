@@ -9,10 +9,10 @@
 namespace clus::node {
 namespace {
 
-// '0' follows '/'.
+// The key ranges that only daemons may write. "site0" ends the prefix "site/", because '0' follows '/' in ASCII.
 constexpr store::Span kKeysOfDaemons[] = {{"site", ""}, {"site/", "site0"}, {"owners/", "owners0"}};
 
-// Two spans that share a key share the later of their first keys.
+// Returns whether `span` overlaps a key range that only daemons may write.
 bool meets_keys_of_daemons(store::Span span) {
   return std::ranges::any_of(kKeysOfDaemons, [&](const store::Span& own) {
     const std::string_view first = std::max(span.key, own.key);

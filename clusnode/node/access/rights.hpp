@@ -1,17 +1,18 @@
 #pragma once
-// What a caller may change. Every caller may read everything.
+// The roles of the daemon's clients, and what each may write. Every client may read everything.
 #include "store/store.hpp"
 
 namespace clus::node {
 
-// Each may do what those before it may.
+// A client's access level. Each role includes the rights of the preceding roles.
 enum class Role {
-  Reader,         // a read-only certificate
-  LocalUser,      // a user of this machine, over the socket or with the local certificate
-  Administrator,  // one of the Managers, a machine of the site, or a certificate with the right to change
+  Reader,         // has a read-only certificate
+  LocalUser,      // a user of this machine, on the Unix socket or with the local certificate
+  Administrator,  // a local user in Managers, another machine, or a read-write certificate
 };
 
-// Both return AccessDenied with a cause. Nobody may put or delete a key of the daemons, in either branch.
+// Fails with AccessDenied for a Reader. The overload with `txn` also denies every role a put or deletion of the
+// daemons' own keys, in either branch.
 Status check_may_change(Role role);
 Status check_may_change(Role role, const store::Txn& txn);
 
