@@ -1,4 +1,4 @@
-// clusnode: its command line. docs/operations/deploy.md
+// The entry point of the clusnode command. See docs/operations/deploy.md.
 #include <sys/stat.h>
 
 #include <iostream>
@@ -13,7 +13,7 @@
 
 namespace {
 
-// Returns the arguments in reverse order, as CLI11 takes them, with "--help" for "/?" wherever an option is allowed.
+// Returns the arguments in reverse order, as CLI11 expects. Replaces "/?" with "--help" unless it is an option's value.
 std::vector<std::string> arguments_for(const CLI::App& app, int argc, char** argv) {
   std::vector<std::string> arguments(argv + 1, argv + argc);
   const CLI::App* command = &app;
@@ -47,7 +47,7 @@ void add_examples(CLI::App& app) {
 int main(int argc, char** argv) {
   using namespace clus::node;
   become_ipmitool_if_asked(argv);
-  ::umask(022);  // programs of other users have to find the daemon
+  ::umask(022);  // other users' programs must be able to reach the daemon's files
   CLI::App app(
       "clusnode manages a site: a set of machines that share clusters.\n"
       "On each machine, the daemon serves the cluster state and the runner starts and monitors resources.\n",

@@ -1,5 +1,5 @@
 #pragma once
-// How a command of clusnode fails: with sentences for the operator, which main() prints.
+// Refusal is the exception by which a clusnode command fails. main() prints its message for the operator.
 #include <stdexcept>
 #include <string>
 #include <type_traits>
@@ -22,7 +22,7 @@ inline std::string in_words(Error error) {
   return text.empty() ? "The call failed with " + error_in_words(error) + "." : std::string(text);
 }
 
-// Returns the value, or refuses with the cause of the error.
+// Returns the result's value, or throws a Refusal that explains its error.
 template <class T>
 T must(Result<T> result) {
   if (!result) throw Refusal(in_words(result.error()));

@@ -1,5 +1,6 @@
 #pragma once
-// The command line of clusnode. Each file of this folder declares some commands, with their options and what they do.
+// The command line of clusnode. Each file in this folder declares a group of subcommands, with their options and
+// actions.
 #include <CLI/CLI.hpp>
 #include <functional>
 #include <map>
@@ -13,16 +14,16 @@ namespace clus::node {
 struct Ranges;
 struct Settings;
 
-// Exit statuses, beside kDismissed.
+// Exit statuses of clusnode. Status 3, for a machine that was removed from its site, is kDismissed in life.hpp.
 inline constexpr int kFailed = 1, kNoMajority = 2, kChangesFail = 4, kWrongUsage = 64;
 
 class CommandLine {
  public:
-  using Action = std::function<int(const Files&)>;  // returns the exit status, or throws a Refusal
+  using Action = std::function<int(const Files&)>;  // runs a subcommand; returns the exit status or throws
 
   explicit CommandLine(CLI::App& app) : app_(app) {}
 
-  // Returns the command, to which the caller adds its options.
+  // Registers a subcommand, and returns it so that the caller can add options.
   CLI::App& add(const std::string& name, const std::string& description, Action action) {
     actions_[name] = std::move(action);
     return *app_.add_subcommand(name, description);
@@ -43,17 +44,18 @@ void declare_permissions(CommandLine& line);
 void declare_daemon(CommandLine& line);
 void declare_runner(CommandLine& line);
 
-// The options of the commands that bring a machine into a site, and of those that make one.
+// Declares the options that describe this machine, for init, join and restore.
 void declare_machine(CLI::App& command, Settings& settings, bool& in_foreground);
 void declare_voters(CLI::App& command, Settings& settings, const std::string& by_default);
 void declare_ranges(CLI::App& command, Ranges& ranges);
 
-void declare_yes(CLI::App& command, bool& is_confirmed);  // of the commands that stop a voter
+void declare_yes(CLI::App& command, bool& is_confirmed);  // declares --yes, for the commands that stop a voter
 
-// Ends a command that has brought the machine into a site: starts the daemon and the runner, or goes on as them.
+// Starts the daemon and the runner after init, join, restore or recover, and returns the exit status. With
+// `in_foreground`, returns only when the daemon exits.
 int serve(const Files& files, bool in_foreground);
 
-// Starts the runner beside a daemon that runs, if root's file is there. It waits only a moment for a majority.
+// Starts the runner next to a running daemon, if the allowlist exists. Waits up to 10 seconds for a majority first.
 void add_runner(const Files& files);
 
 }  // namespace clus::node

@@ -18,11 +18,11 @@
 namespace clus::node {
 namespace {
 
-// Also what fails before root is given up belongs into the log.
+// Writes a failure to the daemon's log file. Drops root first, because root does not open that file.
 void log_failure(const Files& files, const std::string& failure) {
   try {
     if (is_root_of_system(files) && exists(files.settings())) leave_root(files);
-  } catch (const Refusal&) {  // the first failure is the one to tell
+  } catch (const Refusal&) {  // report the original failure instead
   }
   open_log_file(files);
   log::error(failure);
@@ -37,7 +37,8 @@ struct RunOptions {
   bool without_member = false, without_runner = false;
 };
 
-// Without the member it is the daemon's unit, whose confinement a runner must not inherit.
+// Implements "clusnode run". --without-member also omits the runner, which must not inherit the sandbox of the daemon's
+// systemd unit.
 int run(const Files& files, const RunOptions& options) {
   (void)log::open({.file = {}, .console = log::Level::Info});
   try {

@@ -12,7 +12,7 @@ struct EnrolmentOptions {
   Ranges ranges;
   std::string machine;
   std::optional<std::string> leaver;
-  std::size_t voters = 0;  // of `vote`; 0: as before
+  std::size_t voters = 0;  // the new number of voters for "clusnode vote"; 0 keeps the number
   bool foreground = false, force = false, gives_up = false, is_confirmed = false;
 };
 

@@ -1,5 +1,5 @@
 #pragma once
-// How --help shows an option: with a word for its value, and without CLI11's types, ranges and exclusions.
+// Formats options for --help with a placeholder for the value, instead of CLI11's types, ranges and exclusions.
 #include <map>
 #include <string>
 

@@ -15,8 +15,8 @@ struct RecoveryOptions {
   bool foreground = false, accepts_loss = false, takes_allowlist = false;
 };
 
-// A backup is only a file, so it permits nothing without root's word. The site is restored whatever that is.
-// Returns whether nothing was refused.
+// Shows a backup's allowlist, and adds it only if root confirms, because a backup file is not trusted. Returns false if
+// that fails or is declined, which does not abort the restore.
 bool offer_allowlist(const Files& files, const SavedAllowlist& saved, bool is_confirmed) {
   if (saved.text.empty()) return true;
   bool is_refused = false;

@@ -31,10 +31,10 @@ namespace {
 using runner::Rules;
 using runner::shown;
 
-// ---- the file ------------------------------------------------------------------------------------------------------
+// ---- Reading and editing the allowlist file -------------------------------------------------------------------------
 
 struct LoadedRules {
-  std::string text{};  // empty: there is no file
+  std::string text{};  // the file's contents; empty if there is no file
   Rules rules{};
 };
 
@@ -61,7 +61,8 @@ void require_newer_runner(const Files& files) {
         "then \"clusnode start\".");
 }
 
-// `change` returns whether it has changed anything. Two commands take turns, so that neither undoes the other.
+// Applies `change` to the allowlist, and saves the file if `change` returns true. A lock keeps concurrent commands from
+// overwriting each other's edits.
 void change_rules(const Files& files, const std::function<bool(Rules&)>& change) {
   if (Rules trial = load_rules(files).rules; !change(trial)) return;
   if (!exists(files.runner_run())) make_folder(files.runner_run(), 0755);
@@ -112,12 +113,12 @@ bool add_all(Rules& rules, const Rules& more) {
 
 struct Merger {
   Rules added{};
-  std::vector<std::string> conflicts{};  // what the machine has otherwise
+  std::vector<std::string> conflicts{};  // the settings in which this machine's allowlist differs
 
   bool adds() const { return runner::text_of(added) != runner::text_of({}); }
 };
 
-// Adds what the machine lacks, and changes nothing that it has.
+// Adds the entries of the backup's allowlist `saved` that `rules` lacks. Never changes an existing entry.
 Merger merge_saved(Rules& rules, const Rules& saved) {
   Merger merger;
   const Rules own = rules;
@@ -141,7 +142,7 @@ Merger merge_saved(Rules& rules, const Rules& saved) {
   return merger;
 }
 
-// ---- what people see -----------------------------------------------------------------------------------------------
+// ---- Printing allowlist entries, and asking for confirmation --------------------------------------------------------
 
 void say_field(std::string title, const std::string& value) {
   constexpr std::size_t kWidth = 12;
@@ -210,7 +211,8 @@ void show_rules(const Rules& rules) {
   }
 }
 
-// Only root knows whether such a file is a script or a log.
+// Warns about arguments that name files which other users can modify. This is no error, because only root knows whether
+// such a file is a script or a log.
 void warn_of_open_arguments(const runner::ApplicationGrant& grant) {
   for (const std::string& argument : grant.arguments) {
     const Path file = Path(grant.directory) / argument;
@@ -228,7 +230,7 @@ void require_consent(const std::string& machine) {
     throw Refusal("Not confirmed: the allowlist is unchanged. Use --yes to skip the prompt.");
 }
 
-// ---- a resource ----------------------------------------------------------------------------------------------------
+// ---- Deriving allowlist entries from a resource ---------------------------------------------------------------------
 
 std::string cluster_id_for(model::Context context, const Settings& settings, const std::string& name) {
   if (!name.empty()) {
@@ -274,14 +276,16 @@ std::vector<NamedWish> wishes_for(const Files& files, const Settings& settings, 
   return {{options.resource, must(model::read_wish(context, cluster_id, resource->name))}};
 }
 
-// Other parameters do not change what a unit leaves behind.
+// Copies `ends_with_processes` from an existing entry for the same unit, because start parameters do not change whether
+// a unit needs fencing.
 void keep_fencing(runner::UnitEntry& entry, const Rules& rules) {
   for (const runner::Entry& other : rules.entries)
     if (const auto* unit = std::get_if<runner::UnitEntry>(&other); unit != nullptr && unit->unit == entry.unit)
       entry.ends_with_processes = unit->ends_with_processes;
 }
 
-// An entry that is there keeps what root has chosen before, unless an option says otherwise.
+// Returns the allowlist entry for a requested program. Keeps root's choices from an existing entry, unless an option
+// overrides them.
 runner::Entry entry_to_allow(const runner::ProgramRequest& request, const Rules& rules, const AllowOptions& options) {
   const auto known = rules.as_chosen(request.entry);
   if (!known && std::holds_alternative<runner::DllEntry>(request.entry))
@@ -304,7 +308,8 @@ std::ptrdiff_t count_of(const Rules& rules) {
   return std::ranges::count_if(rules.entries, [](const auto& each) { return std::holds_alternative<Kind>(each); });
 }
 
-// What is true of one resource of a role may be harmful for another.
+// Throws unless the option applies to exactly one resource, because a setting that suits one resource of a role may
+// harm another.
 void require_one_fit(const std::string& option, std::ptrdiff_t fitting, const char* types) {
   if (fitting == 0) throw Refusal(option + " is for " + types + " only.");
   if (fitting > 1)
@@ -319,7 +324,7 @@ void require_fitting_options(const Rules& needs, const AllowOptions& options) {
                     "a Generic Script or a Generic Service");
 }
 
-// Returns what a resource needs of the file, but for addresses and names that a range or a pattern has.
+// Returns the allowlist entries that a resource needs. Omits addresses and names that `rules` already allows.
 Rules needs_of(const runner::Request& request, const Rules& rules, const AllowOptions& options) {
   if (const auto* refusal = std::get_if<runner::Outcome>(&request)) throw Refusal(refusal->why);
   Rules needs;
@@ -349,7 +354,7 @@ void check_entry(const runner::Entry& entry) {
     warn_of_open_arguments(*application);
 }
 
-// So that a following `clusctl health` knows of the change.
+// Waits briefly until the runner has evaluated the new allowlist, so that a following `clusctl health` is up to date.
 void await_readiness(const Files& files, const Settings& settings) {
   if (!ProcessLock::holder(files.runner_lock())) return;
   const auto site = open_site(files, settings);
@@ -359,7 +364,8 @@ void await_readiness(const Files& files, const Settings& settings) {
   });
 }
 
-// The runner would do it, too, but a moment later.
+// Registers the DLL's resource type in this machine's real cluster and binds it to the DLL, without waiting for the
+// runner to do so.
 void make_type_real(const Files& files, const Settings& settings, const runner::DllEntry& entry) {
   const auto site = open_site(files, settings);
   SystemRandom random;

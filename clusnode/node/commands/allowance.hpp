@@ -1,6 +1,6 @@
 #pragma once
-// The commands that change and show root's file. Each prints what it does, and throws a Refusal.
-// docs/operations/security.md
+// The commands that edit and show the allowlist, in which root lists what the cluster may run on this machine. Each
+// prints its progress, and throws a Refusal on failure. See docs/operations/security.md.
 #include <optional>
 #include <string>
 #include <vector>
@@ -10,38 +10,40 @@
 
 namespace clus::node {
 
-// As the operator has typed them.
+// The unparsed arguments of --addresses and --names.
 struct Ranges {
   std::vector<std::string> addresses{}, names{};
   bool empty() const { return addresses.empty() && names.empty(); }
 };
 
 struct AllowOptions {
-  std::string resource{}, cluster{};  // no cluster: that of this machine
+  std::string resource{}, cluster{};  // an empty `cluster` means this machine's cluster
   std::optional<std::string> user{};
   bool ends_with_processes = false, is_confirmed = false, is_dry_run = false;
-  bool is_role = false;  // `resource` names a group, and stands for all its real resources
+  bool is_role = false;  // `resource` names a group; allow all its real resources
 };
 
-void check_ranges(const Files& files, const Ranges& ranges);  // refuses now what the next would refuse
+void check_ranges(const Files& files, const Ranges& ranges);  // throws if `ranges` or the allowlist is invalid
 void allow_ranges(const Files& files, const Ranges& ranges, bool is_dry_run = false);
 
-// Reads the resource once. What is added is what was shown, whatever becomes of the resource meanwhile.
+// Shows the allowlist entries that a resource or role needs, and adds them after confirmation. Adds exactly what was
+// shown, even if the resource changes meanwhile.
 void allow_resource(const Files& files, const AllowOptions& options);
 
-// `mapping` has the form TYPE=FILE. If the machine is a node of a real cluster, the type is real there on return.
+// Allows a resource DLL, given as TYPE=FILE. If this machine is a node of a real cluster, also tries to bind the type
+// to the DLL there.
 void allow_dll(const Files& files, const std::string& mapping, const AllowOptions& options);
 
-// Returns the file as root has written it; empty: there is none.
+// Returns the text of the allowlist file, or an empty string if there is none.
 std::string allowlist_text(const Files& files);
 
-// Shows the allowlist of a backup, and adds it to this machine's. The machine need not be in a site.
+// Shows the allowlist of a backup, and merges it into this machine's allowlist. The machine need not be in a site.
 void allow_saved(const Files& files, const SavedAllowlist& saved, const AllowOptions& options);
 
 void disallow(const Files& files, const std::vector<std::string>& ids, const Ranges& ranges);
 void show_allowed(const Files& files);
 
-// Returns why the file permits nothing; empty: it is right, or missing.
+// Returns why the allowlist is invalid, or an empty string if it is valid or missing.
 std::string mistake_in_permissions(const Files& files);
 
 }  // namespace clus::node

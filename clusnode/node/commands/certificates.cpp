@@ -19,7 +19,7 @@ namespace {
 
 constexpr int kSerialDigits = 32;
 
-// The site, as one of its machines reaches it.
+// A direct connection to the site's etcd, with this machine's certificate.
 struct SiteAccess {
   explicit SiteAccess(const Files& files)
       : settings(load_settings(files)),
@@ -39,7 +39,8 @@ std::string date_text(Millis time_ms) {
   return {text, std::strftime(text, sizeof text, "%F", &parts)};
 }
 
-// A certificate takes only the key, so it is good without the list, as a rule.
+// Adds a new certificate to the site's list. Only warns on failure, because an unlisted certificate is valid unless its
+// name was revoked.
 void try_to_list(const Files& files, const ListedCertificate& certificate) {
   try {
     list_as_issued(*SiteAccess(files).store, certificate, SystemClock().now());

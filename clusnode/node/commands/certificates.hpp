@@ -1,6 +1,6 @@
 #pragma once
-// What "clusnode certificate", "certificates" and "revoke" do. They take the key of the site and go to etcd itself, so no
-// request to a daemon can issue or revoke anything. They print what they have done, or throw a Refusal.
+// Implements "clusnode certificate", "certificates" and "revoke". They use the site key and access etcd directly, so no
+// request to a daemon can issue or revoke a certificate. Each prints its result, or throws a Refusal.
 #include <string>
 
 #include "node/host/files.hpp"
@@ -9,7 +9,7 @@ namespace clus::node {
 
 struct CertificateOptions {
   std::string name;
-  std::string file;  // empty: NAME.pem; "-": standard output
+  std::string file;  // the output file; NAME.pem if empty, standard output if "-"
   int days = 3'650;
   bool is_read_only = false;
 };
@@ -17,7 +17,7 @@ void write_certificate(const Files& files, const CertificateOptions& options);
 
 void show_certificates(const Files& files, bool as_json);
 
-// One of the three is given.
+// Selects the certificates to revoke. Exactly one field is set.
 struct RevokeOptions {
   std::string name, serial, file;
 };

@@ -24,7 +24,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-// The members that stay when this machine goes, or that were there before it came.
+// Returns the addresses of all etcd members except that of `machine`.
 std::vector<net::Address> members_beside(Settings settings, const Machine& machine, const Tls& tls) {
   std::erase_if(settings.roster.machines, [&](const Machine& each) { return each.id == machine.id; });
   return settings.members(tls);
@@ -36,7 +36,8 @@ void remove_member(const Settings& settings, const Machine& machine, const Tls& 
          [&] { list.remove(peer_url(machine)); });
 }
 
-// The member goes first: a machine that is in the roster without one can be removed again.
+// Removes a machine's etcd member and then its roster entry, and returns the new roster. In this order, an interrupted
+// removal can be repeated.
 Roster drop_machine(const Settings& settings, const Machine& machine, const Tls& tls) {
   Roster(settings.roster).dismiss(machine);
   if (machine.votes) remove_member(settings, machine, tls);
@@ -58,7 +59,8 @@ void take_out(const Settings& settings, const Machine& machine, const Tls& tls) 
         cluster + " node evict " + machine.name);
 }
 
-// The runner needs the site to hand its groups over. A machine that has to stay gets its runner back.
+// Removes this machine from the site. Stops the runner first, because it needs the site to move its groups, and
+// restarts it if the removal fails.
 void take_out_self(const Files& files, const Settings& settings, const Tls& tls) {
   const Machine& self = *settings.roster.find(settings.self.name);
   Roster(settings.roster).dismiss(self);
@@ -78,11 +80,13 @@ void stay(const Files& files, const Settings& settings) {
       ". Nothing was changed.");
 }
 
-// `member` is the caller's, so that it still votes while a failed join is undone.
+// Adds this machine to etcd as a learner, starts the member, and promotes it. The caller owns `member`, so that it
+// keeps voting during a rollback.
 void become_voter(const Files& files, const Settings& settings, const Tls& tls, std::optional<Member>& member) {
   const Machine& self = settings.self;
   MemberList list(members_beside(settings, self, tls));
-  const auto limit = 20s * std::max<int>(3, static_cast<int>(settings.roster.wanted_voters));  // they join one by one
+  // Machines join one at a time.
+  const auto limit = 20s * std::max<int>(3, static_cast<int>(settings.roster.wanted_voters));
   FirstStart first;
   if (!has_member_data(files)) {
     insist("all voters have been connected for 5 seconds, and no other machine joins", limit,
@@ -96,7 +100,8 @@ void become_voter(const Files& files, const Settings& settings, const Tls& tls, 
   await_member(*member, settings, tls);
 }
 
-// A machine that starts at the same moment opens and closes its port before it serves. Only the wrong key is final.
+// Fetches the site's roster from another daemon. Retries all errors but a rejected certificate, because a machine that
+// is starting opens and closes its port before it serves.
 Roster roster_at(const config::Endpoint& other, const Files& files, const Tls& tls) {
   const net::Address daemon{other.host, other.port, tls};
   Roster roster;
@@ -115,7 +120,8 @@ Roster roster_at(const config::Endpoint& other, const Files& files, const Tls& t
   return roster;
 }
 
-// A voter that has just joined takes the majority away for a moment, until its daemon runs.
+// Applies `change` to the site's roster through the other voters. Retries, because a voter that has just joined can
+// cost the majority until its daemon runs.
 Roster change_site(const Settings& settings, const Tls& tls, const std::function<void(Roster&)>& change) {
   const auto change_or_end = [&](Roster& roster) {
     try {
@@ -141,7 +147,7 @@ Roster newest_roster(const Settings& settings, const Tls& tls) {
   return must(roster);
 }
 
-// Returns what this machine remembers, or else what these others say.
+// Returns whether and why this machine was removed from its site, from the local record or else by asking `machines`.
 std::optional<Dismissal> learn_dismissal(const Files& files, const Settings& settings,
                                          const std::vector<Machine>& machines) {
   if (auto remembered = find_dismissal(files, settings)) return remembered;
@@ -153,7 +159,7 @@ void refuse_dismissed(const Files& files, const Settings& settings) {
   if (const auto found = learn_dismissal(files, settings, other_machines(settings))) throw Refusal(found->reason);
 }
 
-// For a join that ignores its options, because the machine has them from before.
+// Throws if `roster` would not admit this machine with its stored options, which a repeated join cannot override.
 void check_admission(Roster roster, const Machine& self) {
   try {
     roster.admit(self);
@@ -162,7 +168,8 @@ void check_admission(Roster roster, const Machine& self) {
   }
 }
 
-// Makes a machine of a replaced site one that is about to join. Its old data may have changes that the new site lacks.
+// Prepares a machine whose site was replaced by a restore or recovery to join the new site. Sets its etcd data aside,
+// because that may have changes which the new site lacks.
 void leave_replaced_site(const Files& files, Settings& settings, const Roster& successor) {
   settings.self.id = new_id();
   check_admission(successor, settings.self);
@@ -181,8 +188,9 @@ void leave_replaced_site(const Files& files, Settings& settings, const Roster& s
   save_settings(files, settings);
 }
 
-// A container that has lost its volume comes with the name and address of a machine that the site still lists. Nobody
-// is there to remove that one. What it may have left, such as a mount, takes root's word that it is gone.
+// Removes a dead roster entry with this machine's name and address, so that a container that has lost its volume can
+// rejoin unattended. Does nothing if that entry holds a lock that requires fencing: root must first confirm that its
+// mounts are gone.
 void replace_former_self(Settings& settings, const Tls& tls) {
   const Machine* const listed = settings.roster.find(settings.self.name);
   if (listed == nullptr || !share_address(*listed, settings.self) || !is_own_host(listed->host)) return;
@@ -203,11 +211,13 @@ void replace_former_self(Settings& settings, const Tls& tls) {
   settings.roster = drop_machine(settings, former, tls);
 }
 
-// Goes on from where an earlier join stood.
+// Adds this machine to the roster and, if it gets a vote, to etcd. Resumes an interrupted join, and rolls back if the
+// daemon or etcd cannot run.
 void enter_site(const Files& files, Settings& settings, const Tls& tls) {
   Roster(settings.roster).admit(settings.self);
   save_settings(files, settings);
-  if (!has_member_data(files))  // with it, the majority may depend on this member
+  // Skip the write when resuming with etcd data: the site may have no majority until this member runs again.
+  if (!has_member_data(files))
     settings.roster = change_site(settings, tls, [&](Roster& roster) { roster.admit(settings.self); });
   settings.self = *settings.roster.find(settings.self.name);
   save_settings(files, settings);
@@ -229,9 +239,10 @@ void warn_of_two_voters(const Roster& roster) {
   if (roster.voters().size() == 2) say("A site of two voters needs both. Add a third, so that one may fail.");
 }
 
-// Returns when the member votes, and has ended again.
+// Makes this machine a voter, using a temporary etcd process that has exited on return. Rolls back on failure.
 void win_vote(const Files& files, Settings& settings, const Tls& tls) {
-  if (!has_member_data(files))  // with it, the majority may depend on this member
+  // Skip the write when resuming with etcd data: the site may have no majority until this member runs again.
+  if (!has_member_data(files))
     settings.roster = change_site(settings, tls, [&](Roster& roster) { roster.give_vote(settings.self); });
   settings.roster.give_vote(settings.self);
   settings.self.votes = true;
@@ -275,7 +286,8 @@ void tell_of_count(const Roster& roster) {
   warn_of_two_voters(roster);
 }
 
-// It may be the only copy of the state. Under its own name it would make the next init or restore look like a recovery.
+// Renames the backup of an unfinished recovery, which may be the only copy of the state. Under its original name, it
+// would make the next init or restore look like a recovery.
 void keep_salvaged_state(const Files& files) {
   if (!exists(salvaged_state(files))) return;
   const Path kept = files.data() / ("salvaged-" + std::to_string(SystemClock().now()) + ".backup");
@@ -331,7 +343,7 @@ void join_site(const Files& files, Settings settings, const config::Endpoint& ot
       if (!replaces(successor.id, settings.roster.id)) throw Refusal(dismissed->reason);
       leave_replaced_site(files, settings, successor);
     } else if (settings.has_joined) {
-      if (dismissed) throw Refusal(dismissed->reason);  // a container that was taken out is not to come back by itself
+      if (dismissed) throw Refusal(dismissed->reason);  // a removed container must not rejoin by itself
       return stay(files, settings);
     } else {
       say("The earlier join of " + settings.self.name + " resumes with its original options.");
@@ -360,7 +372,8 @@ void take_free_vote(const Files& files, std::size_t wanted_voters) {
     settings.roster = want_voters(settings, tls, wanted_voters);
   }
   if (settings.self.votes) {
-    if (ProcessLock::holder(files.daemon_lock())) start_daemon(files);  // a vote may have been killed just before that
+    // An interrupted "vote" may not have started etcd.
+    if (ProcessLock::holder(files.daemon_lock())) start_daemon(files);
     say(settings.self.name + " is already a voter.");
     if (wanted_voters != 0) tell_of_count(settings.roster);
     return;
@@ -370,7 +383,7 @@ void take_free_vote(const Files& files, std::size_t wanted_voters) {
   start_daemon(files);
   try {
     insist("etcd runs on this machine", 30s, [&] {
-      if (!load_settings(files).self.votes) save_settings(files, settings);  // the daemon notes the roster there, too
+      if (!load_settings(files).self.votes) save_settings(files, settings);  // the daemon may have overwritten the file
       confirm_majority(settings.members(tls).front());
     });
   } catch (const Refusal& refusal) {
@@ -383,13 +396,13 @@ void take_free_vote(const Files& files, std::size_t wanted_voters) {
   tell_of_count(settings.roster);
 }
 
-// Each step does nothing the second time, and the member's data goes last. So the command goes on where it was killed.
 void give_up_vote(const Files& files, std::size_t wanted_voters) {
   const ProcessLock lock = lock_commands(files);
   Settings settings = load_joined(files);
   refuse_dismissed(files, settings);
   const Tls tls = tls_of(files, settings);
   require_voters_up(settings, tls);
+  // Each step is idempotent, and the member's data is deleted last, so repeating an interrupted command resumes it.
   const bool has_member = settings.self.votes || has_member_data(files);
   if (has_member && members_beside(settings, settings.self, tls).empty())
     throw Refusal(settings.self.name + " is the last voter. Run \"clusnode vote\" on another machine first.");
@@ -399,7 +412,7 @@ void give_up_vote(const Files& files, std::size_t wanted_voters) {
   remove_member(settings, settings.self, tls);
   settings.roster = change_site(settings, tls, [&](Roster& roster) { roster.take_vote(settings.self); });
   settings.self.votes = false;
-  // The daemon writes the file, too, when it sees the new roster.
+  // Wait until the daemon has saved the new roster in the settings file, so that it does not overwrite the next save.
   soon(5s, [&] { return load_settings(files).roster == settings.roster; });
   save_settings(files, settings);
   stop_member_unit(files);

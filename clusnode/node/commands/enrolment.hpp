@@ -1,31 +1,33 @@
 #pragma once
-// How a machine comes into a site, and out of it. Each function prints what it waits for, and throws a Refusal.
+// The commands that add a machine to a site or remove it. Each prints its progress, and throws a Refusal on failure.
 //
-//   join:  remember the attempt --> enter the roster --> add a learner --> run it --> promote it --> has_joined
-//                                         `-- without a vote --------------------------------------^
+//   join:  save the settings --> enter the machine list --> add an etcd learner --> run it --> promote it --> joined
+//                                         `-- without a vote -------------------------------------------------^
 //
-// A learner does not count for the majority, so a join that fails does no harm: it is undone. One that was killed goes on where it
-// stood when it is called again. init and join do nothing on a machine that has joined, so a container can call them at each start.
-// But join brings a machine whose site was replaced into the new one.
+// A learner does not count toward the majority, so a failed join is harmless, and is rolled back. Repeating a killed
+// join resumes it. init and join do nothing on a machine that has joined, so a container can run them at each start. As
+// an exception, join moves a machine from a site that was restored or recovered to the new site.
 #include <string>
 
 #include "node/host/settings.hpp"
 
 namespace clus::node {
 
-// `wanted` has what the operator has chosen. These leave it to the caller to start the daemon.
+// Implement "clusnode init" and "join", with the operator's options in `wanted`. The caller then starts the daemon.
 void found_site(const Files& files, Settings wanted);
 void join_site(const Files& files, Settings wanted, const config::Endpoint& other);
 
-// Makes a machine of the site a voter, in the steps of a join, while its daemon runs on. The second takes
-// the vote away, while the runner runs on. Both change the number of voters first, unless `wanted_voters` is 0.
+// take_free_vote() makes this machine an etcd voter while its daemon keeps running. give_up_vote() reverses that while
+// its runner keeps running. Both first set the site's number of voters, unless `wanted_voters` is 0.
 void take_free_vote(const Files& files, std::size_t wanted_voters);
 void give_up_vote(const Files& files, std::size_t wanted_voters);
 
 void leave_site(const Files& files);
-void remove_machine(const Files& files, const std::string& name);  // one that cannot leave by itself
+// Removes a machine, such as a lost one, from the site.
+void remove_machine(const Files& files, const std::string& name);
 
-// Deletes what this machine has of its site, except for the key, and tells nobody.
+// Implements "clusnode leave --force": deletes this machine's site data, except the site key, without informing the
+// other machines.
 void forget_site(const Files& files);
 
 }  // namespace clus::node

@@ -31,7 +31,7 @@ class Children {
     if (!ProcessLock::holder(files_.runner_lock())) runner_ = spawn_as_caller(runner_command_, STDERR_FILENO);
   }
 
-  // A runner that has failed starts again, as under its unit.
+  // Reaps all exited children. Schedules a restart of a failed runner, as its systemd unit would.
   void reap() {
     int status = 0;
     for (pid_t ended = 0; (ended = ::waitpid(-1, &status, WNOHANG)) > 0;) {
@@ -45,7 +45,8 @@ class Children {
     }
   }
 
-  // One that has only just started has no lock yet by which it could be found.
+  // Stops the runner. Also signals the child directly, because a runner that has just started does not hold its lock
+  // file yet.
   void end_runner() {
     if (runner_ != 0) ::kill(runner_, SIGTERM);
     signal_runner_to_end(files_);

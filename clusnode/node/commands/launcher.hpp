@@ -1,27 +1,28 @@
 #pragma once
-// Starts and stops the daemon: as units where systemd runs and knows them, else as a process in the background. Failures are thrown.
+// Starts and stops the daemon, through systemd if its units are installed, and otherwise as a background process.
+// Failures are thrown.
 #include <chrono>
 
 #include "node/host/files.hpp"
 
 namespace clus::node {
 
-// Returns when the daemon answers. Under systemd it also starts with the machine from now on.
+// Starts the daemon unless it is running, and waits until it responds. Under systemd, also enables it at boot.
 void start_daemon(const Files& files);
 
-// Returns whether the daemon has come to serve programs in time. That takes a majority.
+// Waits up to `limit` until the daemon serves programs, which requires a majority. Returns false on timeout.
 bool await_service(const Files& files, std::chrono::seconds limit);
 
-// Returns when real clusters can know the present voters, or after a few seconds.
+// Waits up to 10 seconds until the site's stored voter list, from which real clusters get their votes, is up to date.
 void await_voters(const Files& files);
 
-// Leaves the runner alone, and under systemd etcd, too. A daemon that does not run is started.
+// Restarts the daemon, or starts it if it is stopped. The runner keeps running, and so does etcd under systemd.
 void restart_daemon(const Files& files);
 
-void stop_member_unit(const Files& files);  // where there is none, the member ends with the daemon
+void stop_member_unit(const Files& files);  // stops etcd's unit; without systemd, etcd exits with the daemon
 
-// These end the runner first, which needs the daemon to hand its groups over.
+// Stops the runner, and then the daemon and etcd. The runner goes first because it needs the daemon to move its groups.
 void stop_daemon(const Files& files);
-void retire_daemon(const Files& files);  // it does not start with the machine any more, either
+void retire_daemon(const Files& files);  // like stop_daemon(), and also disables the start at boot
 
 }  // namespace clus::node

@@ -18,7 +18,7 @@ namespace {
 
 namespace processes = runner::processes;
 using processes::UnitNames;
-using DropIns = std::map<std::string, std::string>;  // their texts, by unit
+using DropIns = std::map<std::string, std::string>;  // drop-in contents, by unit name
 
 constexpr char kUnitFolder[] = "/etc/systemd/system";
 
@@ -30,7 +30,7 @@ Path standby_drop_in_of(const std::string& unit) {
   return Path(kUnitFolder) / (unit + ".d") / processes::kStandbyDropIn;
 }
 
-// `drop_in_of` returns the path of a drop-in.
+// Returns the units that have a drop-in at the path that `drop_in_of` gives for them.
 UnitNames units_with(Path (*drop_in_of)(const std::string&)) {
   UnitNames found;
   std::error_code ignored;
@@ -40,10 +40,10 @@ UnitNames units_with(Path (*drop_in_of)(const std::string&)) {
   return found;
 }
 
-// It exists from the first change of a drop-in until systemd and the units have followed.
+// Returns the path of a marker that exists while drop-ins are being changed, so that an interrupted run is resumed.
 Path unfinished_mark(const Files& files) { return files.runner_run() / "units-unfinished"; }
 
-// Nothing: the file has a mistake.
+// Returns the units in the allowlist, or nullopt if the allowlist is invalid.
 std::optional<UnitNames> listed_units(const Files& files) {
   if (!exists(files.settings()) || !exists(files.permissions())) return UnitNames();
   const auto text = runner::read_rules_text(files.permissions());
@@ -57,7 +57,8 @@ bool runs_outside_cluster(const processes::Unit& unit) {
   return !unit.is_at_rest() && !exists(processes::drop_in_of(unit.get("Id")));
 }
 
-// A unit that only waits for its start, as at a boot, meets the drop-in by itself.
+// Stops a unit that runs outside the cluster's control. Skips a unit whose start is only queued, as at boot, because
+// the drop-in will block that start.
 void stop_outside_cluster(const processes::Unit& unit) {
   if (unit.get("ActiveState") == "inactive" || !runs_outside_cluster(unit)) return;
   say("Stopping " + unit.name() + ", which runs outside the cluster.");
@@ -66,12 +67,13 @@ void stop_outside_cluster(const processes::Unit& unit) {
     std::cerr << "clusnode: " << failure->what() << " Make sure that the service has stopped.\n";
 }
 
-// A runner that is killed, or ends after a failed stop, leaves its drop-in behind.
+// Stops the unit and removes the runner's drop-in, if a runner left that behind when it was killed or after a failed
+// stop.
 void free_from_ended_runner(const Files& files, const processes::Unit& unit) {
   const std::string scope = processes::scope_in_drop_in(unit.name());
   if (scope.empty() || (ProcessLock::holder(files.runner_lock()) && !unit.other(scope).is_at_rest())) return;
   unit.stop();
-  if (processes::scope_in_drop_in(unit.name()) != scope) return;  // the next runner has it
+  if (processes::scope_in_drop_in(unit.name()) != scope) return;  // a new runner has taken the unit over
   if (unit.has_failed())
     std::cerr << "clusnode: " << unit.name() << " did not stop cleanly. Make sure that the service has stopped.\n";
   write_file(unfinished_mark(files), "", 0644);
@@ -80,7 +82,7 @@ void free_from_ended_runner(const Files& files, const processes::Unit& unit) {
 
 void lift_restriction(const std::string& name) {
   remove(standby_drop_in_of(name));
-  ::rmdir(standby_drop_in_of(name).parent_path().c_str());  // unless it has others
+  ::rmdir(standby_drop_in_of(name).parent_path().c_str());  // fails harmlessly if the unit has other drop-ins
   say(name + " can start without the cluster again" +
       (exists(processes::drop_in_of(name)) ? " once its resource is offline" : "") +
       ". If it is enabled, it starts at the next boot.");
@@ -101,10 +103,11 @@ void with_systemd(const std::function<void(processes::Bus&)>& work) {
   if (outcome.status != Error::None) throw Refusal(outcome.why);
 }
 
-// `clusnode allow` refuses such units. But the allowlist may be older or edited, and units change.
+// Returns the drop-ins for the listed units and the unmanaged mounts that they pull in. `clusnode allow` rejects units
+// with such mounts, but the allowlist can be edited and units can change.
 DropIns drop_ins_for(processes::Bus& bus, const UnitNames& listed) {
   DropIns texts;
-  std::map<std::string, UnitNames> users;  // by mount
+  std::map<std::string, UnitNames> users;  // the listed units that pull in each mount
   for (const std::string& name : listed) {
     texts[name] = processes::standby_drop_in_text();
     for (const std::string& needed : processes::unmanaged_needs({bus, name, {}}, listed)) {
@@ -150,9 +153,9 @@ void with_allowlist_locked(const Files& files, const std::function<void()>& work
 
 }  // namespace
 
-// A wrong name that systemd does not tell of now is left to the start.
 void check_unit(const Files& files, const std::string& name, const UnitNames& listed) {
   if (!manages_units(files)) return;
+  // Errors from systemd are ignored in this check, because the resource's start also detects a wrong unit name.
   std::optional<processes::Failure> flaw;
   processes::outcome_of([&] {
     processes::Bus bus([](const std::string&) {});
@@ -181,9 +184,9 @@ std::vector<std::string> dangers_of_unit(const Files& files, const std::string& 
   return dangers;
 }
 
-// systemd does not tell of a change while this runs, so it looks again.
 void sync_listed_units(const Files& files) {
   if (!manages_units(files)) return;
+  // Repeat until the allowlist is stable, because systemd's path unit misses changes made while this command runs.
   for (auto listed = listed_units(files); listed;) {
     give_drop_in_to(files, *listed);
     if (const auto before = std::exchange(listed, listed_units(files)); before == listed) return;

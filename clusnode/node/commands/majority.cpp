@@ -14,7 +14,8 @@
 namespace clus::node {
 namespace {
 
-// Empty: the majority does not depend on this machine, or that cannot be told.
+// Returns the warning that the site would lose its majority without this machine. Empty if it would not, or if that is
+// unknown.
 std::string warning_of_stop(const Files& files) {
   try {
     const Settings settings = load_settings(files);
@@ -55,7 +56,7 @@ void report_stopped_voter(const Files& files) {
     std::erase_if(settings.roster.machines, [&](const Machine& each) { return contains(down, each.name); });
     if (contains(down, settings.self.name))
       store_as_down(*store::open_etcd(settings.members(tls)).store, settings.self.name);
-  } catch (const Refusal&) {  // the keeper will find out
+  } catch (const Refusal&) {  // the daemons detect the stopped voter later anyway
   }
 }
 

@@ -1,15 +1,15 @@
 #pragma once
-// What a command does before and after it stops a voter.
+// The checks and notifications around stopping an etcd voter.
 #include "node/host/files.hpp"
 
 namespace clus::node {
 
-// Warns if the other machines would have no majority without this one. At a terminal it then asks, unless that
-// `is_confirmed`, and throws a Refusal if the answer is no. Scripts go on.
+// Warns if stopping this machine would cost the site its majority. At a terminal, and unless `is_confirmed`, then asks
+// for confirmation and throws a Refusal if it is declined.
 void confirm_loss_of_majority(const Files& files, bool is_confirmed);
 
-// Tells real clusters that the voter of this machine has stopped. The keeper would take seconds to find that out, in
-// which they would promise to survive the next loss.
+// Marks this machine's stopped voter as down for real clusters. Otherwise they would claim for several seconds that
+// they can survive another failure.
 void report_stopped_voter(const Files& files);
 
 }  // namespace clus::node

@@ -29,7 +29,8 @@ std::string names_of(const std::vector<Machine>& machines) {
   return names;
 }
 
-// The site may be electing, or too busy to read. A member forgets a leader without a majority well within that time.
+// Returns whether any member confirms a majority within 5 seconds, which allows for an election. A member too busy to
+// read counts if it still reports a leader, since it would have dropped a leader without a majority by then.
 bool has_majority(const Settings& settings, const Tls& tls) {
   const auto finds_one = [](const net::Address& member) {
     const bool confirms = soon(std::chrono::seconds(5), [&] {
@@ -48,7 +49,8 @@ bool has_majority(const Settings& settings, const Tls& tls) {
   return std::any_of(answers.begin(), answers.end(), [](std::future<bool>& each) { return each.get(); });
 }
 
-// Returns the first machine that is of this site or a successor, and has a majority. Rosters that were `tried` have none.
+// Returns the first machine that belongs to this site or a successor and has a majority, or null. Skips the rosters in
+// `tried`, which are known to have no majority.
 const Sighting* find_working(const std::vector<Sighting>& sightings, const std::string& site_id,
                              std::vector<Roster> tried, const Tls& tls) {
   for (const Sighting& each : sightings) {
@@ -60,7 +62,7 @@ const Sighting* find_working(const std::vector<Sighting>& sightings, const std::
   return nullptr;
 }
 
-// Its own vote may be the one that is missing.
+// Starts the local daemon if it is stopped, because this machine's vote may be all that the majority lacks.
 void start_own_vote(const Files& files, const Settings& settings) {
   if (ProcessLock::holder(files.daemon_lock()) || find_dismissal(files, settings)) return;
   say("The daemon is started, to see whether the site has a majority with it.");
@@ -71,7 +73,8 @@ void start_own_vote(const Files& files, const Settings& settings) {
   }
 }
 
-// A member with much data, or on a busy machine, takes a while to start.
+// Returns whether the site has a majority. If enough voters are running, waits up to a minute, because a large or busy
+// etcd member starts slowly.
 bool comes_to_majority(const Files& files, const Settings& settings, const Tls& tls) {
   if (has_majority(settings, tls)) return true;
   const auto is_hopeless = [&] { return !member_trouble(files).empty() || !ProcessLock::holder(files.daemon_lock()); };

@@ -1,22 +1,24 @@
 #pragma once
-// The way back after a disaster. Each function prints what it does, and throws a Refusal. docs/operations/recovery.md
+// Backup and disaster recovery (docs/operations/recovery.md). Each command prints its progress, or throws a Refusal.
 //
-//   backup:    the site ----------------------------> file --.
-//   restore:                                          file --+--> a new site of this machine, which replaces the old one
-//   recover:   a copy of this voter's data of etcd --> file --'
+//   backup:    the running site ------------------> file --.
+//   restore:                                        file --+--> a new site on this machine, which replaces the old one
+//   recover:   a copy of this voter's etcd data --> file --'
 //
-// The new site has another id, see lineage.hpp. So no daemon and no member of the old one can mix with it.
+// The new site has a new ID (see lineage.hpp), so daemons and etcd members of the old site cannot mix with it.
 #include "node/host/settings.hpp"
 
 namespace clus::node {
 
 void back_up_site(const Files& files, const Path& file);
 
-// These leave it to the caller to start the daemon. One that was killed can be called again.
-void restore_site(const Files& files, Settings wanted, const Path& file);  // 0 wanted voters: as many as the site had
+// Creates a new site on this machine from a backup. If `wanted` has 0 voters, keeps the backup's number. As with
+// recover_site(), an interrupted call can be repeated, and the caller starts the daemon.
+void restore_site(const Files& files, Settings wanted, const Path& file);
 void recover_site(const Files& files, bool accepts_loss);
 
-// For some seconds after the daemon's start, the nodes of lost machines are still Up. Returns when the keeper has noticed.
+// Waits up to 30 seconds until the nodes' states match their machines. Right after a restore, the nodes of lost
+// machines are still Up.
 void await_keeper(const Files& files);
 
 }  // namespace clus::node

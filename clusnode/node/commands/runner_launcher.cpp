@@ -14,12 +14,13 @@
 namespace clus::node {
 namespace {
 
-constexpr std::chrono::seconds kRunnersStart{30}, kRunnersStop{600};  // the second as in the unit
-constexpr std::chrono::seconds kShiftsOpening{120};                   // an earlier one may have to run out first
+// The stop timeout equals the unit's TimeoutStopSec.
+constexpr std::chrono::seconds kRunnersStart{30}, kRunnersStop{600};
+constexpr std::chrono::seconds kShiftsOpening{120};  // wait for a new lease; the previous one may have to expire first
 
 bool runner_runs(const Files& files) { return ProcessLock::holder(files.runner_lock()).has_value(); }
 
-// Reads where the programs of this machine do.
+// Reads the lease of this machine's runner from the local replica if possible, to see what local programs see.
 class OwnShift {
  public:
   OwnShift(const Files& files, const Settings& settings)
@@ -28,13 +29,13 @@ class OwnShift {
         site_(open_site(files, settings)),
         copy_(open_copy(files, site_)) {}
 
-  std::string open_id() const {  // empty: none is open
+  std::string open_id() const {  // returns the ID of the active lease, or an empty string
     const auto found = read(key_);
     const auto shift = found && !found->kvs.empty() ? model::decode_shift(found->kvs.front().value) : std::nullopt;
     return shift && shift->takes_orders() ? shift->id : "";
   }
 
-  bool has_interfaces() const {  // without which the machine cannot join a real cluster
+  bool has_interfaces() const {  // a machine can join a real cluster only once its interfaces are published
     const auto found = read(interfaces_key_);
     return found && !found->kvs.empty();
   }
@@ -72,7 +73,7 @@ void start_runner(const Files& files, bool has_majority) {
   const bool by_systemd = has_unit(files, kRunnerUnit);
   if (by_systemd && !systemd_does({"is-enabled", kRunnerUnit}, -1)) tell_systemd("enable", {kRunnerUnit});
   const std::string logged = log_text(files.runner_log());
-  std::string left_open;  // by a runner that was killed
+  std::string left_open;  // the ID of a lease that a killed runner left open
   if (!runner_runs(files)) {
     if (shift) left_open = shift->open_id();
     launch_runner(files, by_systemd);

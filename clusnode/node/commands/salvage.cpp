@@ -14,8 +14,8 @@ namespace {
 
 constexpr char kSalvagePeerSocket[] = "salvage:0";
 
-// A member without a majority answers nothing after its start, so the copy is made a cluster of its own. It serves at
-// `address`, and has no port for peers.
+// Returns the command that runs a copy of the member's data as a one-member cluster, because a member that starts
+// without a majority answers nothing. The copy serves at `address`, and opens no peer port.
 Command lone_member(const Files& files, const Settings& settings, const net::Address& address) {
   Command command = prepare_member(files, settings, keys_of(files));
   for (const std::string& word :
@@ -37,7 +37,7 @@ void clear_salvage(const Files& files) {
 void save_copy(const Files& files, const Settings& settings, const Path& backup) {
   if (!succeeds({"cp", "-a", files.member_data() / ".", salvage_folder(files)}, STDERR_FILENO))
     throw Refusal(files.member_data().string() + " cannot be copied. Free up twice its size on that disk.");
-  // Not the port for clients: daemons of the old site would take it for a majority.
+  // Serve on the peer port, because the old site's daemons would mistake a response on the client port for a majority.
   const net::Address address = settings.address_of(settings.self, settings.self.peer_port(), tls_of(files, settings));
   Member member(lone_member(files, settings, address));
   insist(

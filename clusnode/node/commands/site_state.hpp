@@ -1,14 +1,15 @@
 #pragma once
-// How a command reads the state of its site. Failures are thrown.
+// Opens the site's state for a clusnode command. Failures are thrown.
 #include <memory>
 
 #include "node/host/settings.hpp"
 
 namespace clus::node {
 
-std::shared_ptr<store::Store> open_site(const Files& files, const Settings& settings);  // in etcd
+std::shared_ptr<store::Store> open_site(const Files& files, const Settings& settings);  // opens etcd directly
 
-// Returns nothing where only the daemon may read the copy: others rely on how SQLite works inside.
+// Opens the local replica. Returns null in builds with the system's SQLite, because direct reads depend on SQLite's
+// internals.
 std::unique_ptr<store::Store> open_copy(const Files& files, const std::shared_ptr<store::Store>& site);
 
 }  // namespace clus::node

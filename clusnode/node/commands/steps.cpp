@@ -157,9 +157,9 @@ void be_first_machine(Settings& settings, const std::string& site_id) {
   settings.self = settings.roster.machines.front();
 }
 
-// The settings go first: a daemon that started with the earlier ones would take the new data for that of its site.
 void make_site(const Files& files, Settings& settings, const std::function<void(store::Store&)>& fill) {
   const Tls tls = tls_of(files, settings);
+  // Save the settings first: a daemon that started with the old settings would mistake the new data for its site's.
   save_settings(files, settings);
   delete_state(files);
   {

@@ -1,5 +1,5 @@
 #pragma once
-// The steps that the commands share which bring a machine into a site, or out of it. Failures are thrown.
+// Steps shared by the commands that add a machine to a site or remove it. Failures are thrown.
 #include <chrono>
 #include <functional>
 #include <string>
@@ -9,49 +9,53 @@
 
 namespace clus::node {
 
-// One that waiting does not mend.
+// A Refusal that insist() does not retry, because waiting would not help.
 struct FinalRefusal : Refusal {
   using Refusal::Refusal;
 };
 
 void say(const std::string& line);
 
-// Repeats a step until it is not refused, and says what it waits for if that takes a moment. `member` has to run meanwhile.
+// Retries `step` until it throws no Refusal or `limit` has passed, and prints `awaited` after 2 seconds. Fails at once
+// if the etcd process `member` exits.
 void insist(const std::string& awaited, std::chrono::seconds limit, const std::function<void()>& step,
             Member* member = nullptr);
 
 ProcessLock lock_commands(const Files& files);
 std::string new_id();
 
-// Fills in what the operator has left open, and refuses what cannot work.
+// Fills in defaults for the machine's settings, gives the machine a new ID, and rejects invalid options.
 void complete(const Files& files, Settings& settings);
 
-bool make_missing_key(const Files& files);  // returns whether it was missing
+bool make_missing_key(const Files& files);  // creates the site key if it is missing, and returns whether it did
 net::SiteKeys keys_of(const Files& files);
 Tls tls_of(const Files& files, const Settings& settings);
 
-// A voter whose daemon then fails to start would cost the site a vote. Puts the full path of etcd into the settings.
+// Checks that etcd is usable and the daemon's port is free, because a new voter that cannot start would cost the site a
+// vote. Stores etcd's full path in `settings`.
 void check_can_run(Settings& settings, const Tls& tls);
 
 void await_member(Member& member, const Settings& settings, const Tls& tls);
-void finish(const Files& files, Settings& settings);  // the machine has joined
+void finish(const Files& files, Settings& settings);  // marks the machine as joined, and points programs to the site
 
-// These make a site of this machine alone. The second deletes what it has of another, and leaves its work behind when it fails.
+// Makes `settings` describe a new site that has only this machine.
 void be_first_machine(Settings& settings, const std::string& site_id);
+// Creates the site that `settings` describes, after deleting any previous state. `fill` stores its initial data. The
+// caller must clean up after a failure.
 void make_site(const Files& files, Settings& settings, const std::function<void(store::Store&)>& fill = {});
 
-// What a command has left that did not come to its end.
-bool is_founding(const Settings& settings);  // init, restore or recover
+// Returns whether an init, restore or recover is unfinished on this machine.
+bool is_founding(const Settings& settings);
 bool is_recovering(const Files& files, const Settings& settings);
 [[noreturn]] void refuse_unfinished(const Files& files, const Settings& settings);
 void refuse_if_unfinished(const Files& files);
 Settings load_joined(const Files& files);
 void refuse_stray_data(const Files& files);
 
-void delete_state(const Files& files);  // all that the daemon and etcd have written
-void delete_data(const Files& files);   // and the settings
+void delete_state(const Files& files);  // deletes the etcd data, the local replica and other runtime files
+void delete_data(const Files& files);   // like delete_state(), and also deletes the settings
 
-// Of a site that was replaced, or is being replaced. A machine that leaves deletes the first two with the rest.
+// Paths that hold the data of a replaced site or of a recovery in progress. "clusnode leave" deletes the first two.
 inline Path replaced_member_data(const Files& files) { return files.data() / "etcd.replaced"; }
 inline Path salvage_folder(const Files& files) { return files.data() / "etcd.salvage"; }
 inline Path salvaged_state(const Files& files) { return files.data() / "salvaged.backup"; }
