@@ -11,12 +11,12 @@ namespace {
 
 using model::keys::Use;
 
-constexpr std::int64_t kLittle = 8 << 10;  // bytes
+constexpr std::int64_t kLittle = 8 << 10;  // growth up to this many bytes counts as small
 
-// What one branch of a transaction would do.
+// How one branch of a transaction would change the size of the state.
 struct Growth {
   store::Size all, data, signatures;
-  bool runs = false;  // it changes what is Running
+  bool runs = false;  // whether the branch changes run-time state (Use::Running)
 
   void count(const std::string& key, std::size_t value_bytes, void (store::Size::*how)(std::size_t, std::size_t)) {
     const Use use = model::keys::use_of(key);
@@ -26,16 +26,19 @@ struct Growth {
     runs = runs || use == Use::Running;
   }
 
-  // A start or a move also notes a little in the records of its objects. A batch leaves its commands with the signatures.
+  // Returns whether the branch adds user data. Existing records that grow during a start or move do not count. A large
+  // registry batch does, because its commands are stored, too.
   bool adds_data() const {
     return (data.bytes > 0 && (data.keys > 0 || !runs)) || (data.bytes >= 0 && signatures.bytes > kLittle);
   }
 
-  // Records are written as a whole, so deleting or starting something may carry much.
+  // Returns whether the branch only operates a cluster or frees space. Such a write can be large, because records are
+  // rewritten whole.
   bool is_upkeep() const { return !adds_data() && (runs || data.bytes < 0); }
 };
 
-// A range that is deleted may be large, so only its first rows are counted: that errs on the side of growth.
+// Computes how much a branch would grow the state. Counts only the first rows of a deleted range, which overestimates
+// the growth.
 Result<Growth> growth_of(const std::vector<store::Op>& branch, store::Store& copy) {
   constexpr std::size_t kFirstRows = 64;
   Growth growth;
@@ -58,7 +61,7 @@ Result<Growth> growth_of(const std::vector<store::Op>& branch, store::Store& cop
   return growth;
 }
 
-// Returns the ranges through which etcd would go while it applies the transaction.
+// Returns the key ranges that etcd would scan to apply the transaction.
 std::vector<store::Range> ranges_of(const store::Txn& txn) {
   std::vector<store::Range> ranges;
   const auto note = [&](const auto& keys) {
@@ -112,7 +115,8 @@ Status Admission::judge(const store::Txn& txn, const store::Size& state, const C
               bytes_text(capacity.largest_change()) + " at once. Make smaller changes" +
               (capacity.set_by.empty() ? "." : ", or increase " + capacity.set_by + ", which sets the limit."));
     }
-    // The last of the reserve is for small changes, such as the first step of a destroy.
+    // A full site has a reserve for operating its clusters. Keep the last part for small writes, such as the first step
+    // of DestroyCluster.
     const bool has_room = reserve > (growth->all.bytes <= kLittle ? 0 : capacity.bytes / 8);
     if (is_full && growth->all.bytes > 0 && (growth->adds_data() || !has_room))
       return cause::keep(Error::DiskFull, why_full(capacity, state));
@@ -120,7 +124,8 @@ Status Admission::judge(const store::Txn& txn, const store::Size& state, const C
   return {};
 }
 
-// One range has each row once at most, so nothing is counted for it. Deleting all of a site is permitted.
+// Rejects a transaction whose key ranges together cover too many rows. A single range always passes, even over the
+// whole state.
 Status Admission::judge_reach(const store::Txn& txn, const store::Size& state) {
   const std::vector<store::Range> ranges = ranges_of(txn);
   const std::int64_t most = std::max(Capacity::kMostKeys, state.keys);
@@ -137,7 +142,8 @@ Status Admission::judge_reach(const store::Txn& txn, const store::Size& state) {
   return {};
 }
 
-// It begins with three eighths of the capacity. A site that was larger than that from the beginning has it on top.
+// Returns how many bytes are left for starts, moves and similar writes in a full site. They may exceed the quota by 3/8
+// of it; if the state was already larger than the quota, the reserve starts from that size.
 std::int64_t Admission::reserve_left(const store::Size& state, const Capacity& capacity) {
   const std::lock_guard lock(mutex_);
   smallest_ = std::min(smallest_, state.bytes);

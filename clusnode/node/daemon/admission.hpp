@@ -1,6 +1,6 @@
 #pragma once
-// Which changes of programs a site takes. A site that is full takes no more data, but all that runs its clusters or
-// frees room. The changes of the daemons themselves are not judged.
+// Enforces the site's capacity limits on programs' writes. A full site rejects new data, but still accepts writes that
+// operate its clusters or free space. The daemons' own writes are not checked.
 #include <mutex>
 
 #include "node/site/capacity.hpp"
@@ -8,16 +8,16 @@
 
 namespace clus::node {
 
-// Returns what a transaction carries to etcd, whichever branch it takes. Rows count with their weight.
+// Returns the size of a transaction, with its guards and both branches. Each put includes the overhead of its row.
 std::int64_t bytes_carried(const store::Txn& txn);
 
-// May be used from several threads.
+// Checks transactions against the site's capacity. Thread-safe.
 class Admission {
  public:
   explicit Admission(store::Store& copy) : copy_(copy) {}
 
-  // Errors, each with a cause: DiskFull (the site is full), NoSystemResources (the change is too large by itself), and
-  // those of reading the copy.
+  // Checks whether the site can take `txn`. Fails with DiskFull if the site is full, NoSystemResources if the
+  // transaction is too large, or an error from reading the local replica.
   Status judge(const store::Txn& txn, const store::Size& state, const Capacity& capacity);
 
  private:
@@ -26,7 +26,7 @@ class Admission {
 
   store::Store& copy_;
   std::mutex mutex_;
-  std::int64_t capacity_ = 0, smallest_ = 0;  // the last capacity, and the least size of the state since it holds
+  std::int64_t capacity_ = 0, smallest_ = 0;  // the last quota, and the smallest state size since the quota changed
 };
 
 }  // namespace clus::node

@@ -11,9 +11,10 @@
 
 namespace clus::node {
 
-// What this user may not read is left out.
 std::string boot_of(const std::string& proc_folder) {
-  constexpr int kFirstAfterName = 3, kStartTime = 22;  // fields of stat, see proc(5)
+  constexpr int kFirstAfterName = 3, kStartTime = 22;  // field numbers in /proc/PID/stat; see proc(5)
+
+  // A part of the boot ID stays empty if this user may not read its file.
   std::string kernel, stat, started;
   std::ifstream(proc_folder + "/sys/kernel/random/boot_id") >> kernel;
   std::getline(std::ifstream(proc_folder + "/1/stat"), stat, '\0');
@@ -29,7 +30,8 @@ AliveKey::AliveKey(Machine self, std::shared_ptr<store::etcd::Members> members, 
       members_(std::move(members)),
       origin_(origin) {}
 
-// Only a daemon that starts replaces a key. Else two copies of one machine would reboot its node for ever.
+// Recreates the heartbeat key if it is missing. Replaces an existing key only at startup; otherwise two clones of a
+// machine would reboot its node forever.
 void AliveKey::round() {
   const std::vector<store::Kv> found = must(origin_.range({.key = key_})).kvs;
   if (found.empty() || !lease_) return take(found.empty() ? 0 : found.front().mod_rev);
@@ -38,7 +40,8 @@ void AliveKey::round() {
                   ". If it is a copy of this one, run \"clusnode leave --force\" there.");
 }
 
-// A machine that was taken out must not speak for the next one of its name.
+// Puts the heartbeat key on a new lease, provided that this machine is still in the site. A removed machine must not
+// act for a successor with the same name.
 void AliveKey::take(store::Revision replaces) {
   const store::Revision seen = must(origin_.catch_up());
   if (!must(read_roster(origin_)).has(self_)) return;
@@ -51,7 +54,8 @@ void AliveKey::take(store::Revision replaces) {
   if (lease_) log::warning("This machine's heartbeat key was lost and has been restored.");
   lease_ = std::move(taken);
   SystemRandom random;
-  must(model::release_host({origin_, random, SystemClock()}, self_.name));  // if it was evicted in its absence
+  // If this machine's node was evicted while it was down, free the machine to join another cluster.
+  must(model::release_host({origin_, random, SystemClock()}, self_.name));
 }
 
 }  // namespace clus::node

@@ -1,16 +1,16 @@
 #pragma once
-// Holds the alive key of this machine, and takes it again whenever it has gone: etcd also ends leases of machines that are well.
-// The key outlives the daemon by the rest of its lease, so a restart goes unnoticed.
+// Holds this machine's heartbeat key in etcd, and recreates it whenever it disappears, since etcd can revoke the leases
+// of healthy machines. The key outlives the daemon until its lease expires, so a quick restart goes unnoticed.
 #include "node/daemon/rounds.hpp"
 #include "node/site/roster.hpp"
 #include "store/etcd/lease.hpp"
 
 namespace clus::node {
 
-inline constexpr std::chrono::seconds kLeaseTime{3};  // of the alive keys and the keeper's key
+inline constexpr std::chrono::seconds kLeaseTime{3};  // etcd lease TTL of the heartbeat keys and the keeper's key
 
-// Returns what tells this start of the machine from every other. Containers share the kernel's boot id, so the start time of
-// process 1 is a part of it.
+// Returns an ID that is unique to this boot of the machine. It includes the start time of process 1, because containers
+// share the kernel's boot ID.
 std::string boot_of(const std::string& proc_folder);
 
 class AliveKey {

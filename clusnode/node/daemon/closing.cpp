@@ -20,7 +20,8 @@ void Pulses::overhear(const store::Batch& batch) {
 Closing::Closing(Pulses& pulses, store::Store& copy, store::Store& origin)
     : pulses_(pulses), copy_(copy), origin_(origin), thread_([this](const std::stop_token& stop) { run(stop); }) {}
 
-// No pulse that is seen during a pause can be due before its end.
+// Closes each lease when it expires. Sleeps for less than the shortest lease timeout, so a renewal seen during a sleep
+// cannot expire before the sleep ends.
 void Closing::run(const std::stop_token& stop) {
   constexpr Millis kLongestPause_ms = 1'000, kAfterFailure_ms = 50;
   static_assert(kLongestPause_ms < model::kShortestHold_ms);
@@ -37,14 +38,15 @@ void Closing::run(const std::stop_token& stop) {
       }
       const auto next_ms = pulses_.use([](const auto& closer) { return closer.next_ms(); });
       pause_ms = std::min(compare_ms, next_ms.value_or(compare_ms)) - raw_ms();
-    } catch (const std::exception& e) {  // others tell that the site does not answer
+    } catch (const std::exception& e) {  // other threads already log that the site is unreachable
       log::debug(e.what());
     }
     stopped.wait_for(lock, stop, std::chrono::milliseconds(pause_ms), [] { return false; });
   }
 }
 
-// A shift may have stood still since before this daemon began to listen.
+// Reads all renewals from etcd if the local replica has an open lease whose renewal this daemon has not seen. Its
+// runner may have died before the daemon started.
 void Closing::compare_with_copy() {
   const store::RangeResult shifts = must(copy_.range(store::below(std::string(model::keys::kShifts))));
   const bool knows_all = std::ranges::all_of(shifts.kvs, [&](const store::Kv& row) {
@@ -56,7 +58,8 @@ void Closing::compare_with_copy() {
   pulses_.use([&](auto& closer) { closer.see_all(all, raw_ms()); });
 }
 
-// A keeper that was lost with its machine makes way now, and not when its lease has run out.
+// Closes expired leases. If one belongs to the keeper's machine, also deletes the keeper's key, so that another daemon
+// is elected without waiting for that key to expire.
 void Closing::close(runner::Closer::Closing closing) {
   const std::string term = must(keeper::read_term(origin_));
   const auto is_keeper = [&](const model::Shift& shift) {

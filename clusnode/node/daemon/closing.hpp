@@ -1,6 +1,6 @@
 #pragma once
-// This daemon's watch over the shifts of all runners: it closes those that are not renewed. A site without runners gets
-// no request from it.
+// Monitors the leases ("shifts") of all runners, and closes those that are no longer renewed. Sends no requests to etcd
+// in a site without runners.
 #include <condition_variable>
 #include <mutex>
 #include <optional>
@@ -10,7 +10,7 @@
 
 namespace clus::node {
 
-// What the daemon hears of the pulses while it follows etcd. May be used from several threads.
+// The lease renewals ("pulses") that the daemon has seen in its etcd watch. Thread-safe.
 class Pulses {
  public:
   void overhear(const store::Batch& batch);

@@ -29,7 +29,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-// A silent member is left early. That may lose an answer, which the program then asks for.
+// Short timeouts, so that the daemon soon abandons a silent etcd member. That can lose a write's response, and the
+// program then checks the outcome.
 constexpr store::etcd::Timing kTiming{.silence = 400ms, .proof = 1'000ms, .is_polled = true};
 
 class Parts final : public Daemon {
@@ -71,12 +72,14 @@ class Parts final : public Daemon {
   bool is_dismissed() const noexcept override { return removal_watch_.is_dismissed(); }
 
  private:
-  // Nobody is to wait for a copy that will not be current again.
+  // Returns the time of the last contact with etcd. Returns the epoch once the machine is removed from the site, so
+  // that readers stop waiting for the replica.
   net::Clock::time_point last_contact() {
     return removal_watch_.is_dismissed() ? net::Clock::time_point{} : members_->last_contact();
   }
 
-  // Both may wait for a machine that is lost.
+  // Checks that the machine is still in the site, and sets the site clock. The two run in parallel, because each may
+  // wait for a lost machine.
   void begin(const Settings& settings) {
     auto admitted = std::async(std::launch::async, [this] { removal_watch_.admit_programs(); });
     time_.begin(settings);
@@ -91,31 +94,31 @@ class Parts final : public Daemon {
   }
 
   const net::Identity identity_;
-  const Tls tls_;  // trusts machines alone
+  const Tls tls_;  // trusts only machine certificates
   const std::shared_ptr<store::etcd::Members> members_;
-  const store::Opened origin_;                   // with the revisions of etcd, for leases
-  const std::unique_ptr<store::Store> rebased_;  // with those that programs see
+  const store::Opened origin_;                   // etcd with its native revisions, for leased keys
+  const std::unique_ptr<store::Store> rebased_;  // etcd with revisions offset after a restore, for programs
   Timekeeping time_;
   RemovalWatch removal_watch_;
   Pulses pulses_;
   const std::unique_ptr<store::Replica> replica_;
   Room room_;
   WriteGate write_gate_;
-  const RemovalWatch::Release release_{removal_watch_};  // before the replica ends
+  const RemovalWatch::Release release_{removal_watch_};  // destroyed before replica_, to unblock its thread
   store::remote::Service service_;
   Survey survey_;
   Upkeep upkeep_;
   Rounds time_rounds_;
   Exporter exporter_;
   Front front_;
-  std::optional<AliveKey> alive_key_;  // last: a daemon that fails to start must not keep its node up
+  std::optional<AliveKey> alive_key_;  // created after front_, so that a failed start does not keep the node up
   std::optional<NetworkWatch> network_watch_;
   std::optional<Election> election_;
   std::optional<VoterWatch> voter_watch_;
   std::optional<LeaderWatch> leader_watch_;
   std::optional<Closing> closing_;
-  std::optional<Rounds>
-      removal_watch_rounds_;  // ends first, which may take a second: the alive key is still renewed then
+  // Declared last so that it stops first. That can take a second, in which the heartbeat key must still be renewed.
+  std::optional<Rounds> removal_watch_rounds_;
 };
 
 class DismissedDaemon final : public Daemon {

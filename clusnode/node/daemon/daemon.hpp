@@ -1,11 +1,11 @@
 #pragma once
-// The daemon of a machine.
+// The clusnode daemon, which serves the site's state to programs.
 //
-//   program here ------ reads ------> the copy <-- replica --+
-//        `-- changes, Unix socket --> service ---------------+--> its etcd member, or another while that fails
-//   program elsewhere --- HTTPS -------^
+//   local program ------ reads ------> local replica <--+
+//        `--- writes, Unix socket ---> service ---------+--> the local etcd member, or another while that fails
+//   remote program ----- HTTPS ---------^
 //
-// It holds the alive key of its machine, follows the time of the site, and may be elected the keeper.
+// The daemon also holds its machine's heartbeat key, follows the site's time, and can be elected keeper.
 #include <memory>
 
 #include "node/host/settings.hpp"
@@ -14,12 +14,14 @@ namespace clus::node {
 
 class Daemon {
  public:
-  virtual ~Daemon() = default;  // stops
+  virtual ~Daemon() = default;  // stops the daemon
 
-  virtual bool is_dismissed() const noexcept = 0;  // the site no longer has this machine: dismissal() says why
+  // Returns whether this machine was removed from its site. dismissal() has the reason.
+  virtual bool is_dismissed() const noexcept = 0;
 };
 
-// Returns when it listens, or is dismissed already. It serves in threads of its own. Throws a Refusal.
+// Starts the daemon in its own threads, and returns once it listens. If the machine is known to be removed from its
+// site, the returned Daemon only reports that. Throws a Refusal.
 std::unique_ptr<Daemon> open_daemon(const Files& files, const Settings& settings, const net::SiteKeys& keys);
 
 }  // namespace clus::node

@@ -10,8 +10,8 @@
 
 namespace clus::node {
 
-// A watch wakes at every change of the copy, so other sites have none.
 void Election::round() {
+  // Watch "site/" only if the site has runners. Other sites just poll, because a watch wakes at every write.
   const store::Range keys = store::below("site/");
   const auto site = has_runners() ? copy_.watch(keys.key, keys.end, 0) : Error::NotFound;
   act();
@@ -25,14 +25,16 @@ bool Election::has_runners() {
   return found && found->count != 0;
 }
 
-// Returns whether the watch goes on. One look serves for all changes that have come.
+// Waits briefly for a change, and drains all pending changes so that one act() handles them. Returns false if the watch
+// has failed.
 bool Election::await(store::Watch& site) {
   auto batch = site.next(keeper_ ? std::min<Millis>(keeper_->rest_ms(), kPause.count()) : kPause.count());
   while (batch && !ends_) batch = site.next(0);
   return batch.error() == Error::WaitTimeout;
 }
 
-// A keeper that cannot read its copy makes way for another.
+// Stands for election if there is no keeper, and runs one round while this daemon is the keeper. Resigns if its term
+// has ended or the local replica is unreadable.
 void Election::act() {
   const auto term = keeper::read_term(copy_);
   if (keeper_ && (!term || *term != term_)) resign();

@@ -1,6 +1,7 @@
 #pragma once
-// Makes this daemon the keeper when the site has none, and runs the keeper while it is. The first to put the keeper's key on a
-// lease is elected. A site with runners does not wait for the next round when a shift or that key changes.
+// Elects the keeper, the daemon that marks nodes up or down, and runs it while this daemon holds the role. The first
+// daemon to put the keeper's key on an etcd lease wins. In a site with runners, a change of a lease or of that key is
+// handled at once, without waiting for the next poll.
 #include <atomic>
 #include <optional>
 
@@ -39,8 +40,8 @@ class Election {
   store::Store& copy_;
   const Clock& clock_;
   SystemRandom random_;
-  config::Config config_;  // the last one that could be read
-  std::string problem_;    // with the present one, as the log has told
+  config::Config config_;  // the last valid configuration
+  std::string problem_;    // the last logged error in the configuration file
   std::string term_;
   std::unique_ptr<store::etcd::Lease> lease_;
   std::optional<keeper::Keeper> keeper_;

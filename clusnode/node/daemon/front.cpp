@@ -17,8 +17,8 @@ class PermitByRole final : public store::remote::Permit {
   PermitByRole(Role role, const net::Peer& peer, const Managers& managers, store::Store& copy, ChangeLog& changes)
       : role_(role), peer_(peer), managers_(managers), copy_(copy), changes_(changes) {}
 
-  // The library of a reader tries whatever is due, at each call. That would fill the log, and so would those who
-  // may only read a real cluster.
+  // Authorizes a write, and returns the guards that it needs. Refusals for read-only clients and real clusters stay out
+  // of the audit log, because readers cause them routinely by trying to apply scheduled changes.
   Result<std::vector<store::Guard>> check_change(const store::Txn& txn) override {
     const Status allowed = check_may_change(role_, txn);
     if (!allowed && role_ != Role::Reader) changes_.note_refusal(peer_, txn);
@@ -27,8 +27,8 @@ class PermitByRole final : public store::remote::Permit {
     return check_real_clusters(is_manager ? Role::Administrator : role_, txn, copy_);
   }
 
-  // A setup call holds its id before it writes its attempt. Whoever took the id of a caller that has died would keep the
-  // attempt from being ended, and its names and nodes from being used.
+  // Refuses an owner ID that a setup call already uses. A client that took over the ID of a dead caller would block the
+  // cleanup of that call, and keep its names and nodes reserved.
   Status check_hold(const std::string& id) override {
     if (const Status allowed = check_may_change(role_); !allowed) return allowed;
     const auto attempt = copy_.range({.key = model::keys::attempt(id), .count_only = true});
@@ -49,7 +49,8 @@ class PermitByRole final : public store::remote::Permit {
   ChangeLog& changes_;
 };
 
-// Goes by the name, because older daemons signed theirs like those of programs elsewhere.
+// Returns whether the peer uses the certificate for local programs. Checks the name, because older daemons signed that
+// certificate like a remote client's.
 bool has_local_certificate(const net::Peer& peer) { return peer.certificate.name == kLocalPrograms; }
 
 std::string json_text(const nlohmann::json& answer) {
@@ -73,10 +74,10 @@ Front::Front(const Files& files, const Settings& settings, const net::SiteKeys& 
   const Tls for_programs = must(net::make_tls({authorities, identity.certificate, identity.key}));
   for (const net::Address& address : settings.listeners(for_programs)) must(server_.listen(address));
   must(server_.listen({.socket = files.socket()}));
-  ::chmod(files.socket().c_str(), 0666);  // its folder decides
+  ::chmod(files.socket().c_str(), 0666);  // the folder's permissions control access
 }
 
-// Whether a local user is more is asked only for a change.
+// Returns a client's role. A local user is always LocalUser here; administrator rights are looked up only for a write.
 Result<Role> Front::role_of(const net::Peer& peer) {
   if (peer.user) return Role::LocalUser;
   const net::Holder holder = net::holder_of(peer.certificate);
@@ -109,7 +110,8 @@ void Front::serve(const net::Request& request, net::Reply reply) {
   service_.serve(request, std::move(reply), permit);
 }
 
-// Every library gives up at 403. At 401 it connects anew, and reads its certificate again for that.
+// Rejects a request. Status 403 is final for every library version, while 401 makes the library reconnect and reread
+// its certificate.
 void Front::turn_away(const net::Request& request, net::Reply& reply, Error error) {
   const net::Peer& peer = request.caller->peer();
   const std::string why = in_words(error), body = json_text({{"error", why}});
@@ -122,11 +124,12 @@ void Front::turn_away(const net::Request& request, net::Reply& reply, Error erro
   reply.answer(403, body);
 }
 
-// A connection that asks nothing still takes a place, and may hold an owner.
+// Closes the connections of certificates that are no longer valid. Even an idle connection uses a slot, and may keep a
+// setup call alive.
 void Front::disconnect_refused() {
   for (const std::shared_ptr<net::Caller>& caller : server_.callers()) {
     const Error error = role_of(caller->peer()).error();
-    if (error == Error::Unavailable) return;  // and nobody is served
+    if (error == Error::Unavailable) return;  // no revocation can be checked, and no remote program is served
     if (error != Error::AccessDenied) continue;
     log::info("The connection of the " + caller_text(caller->peer()) + " ends: " + in_words(error));
     caller->disconnect();

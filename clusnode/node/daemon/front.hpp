@@ -1,6 +1,6 @@
 #pragma once
-// Where requests reach a daemon: it listens, decides who may ask, and passes each request on. A certificate is judged
-// anew for each request, and the connections of one that counts no more are ended.
+// The daemon's front end: listens for requests, authorizes them and dispatches them. Certificates are checked again for
+// each request, and the connections of an expired or revoked certificate are closed.
 #include <functional>
 #include <map>
 #include <memory>
@@ -17,27 +17,28 @@
 
 namespace clus::node {
 
-// Tells the caller who it is and what it may do. A daemon that does not know this target ignores revocations.
+// The endpoint that reports a caller's identity and write access. A daemon without it is too old to enforce
+// revocations.
 inline constexpr char kAccessTarget[] = "/v1/access";
 
 class Front {
  public:
-  using Routes = std::map<std::string, std::function<nlohmann::json()>>;  // questions about the site, by their targets
+  using Routes = std::map<std::string, std::function<nlohmann::json()>>;  // status endpoints, by URL path
 
-  // Every caller may ask the routes. All other requests go to `service`. Throws a Refusal when it cannot listen.
+  // Starts listening, or throws a Refusal. Any authenticated caller may query `routes`; other requests go to `service`.
   Front(const Files& files, const Settings& settings, const net::SiteKeys& keys, const net::Identity& identity,
         store::remote::Service& service, Routes routes,
         std::shared_ptr<const Clock> clock = std::make_shared<SystemClock>(), Managers managers = {});
 
  private:
-  Result<Role> role_of(const net::Peer& peer);  // AccessDenied, or an error of the copy
+  Result<Role> role_of(const net::Peer& peer);  // fails with AccessDenied, or an error from the local replica
   void serve(const net::Request& request, net::Reply reply);
   void turn_away(const net::Request& request, net::Reply& reply, Error error);
   void disconnect_refused();
 
   store::remote::Service& service_;
   const Routes routes_;
-  const std::shared_ptr<const Clock> clock_;  // not the site's: the handshake goes by this machine's, too
+  const std::shared_ptr<const Clock> clock_;  // the machine's clock, not site time, to agree with the TLS handshake
   const Managers managers_;
   LocalCertificate local_;
   ChangeLog changes_;

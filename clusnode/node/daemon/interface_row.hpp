@@ -1,5 +1,5 @@
 #pragma once
-// The row in which a daemon publishes the interfaces of its machine.
+// Publishes this machine's network interfaces in the site's store.
 #include <functional>
 #include <string>
 #include <vector>
@@ -9,10 +9,10 @@
 
 namespace clus::node {
 
-std::vector<model::MachineAddress> read_own_addresses();  // throws
+std::vector<model::MachineAddress> read_own_addresses();  // reads this machine's addresses from the kernel; throws
 
-// Writes the row if the interfaces have changed. A site without a runner has no use for it, so nothing is read from the
-// kernel or written there. Throws.
+// Stores this machine's interfaces if they have changed. Does not create the row, or query the kernel, in a site
+// without runners. Throws on failure.
 void publish_interfaces(const std::string& machine, store::Store& copy, store::Store& origin,
                         const std::function<std::vector<model::MachineAddress>()>& addresses = read_own_addresses);
 

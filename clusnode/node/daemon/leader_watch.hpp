@@ -1,6 +1,6 @@
 #pragma once
-// Takes the leadership of etcd away from a slow machine. It works on voters, in a site with runners.
-// The daemon owns it, and what it is given outlives it. It has a thread of its own, whose round may take seconds.
+// Moves etcd's leadership away from a slow machine. Active only on voters, in a site with runners. Runs in its own
+// thread, where one round can take seconds. The constructor's references must outlive it.
 #include "node/daemon/rounds.hpp"
 #include "node/site/survey.hpp"
 

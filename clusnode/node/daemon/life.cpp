@@ -27,7 +27,8 @@ void allow_many_connections() {
   ::setrlimit(RLIMIT_NOFILE, &files);
 }
 
-// Returns whether that trouble stands.
+// Publishes or clears the error that a "clusnode vote" was interrupted, and returns whether it applies. `is_told` is
+// the previous result.
 bool tell_unfinished_vote(const Files& files, bool is_told) {
   const bool is_unfinished = is_vote_unfinished(files);
   if (is_unfinished == is_told) return is_told;
@@ -36,7 +37,8 @@ bool tell_unfinished_vote(const Files& files, bool is_told) {
   return is_unfinished;
 }
 
-// Tells systemd how the daemon is. It asks at the socket as a program would, so a daemon that hangs falls silent.
+// Sends readiness and watchdog notifications to systemd. Queries the daemon's socket first, as a program would, so that
+// a hung daemon sends none.
 class HealthReporter {
  public:
   HealthReporter(const Files& files, const ServiceManager& manager) : socket_(files.socket()), manager_(manager) {}
@@ -55,7 +57,7 @@ class HealthReporter {
 
  private:
   static constexpr int kSignsPerWatchdog = 6;
-  static constexpr std::chrono::seconds kWaitForMajority{10};  // a boot must not hang on other machines
+  static constexpr std::chrono::seconds kWaitForMajority{10};  // booting must not wait for other machines
 
   std::optional<Report> ask() const {
     try {

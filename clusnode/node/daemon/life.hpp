@@ -1,18 +1,19 @@
 #pragma once
-// The process of the daemon, from its start to its end.
+// The main loop of the daemon process.
 #include "node/host/files.hpp"
 
 namespace clus::node {
 
-// The exit status of a daemon whose machine was taken out of its site. systemd does not start it again.
+// The daemon's exit status when its machine was removed from the site. systemd does not restart it then.
 inline constexpr int kDismissed = 3;
 
-// Serves until SIGTERM or SIGINT comes, and returns the exit status. The process has no other thread yet. `runs_member`: it also
-// starts the etcd member of a voter, again whenever that ends. Throws a Refusal when it cannot start.
-// Started as root, it goes on as the system user before it listens.
+// Runs the daemon until SIGTERM or SIGINT, and returns the exit status. With `runs_member`, also runs a voter's etcd
+// member and restarts it when it exits. If started as root, switches to the system user before listening. The process
+// must still be single-threaded. Throws a Refusal if the daemon cannot start.
 int run_daemon(const Files& files, bool runs_member);
 
-// Lets the log go to its file, too. Does nothing while the process is root and the folder is the system user's.
+// Starts logging to the daemon's log file. Does nothing while the process is root and the folder belongs to the system
+// user.
 void open_log_file(const Files& files);
 
 }  // namespace clus::node

@@ -20,7 +20,8 @@ namespace {
 using ProbeClock = std::chrono::steady_clock;
 constexpr std::chrono::milliseconds kProbeRound{500}, kRoundWithoutProbes{1'000};
 
-// For one round.
+// Answers NetworkFacts from netlink and the local replica. Caches the neighbour table, so an instance serves only one
+// probe round.
 class KernelAndSite final : public NetworkFacts {
  public:
   explicit KernelAndSite(store::Store& copy) : copy_(copy) {}
@@ -52,7 +53,7 @@ class NetworkRounds {
  public:
   explicit NetworkRounds(const NetworkWatch::Inputs& inputs) : in_(inputs) {}
 
-  // Waits for the next event or round, and acts on it.
+  // Waits for a probe datagram, a netlink event or the next round, and handles it.
   void step(const Descriptor& stop) {
     if (!news_) news_.emplace();
     std::vector<pollfd> sources{{*stop, POLLIN, 0}, {news_->descriptor(), POLLIN, 0}};
@@ -72,7 +73,8 @@ class NetworkRounds {
   }
 
  private:
-  // A machine that is cut off from the site could publish its results only when they are no longer true.
+  // Ends one probe round, begins the next, and publishes the results. Discards them while the machine is cut off from
+  // the site, because they would be stale by the time they could be published.
   void round() {
     const auto now = ProbeClock::now();
     const auto lasted = std::chrono::ceil<std::chrono::milliseconds>(now - std::exchange(last_round_, now));
@@ -118,7 +120,8 @@ class NetworkRounds {
     choose_peers();
   }
 
-  // An address that each machine has, such as that of a container bridge, leads to no other machine.
+  // Selects the other machines' addresses to probe. Omits addresses that this machine also has, such as that of a
+  // container bridge.
   void choose_peers() {
     peers_ = others_;
     std::erase_if(peers_, [&](const PeerAddress& peer) {
@@ -126,7 +129,8 @@ class NetworkRounds {
     });
   }
 
-  // The first address of each adapter in a subnet probes.
+  // Rereads this machine's addresses if they have changed, and keeps one SubnetWatch per adapter and subnet, on its
+  // first address.
   void follow_kernel() {
     if (!is_outdated_) return;
     own_ = read_own_addresses();
@@ -169,9 +173,9 @@ class NetworkRounds {
   const NetworkWatch::Inputs& in_;
   std::optional<runner::network::LinkNews> news_;
   ProbeClock::time_point last_round_ = ProbeClock::now(), next_round_ = last_round_;
-  bool is_outdated_ = true;  // own_
+  bool is_outdated_ = true;  // whether own_ must be reread from the kernel
   bool has_rows_ = false;
-  std::vector<store::Revision> revisions_;  // of the rows
+  std::vector<store::Revision> revisions_;  // revisions of the interface rows at the last read
   std::vector<model::MachineAddress> own_, published_;
   std::vector<PeerAddress> others_, peers_;
   std::map<IpAddress, SubnetWatch> watches_;

@@ -1,6 +1,6 @@
 #pragma once
-// Watches the networks of this machine in a thread of its own, and keeps its row of interfaces true. The kernel reports
-// changes of links and addresses at once. Probes run twice per second, and only on a site with a runner.
+// Monitors this machine's networks in its own thread, and keeps the published interfaces up to date. The kernel reports
+// link and address changes immediately. Probes run twice per second, and only in a site with a runner.
 #include <functional>
 #include <thread>
 
@@ -14,7 +14,7 @@ class NetworkWatch {
   struct Inputs {
     Settings settings;
     store::Store &copy, &origin;
-    std::function<bool()> is_current;  // the copy
+    std::function<bool()> is_current;  // returns whether the local replica `copy` is current
   };
 
   explicit NetworkWatch(Inputs inputs);

@@ -7,11 +7,19 @@ namespace {
 
 using model::ProbeResult;
 
-constexpr unsigned kNeighbourRounds = 4;    // a neighbour is asked only once the machines are silent
-constexpr unsigned kUnresolvedRounds = 6;   // the kernel asks once per second
-constexpr unsigned kHintsOfTraffic = 5;     // more than connections give that are only closing
-constexpr unsigned kLoneRounds = 4;         // more than a network needs to fail or return for all
-constexpr unsigned kRefusalsBeforeArp = 8;  // one per second; the kernel waits five before it checks an old entry
+// Missed probe rounds until a host outside the site counts as silent. Lower than for the site's machines, because such
+// a host is probed only after a machine has gone silent.
+constexpr unsigned kNeighbourRounds = 4;
+// Probe rounds with failed ARP until a target counts as unreachable. The kernel retries ARP once per second.
+constexpr unsigned kUnresolvedRounds = 6;
+// How often TCP must refresh a target's ARP entry to prove real traffic. Closing connections refresh it less often.
+constexpr unsigned kHintsOfTraffic = 5;
+// Probe rounds that a machine must miss, while other hosts answer, to count as Missing. This is longer than a whole
+// network takes to fail or recover.
+constexpr unsigned kLoneRounds = 4;
+// How many refused TCP probes count as answers without an ARP confirmation. They come once per second, and the kernel
+// waits five seconds before it rechecks a stale ARP entry.
+constexpr unsigned kRefusalsBeforeArp = 8;
 
 }  // namespace
 
@@ -57,7 +65,7 @@ void ProbeHistory::Target::hear(const Echo& echo) {
   if (echo.arp != Echo::Arp::Unknown) unresolved = echo.arp == Echo::Arp::Unresolved ? unresolved + 1 : 0;
   if (echo.is_blocked) is_confirmed = true;
   if (unresolved != 0) is_confirmed = false;
-  // An earlier confirmation may be from before the fault.
+  // If the target used to answer, ignore ARP confirmations in the first two missed rounds: they may predate the fault.
   if (echo.arp >= Echo::Arp::Hinted && (misses > 2 || !used_to_answer)) {
     if (echo.arp == Echo::Arp::Confirmed || !used_to_answer || ++hints >= kHintsOfTraffic) is_confirmed = true;
   }
@@ -81,7 +89,8 @@ void ProbeHistory::Target::restart() {
            .bare_refusals = bare_refusals};
 }
 
-// One that answers only by TCP is asked in every other round.
+// Returns whether the target is currently reached. Tolerates one miss, because TCP probes go out only every other
+// round.
 bool ProbeHistory::Target::is_in_contact() const {
   return result == ProbeResult::Filtered || (result == ProbeResult::Answers && misses <= 1);
 }
@@ -98,13 +107,15 @@ void ProbeHistory::end_round(const std::function<Echo(const IpAddress&)>& echo_o
     if (target.result == ProbeResult::Answers && target.is_in_contact())
       (target.is_machine ? machine_answers : neighbour_answers) = true;
   }
-  if (was_alone && has_returned)  // the others get their time to return, too
+  if (was_alone && has_returned)  // after a total outage, give the other targets time to return too
     for (auto& [address, target] : targets_)
       if (target.is_lost()) target.restart();
   compare(machine_answers, neighbour_answers, is_confirmed_again);
 }
 
-// A neighbour says nothing about a machine that was never reached: it may be a container on a bridge of this machine.
+// Classifies each lost target as Missing, Silent or Absent, depending on whether other hosts answer. For a machine that
+// was never reached, answers from hosts outside the site do not count, because they may come from a local container
+// bridge.
 void ProbeHistory::compare(bool machine_answers, bool neighbour_answers, bool is_confirmed_again) {
   const bool is_alone = std::ranges::none_of(targets_, [](const auto& each) { return each.second.is_in_contact(); });
   for (auto& [address, target] : targets_) {

@@ -1,6 +1,6 @@
 #pragma once
-// What the probes from one address of this machine have shown. Pure. It counts rounds instead of time, so a daemon
-// that does not get the processor loses nobody.
+// Tracks which hosts are reachable from one local address, based on probe results. Does no I/O. Counts rounds instead
+// of time, so that a daemon starved of CPU reports no false failures.
 //
 //   no result --- an answer ---> Answers --- silence ---> Silent <--> Missing: others answer meanwhile
 //       |                                                   |
@@ -16,20 +16,20 @@
 
 namespace clus::node {
 
-inline constexpr unsigned kSilentRounds = 8;  // after which a machine is lost
+inline constexpr unsigned kSilentRounds = 8;  // unanswered probe rounds after which a machine can count as silent
 
-// What a round has brought from one target. ARP stands for the neighbour discovery of IPv6, too.
+// The outcome of one probe round for one target. "ARP" includes IPv6 neighbour discovery.
 struct Echo {
-  // Confirmed: by an answer within this round. Hinted: by a TCP connection, which does so when it next sends, however
-  // long after it has last received.
+  // The state of the target's neighbour entry. Confirmed: by an ARP reply in this round. Hinted: by a TCP connection,
+  // which is weaker, because TCP confirms the entry when it next sends, however long ago it last received.
   enum class Arp { Unknown, Unresolved, Cached, Hinted, Confirmed };
 
   bool has_answered = false;
   Arp arp = Arp::Unknown;
-  bool is_blocked = false;  // the probe has not left this machine
+  bool is_blocked = false;  // the local firewall has blocked the probe
 
-  // A refused connection is an answer only with the support of ARP, because a local firewall can refuse it, too.
-  // Vouched: the kernel has confirmed the target as recently as it does while packets really leave for it.
+  // Whether the TCP probe was refused. A local firewall can refuse it too, so only a Vouched refusal proves that the
+  // target is reachable: a refusal for which the kernel has a recently confirmed ARP entry.
   enum class Refusal { None, Bare, Vouched };
   Refusal refusal = Refusal::None;
 };
@@ -37,24 +37,26 @@ struct Echo {
 class ProbeHistory {
  public:
   ProbeHistory() = default;
-  explicit ProbeHistory(const model::ProbeResults& published);  // by an earlier daemon
+  explicit ProbeHistory(const model::ProbeResults& published);  // resumes from the results of an earlier daemon
 
-  // Sets the targets. Neighbours are other hosts, such as a gateway. `quiet_gateways` are those among them that
-  // answer no other machine. They may drop all probes, so they are lost only when ARP fails.
+  // Sets the probe targets. `neighbours` are hosts outside the site, such as gateways. `quiet_gateways` are the
+  // neighbours that answer no other machine; they may drop all probes, so they count as lost only when ARP fails.
   void aim(const std::set<IpAddress>& machines, const std::set<IpAddress>& neighbours,
            const std::set<IpAddress>& quiet_gateways = {});
 
   void end_round(const std::function<Echo(const IpAddress&)>& echo_of);
 
-  // Drops the results and starts counting anew. It keeps who has been reached before.
+  // Discards the results and resets the round counters, but remembers which targets were ever reached.
   void restart();
 
-  // There are none while only a quiet gateway may still be in reach, since the clients may be, too.
+  // Returns the result for each target. The map is empty while no target is reached and a gateway that may drop probes
+  // is still undecided, because clients may still reach this machine.
   model::ProbeResults results() const;
 
   bool misses(const IpAddress& target) const;
 
-  // Returns the machines that were reached once, if none is now. Only a neighbour can then tell which side is deaf.
+  // Returns the previously reachable machines that are now silent, if no machine is reachable. Only probing a third
+  // host can then show whose link has failed.
   std::vector<IpAddress> machines_in_doubt() const;
 
  private:
@@ -62,12 +64,12 @@ class ProbeHistory {
     bool is_machine = true;
     bool is_quiet_gateway = false;
     bool has_met = false;
-    bool used_to_answer = false;  // so its silence means something
-    bool is_confirmed = false;    // by ARP, since it has been silent
+    bool used_to_answer = false;  // the target has answered probes, so its silence is significant
+    bool is_confirmed = false;    // ARP has confirmed the target since its last answer, or probes are blocked
     unsigned misses = 0, unresolved = 0, hints = 0;
-    unsigned lone_misses = 0;  // while others answered
+    unsigned lone_misses = 0;  // rounds that the target missed while other hosts answered
     std::optional<model::ProbeResult> result{};
-    unsigned bare_refusals = 0;  // since the last proven answer
+    unsigned bare_refusals = 0;  // refusals without ARP confirmation since the last certain answer
 
     Echo weigh_refusal(const Echo& echo);
     void hear(const Echo& echo);

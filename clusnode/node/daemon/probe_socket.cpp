@@ -21,7 +21,7 @@ struct ProbeDatagram {
   std::uint64_t token = 0;
 };
 
-constexpr int kDatagramsAtOnce = 256;  // a flood must not keep a round from ending
+constexpr int kDatagramsAtOnce = 256;  // limit per receive(), so that a flood cannot stall the probe round
 constexpr unsigned kConnectionRounds = 2;
 
 struct SocketName {
@@ -63,12 +63,12 @@ Descriptor bound_socket(int type, const IpAddress& own, std::uint16_t port) {
   return socket;
 }
 
-// Returns false if a firewall of this machine has dropped it.
+// Sends a datagram. Returns false only if the local firewall has dropped it.
 bool send_datagram(const Descriptor& socket, const SocketName& to, const ProbeDatagram& datagram) {
   return ::sendto(*socket, &datagram, sizeof datagram, MSG_NOSIGNAL, &to.name.any, to.size) >= 0 || errno != EPERM;
 }
 
-// It ends with a reset, which leaves no state on either side.
+// Starts a non-blocking TCP connection. Closing it sends a reset, which leaves no state on either side.
 Descriptor begin_connection(const IpAddress& own, const SocketName& to) {
   Descriptor socket = bound_socket(SOCK_STREAM, own, 0);
   const linger at_once{.l_onoff = 1, .l_linger = 0};
@@ -77,7 +77,8 @@ Descriptor begin_connection(const IpAddress& own, const SocketName& to) {
   return socket;
 }
 
-// A firewall that rejects the datagram may refuse the connection, too, and that proves no path.
+// Returns the outcome of a TCP probe so far. Ignores a refusal if the local firewall has blocked the datagram, because
+// that firewall may have refused the connection too.
 ProbeAnswer answer_to(const Descriptor& connection, bool is_blocked) {
   pollfd state{*connection, POLLOUT, 0};
   int code = 0;
@@ -106,7 +107,8 @@ void ProbeSocket::begin_round(const ProbeTargets& targets) {
     if (exchange.connection && ++exchange.connection_rounds == kConnectionRounds) exchange.connection = {};
     if (exchange.connection || !target.takes_tcp) continue;
     if (!exchange.was_silent && (target.takes_udp || exchange.last_token != 0)) continue;
-    if (!target.takes_udp) exchange.is_blocked = !send_datagram(socket_, to, {kProbeRequest, 0});  // only to learn that
+    // Only tests whether the local firewall blocks the target.
+    if (!target.takes_udp) exchange.is_blocked = !send_datagram(socket_, to, {kProbeRequest, 0});
     exchange.connection = begin_connection(own_, to);
     exchange.connection_rounds = 0;
   }

@@ -1,8 +1,8 @@
 #pragma once
-// Sends and answers the probes of one address of this machine. Nothing here waits, or takes a privilege.
+// Sends and answers the network probes of one local address. Never blocks, and needs no privileges.
 //
-// A probe is a UDP datagram to the port of another daemon. A target that has not answered is also asked for a TCP
-// connection to that port. Its kernel accepts or refuses that, even while its daemon is stopped or slow.
+// A probe is a UDP datagram to another daemon's port. A target that has not answered also gets a TCP connection attempt
+// to that port, which its kernel accepts or refuses even while its daemon is stopped or slow.
 #include <cstdint>
 #include <map>
 
@@ -17,28 +17,32 @@ struct ProbeTarget {
 };
 using ProbeTargets = std::map<IpAddress, ProbeTarget>;
 
-// Refused: by the target, or by the firewall of this machine; a socket cannot tell. Blocked: by that firewall.
+// How a target responded to a probe. Refused can come from the target or from the local firewall, which a socket cannot
+// distinguish. Blocked means that the local firewall dropped the datagram.
 enum class ProbeAnswer { None, Udp, Tcp, Refused, Blocked };
 
 class ProbeSocket {
  public:
-  // With port 0, or one that is in use, it only asks.
+  // Binds to `own` and `port`. If `port` is 0 or in use, the socket sends probes but cannot receive those of other
+  // machines.
   ProbeSocket(const IpAddress& own, std::uint16_t port);
 
-  // Negative: the address cannot be used yet, as during duplicate address detection.
+  // Returns the UDP socket, or a negative value if the address is not usable yet, as during duplicate address
+  // detection.
   int descriptor() const { return *socket_; }
 
   void begin_round(const ProbeTargets& targets);
 
-  // Takes the datagrams that have come. It answers only its targets, and with no more bytes than they have sent.
+  // Processes pending datagrams. Replies only to this socket's own targets, and never with more bytes than the request
+  // had.
   void receive();
 
-  // Returns how the target has answered since the last call.
+  // Returns how the target has answered since the previous call.
   ProbeAnswer take_answer(const IpAddress& target);
 
  private:
   struct Exchange {
-    std::uint64_t token = 0, last_token = 0;  // random, so that only who sees a probe can answer it
+    std::uint64_t token = 0, last_token = 0;  // random, so that only a receiver of the probe can reply
     bool has_echo = false;
     bool was_silent = false;
     bool is_blocked = false;

@@ -27,7 +27,8 @@ void RemovalWatch::round(const Settings& settings, store::Store* copy) {
     const auto alive = copy != nullptr ? copy->range({.key = model::keys::alive(each.name)}) : Error::Unavailable;
     return alive && !alive->kvs.empty();
   });
-  constexpr unsigned kRarely = 10;  // they may be gone for good
+  // Poll a replaced site's machines only every tenth round, as they may be gone for good.
+  constexpr unsigned kRarely = 10;
   if (rounds_++ % kRarely == 0)
     missing.insert(missing.end(), settings.roster.former.begin(), settings.roster.former.end());
   ask(settings, missing);
@@ -43,7 +44,7 @@ void RemovalWatch::dismiss(const Dismissal& found) {
   log::error(found.reason);
   try {
     remember_dismissal(files_, found);
-  } catch (const Refusal& refusal) {  // the next daemon has to find out again
+  } catch (const Refusal& refusal) {  // the next daemon must then detect the removal again
     log::warning(refusal.what());
   }
   is_dismissed_ = true;

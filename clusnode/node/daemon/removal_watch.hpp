@@ -1,5 +1,5 @@
 #pragma once
-// Detects and records that the daemon's machine was removed from its site. Threads: any.
+// Detects and records that the daemon's machine was removed from its site. Thread-safe.
 #include <atomic>
 #include <latch>
 #include <mutex>
@@ -15,9 +15,9 @@ class RemovalWatch {
 
   bool is_dismissed() const noexcept { return is_dismissed_; }
 
-  // To be called when a majority has been reached, and before the daemon serves: the majority may be of a replaced site.
-  // If the daemon must not serve, the call blocks until a Release ends, and then throws a Refusal. A replica that tried
-  // again would make its readers wait.
+  // Asks the other machines whether this machine still belongs to the site. Call it after reaching a majority and
+  // before serving, because the majority may belong to a replaced site. If the machine was removed, blocks until a
+  // Release is destroyed and then throws a Refusal; a replica that kept retrying would make its readers wait.
   void admit_programs();
 
   class Release {
@@ -31,8 +31,8 @@ class RemovalWatch {
     RemovalWatch& removal_watch_;
   };
 
-  // To be called once a second. `copy` is null while the replica is not current. A machine with its alive key is not
-  // asked, so a healthy site sends these requests only to its former machines.
+  // Checks for removal; call it once per second. Asks only machines without a heartbeat key and, less often, those of a
+  // replaced site. `copy` is the local replica, or null while that is not current.
   void round(const Settings& settings, store::Store* copy);
 
  private:
@@ -43,9 +43,11 @@ class RemovalWatch {
   const Tls tls_;
   std::latch released_{1};
   std::atomic<unsigned> rounds_{0};
-  std::mutex mutex_;  // of settings_
+  std::mutex mutex_;  // guards settings_
   Settings settings_;
-  std::atomic<bool> is_found_{false}, is_dismissed_{false};  // the removal is detected; it is recorded
+  // is_found_ is set as soon as this machine's removal from the site is detected, and is_dismissed_ once it is
+  // recorded.
+  std::atomic<bool> is_found_{false}, is_dismissed_{false};
 };
 
 }  // namespace clus::node

@@ -1,5 +1,5 @@
 #pragma once
-// Repeats a piece of work in a thread of its own, for as long as this object exists.
+// Calls a function periodically in its own thread, for the lifetime of a Rounds object.
 #include <chrono>
 #include <functional>
 #include <thread>
@@ -8,7 +8,8 @@ namespace clus::node {
 
 class Rounds {
  public:
-  // What a round throws is logged, unless the one before has thrown the same.
+  // Calls `round` repeatedly, with `pause` between the calls. Logs exceptions, except repeats of the previous round's
+  // message.
   Rounds(std::chrono::milliseconds pause, std::function<void()> round);
 
  private:

@@ -20,7 +20,8 @@ bool answers_a_peer(const IpAddress& host, const std::vector<PeerAddress>& peers
   });
 }
 
-// By default, Linux trusts an entry that is in use for up to 45 seconds, and checks it 5 seconds later.
+// Classifies a refused TCP probe by whether the target's neighbour entry was confirmed recently. By default, Linux
+// trusts an entry in use for up to 45 seconds, and checks it 5 seconds later.
 Echo::Refusal refusal_by(const IpAddress& target, NetworkFacts& around) {
   constexpr std::uint32_t kLongestUnconfirmed_ms = 50'000;
   const bool is_vouched = std::ranges::any_of(around.neighbours(), [&](const auto& each) {
@@ -49,7 +50,6 @@ void SubnetWatch::restart() {
   targets_.clear();
 }
 
-// An older daemon would log each TCP connection, so only ARP can show that its machine is there.
 void SubnetWatch::begin_round(const std::vector<PeerAddress>& peers, NetworkFacts& around) {
   targets_.clear();
   std::set<IpAddress> machines;
@@ -59,6 +59,7 @@ void SubnetWatch::begin_round(const std::vector<PeerAddress>& peers, NetworkFact
     if (its.prefix != own_.prefix || !is_in_subnet(its.address)) continue;
     if (!adapters.emplace(peer.machine, its.adapter).second) continue;
     machines.insert(its.address);
+    // Send no TCP probes to an older daemon, which publishes no probe results and would log each connection.
     targets_[its.address] = {.port = peer.port, .takes_tcp = its.probes.has_value()};
     if (its.probes) probers_[its.address].machine = peer.machine;
   }
@@ -78,7 +79,8 @@ void SubnetWatch::begin_round(const std::vector<PeerAddress>& peers, NetworkFact
   socket_->begin_round(targets_);
 }
 
-// Also a machine that reaches others asks, to show the missing one that the gateway answers probes.
+// Returns the gateways to probe while a live machine is silent. A machine that still reaches others probes them too, to
+// show the silent machine that the gateway answers probes.
 std::set<IpAddress> SubnetWatch::gateways_to_ask(const std::vector<PeerAddress>& peers, NetworkFacts& around) const {
   const auto is_missed = [&](const PeerAddress& peer) {
     const model::MachineAddress& its = peer.published;
@@ -92,7 +94,8 @@ std::set<IpAddress> SubnetWatch::gateways_to_ask(const std::vector<PeerAddress>&
   return gateways;
 }
 
-// Both sides must ask the same host, so each also asks those that the other has asked.
+// Chooses hosts outside the site to probe while all other machines are silent. Includes the hosts that the silent
+// machines probe, because both sides must test the same host to find whose link has failed.
 void SubnetWatch::choose_neighbours(const std::vector<PeerAddress>& peers, NetworkFacts& around) {
   const std::vector<IpAddress> silent = history_.machines_in_doubt();
   std::vector<IpAddress> theirs;

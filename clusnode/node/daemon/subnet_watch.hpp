@@ -1,5 +1,6 @@
 #pragma once
-// Probes one subnet from one address of this machine: the other machines always, and neighbours when those are silent.
+// Probes one subnet from one local address: always the site's other machines, and also other hosts while machines are
+// silent.
 #include <optional>
 #include <string>
 #include <vector>
@@ -17,19 +18,19 @@ struct PeerAddress {
   model::MachineAddress published;
 };
 
-// What a round may ask of the kernel and the site. A network that is well needs none of it.
+// Supplies the kernel and site data that a probe round may need. A healthy network needs none of it.
 class NetworkFacts {
  public:
   virtual ~NetworkFacts() = default;
   virtual const std::vector<runner::network::Neighbour>& neighbours() = 0;
   virtual std::set<IpAddress> gateways() = 0;
-  virtual std::set<IpAddress> local_addresses() = 0;  // floating ones, too
+  virtual std::set<IpAddress> local_addresses() = 0;  // includes the cluster's floating addresses
   virtual bool is_alive(const std::string& machine) = 0;
 };
 
 class SubnetWatch {
  public:
-  // `port` is the daemon's. `answers`: the daemon listens on this address.
+  // `port` is the daemon's port. `answers` says whether to reply to other machines' probes on this address.
   SubnetWatch(model::MachineAddress own, std::uint16_t port, bool answers, const model::ProbeResults& published);
 
   bool is_for(const model::MachineAddress& own) const { return own.prefix == own_.prefix; }
@@ -37,7 +38,8 @@ class SubnetWatch {
   int descriptor() const { return socket_ ? socket_->descriptor() : -1; }
   void receive();
 
-  // `peers` has no address that this machine has, too.
+  // Chooses the targets of a round, and sends their probes. `peers` must not include an address that this machine also
+  // has.
   void begin_round(const std::vector<PeerAddress>& peers, NetworkFacts& around);
   void end_round(NetworkFacts& around, std::uint32_t round_ms);
 
@@ -53,17 +55,17 @@ class SubnetWatch {
 
   struct Prober {
     std::string machine;
-    unsigned rounds_without_udp = 0;  // in which it was reached otherwise
+    unsigned rounds_without_udp = 0;  // rounds in which the machine was reached only by TCP or ARP
   };
 
   const model::MachineAddress own_;
   const std::uint16_t port_;
   const bool answers_;
   ProbeHistory history_;
-  std::optional<ProbeSocket> socket_;  // while there are targets
-  ProbeTargets targets_;               // of the round that runs
+  std::optional<ProbeSocket> socket_;  // exists only while there are targets
+  ProbeTargets targets_;               // the targets of the current round
   std::set<IpAddress> neighbours_;
-  std::map<IpAddress, Prober> probers_;  // the targets that should answer by UDP
+  std::map<IpAddress, Prober> probers_;  // the targets that should answer UDP probes
 };
 
 }  // namespace clus::node

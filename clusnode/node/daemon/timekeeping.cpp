@@ -7,7 +7,7 @@
 
 namespace clus::node {
 
-// The file may be of another boot.
+// Deletes the published clock file, which may be from an earlier boot.
 Timekeeping::Timekeeping(Files files, Tls tls) : files_(std::move(files)), tls_(std::move(tls)) {
   remove(files_.clock());
 }
@@ -31,7 +31,7 @@ void Timekeeping::round(const Settings& settings, const std::string& keeper) {
   publish();
 }
 
-// A late answer says nothing about the present.
+// Sets the clock from another machine's daemon. Ignores a slow response, whose time is too uncertain.
 void Timekeeping::follow(const Settings& settings, const Machine& machine) {
   constexpr std::chrono::milliseconds kLimit{500};
   try {
@@ -41,7 +41,7 @@ void Timekeeping::follow(const Settings& settings, const Machine& machine) {
     const Millis believed_ms = clock_.now(), age_ms = steady_ms() - asked_ms;
     if (report.time_ms != 0 && age_ms <= kLimit.count())
       clock_.follow(time_by_answer(report.time_ms, age_ms, believed_ms), report.utc_offset_ms);
-  } catch (const std::exception&) {  // the clock runs on
+  } catch (const std::exception&) {  // the clock keeps running unsynchronized
   }
 }
 

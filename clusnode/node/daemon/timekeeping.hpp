@@ -1,5 +1,5 @@
 #pragma once
-// Keeps the SiteClock of a daemon in step, and writes it down for the programs of its machine.
+// Synchronizes the daemon's SiteClock with the site's time, and publishes it in a file for local programs.
 #include <mutex>
 
 #include "net/kept_connections.hpp"
@@ -14,11 +14,12 @@ class Timekeeping {
 
   const SiteClock& clock() const { return clock_; }
 
-  // Sets the clock, unless it is set: by the first voter that has the time, else by this machine. To be called when a majority has been
-  // reached, and before the daemon serves or is elected.
+  // Sets the clock, unless it is already set, from the first voter that knows the site's time, or else from this
+  // machine's clock. Call this after reaching a majority, and before the daemon serves or is elected.
   void begin(const Settings& settings);
 
-  // To be called once a second. `keeper` is empty when none is known.
+  // Synchronizes the clock with the machine `keeper`, which provides the site's time; an empty name does nothing. Call
+  // this once per second.
   void round(const Settings& settings, const std::string& keeper);
 
  private:
@@ -30,7 +31,7 @@ class Timekeeping {
   net::KeptConnections connections_;
   const SystemClock own_{};
   SiteClock clock_{own_};
-  std::mutex mutex_;  // of setting it, and of what follows
+  std::mutex mutex_;  // serializes setting clock_, and guards published_
   ClockSetting published_;
 };
 

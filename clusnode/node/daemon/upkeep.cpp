@@ -24,7 +24,7 @@ Upkeep::Upkeep(Files files, Tls tls, Survey& survey, store::etcd::Members& membe
 void Upkeep::round(unsigned number) {
   constexpr unsigned kRarely = 10, kForQuota = 300;
   Settings settings = survey_.settings();
-  if (!settings.roster.has(settings.self)) return;  // the daemon is about to end
+  if (!settings.roster.has(settings.self)) return;  // the machine was removed, so the daemon is about to exit
   settings.self.votes = has_vote(files_, settings);
   const std::vector<net::Address> members = members_for_daemon(files_, settings, tls_);
   const auto own = settings.self.votes ? member_status(members.front(), &connections_) : std::nullopt;
@@ -40,11 +40,11 @@ void Upkeep::round(unsigned number) {
     knows_quota_ = quota != 0;
     room_.note_quota(quota);
   }
-  // At first the others may be starting, too.
+  // Poll the other machines every round at first, because they may be starting too, and later every tenth round.
   if (number <= kRarely || number % kRarely == 0) survey_.look_around(&connections_);
   if (own && own->is_full) make_room(members.front(), *own);
   if (own && own->leads && number % kRarely == 0) (void)compactor_.run();
-  // Not left to the leader's daemon: renewals go on while that is down.
+  // Every daemon compacts old lease renewals, because renewals continue while the daemon on etcd's leader is down.
   const store::Revision reached = replica_.revision();
   if (any && any->has_leader && reached > replica_.last_change())
     (void)limiter_.drop_renewals(reached, room_.of_site().history_bytes);
@@ -54,7 +54,7 @@ void Upkeep::round(unsigned number) {
   note_fallback_addresses(files_, settings, *copy_);
 }
 
-// Other settings in the file are the operator's, who may have changed them for the next start.
+// Saves the roster in the settings file. Rereads the file first, to keep the operator's edits for the next start.
 void Upkeep::remember(const Roster& roster) {
   if (roster == remembered_) return;
   Settings stored = load_settings(files_);
@@ -62,12 +62,14 @@ void Upkeep::remember(const Roster& roster) {
   remembered_ = roster;
 }
 
-// While some member is still too large, the next change raises the alarm again. A member that is defragmented answers nobody, so
-// that is done rarely. The alarm stays, for all to see, while the own member is too large.
+// Handles etcd's NOSPACE alarm: compacts and defragments at most once a minute, because a member answers nothing while
+// it defragments. Clears the alarm only once the local member is below its quota. If another member is still too large,
+// the next write raises the alarm again.
 void Upkeep::make_room(const net::Address& member, const MemberStatus& status) {
   constexpr std::chrono::seconds kRest{60};
   const bool is_due = net::Clock::now() >= next_defragmentation_;
-  const bool has_lasted = is_due && net::Clock::now() < next_defragmentation_ + kRest;  // its member may be gone
+  // Then also clear other members' alarms, as those members may be gone.
+  const bool has_lasted = is_due && net::Clock::now() < next_defragmentation_ + kRest;
   if (is_due) {
     next_defragmentation_ = net::Clock::now() + kRest;
     log::warning("etcd has reached its quota with " + std::to_string(status.bytes) + " bytes: its history is dropped.");

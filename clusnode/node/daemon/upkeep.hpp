@@ -1,6 +1,7 @@
 #pragma once
-// What a daemon does once a second, in a thread of its own: it follows the roster, goes back to its own member when that is well,
-// keeps etcd from filling up, and sweeps away the shifts of runners that are gone for good.
+// The daemon's housekeeping, once per second in its own thread. It tracks the site's machines, switches back to the
+// local etcd member when that has recovered, keeps etcd below its quota, and deletes the closed leases of runners that
+// will not return.
 #include "node/daemon/rounds.hpp"
 #include "node/site/etcd_admin.hpp"
 #include "node/site/history_limiter.hpp"
@@ -12,7 +13,7 @@ namespace clus::node {
 
 class Upkeep {
  public:
-  // `origin` is etcd, as the replica follows it.
+  // Starts the housekeeping thread. `origin` is the etcd store that `replica` follows.
   Upkeep(Files files, Tls tls, Survey& survey, store::etcd::Members& members, store::Store& origin,
          store::Replica& replica, Room& room);
 
@@ -27,12 +28,12 @@ class Upkeep {
   store::etcd::Members& members_;
   store::Store& origin_;
   store::Replica& replica_;
-  const std::unique_ptr<store::Store> copy_;  // its compact() leaves the copy its history, which has no renewals
+  const std::unique_ptr<store::Store> copy_;  // reads the local replica; its compact() compacts only etcd
   Room& room_;
   net::KeptConnections connections_;
-  bool knows_quota_ = false;  // since the member last started
+  bool knows_quota_ = false;  // whether etcd's quota was read since the local member last started
   net::Deadline next_defragmentation_{};
-  store::Compactor compactor_{*copy_, {}};  // counts in the copy, and compacts etcd
+  store::Compactor compactor_{*copy_, {}};  // measures the history in the local replica, and compacts etcd
   HistoryLimiter limiter_{origin_};
   Roster remembered_;
   Rounds rounds_{std::chrono::seconds(1), [this, number = 0U]() mutable { round(++number); }};

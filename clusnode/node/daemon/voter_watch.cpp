@@ -43,8 +43,8 @@ void VoterWatch::round() {
   if (must(origin_.txn({.guards = {is_keeper}, .then = {put}})).succeeded) log_changes(stored, found);
 }
 
-// The roster is ahead of etcd while a machine gains its vote, and behind while one loses it. So unless all have answered
-// as voters, etcd's own list decides.
+// Polls the etcd members, and returns the voters and which of them are down. Unless all members work, etcd's own list
+// decides who votes, because the roster differs while a machine gains or loses its vote.
 model::SiteVoters VoterWatch::probe(const Settings& settings, const model::SiteVoters& stored) {
   const std::vector<Machine> machines = settings.roster.voters();
   const auto address_of = [&](const Machine& each) { return settings.address_of(each, each.client_port(), tls_); };
@@ -53,7 +53,8 @@ model::SiteVoters VoterWatch::probe(const Settings& settings, const model::SiteV
   for (const Machine& each : machines)
     asked.push_back(std::async(std::launch::async, [&] { return member_status(address_of(each), &connections_); }));
 
-  // A member whose disk has stalled still answers, but stays behind what another had applied a round ago.
+  // A member with a stalled disk still responds, but its applied index stays behind what another had reached a round
+  // ago.
   const auto before = std::exchange(applied_, {});
   std::uint64_t reached = 0;
   for (const auto& [name, applied] : before) reached = std::max(reached, applied);
@@ -73,7 +74,7 @@ model::SiteVoters VoterWatch::probe(const Settings& settings, const model::SiteV
       silent_since_.try_emplace(machines[i].name, net::Clock::now());
     }
   }
-  if (working.empty()) {  // an election, or this machine is the one that is cut off
+  if (working.empty()) {  // an election is under way, or this machine is cut off
     silent_since_.clear();
     return stored;
   }
@@ -87,11 +88,12 @@ model::SiteVoters VoterWatch::probe(const Settings& settings, const model::SiteV
     if (silent_since_.contains(each.name) && is_down(each, stored)) found.down.push_back(each.name);
   }
   if (working.size() >= found.needed()) return found;
-  silent_since_.clear();  // a majority has confirmed the list, so this machine is the slow one
+  silent_since_.clear();  // a majority has just confirmed the member list, so this machine is the slow one
   return stored;
 }
 
-// One late answer is no failure, unless the machine has lost its alive key, too.
+// Returns whether a silent voter counts as down: if it was down already, has been silent for 4 seconds, or has also
+// lost its heartbeat key.
 bool VoterWatch::is_down(const Machine& silent, const model::SiteVoters& stored) {
   constexpr std::chrono::seconds kPatience{4};
   if (stored.has(silent.name) && !stored.is_up(silent.name)) return true;

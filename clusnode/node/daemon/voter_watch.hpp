@@ -1,6 +1,7 @@
 #pragma once
-// While its daemon is the keeper, it stores which machines vote and which of their members answer. Alive keys cannot tell
-// that: a daemon outlives its member. A site without runners, or with an older daemon, gets no request from it.
+// While this daemon is the keeper, polls the etcd members and stores which voters are up. Heartbeat keys cannot show
+// that, because a daemon can outlive its member. Starts only once the site has a runner and all its daemons support
+// this.
 #include <map>
 
 #include "model/state/nodes/site_voters.hpp"
@@ -23,8 +24,8 @@ class VoterWatch {
   Survey& survey_;
   store::Store &copy_, &origin_;
   net::KeptConnections connections_;
-  std::map<std::string, net::Deadline> silent_since_;  // by the name of the machine
-  std::map<std::string, std::uint64_t> applied_;       // likewise, as of the last round
+  std::map<std::string, net::Deadline> silent_since_;  // when each voter began to fail its checks, by machine name
+  std::map<std::string, std::uint64_t> applied_;       // each voter's applied Raft index in the last round
   Rounds rounds_{std::chrono::seconds(1), [this] { round(); }};
 };
 

@@ -13,9 +13,10 @@ WriteGate::WriteGate(store::Replica& replica, const std::string& folder, const R
       copy_(store::make_copy_store(folder, {std::shared_ptr<void>(), &replica.origin()})) {}
 
 Result<store::TxnResult> WriteGate::txn(const store::Txn& txn) {
-  constexpr std::int64_t kSmall = 64 << 10, kSmallParts = 1'024;  // bytes, or parts of the capacity
+  // A write is large above both 64 KiB and 1/1024 of the quota.
+  constexpr std::int64_t kSmall = 64 << 10, kSmallParts = 1'024;
   if (!store::writes(txn)) return copy_->txn(txn);
-  if (!replica_.wait(0, 0)) {  // a read waits for the copy, or says why it does not come
+  if (!replica_.wait(0, 0)) {  // a dummy read waits for a current replica, or reports why there is none
     if (const auto read = copy_->range({.key = store::Bytes(store::kNoEnd)}); !read) return read.error();
   }
   const Capacity capacity = room_.of_site();
@@ -24,7 +25,8 @@ Result<store::TxnResult> WriteGate::txn(const store::Txn& txn) {
   if (bytes > std::max(kSmall, capacity.bytes / kSmallParts)) alone.lock();
   const store::Usage usage = replica_.usage();
   if (const Status taken = admission_.judge(txn, usage.state, capacity); !taken) return taken.error();
-  (void)limiter_.shorten_history(usage.written, replica_.revision(), capacity.history_bytes);  // else the next one does
+  // A failed compaction is made up for by a later one.
+  (void)limiter_.shorten_history(usage.written, replica_.revision(), capacity.history_bytes);
   limiter_.thin_out(bytes);
   return copy_->txn(txn);
 }

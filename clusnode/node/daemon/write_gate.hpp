@@ -1,5 +1,5 @@
 #pragma once
-// Admits a program's transaction to the site: checks the transaction, prepares etcd for its size, and commits it.
+// Admits a program's transaction to the site: checks the capacity, prepares etcd for its size, and commits it.
 #include <memory>
 #include <mutex>
 
@@ -10,10 +10,10 @@
 
 namespace clus::node {
 
-// May be used from several threads.
+// Commits programs' transactions within the site's capacity limits. Thread-safe.
 class WriteGate {
  public:
-  // `folder` has the copy of the replica.
+  // `folder` is where `replica` keeps its files.
   WriteGate(store::Replica& replica, const std::string& folder, const Room& room);
 
   Result<store::TxnResult> txn(const store::Txn& txn);
@@ -24,7 +24,8 @@ class WriteGate {
   const std::unique_ptr<store::Store> copy_;
   Admission admission_{*copy_};
   HistoryLimiter limiter_{replica_.origin()};
-  std::mutex large_;  // large changes go one by one: each is judged with the last, and small ones get in between
+  // Serializes large writes, so that each capacity check includes the previous write, and small writes can interleave.
+  std::mutex large_;
 };
 
 }  // namespace clus::node

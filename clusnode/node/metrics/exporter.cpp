@@ -18,7 +18,8 @@ nlohmann::json Exporter::state() {
   return {{"listen", address_}, {"error", error_}};
 }
 
-// Strangers can connect, so they get one thread and few connections. The address may come later than the daemon.
+// Starts, moves or stops the server to match metrics.json. Retries a failed listen, because the address may be
+// configured after the daemon starts.
 void Exporter::follow_file() {
   const std::string wanted = wanted_metrics_address(files_);
   const std::lock_guard lock(mutex_);
@@ -29,6 +30,7 @@ void Exporter::follow_file() {
   if (wanted.empty()) return;
   try {
     const config::Endpoint endpoint = metrics_endpoint(files_, wanted);
+    // Clients are not authenticated, so they get only one thread and a few connections.
     auto server = std::make_unique<net::HttpServer>(
         [this](const net::Request& request, net::Reply reply) { serve(request, reply); },
         net::Limits{.request_bytes = 4'096, .connections = 16, .handlers = 1});

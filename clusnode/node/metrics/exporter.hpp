@@ -1,5 +1,5 @@
 #pragma once
-// Serves the metrics over HTTP while root wants that. Threads: any.
+// Serves Prometheus metrics over HTTP while metrics.json enables them. Thread-safe.
 #include <memory>
 #include <mutex>
 #include <nlohmann/json.hpp>
@@ -16,7 +16,7 @@ class Exporter {
  public:
   Exporter(Files files, std::string machine, store::Store& copy, const Clock& clock);
 
-  nlohmann::json state();  // the answer to kMetricsStateTarget
+  nlohmann::json state();  // returns the configured address and any listen error, for kMetricsStateTarget
 
  private:
   void follow_file();
@@ -26,7 +26,7 @@ class Exporter {
   const std::string machine_;
   store::Store& copy_;
   const Clock& clock_;
-  std::mutex mutex_;  // of what follows
+  std::mutex mutex_;  // guards the following members
   std::string address_, error_;
   std::unique_ptr<net::HttpServer> server_;
   Rounds rounds_;

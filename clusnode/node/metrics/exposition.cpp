@@ -62,12 +62,14 @@ std::string label(const char* name, std::string_view value) {
     }
     value.remove_prefix(valid);
     if (value.empty()) break;
-    text += '%' + std::to_string(static_cast<unsigned char>(value.front()));  // Prometheus takes nothing but UTF-8
+    // Escape invalid bytes, because Prometheus accepts only UTF-8.
+    text += '%' + std::to_string(static_cast<unsigned char>(value.front()));
   }
   return text + '"';
 }
 
-// The second name is that of windows_exporter 0.31. The first is the same in all series, so that they can be joined.
+// Formats `value` under two label names: `name`, which is the same in all series so that they can be joined, and the
+// name that windows_exporter 0.31 uses.
 std::string labels(const char* name, const char* exporter_name, const std::string& value) {
   return label(name, value) + ',' + label(exporter_name, value);
 }
@@ -95,7 +97,7 @@ class Metrics {
  private:
   struct Family {
     const char* help = "";
-    std::map<std::string, std::uint32_t> samples{};  // by their labels; the first value counts
+    std::map<std::string, std::uint32_t> samples{};  // values by label set; the first value set is kept
   };
   std::map<std::string, Family> families_;
 };
@@ -165,14 +167,15 @@ void add_health(Metrics& metrics, const model::Health& health) {
                 each.urgency);
 }
 
-// The names of windows_exporter have no label for the cluster, so they are for that of the machine.
+// Adds the voters, the health of each cluster of machines, and the objects of this machine's cluster. Other clusters'
+// objects are omitted, because windows_exporter's metrics have no cluster label.
 void add_site(Metrics& metrics, model::Context context, const std::string& machine) {
   const model::SiteVoters voters = stored_voters(context.store);
   for (const std::string& voter : voters.all) metrics.set(kVoterUp, label("voter", voter), voters.is_up(voter));
   const auto host = must(model::find_host(context, machine));
   for (const std::string& id : must(model::list_clusters(context, model::Clusters::OfMachines))) {
     const auto health = model::read_health(context, id);
-    if (health.error() == Error::RpcServerUnavailable) continue;  // it has just been destroyed
+    if (health.error() == Error::RpcServerUnavailable) continue;  // the cluster has just been destroyed
     add_health(metrics, must(health));
     if (host && !host->evicted && host->cluster_id == id) add_objects(metrics, context, id);
   }

@@ -26,7 +26,7 @@ void store_metrics_address(const Files& files, const std::string& address) {
     write_file(metrics_file(files), nlohmann::json{{"listen", address}}.dump() + '\n', 0644);
 }
 
-// Returns why the daemon cannot listen there; empty: it does.
+// Waits until the daemon has read the new address. Returns why it cannot listen there, or an empty string on success.
 std::string await_metrics(const Files& files, const std::string& address) {
   nlohmann::json state;
   insist("the daemon has read " + metrics_file(files).string(), std::chrono::seconds(15), [&] {

@@ -1,5 +1,5 @@
 #pragma once
-// Where the daemon serves metrics. Root says so in a file, which the daemon follows. Failures are thrown.
+// Configures the address of the metrics endpoint in metrics.json, which the daemon polls. Failures are thrown.
 #include <optional>
 #include <string>
 
@@ -7,15 +7,17 @@
 
 namespace clus::node {
 
-inline constexpr char kMetricsStateTarget[] = "/v1/metrics";  // the daemon answers with "listen" and "error"
+// Reports the metrics address, and any error in listening there.
+inline constexpr char kMetricsStateTarget[] = "/v1/metrics";
 
-// Reads "10.0.0.1:9182" or "[::]:9182". Refuses the ports of the site, which are free while etcd restarts.
+// Parses an address such as "10.0.0.1:9182" or "[::]:9182". Rejects the ports of the daemon and etcd, which would
+// appear free while etcd restarts.
 config::Endpoint metrics_endpoint(const Files& files, const std::string& text);
 
-std::string wanted_metrics_address(const Files& files);  // empty: metrics are off
+std::string wanted_metrics_address(const Files& files);  // the configured address; empty if metrics are off
 
-// The command. It stores the address, if there is one, and prints what the daemon does. An empty one turns metrics off.
-// If the daemon cannot listen there, the earlier setting stays.
+// Implements "clusnode metrics": stores `address` if it is given, and prints the status. An empty address turns metrics
+// off. If the running daemon cannot listen there, restores the previous setting.
 void configure_metrics(const Files& files, const std::optional<std::string>& address);
 
 }  // namespace clus::node
