@@ -54,7 +54,8 @@ bool take_owner_of_folder(const Path& path, const Descriptor& file, const Descri
   return !is_exposed(path) || (::fstat(*folder, &found) == 0 && ::fchown(*file, found.st_uid, found.st_gid) == 0);
 }
 
-// `entry` is open with O_PATH, so it stays the same file whatever becomes of its name.
+// Recursively changes the owner of `entry`, an O_PATH descriptor that stays on the same file even if `path` is
+// replaced.
 void hand_over_entry(const Descriptor& entry, const Path& path, uid_t user, gid_t group) {
   struct stat found = {};
   if (!entry && errno == ENOENT) return;
@@ -119,7 +120,7 @@ void write_file(const Path& file, const std::string& text, mode_t mode) {
     if (descriptor < 0 && errno != EEXIST) cannot_be("written", file);
   }
   const Descriptor opened(descriptor);
-  errno = ENOSPC;  // what a short write means
+  errno = ENOSPC;  // reported for a short write, which sets no errno
   if (::write(*opened, text.data(), text.size()) != static_cast<ssize_t>(text.size()) || ::fchmod(*opened, mode) != 0 ||
       !take_owner_of_folder(file, opened, folder) || ::fsync(*opened) != 0 ||
       ::renameat(*folder, fresh.c_str(), *folder, name.c_str()) != 0) {

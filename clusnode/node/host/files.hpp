@@ -1,8 +1,8 @@
 #pragma once
-// The files of a machine. Failures are thrown.
+// The paths of clusnode's files, and safe access to them. Failures are thrown.
 //
-// Below "/", the folders of data(), run() and log() belong to the system user, who may put anything there. Within them
-// root follows no link, and what it makes belongs to the owner of the folder.
+// Without --root, the folders of data(), run() and log() belong to the system user, who can put anything there. Inside
+// them, root follows no symbolic links, and gives what it writes to the folder's owner.
 #include <sys/types.h>
 
 #include <filesystem>
@@ -18,22 +18,23 @@ using Path = std::filesystem::path;
 struct Files {
   Path root = "/";
 
-  Path configuration() const { return root / config::kMachineConfiguration; }  // of programs
+  // The client library's configuration file.
+  Path configuration() const { return root / config::kMachineConfiguration; }
   Path site_key() const { return configuration().parent_path() / "site.key"; }
-  Path permissions() const { return configuration().parent_path() / "resources.json"; }  // what may run here
+  Path permissions() const { return configuration().parent_path() / "resources.json"; }  // the allowlist
   Path fence_agents() const { return configuration().parent_path() / "fencing.json"; }
 
-  Path data() const { return root / "var/lib/clusapi"; }  // for the daemon's user alone
+  Path data() const { return root / "var/lib/clusapi"; }  // accessible only to the daemon's user
   Path settings() const { return data() / "machine.json"; }
   Path member_data() const { return data() / "etcd"; }
-  Path member_socket() const { return data() / "etcd:0"; }  // etcd wants a port in the name
+  Path member_socket() const { return data() / "etcd:0"; }  // etcd requires a port in a socket's name
   Path member_identity() const { return data() / "member.pem"; }
   Path member_authorities() const { return data() / "authorities.pem"; }
   Path daemon_lock() const { return data() / "daemon.lock"; }
   Path command_lock() const { return data() / "command.lock"; }
-  Path recovery_lock() const { return data() / "recovery.lock"; }  // keeps the daemon and etcd from starting
+  Path recovery_lock() const { return data() / "recovery.lock"; }  // while held, the daemon and etcd refuse to start
 
-  Path run() const { return root / config::kDaemonFolder; }  // who may enter it may use the site
+  Path run() const { return root / config::kDaemonFolder; }  // any user who can enter this folder may use the site
   Path socket() const { return run() / config::kDaemonSocket; }
   Path copy() const { return run() / config::kCopyFolder; }
   Path local_certificate() const { return run() / config::kLocalCertificate; }
@@ -42,30 +43,33 @@ struct Files {
 
   Path log() const { return root / "var/log/clusapi/clusnode.log"; }
 
-  // The runner is root, so its folders are root's.
+  // The runner's state folder. Like its log folder, it belongs to root, because the runner runs as root.
   Path runner_run() const { return root / "run/clusapi-runner"; }
   Path runner_lock() const { return runner_run() / "runner.lock"; }
   Path stop_list() const { return runner_run() / "stop-list"; }
-  Path permissions_lock() const { return runner_run() / "permissions.lock"; }  // of a command that changes the file
-  Path foreground_lock() const { return runner_run() / "foreground.lock"; }    // of the parent of daemon and runner
+  // Held by a command that edits the allowlist.
+  Path permissions_lock() const { return runner_run() / "permissions.lock"; }
+  // The lock of the process that runs the daemon and the runner as its children, as in a container.
+  Path foreground_lock() const { return runner_run() / "foreground.lock"; }
   Path runner_logs() const { return root / "var/log/clusapi-runner"; }
   Path runner_log() const { return runner_logs() / "runner.log"; }
 };
 
-void make_folder(const Path& folder, mode_t mode);  // one that is there gets the mode, too
+void make_folder(const Path& folder, mode_t mode);  // creates the folder if needed, and sets its mode
 
-std::optional<std::string> read_file(const Path& file);  // nothing: there is no such file
+std::optional<std::string> read_file(const Path& file);  // returns nullopt if the file does not exist
 
-// Replaces the file as a whole. It is on the disk when this returns.
+// Atomically replaces the file, and syncs it to disk.
 void write_file(const Path& file, const std::string& text, mode_t mode);
 
-// Gives a folder and all that is in it to a user. Links in it are not followed. A group of -1 stays as it is.
+// Recursively changes the owner of a folder, without following links in it. A `group` of -1 leaves the group unchanged.
 void hand_over(const Path& folder, uid_t user, gid_t group);
 
 // Returns whether this process has, as root, opened a file that the system user can write.
 bool has_opened_system_users_file();
 
-// A lock that ends with its process at the latest, and by which others find that process.
+// A file lock that is released when its process exits, at the latest, and from which others can learn that process's
+// ID.
 class ProcessLock {
  public:
   ProcessLock(const Path& file, const std::string& if_taken);
@@ -73,7 +77,9 @@ class ProcessLock {
   ProcessLock(const ProcessLock&) = delete;
   ProcessLock& operator=(const ProcessLock&) = delete;
 
-  static std::optional<pid_t> holder(const Path& file);  // not for the holder itself
+  // Returns the ID of the process that holds the lock, if any. The holder must not call this, because closing the file
+  // would release its lock.
+  static std::optional<pid_t> holder(const Path& file);
 
  private:
   const int file_;

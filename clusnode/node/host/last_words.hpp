@@ -1,5 +1,5 @@
 #pragma once
-// What its log says of a daemon or a runner that does not run. A log that cannot be read says nothing.
+// Extracts from a log file why the daemon or the runner is not running. An unreadable log counts as empty.
 #include <string>
 
 #include "node/host/files.hpp"
@@ -8,10 +8,10 @@ namespace clus::node {
 
 std::string log_text(const Path& log);
 
-// Returns the last error that the log has gained since it was `before`.
+// Returns the last error message that was added to the log since its text was `before`, or an empty string.
 std::string new_error(const Path& log, const std::string& before);
 
-// Returns the last error since a daemon has last started or ended in order.
+// Returns the last error that was logged since the daemon last started or exited cleanly, or an empty string.
 std::string last_words(const Files& files);
 
 }  // namespace clus::node

@@ -19,10 +19,10 @@ std::int64_t read_ns(clockid_t clock) {
 Millis raw_ms() { return read_ns(CLOCK_MONOTONIC_RAW) / kMillisecond_ns; }
 Millis boot_ms() { return read_ns(CLOCK_BOOTTIME) / kMillisecond_ns; }
 
-// A thread that is preempted between the readings would take that for a suspend.
 Millis lease_ms() {
   for (;;) {
     const std::int64_t awake_ns = read_ns(CLOCK_MONOTONIC), suspended_ns = read_ns(CLOCK_BOOTTIME) - awake_ns;
+    // Retry if the thread was preempted between the readings, which would look like a suspend.
     if (read_ns(CLOCK_MONOTONIC) - awake_ns < kMillisecond_ns)
       return (read_ns(CLOCK_MONOTONIC_RAW) + suspended_ns) / kMillisecond_ns;
   }

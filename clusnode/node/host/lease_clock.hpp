@@ -1,20 +1,22 @@
 #pragma once
-// The clocks of leases. A time service slews CLOCK_MONOTONIC and CLOCK_BOOTTIME by up to a tenth, but not these.
+// The clocks that time runner leases. They use CLOCK_MONOTONIC_RAW, because a time service can slew CLOCK_MONOTONIC and
+// CLOCK_BOOTTIME by up to 10%.
 #include "base/clock.hpp"
 
 namespace clus::node {
 
-// For a daemon, which must not count more time than has passed. It stands still while the machine is suspended.
+// Returns CLOCK_MONOTONIC_RAW, which stops during a suspend. For a daemon, which must never overestimate a lease's age.
 Millis raw_ms();
 
-// For a runner, which must not count less. It goes on while the machine is suspended.
+// Returns CLOCK_MONOTONIC_RAW plus the time spent suspended. For a runner, which must never underestimate its lease's
+// age.
 Millis lease_ms();
 
-// CLOCK_BOOTTIME, for which the kernel has timers.
+// Returns CLOCK_BOOTTIME, which kernel timers support.
 Millis boot_ms();
 
-// Returns a time of boot_ms() that comes no later than this time of lease_ms(), however the clock is slewed from now on.
-// It is early by a ninth of the wait, so ask again as the time approaches.
+// Converts a lease_ms() deadline to a boot_ms() time that is not later, however the clock is slewed. The result is
+// early by a ninth of the remaining time, so call this again as the deadline nears.
 Millis boot_ms_before(Millis deadline_ms);
 
 }  // namespace clus::node

@@ -3,7 +3,8 @@
 
 namespace clus::node {
 
-// Returns whether the host has an address of this machine other than loopback, which every machine gives its own name.
+// Returns whether `host` resolves to an address of this machine. Loopback does not count, because any machine may map
+// its own name to that.
 bool is_own_host(const std::string& host);
 
 }  // namespace clus::node

@@ -22,7 +22,7 @@ bool has_terminal() noexcept {
   return Descriptor(::open("/dev/tty", O_RDONLY | O_NONBLOCK | O_CLOEXEC)) || errno != ENXIO;
 }
 
-// Looks past `env` with its options and variables.
+// Returns the program that a command runs, skipping a leading `env` with its options and variables.
 const std::string& program_of(const Command& command) {
   if (command.front() != "env") return command.front();
   const auto found = std::find_if(command.begin() + 1, command.end(), [](const std::string& word) {
@@ -54,7 +54,8 @@ pid_t require_started(const Command& command, const Spawned& child) {
   throw Refusal(program_of(command) + " cannot be started: " + std::strerror(child.failure.code) + ".");
 }
 
-// Returns a failure only if the program itself cannot be run.
+// Starts a program, as `user` if one is given. Returns a failure if the program cannot be executed, and throws for any
+// other failure.
 Spawned spawn_as(const std::optional<SystemUser>& user, const Command& command, int output, Lifetime lifetime) {
   enum Step { Done, Entry, Reach, Directory };
   const std::string& program = program_of(command);
@@ -63,7 +64,8 @@ Spawned spawn_as(const std::optional<SystemUser>& user, const Command& command, 
     if (is_out_of_reach(program)) return Reach;
     return lifetime == Lifetime::Detached && ::chdir("/") != 0 ? Directory : Done;
   };
-  // Ctrl+C is for this process, which ends its children in order.
+  // Keep the child out of this process group, so that Ctrl+C reaches only this process, which stops its children in
+  // order.
   const bool shares_session = lifetime == Lifetime::PartOfThisService && !has_terminal();
   const Spawned child =
       spawn_program(command, {.searches_path = true,

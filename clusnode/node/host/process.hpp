@@ -1,8 +1,9 @@
 #pragma once
-// Programs that clusnode starts. Failures are thrown.
+// Starts child processes. Failures are thrown.
 //
-// The system user can write which program is etcd. So once root has opened a file of that user, the programs that it
-// starts run as that user, and the data is handed over first. Only a Detached one and those ..._as_caller() stay root.
+// The system user can edit the setting that names the etcd program. So once root has opened a file of that user,
+// children run as that user, who is first given the data folder. Only Detached children and those of the
+// ..._as_caller() functions stay root.
 #include <sys/types.h>
 
 #include <chrono>
@@ -18,28 +19,31 @@ using Command = std::vector<std::string>;
 
 enum class Lifetime {
   EndsWithThisThread,
-  PartOfThisService,  // the same, but in this session and so at its priority, unless that would give it a terminal
+  // The child ends with this thread, and shares this session and so its priority, unless the session has a terminal.
+  PartOfThisService,
   Detached
 };
 
-// Starts a program that has no file of this process but `output`; -1: none.
+// Starts a program, and returns its process ID. Its output and errors go to `output`, or are discarded for -1. It
+// inherits no other descriptors.
 pid_t spawn(const Command& command, int output, Lifetime lifetime);
 
-// Returns whether it has ended with status 0.
+// Runs a program, and returns whether it exited with status 0.
 bool succeeds(const Command& command, int output);
 
-// The same for a tool of the system that needs root. No file may have named it.
+// Like succeeds(), but never drops root. For system tools only: the command must not come from a file.
 bool succeeds_as_caller(const Command& command, int output);
 
-// Returns the command that runs this program again, for the same machine.
+// Returns a command that runs this executable with `arguments` and the same --root.
 Command own_command(const Files& files, Command arguments);
 
-pid_t spawn_as_caller(const Command& command, int output);  // one of those; it ends with this thread
+// Starts a command from own_command() without dropping root. The child is killed when this thread exits.
+pid_t spawn_as_caller(const Command& command, int output);
 
-// Refuses a program whose path is closed to the user of this process. Every start does so, too.
+// Throws a Refusal if this process's user may not execute `program`. Starting a program makes the same check.
 void require_reach(const std::string& program);
 
-// Returns whether the condition has become true in time.
+// Polls `condition` until it is true, and returns false if `limit` passes first.
 bool soon(std::chrono::milliseconds limit, const std::function<bool()>& condition);
 
 }  // namespace clus::node

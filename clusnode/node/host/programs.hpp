@@ -1,28 +1,31 @@
 #pragma once
-// What lets programs use the site. Failures are thrown.
+// Sets up the files through which local programs find and use the site. Failures are thrown.
 #include <string>
 
 #include "node/host/settings.hpp"
 
 namespace clus::node {
 
-// The name in the certificate that programs of this machine may read.
+// The subject name of the certificate for local programs.
 inline constexpr char kLocalPrograms[] = "(programs of this machine)";
 
-// Refuses now what the next two functions would refuse.
+// Checks the library's configuration file, the user group and the socket path, so that a command can fail before it
+// changes anything.
 void check_programs_can_be_served(const Files& files, const Settings& settings);
 
-// Makes the daemon's folder, for the users who may use the site.
+// Creates the daemon's runtime folder with the machine name and the local certificate, accessible to the users who may
+// use the site.
 void open_to_programs(const Files& files, const Settings& settings, const net::SiteKeys& keys);
 
-// Set the engine in the machine's configuration, and take it out. Other keys stay.
+// Point the machine's library configuration to the site, or remove that setting. Only "engine" and "clusnode" are
+// changed.
 void direct_programs_to_site(const Files& files, const Settings& settings);
 void direct_programs_away(const Files& files);
 
-// Returns the one file that a program needs to reach a daemon over TCP.
+// Returns the contents of a client's PEM file: its certificate, its key and the trusted authorities.
 std::string certificate_file(const net::Identity& identity);
 
-// Returns a new one for Files::local_certificate().
+// Issues a new certificate for local programs, and returns the contents for Files::local_certificate().
 std::string local_certificate_file(const net::SiteKeys& keys, const Machine& self);
 
 }  // namespace clus::node

@@ -24,7 +24,7 @@ ServiceManager::ServiceManager() : socket_(take_variable("NOTIFY_SOCKET")) {
   const std::string watched = take_variable("WATCHDOG_PID");
   const long long limit_us = std::strtoll(take_variable("WATCHDOG_USEC").c_str(), nullptr, 10);
   if (socket_.size() >= sizeof(sockaddr_un::sun_path)) socket_.clear();
-  if (socket_.starts_with('@')) socket_.front() = '\0';  // an abstract name
+  if (socket_.starts_with('@')) socket_.front() = '\0';  // an abstract socket address
   if (listens() && limit_us > 0 && (watched.empty() || watched == std::to_string(::getpid())))
     watchdog_.emplace(limit_us);
 }

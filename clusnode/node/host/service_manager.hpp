@@ -1,5 +1,5 @@
 #pragma once
-// The line to systemd, as sd_notify(3) describes it. Without systemd it does nothing.
+// Sends sd_notify(3) messages to systemd. Does nothing without systemd.
 #include <chrono>
 #include <optional>
 #include <string>
@@ -9,11 +9,12 @@ namespace clus::node {
 
 class ServiceManager {
  public:
-  // Takes its variables out of the environment, so that no child speaks for this process. No other thread may run.
+  // Reads and unsets systemd's environment variables, so that no child can notify for this process. No other thread may
+  // be running.
   ServiceManager();
 
   bool listens() const { return !socket_.empty(); }
-  std::optional<std::chrono::microseconds> watchdog() const { return watchdog_; }  // it waits so long for a sign
+  std::optional<std::chrono::microseconds> watchdog() const { return watchdog_; }  // systemd's watchdog timeout, if any
 
   void tell(std::string_view state) const;
 

@@ -1,5 +1,6 @@
 #pragma once
-// What a machine remembers of itself and its site, in Files::settings(). Failures are thrown.
+// A machine's persistent settings and its last known list of the site's machines, stored in machine.json. Failures are
+// thrown.
 #include <optional>
 #include <string>
 #include <vector>
@@ -15,25 +16,25 @@ using Tls = std::shared_ptr<const net::Tls>;
 struct Settings {
   int format = 1;
   Machine self{};
-  std::string listen{};       // a numeric address; empty: all
-  std::string etcd = "etcd";  // the program; a bare name is looked up in the PATH at each start
-  std::string group{};        // whose users may use the site; empty: all users
-  bool has_joined = false;    // false: init or join has not come to its end
-  Roster roster{};            // as last seen, to find the others at the next start
+  std::string listen{};       // the IP address to listen on; empty for all
+  std::string etcd = "etcd";  // the etcd executable; a bare name is searched in PATH at each start
+  std::string group{};        // the user group that may use the site; empty for all users
+  bool has_joined = false;    // false while an init, join, restore or recovery is unfinished
+  Roster roster{};            // the site's machines as last seen, to find them at the next start
 
-  // Returns where a machine listens. This one reaches itself without the network. Whoever answers has to be of this
-  // site: another one with the same key may have come to that address.
+  // Returns the address for connecting to `port` on `machine`; this machine is reached locally. The server's
+  // certificate must name this site, because another site with the same key may have taken over the address.
   net::Address address_of(const Machine& machine, std::uint16_t port, const Tls& tls) const;
-  std::vector<net::Address> members(const Tls& tls) const;               // of etcd, the own one first
-  std::vector<net::Address> listeners(const Tls& tls) const;             // of the daemon
-  std::string site_name() const { return roster.id + ".site.invalid"; }  // in certificates
+  std::vector<net::Address> members(const Tls& tls) const;               // the etcd members, the local one first
+  std::vector<net::Address> listeners(const Tls& tls) const;             // the TCP addresses that the daemon listens on
+  std::string site_name() const { return roster.id + ".site.invalid"; }  // the site's DNS name in certificates
 };
 
 std::optional<Settings> find_settings(const Files& files);
-Settings load_settings(const Files& files);  // of a machine that has joined
+Settings load_settings(const Files& files);  // throws unless the machine has joined a site
 void save_settings(const Files& files, const Settings& settings);
 
-// Signs a certificate for the names and addresses that this machine has now.
+// Issues a machine certificate for this machine's current names and addresses.
 net::Identity identity_of(const net::SiteKeys& keys, const Settings& settings);
 
 std::string host_name();

@@ -18,7 +18,7 @@ std::int64_t memory_size(const Path& proc, const Path& control_groups) {
   std::int64_t bytes = std::int64_t{::sysconf(_SC_PHYS_PAGES)} * ::sysconf(_SC_PAGESIZE);
   std::ifstream own(proc / "self/cgroup");
   for (std::string line; std::getline(own, line);) {
-    if (!line.starts_with("0::/")) continue;  // of version 2
+    if (!line.starts_with("0::/")) continue;  // only cgroup v2 is supported
     for (Path group = line.substr(4);; group = group.parent_path()) {
       if (std::int64_t limit = 0; std::ifstream(control_groups / group / "memory.max") >> limit)
         bytes = std::min(bytes, limit);

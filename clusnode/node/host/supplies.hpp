@@ -1,5 +1,5 @@
 #pragma once
-// The space and the memory of this machine, in bytes. 0: it cannot be told.
+// Measures this machine's disk space and memory in bytes. 0 means unknown.
 #include <cstdint>
 
 #include "node/host/files.hpp"
@@ -11,7 +11,7 @@ struct Space {
 };
 Space space_at(const Path& folder);
 
-// Returns the memory of the machine, or less if the control group of this process has a limit.
+// Returns the machine's physical memory, or this process's cgroup limit if that is lower.
 std::int64_t memory_size(const Path& proc = "/proc", const Path& control_groups = "/sys/fs/cgroup");
 
 }  // namespace clus::node

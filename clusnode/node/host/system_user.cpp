@@ -25,7 +25,7 @@ bool has_low_port() {
   try {
     const auto settings = find_settings(Files());
     return settings && settings->self.port < kFirstFreePort;
-  } catch (const Refusal&) {  // whoever needs the settings will say so
+  } catch (const Refusal&) {  // callers that need the settings report the error
     return false;
   }
 }
@@ -44,7 +44,8 @@ void add_system_user() {
                 " cannot create it. Add a system user of that name, to the image if this is a container.");
 }
 
-// What a link leads to does not change hands, and the units may not write there.
+// Rejects symbolic links to etcd's data folders. A link's target would keep its old owner, and the systemd units could
+// not write there.
 void refuse_linked_data(const Files& files) {
   const Path member = files.member_data() / "member";
   for (const Path& folder : {files.member_data(), member, member / "snap", member / "wal"}) {
@@ -56,7 +57,7 @@ void refuse_linked_data(const Files& files) {
   }
 }
 
-// A full disk may have no room for the folder of the log. The daemon does without.
+// Creates the data and log folders, and gives them to `user`. The log folder is optional, because the disk may be full.
 void make_own_folders(const Files& files, const SystemUser& user) {
   refuse_linked_data(files);
   make_folder(files.data(), 0700);
@@ -66,7 +67,8 @@ void make_own_folders(const Files& files, const SystemUser& user) {
   hand_over(files.log().parent_path(), user.id, user.group);
 }
 
-// Leaves the process no capability but, if it is wanted and to be had, the one for low ports. Programs inherit that.
+// Drops all capabilities, except CAP_NET_BIND_SERVICE if it is requested and available. Child programs inherit that
+// capability.
 bool limit_capabilities(bool binds_low_ports) noexcept {
   constexpr unsigned kBind = 1U << CAP_NET_BIND_SERVICE;
   __user_cap_header_struct header{_LINUX_CAPABILITY_VERSION_3, 0};
@@ -80,10 +82,10 @@ bool limit_capabilities(bool binds_low_ports) noexcept {
 
 bool is_root_of_system(const Files& files) { return files.root == Files().root && ::geteuid() == 0; }
 
-// The mounts must be shared before systemd copies them for the units' sandboxes. If that fails, the runner says so.
 void prepare_machine(const Files& files) {
   if (!is_root_of_system(files)) return;
   make_own_folders(files, make_system_user());
+  // Share the mounts before systemd copies them for the units' sandboxes. If that fails, the runner reports it later.
   if (runner::processes::has_systemd()) runner::processes::outcome_of(runner::processes::share_mounts_of_systemd);
 }
 
@@ -91,8 +93,8 @@ void leave_root(const Files& files) {
   if (!is_root_of_system(files)) return;
   const SystemUser user = make_system_user();
   make_own_folders(files, user);
-  if (!exists(files.run())) make_folder(files.run(), 0755);  // the member may come before the daemon
-  hand_over(files.run(), user.id, kSameGroup);               // its group says who may use the site
+  if (!exists(files.run())) make_folder(files.run(), 0755);  // etcd's unit may start before the daemon
+  hand_over(files.run(), user.id, kSameGroup);               // keep the group, which controls who may use the site
   if (::chdir("/") != 0 || !enter(user)) refuse_entry(errno);
 }
 
@@ -105,8 +107,8 @@ SystemUser make_system_user() {
   return {found->pw_uid, found->pw_gid, binds_low_ports};
 }
 
-// The kernel forgets the signal for the death of the parent when the user changes.
 bool enter(const SystemUser& user) noexcept {
+  // Save the parent-death signal to set it again, because the kernel clears it when the user changes.
   int signal = 0;
   const pid_t parent = ::getppid();
   if (::prctl(PR_GET_PDEATHSIG, &signal) != 0 || (user.binds_low_ports && ::prctl(PR_SET_KEEPCAPS, 1, 0, 0, 0) != 0) ||

@@ -1,5 +1,5 @@
 #pragma once
-// The user as which the daemon and etcd run. Failures are thrown.
+// Creates and switches to the system user that runs the daemon and etcd. Failures are thrown.
 #include <sys/types.h>
 
 #include <string>
@@ -13,21 +13,22 @@ inline constexpr char kSystemUser[] = "clusapi";
 struct SystemUser {
   uid_t id = 0;
   gid_t group = 0;
-  bool binds_low_ports = false;  // this machine's --port is one that only root may take
+  bool binds_low_ports = false;  // whether the machine's --port is below 1024
 };
 
-// Returns whether this process is root, and has no --root. Otherwise nothing changes hands, and the next two do nothing.
+// Returns whether this process runs as root without --root. Otherwise, prepare_machine() and leave_root() do nothing.
 bool is_root_of_system(const Files& files);
 
-// Makes the user, and the folders of its data and its log. Under systemd, it also shares the mounts.
+// Creates the system user with its data and log folders. Under systemd, also makes the machine's mounts shared.
 void prepare_machine(const Files& files);
 
-// Gives the user these folders and that of the programs, and becomes that user for good. No other thread may run.
+// Gives the data, log and runtime folders to the system user, and permanently switches to that user. No other thread
+// may be running.
 void leave_root(const Files& files);
 
-SystemUser make_system_user();  // unless it is there
+SystemUser make_system_user();  // returns the system user, creating it if necessary
 
-// Becomes the user for good, or sets errno. A child may call it between fork and exec.
+// Permanently switches to `user`, or returns false and sets errno. Safe between fork and exec.
 bool enter(const SystemUser& user) noexcept;
 [[noreturn]] void refuse_entry(int code);
 

@@ -1,5 +1,5 @@
 #pragma once
-// The units of systemd that the package brings.
+// The package's systemd units, and calls to systemctl.
 #include "node/host/files.hpp"
 #include "node/host/process.hpp"
 
@@ -9,11 +9,12 @@ inline constexpr char kDaemonUnit[] = "clusnode.service", kMemberUnit[] = "clusa
 inline constexpr char kRunnerUnit[] = "clusapi-runner.service";
 inline constexpr char kAllowlistUnit[] = "clusapi-allowlist.service", kAllowlistPathUnit[] = "clusapi-allowlist.path";
 
-bool has_unit(const Files& files, const char* unit);  // and systemd runs, and there is no --root
+// Returns whether systemd is running and has the unit. Always false with --root.
+bool has_unit(const Files& files, const char* unit);
 
-// Returns whether systemctl succeeds with these arguments. `output` gets its complaints; -1: nobody.
+// Runs systemctl, and returns whether it succeeded. Its messages go to `output`, or are discarded for -1.
 bool systemd_does(Command arguments, int output);
 
-void tell_systemd(const std::string& verb, const Command& units);  // throws
+void tell_systemd(const std::string& verb, const Command& units);  // runs "systemctl VERB UNITS"; throws on failure
 
 }  // namespace clus::node

@@ -14,7 +14,7 @@ namespace clus::node {
 WholeFile::WholeFile(const Path& file)
     : file_(absolute(file)), draft_(file_.string() + ".part" + std::to_string(std::random_device()())) {
   descriptor_ = ::open(file_.parent_path().c_str(), O_TMPFILE | O_WRONLY | O_CLOEXEC, 0600);
-  has_draft_ = descriptor_ < 0;  // not every file system has files without a name
+  has_draft_ = descriptor_ < 0;  // not every file system supports O_TMPFILE
   if (has_draft_) descriptor_ = ::open(draft_.c_str(), O_CREAT | O_EXCL | O_WRONLY | O_CLOEXEC, 0600);
   require(descriptor_ >= 0);
 }

@@ -1,5 +1,5 @@
 #pragma once
-// A file of mode 600 that is written piece by piece, and appears as a whole or not at all. Failures are thrown.
+// A file with mode 600 that is written incrementally and appears atomically. Failures are thrown.
 #include <string_view>
 
 #include "node/host/files.hpp"
@@ -15,7 +15,7 @@ class WholeFile {
 
   void append(std::string_view bytes);
 
-  // Replaces what had the name. The file is on the disk when this returns.
+  // Syncs the file to disk, and atomically replaces any existing file with its name.
   void publish();
 
  private:
@@ -24,7 +24,7 @@ class WholeFile {
 
   const Path file_, draft_;
   int descriptor_ = -1;
-  bool has_draft_ = false;  // false: it has no name yet, and goes with the process
+  bool has_draft_ = false;  // whether the temporary file draft_ exists; O_TMPFILE needs none
   std::string pending_;
 };
 
