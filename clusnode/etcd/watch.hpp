@@ -42,7 +42,7 @@ class EtcdWatch final : public Watch {
   const Bytes key_, end_;
   const bool with_before_;
   Revision position_;  // the first revision that is not completely received
-  Batch arriving_;     // the partly received revision
+  Batch arriving_;     // events of the revision that is still being received
   std::deque<Batch> found_;
   std::mutex mutex_;  // guards replacing stream_ against wake() from another thread
   std::unique_ptr<Connection> stream_;

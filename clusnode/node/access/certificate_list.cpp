@@ -23,7 +23,8 @@ void put_entry(store::Store& store, const std::string& key, const ListedCertific
   }
 }
 
-// Parses a list entry. A damaged entry yields empty fields, so that its key still counts and revocation still works.
+// Parses a certificate's entry. A damaged entry yields empty fields instead of an error, so that it does not block
+// revocations.
 ListedCertificate decode_entry(const std::string& text) {
   try {
     return nlohmann::json::parse(text).get<ListedCertificate>();

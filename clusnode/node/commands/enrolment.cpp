@@ -85,7 +85,7 @@ void stay(const Files& files, const Settings& settings) {
 void become_voter(const Files& files, const Settings& settings, const Tls& tls, std::optional<Member>& member) {
   const Machine& self = settings.self;
   MemberList list(members_beside(settings, self, tls));
-  // Machines join one at a time.
+  // The timeout grows with the number of voters, because etcd admits only one learner at a time.
   const auto limit = 20s * std::max<int>(3, static_cast<int>(settings.roster.wanted_voters));
   FirstStart first;
   if (!has_member_data(files)) {
@@ -372,7 +372,7 @@ void take_free_vote(const Files& files, std::size_t wanted_voters) {
     settings.roster = want_voters(settings, tls, wanted_voters);
   }
   if (settings.self.votes) {
-    // An interrupted "vote" may not have started etcd.
+    // Start etcd's unit, in case an earlier "clusnode vote" was interrupted just before that step.
     if (ProcessLock::holder(files.daemon_lock())) start_daemon(files);
     say(settings.self.name + " is already a voter.");
     if (wanted_voters != 0) tell_of_count(settings.roster);
@@ -412,7 +412,7 @@ void give_up_vote(const Files& files, std::size_t wanted_voters) {
   remove_member(settings, settings.self, tls);
   settings.roster = change_site(settings, tls, [&](Roster& roster) { roster.take_vote(settings.self); });
   settings.self.votes = false;
-  // Wait until the daemon has saved the new roster in the settings file, so that it does not overwrite the next save.
+  // The daemon also saves the new roster in the settings file. Wait for that, or it could undo the following save.
   soon(5s, [&] { return load_settings(files).roster == settings.roster; });
   save_settings(files, settings);
   stop_member_unit(files);

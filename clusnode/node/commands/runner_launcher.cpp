@@ -14,7 +14,7 @@
 namespace clus::node {
 namespace {
 
-// The stop timeout equals the unit's TimeoutStopSec.
+// Timeouts for starting and stopping the runner. The second equals TimeoutStopSec of its systemd unit.
 constexpr std::chrono::seconds kRunnersStart{30}, kRunnersStop{600};
 constexpr std::chrono::seconds kShiftsOpening{120};  // wait for a new lease; the previous one may have to expire first
 

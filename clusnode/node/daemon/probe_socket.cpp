@@ -107,7 +107,7 @@ void ProbeSocket::begin_round(const ProbeTargets& targets) {
     if (exchange.connection && ++exchange.connection_rounds == kConnectionRounds) exchange.connection = {};
     if (exchange.connection || !target.takes_tcp) continue;
     if (!exchange.was_silent && (target.takes_udp || exchange.last_token != 0)) continue;
-    // Only tests whether the local firewall blocks the target.
+    // Send a datagram even to a TCP-only target, just to learn whether the local firewall blocks it.
     if (!target.takes_udp) exchange.is_blocked = !send_datagram(socket_, to, {kProbeRequest, 0});
     exchange.connection = begin_connection(own_, to);
     exchange.connection_rounds = 0;

@@ -68,7 +68,7 @@ void Upkeep::remember(const Roster& roster) {
 void Upkeep::make_room(const net::Address& member, const MemberStatus& status) {
   constexpr std::chrono::seconds kRest{60};
   const bool is_due = net::Clock::now() >= next_defragmentation_;
-  // Then also clear other members' alarms, as those members may be gone.
+  // If the alarm has outlasted a defragmentation interval, clear it for other members too, which may be gone.
   const bool has_lasted = is_due && net::Clock::now() < next_defragmentation_ + kRest;
   if (is_due) {
     next_defragmentation_ = net::Clock::now() + kRest;

@@ -25,7 +25,7 @@ Result<store::TxnResult> WriteGate::txn(const store::Txn& txn) {
   if (bytes > std::max(kSmall, capacity.bytes / kSmallParts)) alone.lock();
   const store::Usage usage = replica_.usage();
   if (const Status taken = admission_.judge(txn, usage.state, capacity); !taken) return taken.error();
-  // A failed compaction is made up for by a later one.
+  // Compact etcd if enough has been written. Ignore a failure, because the next compaction catches up.
   (void)limiter_.shorten_history(usage.written, replica_.revision(), capacity.history_bytes);
   limiter_.thin_out(bytes);
   return copy_->txn(txn);

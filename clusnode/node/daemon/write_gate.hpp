@@ -13,7 +13,7 @@ namespace clus::node {
 // Commits programs' transactions within the site's capacity limits. Thread-safe.
 class WriteGate {
  public:
-  // `folder` is where `replica` keeps its files.
+  // `folder` is the directory of the local replica, from which the checks read.
   WriteGate(store::Replica& replica, const std::string& folder, const Room& room);
 
   Result<store::TxnResult> txn(const store::Txn& txn);

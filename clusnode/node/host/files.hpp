@@ -47,7 +47,7 @@ struct Files {
   Path runner_run() const { return root / "run/clusapi-runner"; }
   Path runner_lock() const { return runner_run() / "runner.lock"; }
   Path stop_list() const { return runner_run() / "stop-list"; }
-  // Held by a command that edits the allowlist.
+  // The lock file that a command holds while it edits or applies the allowlist.
   Path permissions_lock() const { return runner_run() / "permissions.lock"; }
   // The lock of the process that runs the daemon and the runner as its children, as in a container.
   Path foreground_lock() const { return runner_run() / "foreground.lock"; }

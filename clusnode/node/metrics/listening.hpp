@@ -7,7 +7,7 @@
 
 namespace clus::node {
 
-// Reports the metrics address, and any error in listening there.
+// The daemon's endpoint that reports the metrics address, and any error in listening there.
 inline constexpr char kMetricsStateTarget[] = "/v1/metrics";
 
 // Parses an address such as "10.0.0.1:9182" or "[::]:9182". Rejects the ports of the daemon and etcd, which would
