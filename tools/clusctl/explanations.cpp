@@ -7,6 +7,7 @@
 #include "base/file_time.hpp"
 #include "failure.hpp"
 #include "messages.hpp"
+#include "tasks/waiting.hpp"
 #include "text.hpp"
 extern "C" {
 #include "error_text.h"
@@ -29,6 +30,17 @@ std::int64_t unix_ms_of(const FILETIME& time) {
 void warn_if_failed(HGROUP group) {
   if (GetClusterGroupState(group, nullptr, nullptr) != ClusterGroupFailed) return;
   if (const auto last = explanation_of(group, CLUSAPI_EXPLAIN_LAST_FAILURE)) warn(last->text);
+}
+
+bool warn_if_elsewhere(const Handle& group, const std::string& node) {
+  if (clus::tasks::is_on_its_way(group)) return false;
+  const std::string owner = clus::client::group_state(group.group()).second;
+  if (same_name(owner, node)) return false;
+  const std::string wanted = open_node(group.cluster(), node).name();
+  if (same_name(owner, wanted)) return false;
+  const auto move = explanation_of(group.group(), CLUSAPI_EXPLAIN_LAST_MOVE);
+  warn("Group \"" + group.name() + "\" is on " + owner + ", not on " + wanted + '.' + (move ? ' ' + move->text : ""));
+  return true;
 }
 
 std::string time_in_utc(std::int64_t unix_ms) {

@@ -28,6 +28,14 @@ std::optional<Handle> destination(const Call& call, HCLUSTER cluster) {
   return call.words.size() > 1 ? std::optional(open_node(cluster, call.word(1))) : std::nullopt;
 }
 
+// Ends a change that places a group, as finish_change() does, and warns if the group missed its destination.
+int finish_placement(const Call& call, const Handle& group, DWORD result, const std::function<bool()>& reached) {
+  const int status = finish_change(call, group.cluster(), result, {call.word(0)}, reached);
+  if (result != ERROR_SUCCESS && !call.has("--wait")) return status;
+  if (call.words.size() > 1) warn_if_elsewhere(group, call.word(1));
+  return status;
+}
+
 }  // namespace
 
 int delete_group(const Call& call) {
@@ -45,8 +53,8 @@ int online_group(const Call& call) {
   const Handle group = open_group(cluster.cluster(), call.word(0));
   const auto node = destination(call, cluster.cluster());
   const bool empty = call.has("--wait") && resources_of(group.group()).empty();
-  return finish_change(call, cluster.cluster(), OnlineClusterGroup(group.group(), node ? node->node() : nullptr),
-                       {call.word(0)}, [&] { return empty || clus::tasks::has_reached(group, CLUSAPI_GOAL_ONLINE); });
+  return finish_placement(call, group, OnlineClusterGroup(group.group(), node ? node->node() : nullptr),
+                          [&] { return empty || clus::tasks::has_reached(group, CLUSAPI_GOAL_ONLINE); });
 }
 
 int offline_group(const Call& call) {
@@ -60,9 +68,8 @@ int move_group(const Call& call) {
   const Handle cluster = open_cluster(call.cluster);
   const Handle group = open_group(cluster.cluster(), call.word(0));
   const auto node = destination(call, cluster.cluster());
-  const int status =
-      finish_change(call, cluster.cluster(), MoveClusterGroup(group.group(), node ? node->node() : nullptr),
-                    {call.word(0)}, [&] { return clus::tasks::has_reached(group, CLUSAPI_GOAL_MOVED); });
+  const int status = finish_placement(call, group, MoveClusterGroup(group.group(), node ? node->node() : nullptr),
+                                      [&] { return clus::tasks::has_reached(group, CLUSAPI_GOAL_MOVED); });
   if (call.has("--wait")) warn_if_failed(group.group());
   return status;
 }

@@ -126,6 +126,7 @@ clusctl_tests(faults_test.sh
     drain_reports_a_failed_live_migration
     add_of_an_isolated_node_names_the_fault
     move_that_ends_in_a_failure_warns_of_it
+    group_that_ends_on_another_node_warns_of_it
     health_fault_fails_what_is_online)
 
 clusctl_tests(run_test.sh

@@ -274,6 +274,29 @@ move_that_ends_in_a_failure_warns_of_it() {
   expect_err 'Warning: Resource "App" failed to come online on N2 with ERROR_PROCESS_ABORTED (1067)'
 }
 
+group_that_ends_on_another_node_warns_of_it() {
+  does cluster create C1 --node N1,N2,N3
+  does role create Web --service web
+  does resource set 'Web Service' RestartDelay=1
+  does role online Web N1 --wait
+  does role move Web N2 --wait
+  prints 1 fault add --resource 'Web Service' --node N3
+  does resource owners 'Web Service' --remove N1
+  does role offline Web --wait
+  ctl role online Web N3 --wait
+  expect_code 0
+  expect_err 'Warning: Group "Web" is on N2, not on N3. '
+
+  does role create Shop --service shop
+  does group owners Shop --set N1,N3,N2
+  does role online Shop N1 --wait
+  prints 2 fault add --resource 'Shop Service' --node N3
+  CLUSAPI_INSTANT=1 ctl role move Shop N3 --wait
+  expect_code 0
+  expect_err 'Warning: Group "Shop" is on N2, not on N3. '
+  expect_err 'from N3 to N2, because'
+}
+
 add_of_an_isolated_node_names_the_fault() {
   begin_online
   prints 1 fault add --network 'Cluster Network 1' --node N3
