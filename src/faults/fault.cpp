@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.hpp"
+#include "faults/conditions.hpp"
 
 namespace clus::faults {
 
@@ -25,6 +26,17 @@ const Fault* fault_of_path(const std::vector<Fault>& all, std::string_view disk_
 bool is_of_create(const Fault& fault) {
   if (fault.kind == Kind::Phase) return fault.name == kCreate;
   return fault.kind == Kind::Function && (fault.name == "CreateCluster" || fault.name == "CreateClusterCNOless");
+}
+
+bool can_overlap(const Fault& a, const Fault& b) {
+  if (is_state(a) || is_state(b)) return false;
+  if (!a.nodes.empty() && std::ranges::none_of(a.nodes, [&](const std::string& node) { return b.is_on(node); }))
+    return false;
+  if (a.kind == Kind::Function && b.kind == Kind::Function) return same_folded(family_of(a.name), family_of(b.name));
+  if (a.kind == Kind::Phase && b.kind == Kind::Phase) return a.name == b.name;
+  const auto is_of_resources = [](const Fault& each) { return each.kind == Kind::Resource || each.kind == Kind::Type; };
+  return is_of_resources(a) && is_of_resources(b) && a.step == b.step &&
+         (a.kind != b.kind || same_folded(a.name, b.name));
 }
 
 Effect effect_of(const std::vector<Fault>& faults, const Applies& applies, Effect before) {

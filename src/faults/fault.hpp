@@ -72,6 +72,9 @@ const Fault* fault_of_path(const std::vector<Fault>& all, std::string_view disk_
 // Returns whether a create meets the fault. Such a fault has to be there before its cluster.
 bool is_of_create(const Fault& fault);
 
+// Returns whether one operation can meet both faults, so that their order matters.
+bool can_overlap(const Fault& a, const Fault& b);
+
 // The sum of the faults that somebody meets.
 struct Effect {
   std::optional<Millis> delay_ms{};

@@ -38,5 +38,18 @@ TEST(Faults, know_a_node_by_its_first_label_in_any_case) {
   EXPECT_FALSE((Fault{.nodes = {"N1"}}.is_on("N10")));
 }
 
+TEST(Faults, overlap_only_if_one_operation_can_meet_both) {
+  const Fault start{.name = "App", .step = Step::Start, .nodes = {"N1"}};
+  EXPECT_TRUE(can_overlap(start, {.name = "APP", .step = Step::Start}));
+  EXPECT_TRUE(can_overlap(start, {.kind = Kind::Type, .name = "Generic Service", .step = Step::Start}));
+  EXPECT_FALSE(can_overlap(start, {.name = "App", .step = Step::Start, .nodes = {"N2"}}));
+  EXPECT_FALSE(can_overlap(start, {.name = "App", .step = Step::Stop}));
+  EXPECT_FALSE(can_overlap(start, {.name = "Disk", .step = Step::Start}));
+  const Fault move{.kind = Kind::Function, .name = "MoveClusterGroup"};
+  EXPECT_TRUE(can_overlap(move, {.kind = Kind::Function, .name = "MoveClusterGroupEx"}));
+  EXPECT_FALSE(can_overlap(move, {.kind = Kind::Function, .name = "OpenCluster"}));
+  EXPECT_FALSE(can_overlap({.name = "App", .step = Step::Lock}, {.name = "App", .step = Step::Lock}));
+}
+
 }  // namespace
 }  // namespace clus::faults

@@ -171,7 +171,10 @@ Result<faults::Fault> fault_in_arguments(Json arguments, bool includes_later_for
   for (const char* member : {"error", "phase", "times", "code", "nth"})
     if (arguments.value(member, 1U) == 0)
       return refuse_argument("The argument " + quoted_name(member) + " must not be 0.");
-  arguments.erase("number");
+  if (!arguments.value("restore", false))
+    arguments.erase("number");
+  else if (arguments.value("number", 0U) == 0)
+    return refuse_argument(R"(The argument "restore" needs the "number" of a cleared fault.)");
   const bool is_of_function = faults::kind_called(arguments.value("kind", "")) == faults::Kind::Function;
   if (!is_of_function && arguments.value("exact", false)) return refuse_argument("Only a function fault can be exact.");
   if (is_of_function && !includes_later_forms) arguments.emplace("exact", true);
@@ -297,7 +300,7 @@ Result<Json> clear_stored_faults(const TestRequest& request) {
 ///
 /// `fault add` takes the [keys of a fault in a cluster file](file-keys.md#faults). It also takes an entry of
 /// `fault list`, which has `kind` and `name` for the target, `nodes` and `delayMs`. Its `number`, `hits` and
-/// `description` are ignored.
+/// `description` are ignored, except that with `restore` a cleared fault gets its `number` and its hits back.
 ///
 /// ```json
 /// {"function": "MoveClusterGroup", "error": "ERROR_INVALID_STATE", "times": 2}
@@ -322,7 +325,7 @@ Operations fault_operations() {
         {"lostReply", Type::Flag}, {"hits", Type::Revision},    {"delay", Type::Number},   {"delayMs", Type::Number},
         {"times", Type::Number},   {"node", Type::TextOrTexts}, {"nodes", Type::Texts},    {"program", Type::Text},
         {"object", Type::Text},    {"code", Type::Code},        {"nth", Type::Number},     {"exact", Type::Flag},
-        {"number", Type::Number},  {"description", Type::Text}},
+        {"number", Type::Number},  {"description", Type::Text}, {"restore", Type::Flag}},
        add_stored_fault},
       {"fault list", {}, list_stored_faults},
       {"fault hits", {{"number", Type::Number, true}}, tell_fault_hits},

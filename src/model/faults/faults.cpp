@@ -124,6 +124,26 @@ std::uint32_t take_number(Transaction& tx) {
   return row.number(kLastNumber);
 }
 
+// A fault may get a number back that was issued for a fault of its kind, and that the cluster no longer stores.
+Status check_restorable(Transaction& tx, const FaultTarget& target, const Fault& fault) {
+  const auto refuse = [&](const char* why) {
+    return cause::keep(Error::InvalidParameter,
+                       "Fault " + std::to_string(fault.number) + " cannot be restored: " + why);
+  };
+  if (fault.number > tx.read(std::string(keys::kLastFault)).value_or(Record{}).number(kLastNumber))
+    return refuse("no fault has had this number.");
+  const auto has_number = [&](StoredFaults stored) {
+    return std::ranges::count(stored.all(), fault.number, &Fault::number) != 0;
+  };
+  if (has_number(StoredFaults::of_create(tx, target.name)) ||
+      (!target.cluster_id.empty() && has_number(StoredFaults(tx, target.cluster_id))))
+    return refuse("it is still stored.");
+  const auto original = fault_as_added(tx, fault.number);
+  if (original && (original->kind != fault.kind || original->step != fault.step))
+    return refuse("this number belongs to another fault.");
+  return {};
+}
+
 std::vector<std::string> scopes_of(const FaultTarget& target) {
   if (target.cluster_id.empty()) return {std::string(keys::kSeq)};
   return {std::string(keys::kSeq), keys::seq(target.cluster_id)};
@@ -158,14 +178,18 @@ Result<std::uint32_t> add_fault(Context context, const FaultTarget& target, cons
     if (all.size() >= kMostFaults)
       return cause::keep(Error::NoSystemResources,
                          "A cluster has at most " + std::to_string(kMostFaults) + " faults. Clear some first.");
-    fault.number = take_number(tx);
-    begin_fault_history(tx, fault);
-    if (faults::is_state(fault)) count_fault_hit(tx, fault.number);  // it takes effect now, and only once
-    all.push_back(fault);
+    if (asked.number == 0) {
+      fault.number = take_number(tx);
+      begin_fault_history(tx, fault);
+      if (faults::is_state(fault)) count_fault_hit(tx, fault.number);  // it takes effect now, and only once
+    } else if (const Status restorable = check_restorable(tx, target, fault); !restorable) {
+      return restorable;
+    }
+    all.insert(std::ranges::upper_bound(all, fault.number, {}, &Fault::number), fault);
     stored.replace(std::move(all));
     if (!is_of_create) follow_faults(tx, context, target.cluster_id, {fault});
-    tx.log_when_done(target.name + ": Fault " + std::to_string(fault.number) + " is added: " + faults::describe(fault) +
-                     ".");
+    tx.log_when_done(target.name + ": Fault " + std::to_string(fault.number) +
+                     (asked.number == 0 ? " is added: " : " is restored: ") + faults::describe(fault) + ".");
     return {};
   });
   if (!added) return added.error();

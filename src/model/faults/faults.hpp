@@ -23,6 +23,9 @@ struct FaultTarget {
 // cause: the cluster, the object or a node is not found; NoSystemResources: there are kMostFaults already.
 // InvalidName: a node that is to join cannot be called so. InvalidState: the create of the cluster has not ended.
 // InvalidRequest: the resource, the type, the interface or the network is real.
+//
+// If `asked` has a number, this restores that cleared fault, with its hits and its place among the others.
+// InvalidParameter: the number is unknown, still stored, or that of another kind of fault.
 Result<std::uint32_t> add_fault(Context context, const FaultTarget& target, const faults::Fault& asked);
 
 // Returns them by their numbers, with the names that their objects have now.

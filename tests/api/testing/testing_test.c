@@ -123,6 +123,21 @@ static void reads_trigger_no_fault_and_are_not_observed(void) {
   CHECK(tells("fault list", NULL, "[]"));
 }
 
+static void a_cleared_fault_is_restored_with_its_number_hits_and_place(void) {
+  const char* const restore = "{\"function\":\"OpenCluster\",\"error\":5,\"number\":3,\"restore\":true}";
+  CHECK(tells("fault add", "{\"function\":\"OpenCluster\",\"error\":5}", "{\"number\":3}"));
+  CHECK(tells("fault add", "{\"function\":\"OpenCluster\",\"error\":70,\"number\":3}", "{\"number\":4}"));
+  CHECK(!OpenCluster(WIDE("C1")) && is_refused("fault add", restore, "still stored"));
+  CHECK(ask("fault clear", "{\"numbers\":[3]}") == ERROR_SUCCESS);
+  CHECK(is_refused("fault add", "{\"type\":\"MSMQ\",\"number\":3,\"restore\":true}", "another fault"));
+  CHECK(is_refused("fault add", "{\"type\":\"MSMQ\",\"number\":5,\"restore\":true}", "no fault has had"));
+  CHECK(is_refused("fault add", "{\"type\":\"MSMQ\",\"restore\":true}", "needs the \"number\""));
+  CHECK(tells("fault add", restore, "{\"number\":3}"));
+  CHECK(!OpenCluster(WIDE("C1")) && GetLastError() == ERROR_ACCESS_DENIED);
+  CHECK(tells("fault hits", "{\"number\":3}", "{\"hits\":2}"));
+  CHECK(ask("fault clear", "{\"all\":true}") == ERROR_SUCCESS);
+}
+
 static void reads_need_no_quorum(void) {
   char before[64] = "";
   if (ask("store revision", NULL) == ERROR_SUCCESS) snprintf(before, sizeof before, "%s", reply);
@@ -174,6 +189,7 @@ int main(void) {
   wrong_requests_are_refused_with_their_cause(cluster);
   a_node_goes_down_and_comes_back(cluster);
   reads_trigger_no_fault_and_are_not_observed();
+  a_cleared_fault_is_restored_with_its_number_hits_and_place();
   reads_need_no_quorum();
   networks_are_laid_out(cluster);
   a_copy_lives_apart_from_its_original(cluster);

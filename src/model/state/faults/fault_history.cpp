@@ -28,6 +28,11 @@ void count_fault_hit(Transaction& tx, std::uint32_t number) {
   tx.write(fault_history_key(number), *row);
 }
 
+std::optional<faults::Fault> fault_as_added(Transaction& tx, std::uint32_t number) {
+  const auto row = tx.read(fault_history_key(number));
+  return row ? std::optional(one_fault_in(*row)) : std::nullopt;
+}
+
 bool awaits_first_hit(Transaction& tx, std::uint32_t number) {
   const auto row = tx.read(fault_history_key(number));
   return row && row->big(kFaultHits) == 0;
