@@ -78,6 +78,19 @@ class FaultsOfFunctions(unittest.TestCase):
                 properties.control(self.api, self.group, constants.CLUSCTL_GROUP_GET_ID)
             self.assertEqual(number, raised.exception.winerror)
 
+    def test_block_ends_its_fault_after_a_rename_of_the_cluster(self):
+        with self.cluster.fault(function="OpenClusterGroup") as fault:
+            self.assertEqual(0, self.api.SetClusterName(self.cluster.handle, "C9"))
+            self.assertEqual([False], self.opens("Web"))
+            self.assertEqual(1, fault.hits)
+        self.assertEqual([True], self.opens("Web"))
+
+    def test_block_ends_a_fault_that_waits_under_another_name(self):
+        self.cluster.name = "NEXT"
+        with self.cluster.fault(call="create", phase="FormingCluster"):
+            self.cluster.name = "C1"
+        self.cluster.ctl("cluster", "create", "NEXT", "--node", "M1")
+
     def test_senseless_conditions_are_refused(self):
         for options, told in (({"resource": "Web", "nth": 2}, "only to function faults"),
                               ({"function": "OpenCluster", "code": 1}, "takes no control code"),

@@ -1,4 +1,5 @@
 // Operations that take nodes and the quorum away, and those on stored faults.
+#include <algorithm>
 #include <charconv>
 #include <map>
 #include <sstream>
@@ -13,6 +14,9 @@
 #include "engine/stored_faults.hpp"
 #include "faults/json.hpp"
 #include "faults/phases.hpp"
+#include "model/keys.hpp"
+#include "model/names.hpp"
+#include "model/state/cluster.hpp"
 #include "model/state/faults/fault_history.hpp"
 
 namespace clus::api::testing {
@@ -140,6 +144,9 @@ Status translate_keys(Json& fault) {
     return refuse_argument(R"(A fault needs exactly one target: "resource", "type", "interface", "network", "call" or )"
                            R"("function", or else "kind" with "name".)");
   };
+  // Only in an entry of "fault list" do empty "nodes" stand for all.
+  if (!fault.contains("kind") && fault.contains("nodes") && fault.at("nodes").empty())
+    return refuse_argument(R"(The argument "nodes" needs the name of a node.)");
   for (const auto& kind : faults::kKindWords) {
     if (!fault.contains(kind.word)) continue;
     if (fault.contains("kind") || fault.contains("name")) return refuse_targets();
@@ -219,8 +226,42 @@ Result<Json> list_stored_faults(const TestRequest& request) {
   return all;
 }
 
+// Returns the names of all clusters, and the names under which faults wait for a cluster.
+Result<std::vector<std::string>> names_with_faults(const TestRequest& request) {
+  const model::Context context = request.engine().model();
+  auto names = model::cluster_names(context);
+  if (!names) return names;
+  std::vector<std::string> waiting;
+  const Status read = model::inspect(context, {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) {
+    waiting.clear();
+    for (const auto& [key, row] : tx.list(std::string(model::keys::kCreateFaults)))
+      if (std::string why, name = key.substr(model::keys::kCreateFaults.size()); model::check_name(name, why))
+        waiting.push_back(std::move(name));
+    return Status();
+  });
+  if (!read) return read.error();
+  names->insert(names->end(), waiting.begin(), waiting.end());
+  return names;
+}
+
+// Returns the cluster name under which the fault with the request's "number" is stored, if it still is. That name
+// differs from the request's after a rename. Applies the changes that are due in that cluster.
+Result<std::optional<std::string>> find_holder_of_fault(const TestRequest& request) {
+  const auto number = request.arguments.at("number").get<std::uint32_t>();
+  const auto holds = [&](const std::string& name) {
+    const auto stored = engine::list_faults(request.engine(), name);
+    if (!stored) cause::forget();
+    return stored && std::ranges::count(*stored, number, &faults::Fault::number) != 0;
+  };
+  if (holds(request.cluster)) return std::optional(request.cluster);
+  const auto names = names_with_faults(request);
+  if (!names) return names.error();
+  const auto found = std::ranges::find_if(*names, holds);
+  return found == names->end() ? std::nullopt : std::optional(*found);
+}
+
 Result<Json> tell_fault_hits(const TestRequest& request) {
-  if (const auto settled = engine::list_faults(request.engine(), request.cluster); !settled) cause::forget();
+  if (const auto settled = find_holder_of_fault(request); !settled) cause::forget();
   const auto history = model::read_fault_history(request.engine().model().store);
   if (!history) return history.error();
   const Json& number = request.arguments.at("number");
@@ -264,7 +305,9 @@ Result<Json> release_resource(const TestRequest& request) {
 // Unlike "fault clear", it accepts that the fault is consumed, or that its cluster is gone.
 Result<Json> end_stored_fault(const TestRequest& request) {
   const auto number = request.arguments.at("number").get<std::uint32_t>();
-  const Status cleared = engine::clear_faults(request.engine(), request.cluster, {number});
+  const auto holder = find_holder_of_fault(request);
+  if (!holder) return holder.error();
+  const Status cleared = engine::clear_faults(request.engine(), holder->value_or(request.cluster), {number});
   return empty_reply(cleared.error() == Error::NotFound ? Status() : cleared);
 }
 
@@ -293,7 +336,7 @@ Result<Json> clear_stored_faults(const TestRequest& request) {
 /// - fault hits: `hits`: how often the fault has triggered. Counts are kept for the last 10,000 faults. Read-only
 ///   callers are not counted
 /// - fault check: an array of warnings about faults that never triggered
-/// - fault end: clears a fault if it is still stored
+/// - fault end: clears a fault if it is still stored, in any cluster of the state folder
 /// - resource hold: as in `clusctl`
 /// - resource release: as in `clusctl`
 /// - fault clear: clears the faults with these `numbers`, or `all`. If any number is unknown, it clears none
