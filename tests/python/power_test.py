@@ -246,6 +246,35 @@ class Power(ThreeNodes):
         self.assertEqual("N2", self.lab.request("computer show", {"name": "shop"})["name"])
         self.assertIn("N2", self.lab.request("computer off", {"name": "shop"})["warning"])
 
+    def test_computers_of_one_command_lose_power_together(self):
+        for verb in "off", "reinstall":
+            with self.subTest(verb):
+                self.begin(instant=True)
+                self.lab.ctl("node", "add", "N4")
+                self.lab.ctl("node", "add", "N5")
+                self.lab.ctl("computer", "set", "SPARE")
+                self.lab.ctl("computer", verb, "N1", "SPARE", "N2", "N3")
+                self.assertFalse(self.lab.request("cluster show")["quorum"])
+                powers = [self.lab.computer(each).show()["power"] for each in ("N1", "N2", "N3", "SPARE", "N4")]
+                self.assertEqual(["Off" if verb == "off" else "On"] * 4 + ["On"], powers)
+
+    def test_computers_that_lose_power_in_turn_leave_a_quorum(self):
+        self.begin(instant=True)
+        self.lab.ctl("node", "add", "N4")
+        self.lab.ctl("node", "add", "N5")
+        for name in "N1", "N2", "N3":
+            self.lab.ctl("computer", "off", name)
+        self.assertTrue(self.lab.request("cluster show")["quorum"])
+
+    def test_a_wrong_request_for_several_computers_switches_none_off(self):
+        self.begin(instant=True)
+        for operation, arguments in (("off", {"name": []}), ("off", {"name": ["N1", "a/b"]}),
+                                     ("off", {"name": ["N1", "N2"], "graceful": True}),
+                                     ("reinstall", {"name": ["N1", "N2"], "release": "1999"})):
+            with self.assertRaises(ValueError):
+                self.lab.request("computer " + operation, arguments)
+        self.assertEqual("Up", self.lab.state("node", "N1"))
+
     def test_a_cluster_whose_nodes_all_reboot_comes_back(self):
         self.begin(strict=True)
         for name in "N1", "N2", "N3":

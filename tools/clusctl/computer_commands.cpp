@@ -69,6 +69,16 @@ int change_computers(const Call& call) {
   return kDone;
 }
 
+// Several computers lose power in one request, so that their cluster sees one event.
+int cut_power(const Call& call) {
+  if (call.words.size() == 1) return change_computers(call);
+  Json arguments = description_in_options(call);
+  arguments["name"] = call.words;
+  const Json reply = Session().request(call.command->words.c_str(), {}, arguments);
+  if (reply.contains("warning")) warn(reply.at("warning"));
+  return kDone;
+}
+
 int list_computers(const Call& call) {
   const Json all = Session().request("computer list");
   if (call.has("--json")) {
@@ -165,7 +175,7 @@ std::vector<Command> computer_commands() {
        {},
        show_computer},
       {"computer set", {}, {names}, description, "Describe simulated computers", details, change_computers},
-      {"computer off", {}, {names}, {}, "Cut the power of computers", {}, change_computers},
+      {"computer off", {}, {names}, {}, "Cut the power of computers", {}, cut_power},
       {"computer on", {}, {names}, {}, "Switch computers on", {}, change_computers},
       {"computer reboot", {}, {names}, {}, "Shut computers down and start them again", {}, change_computers},
       {"computer reinstall",
@@ -174,7 +184,7 @@ std::vector<Command> computer_commands() {
        description,
        "Reinstall computers without evicting their nodes",
        details,
-       change_computers},
+       cut_power},
       {"computer clear",
        {},
        {names},

@@ -170,8 +170,60 @@ Result<Json> install_features(const TestRequest& request) {
   }));
 }
 
+// Returns a request for each computer in the array "name".
+Result<std::vector<TestRequest>> requests_for_each_name(const TestRequest& request) {
+  std::vector<TestRequest> requests;
+  for (const Json& name : request.arguments.at("name")) {
+    requests.push_back(request);
+    requests.back().arguments["name"] = name;
+  }
+  if (requests.empty()) return refuse_argument(R"(The argument "name" needs the name of a computer.)");
+  return requests;
+}
+
+// All names are resolved first, because the name of a role leads to another computer after a failover.
+Result<Json> cut_power_of_several(const TestRequest& request) {
+  if (request.flag("graceful") || request.flag("administrator"))
+    return refuse_argument("A graceful shutdown takes one name, not an array.");
+  const auto requests = requests_for_each_name(request);
+  if (!requests) return requests.error();
+  std::vector<std::string> names;
+  std::string warning;
+  for (const TestRequest& each : *requests) {
+    const auto named = named_computer(each, each.text("name"));
+    const auto name = named ? computer_to_change(each, *named) : named.error();
+    if (!name) return name.error();
+    names.push_back(*name);
+    if (const Json reply = reply_for_changed(each, *named); reply.contains("warning"))
+      warning += (warning.empty() ? "" : " ") + reply.value("warning", "");
+  }
+  if (const Status cut = model::cut_power_together(request.engine().model(), names); !cut) return cut.error();
+  for (const std::string& name : names) log::info("computer " + name + " is off");
+  return warning.empty() ? Json::object() : Json::object({{"warning", warning}});
+}
+
+Result<Json> reinstall_computers(const TestRequest& request) {
+  if (request.arguments.at("name").is_string()) return set_computer<true>(request);
+  if (request.flag("dryRun")) return refuse_argument("A dry run takes one name, not an array.");
+  const auto requests = requests_for_each_name(request);
+  if (!requests) return requests.error();
+  std::vector<std::string> names;
+  for (TestRequest each : *requests) {
+    each.arguments["dryRun"] = true;
+    const auto checked = set_computer<true>(each);
+    const auto name = checked ? prepare_change(each) : checked.error();
+    if (!name) return name.error();
+    names.push_back(*name);
+  }
+  if (const Status cut = model::cut_power_together(request.engine().model(), names); !cut) return cut.error();
+  for (const TestRequest& each : *requests)
+    if (const auto done = set_computer<true>(each); !done) return done.error();
+  return Json::object();
+}
+
 template <bool On>
 Result<Json> switch_power(const TestRequest& request) {
+  if (request.arguments.at("name").is_array()) return cut_power_of_several(request);
   if (request.flag("graceful") || request.flag("administrator"))
     return act_on_computer(request, " was shut down", faults::kShutdownFunction, model::shut_computer_down);
   return act_on_computer(
@@ -330,6 +382,8 @@ Result<Json> validate_computers(const TestRequest& request) {
 ///
 /// These operations on [simulated computers](computers.md) need no cluster.
 ///
+/// In `computer off` and `computer reinstall`, `name` can be an array. These computers lose power at the same moment.
+///
 /// With the flag `administrator`, the request counts as [a program's command](computers.md#commands-of-a-program): it
 /// needs a reachable computer, and can be recorded and trigger faults.
 ///
@@ -338,14 +392,16 @@ Result<Json> validate_computers(const TestRequest& request) {
 Operations computer_operations() {
   using Type = Parameter::Type;
   const Parameter name{"name", Type::Text, true}, administrator{"administrator", Type::Flag};
-  Parameters description = description_parameters();
+  const Parameter names{"name", Type::TextOrTexts, true};
+  Parameters description = description_parameters(), reinstallation = description_parameters();
   description.insert(description.end(), {name, {"reset", Type::Flag}, {"dryRun", Type::Flag}});
+  reinstallation.insert(reinstallation.end(), {names, {"reset", Type::Flag}, {"dryRun", Type::Flag}});
   return {
       {"computer list", {{"described", Type::Flag}}, list_computers},
       {"computer show", {name}, show_computer},
       {"computer set", description, set_computer<false>, kCutsPower},
-      {"computer reinstall", description, set_computer<true>, kCutsPower},
-      {"computer off", {name, {"graceful", Type::Flag}, administrator}, switch_power<false>, kCutsPower},
+      {"computer reinstall", reinstallation, reinstall_computers, kCutsPower},
+      {"computer off", {names, {"graceful", Type::Flag}, administrator}, switch_power<false>, kCutsPower},
       {"computer on", {name}, switch_power<true>},
       {"computer reboot", {name, administrator}, reboot_one, kCutsPower},
       {"computer clear", {name, administrator}, clear_one},

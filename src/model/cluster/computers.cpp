@@ -76,13 +76,19 @@ NodePower power_of(Transaction& tx, const ComputerStatus& status) {
   return {tx, tx.context(), status.cluster_id, status.node};
 }
 
-Status set_power(Transaction& tx, const ComputerStatus& status, bool on) {
+// Stores the power of a computer, but not its effect on the node. Returns whether the computer was off.
+bool write_power(Transaction& tx, const ComputerStatus& status, bool on) {
   Computer computer = status.computer;
   const bool was_off = std::exchange(computer.is_off, status.node == 0 && !on);
   const bool was_rebooting = std::exchange(computer.off_until_ms, 0) != 0;
   if (on && was_off) computer.booted_ms = tx.context().clock.now();
   write_computer(tx, computer);
   if (!on && (!was_off || was_rebooting)) count_shutdown(tx, computer.name, false);
+  return was_off;
+}
+
+Status set_power(Transaction& tx, const ComputerStatus& status, bool on) {
+  const bool was_off = write_power(tx, status, on);
   if (status.node == 0 || (on && !was_off)) return {};
   if (on) return power_of(tx, status).start_service();
   power_of(tx, status).cut_power();
@@ -261,6 +267,27 @@ Status edit_computer(Context context, const std::string& name, const ComputerEdi
 Status switch_computer(Context context, const std::string& name, bool on) {
   return operate(context, name,
                  [&](Transaction& tx, const ComputerStatus& status) { return set_power(tx, status, on); });
+}
+
+Status cut_power_together(Context context, const std::vector<std::string>& names) {
+  const auto cut_with_peers = [&](Transaction& tx, const ComputerStatus& status) -> Status {
+    if (status.node == 0) return set_power(tx, status, false);
+    MembershipRows rows(tx, status.cluster_id);
+    for (const std::string& name : names) {
+      const ComputerStatus peer = Inventory(tx).status(name);
+      membership::NodeFacts* const node = peer.cluster_id == status.cluster_id ? rows.find(peer.node) : nullptr;
+      if (node == nullptr) continue;
+      if (const Status possible = check_changeable(tx, peer); !possible) return possible;
+      write_power(tx, peer, false);
+      node->service = membership::Service::Off;
+      node->due_ms = 0;
+    }
+    reconcile(rows, context);
+    return {};
+  };
+  for (const std::string& name : names)
+    if (const Status cut = operate(context, name, cut_with_peers); !cut) return cut;
+  return {};
 }
 
 Status switch_cluster_service(Context context, const std::string& name, bool on) {

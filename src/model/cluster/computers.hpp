@@ -27,6 +27,9 @@ Status edit_computer(Context context, const std::string& name, const ComputerEdi
 // Switches a simulated computer on or off. A node loses power abruptly, and starts its cluster service at power-on.
 Status switch_computer(Context context, const std::string& name, bool on);
 
+// Switches computers off. The nodes of one cluster fail in one commit, so dynamic quorum cannot adjust between them.
+Status cut_power_together(Context context, const std::vector<std::string>& names);
+
 // Starts or stops a computer's cluster service, even if that costs quorum. Fails with RpcServerUnavailable if the
 // computer is off.
 Status switch_cluster_service(Context context, const std::string& name, bool on);
