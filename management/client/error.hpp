@@ -1,12 +1,12 @@
 #pragma once
-// How a call or a task fails.
+// The error that a failed API call or management task throws.
 #include <cstdint>
 #include <string>
 
 namespace clus::client {
 
 struct Error {
-  // The first is the failure of a function. Front ends have their own wording for some of the others.
+  // Classifies an error, so that front ends can choose their own message. `Call` is a plain failure of an API function.
   enum class Kind {
     Call,
     Argument,
@@ -14,21 +14,21 @@ struct Error {
     NotFound,
     Cancelled,
     UnconfiguredNetwork,  // `subject` is a subnet that needs an address
-    RejectedNode,         // a node
-    AddressInUse,         // an address
-    AddressOnNoNetwork,   // an address
-    WitnessNotCreated,    // a resource
-    WitnessNotStarted     // a resource
+    RejectedNode,         // `subject` is the node that cannot join
+    AddressInUse,         // `subject` is the IP address
+    AddressOnNoNetwork,   // `subject` is the IP address
+    WitnessNotCreated,    // `subject` is the witness resource
+    WitnessNotStarted     // `subject` is the witness resource
   };
 
-  std::uint32_t code = 0;  // of Win32; 0 if a task has found the fault, and the API has no code for it
-  std::string cause{};     // whole sentences; empty: the library has told none
+  std::uint32_t code = 0;  // a Win32 error; 0 if a task detected a problem for which the API has no code
+  std::string cause{};     // an explanation in whole sentences; empty if the library gave none
   Kind kind = Kind::Call;
   std::string subject{};
 };
 
-// Each binary defines it, and throws an exception that derives both from Error and from its own kind of failure. So a
-// task can catch what it has to undo, and the front end's handlers need no conversion.
+// Throws `error`. Each binary defines this function, with an exception that derives from both Error and the binary's
+// own failure type. So a task can catch Error to roll back, and the front end's handlers need no conversion.
 [[noreturn]] void raise(const Error& error);
 
 }  // namespace clus::client

@@ -22,7 +22,8 @@ constexpr DWORD kGoneErrors[] = {ERROR_RESOURCE_NOT_FOUND,
 constexpr DWORD kNoAnswerErrors[] = {ERROR_INVALID_FUNCTION, ERROR_NOT_SUPPORTED, ERROR_RESOURCE_NOT_ONLINE,
                                      ERROR_FILE_NOT_FOUND, ERROR_CLUSTER_RESTYPE_NOT_SUPPORTED};
 
-// The plain functions, which faults usually name, demand full access.
+// Returns whether CLUSAPI_ACCOUNT names an account, which may have only read access and so needs the Open...Ex
+// functions. Otherwise the plain Open functions are used, because injected faults usually name those.
 bool has_account() {
 #if defined(_WIN32)
   return GetEnvironmentVariableW(L"CLUSAPI_ACCOUNT", nullptr, 0) > 1;
@@ -55,7 +56,7 @@ std::shared_ptr<void> open_handle(HCLUSTER parent, CLUSTER_CONTROL_OBJECT kind, 
     case CLUS_OBJECT_GROUPSET:
       return owned(CLUS_NEWER_FUNCTION(OpenClusterGroupSet)(parent, name), close_set);
     default:
-      return nullptr;  // it goes by its name
+      return nullptr;  // resource types and affinity rules have no handle, only a name
   }
 }
 
@@ -112,8 +113,8 @@ DWORD Handle::send(DWORD function, std::string input) const {
                  &returned);
 }
 
-// Somebody may make the answer longer between two tries.
 DWORD Handle::receive(DWORD function, std::string& answer, std::string input) const {
+  // Retry in a loop, because another client may lengthen the output between two calls.
   for (answer.assign(4096, '\0');;) {
     DWORD returned = 0;
     const DWORD code = control(function, input.empty() ? nullptr : input.data(), static_cast<DWORD>(input.size()),

@@ -1,6 +1,6 @@
 #pragma once
-// An open object of a cluster. Copies share the handle, and the cluster's own must outlive them.
-// The last copy closes it. Any thread may call; failures are raised, see error.hpp.
+// An open cluster, or an open object of a cluster. Copies share the API handle, and the last copy closes it. The
+// cluster's handle must outlive the handles of its objects. Thread-safe. Failures throw: see error.hpp.
 #include <optional>
 
 #include "client/calls.hpp"
@@ -9,11 +9,11 @@ namespace clus::client {
 
 class Handle {
  public:
-  // Opens it by its name or ID. A cluster has no parent, and the local one no name.
+  // Opens an object by its name or ID. To open a cluster, pass a null `parent`; an empty name means the local cluster.
   Handle(HCLUSTER parent, CLUSTER_CONTROL_OBJECT kind, const std::string& name);
-  // Takes one that is open.
+  // Wraps a handle that is already open.
   Handle(HCLUSTER parent, CLUSTER_CONTROL_OBJECT kind, std::shared_ptr<void> opened);
-  // Refers to a cluster that the caller closes.
+  // Borrows a cluster handle, which the caller must still close.
   explicit Handle(HCLUSTER cluster);
 
   CLUSTER_CONTROL_OBJECT kind() const { return kind_; }
@@ -27,24 +27,26 @@ class Handle {
   HRESOURCE resource() const { return as<HRESOURCE>(); }
   HGROUPSET set() const { return as<HGROUPSET>(); }
 
-  // Both open another object of the same cluster. The second returns nothing if there is none.
+  // Open another object of this cluster. try_open() returns nothing if the object is not found.
   Handle open(CLUSTER_CONTROL_OBJECT kind, const std::string& name) const { return {cluster(), kind, name}; }
   std::optional<Handle> try_open(CLUSTER_CONTROL_OBJECT kind, const std::string& name) const;
 
-  // These take a CLCTL_* function or a whole control code. The first three return their failure.
+  // Send a control code to this object. `function` is a CLCTL_* value or a complete control code. control(), send() and
+  // receive() return the Win32 error; tell(), ask() and ask_text() throw it.
   DWORD control(DWORD function, void* in, DWORD cb_in, void* out, DWORD cb_out, DWORD* cb_returned) const;
   DWORD send(DWORD function, std::string input) const;
   DWORD receive(DWORD function, std::string& answer, std::string input = {}) const;
   void tell(DWORD function, std::string input) const;
   std::string ask(DWORD function, std::string input = {}) const;
   std::string ask_text(DWORD function) const;
-  // Returns nothing if this object, in its present state, has no answer.
+  // Sends a control code and returns its output. Returns nothing if the object does not support the code, is not
+  // online, or lacks the requested data.
   std::optional<std::string> try_ask(DWORD function, std::string input = {}) const;
 
   std::string name() const { return ask_text(CLCTL_GET_NAME); }
   std::string id() const { return ask_text(CLCTL_GET_ID); }
 
-  // Lists what belongs to a cluster, a group, a resource, a network or a resource type.
+  // Enumerates the names that the flags `what` select in a cluster, group, resource, network or resource type.
   Texts list(DWORD what) const;
 
  private:
@@ -54,11 +56,11 @@ class Handle {
   std::shared_ptr<void> raw_;
 };
 
-// Returns whether a code says that an object does not exist, or no longer.
+// Returns whether a Win32 error means that an object does not exist or has been deleted.
 bool is_gone(DWORD code);
 
 std::string name_of_cluster(HCLUSTER cluster);
-// Returns the state of a group, and its owner.
+// Returns the state of a group, and the name of its owner node.
 std::pair<CLUSTER_GROUP_STATE, std::string> group_state(HGROUP group);
 std::string group_of(HRESOURCE resource);
 

@@ -1,20 +1,21 @@
 #pragma once
-// The library's test interface, which does what no function of the API does. docs/reference/test-interface.md
-// It owns its handle and the last reply, so each thread needs its own session.
+// A client of the library's test interface (docs/reference/test-interface.md), which offers the operations that the
+// cluster API lacks. A TestSession stores its last reply, so each thread needs its own session.
 #include "client/calls.hpp"
 #include "clusapi/testing.h"
 
 namespace clus::client {
 
-// Microsoft's DLL has none.
+// Returns whether the loaded cluster library has the test interface. Microsoft's DLL does not.
 bool has_test_interface();
 
-// Like any handle, it keeps the library on its state folder.
+// An open session of the test interface. Like any API handle, it keeps the library's current state folder open.
 class TestSession {
  public:
   explicit TestSession(PCLUSAPI_TEST_NOTICE notice = nullptr);
 
-  // Takes and returns JSON. An empty name means the local cluster. The reply lasts until the next request.
+  // Runs a test operation with JSON arguments. Returns the JSON reply, which is valid until the next request. An empty
+  // `cluster` means the local cluster.
   const char* request(const char* operation, const std::string& cluster = {},
                       const std::string& arguments = "{}") const;
 
