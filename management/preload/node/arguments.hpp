@@ -6,8 +6,8 @@
 
 namespace clus::preload {
 
-// Returns the words of this process's command line, the program first, without quotes.
-// CommandLineToArgvW would load shell32.dll under the loader lock.
+// Returns the words of this process's command line, the program first, without quotes. CommandLineToArgvW is avoided
+// because it would load shell32.dll under the loader lock.
 inline std::vector<std::wstring> own_arguments() {
   std::vector<std::wstring> words;
   bool is_quoted = false, is_in_word = false;

@@ -22,7 +22,7 @@ Function library_function(const char* name) {
 }
 
 std::shared_ptr<void> open_session() {
-  constexpr DWORD kLeastVersion = 3;  // the program may have brought an older library
+  constexpr DWORD kLeastVersion = 3;  // not the newest version: the program may ship an older clusapi.dll
   const auto close = library_function<PCLUSAPI_TEST_CLOSE>("ClusapiTestClose");
   HCLUSTEST session = nullptr;
   const DWORD code = library_function<PCLUSAPI_TEST_OPEN>("ClusapiTestOpen")(kLeastVersion, nullptr, nullptr, &session);
@@ -30,7 +30,7 @@ std::shared_ptr<void> open_session() {
   return {session, close};
 }
 
-// A session owns its last reply, so each request has its own.
+// Runs an operation of the test interface. Opens a session per request, because a session stores only its last reply.
 Json request(const char* operation, const Json& arguments, const char* cluster = nullptr) {
   const auto session = open_session();
   const char* reply = nullptr;
@@ -70,7 +70,8 @@ std::wstring without_backslashes(const std::wstring& name) {
   return name.substr(std::min(name.find_first_not_of(L'\\'), name.size()));
 }
 
-// A program reaches its own computer as long as it runs.
+// Requests a computer's status, or only the member `part`. With `connects`, fails if the computer is unreachable,
+// except for this process's own node.
 Json ask_status(const std::wstring& name, bool connects, const char* part = nullptr) {
   const std::wstring plain = without_backslashes(name);
   Json arguments{{"name", utf8(plain)}};
@@ -106,7 +107,7 @@ ServiceFacts service_in(const Json& json) {
 }  // namespace
 
 const std::wstring& own_name() {
-  static const std::wstring& name = *new std::wstring([] {  // hooks still run while the process ends
+  static const std::wstring& name = *new std::wstring([] {  // leaked, because hooks still run during process exit
     const std::wstring given = environment_variable(L"CLUSAPI_COMPUTER_NAME");
     return given.substr(0, given.find_first_of(L".\r\n"));
   }());

@@ -1,5 +1,5 @@
 #pragma once
-// The simulated computers, as the test interface of clusapi.dll shows them. Threads: any.
+// Queries and controls the simulated computers, through the test interface of clusapi.dll. Thread-safe.
 #include <windows.h>
 
 #include <cstdint>
@@ -11,18 +11,19 @@
 
 namespace clus::preload {
 
-// Ends a hook with a Win32 error.
+// An exception that makes the hooked function fail with a Win32 error.
 struct Refusal {
   DWORD code;
 };
 
-// The first label of CLUSAPI_COMPUTER_NAME when the process started. Empty: it does not run as a node.
+// Returns the name of the simulated node that this process runs as, or "". This is the first DNS label of
+// CLUSAPI_COMPUTER_NAME at process start.
 const std::wstring& own_name();
 std::wstring own_netbios_name();
 
 struct ComputerStatus {
-  std::wstring name, netbios_name, domain;  // of the computer that answers
-  std::wstring host_name, loopback;         // the full form of the name that was asked, and its address
+  std::wstring name, netbios_name, domain;  // identify the computer that answers to the queried name
+  std::wstring host_name, loopback;         // the queried name, fully qualified, and its 127.x.x.x address
   bool is_known = false, is_running = false;
 
   bool is_own() const;
@@ -30,7 +31,7 @@ struct ComputerStatus {
 
 struct ServiceFacts {
   std::wstring name, display_name, description, path, account;
-  std::wstring resource;  // empty for ClusSvc
+  std::wstring resource;  // the Generic Service resource that runs this service; empty for ClusSvc
   DWORD state = SERVICE_STOPPED, start_type = SERVICE_DEMAND_START;
 };
 
@@ -38,7 +39,8 @@ struct StartOptions {
   bool forces_quorum = false, clears_quarantine = false;
 };
 
-// A row of the library's leniencies, and the words of its warning.
+// A misuse of an API that Windows rejects. In strict mode the call fails with `code`. Otherwise the call succeeds, with
+// a warning made of `call`, `reason` and `remedy`.
 struct Leniency {
   const char* rule;
   DWORD code;
@@ -62,29 +64,29 @@ struct HiveKey {
   std::vector<HiveValue> values;
 };
 
-// Keeps the state folder open. Its functions throw a Refusal.
+// A client for the simulated computers. Keeps the state folder of clusapi.dll open. Failures throw a Refusal.
 class Computers {
  public:
   Computers();
 
-  // `name` may begin with backslashes.
+  // Returns the status of the computer that answers to `name`, which may begin with backslashes.
   ComputerStatus status(const std::wstring& name) const;
-  // The same for a request over the network. RPC_S_SERVER_UNAVAILABLE: it is simulated, and does not answer.
+  // Like status(), but as a network request: throws RPC_S_SERVER_UNAVAILABLE if the simulated computer is unreachable.
   ComputerStatus reach(const std::wstring& name) const;
-  // These reach it, too. A version is the major and the minor number.
+  // Return a computer's services, and its major and minor Windows version. Both throw if it is unreachable.
   std::vector<ServiceFacts> services(const std::wstring& computer) const;
   std::pair<DWORD, DWORD> version(const std::wstring& computer) const;
-  // Returns the values of its name, version and services, by the path of their key below HKLM.
+  // Returns the simulated registry values for a computer's name, Windows version and ClusSvc, by key path below HKLM.
   std::map<std::wstring, std::vector<HiveValue>> fact_keys(const std::wstring& computer) const;
 
-  // Throws in strict mode, and otherwise warns.
+  // Reports a misuse of an API: throws its error in strict mode, and otherwise records its warning.
   void refuse(const Leniency& leniency) const;
 
   void start_service(const std::wstring& computer, const StartOptions& options) const;
   void stop_service(const std::wstring& computer) const;
   void switch_off(const std::wstring& computer, bool reboots) const;
 
-  // ERROR_FILE_NOT_FOUND: there is no such key, or the cluster service does not run.
+  // Reads a key below HKLM\Cluster. Throws ERROR_FILE_NOT_FOUND if the key is missing or ClusSvc is not running.
   HiveKey key(const std::wstring& computer, const std::wstring& path, bool with_contents) const;
   std::optional<HiveValue> value(const std::wstring& computer, const std::wstring& path,
                                  const std::wstring& name) const;
@@ -95,14 +97,14 @@ class Computers {
   std::shared_ptr<void> session_;
 };
 
-// Returns whether a machine argument means the local computer everywhere, as an empty one and "." do.
+// Returns whether a machine name always means the local computer, as "", "." and "localhost" do.
 bool is_local_machine(const std::wstring& machine);
 
-// Returns false once a test has deleted its state folder, which a question would create again.
+// Returns whether there is a state folder to query. A query after a test has deleted the folder would create it again.
 bool has_state_folder();
 
-// Reaches the computer that a machine argument names. Returns nothing for a real one. Throws a Refusal, with
-// `if_unreachable` for a computer that does not answer.
+// Returns the status of the simulated computer that `machine` names, or nothing for a real computer. Throws a Refusal
+// with the code `if_unreachable` if the simulated computer does not answer.
 std::optional<ComputerStatus> reach_simulated(const std::wstring& machine, DWORD if_unreachable);
 
 }  // namespace clus::preload

@@ -14,13 +14,13 @@
 namespace clus::preload::hive {
 namespace {
 
-// These and their subkeys are wholly the node's.
+// The registry keys that are fully simulated on a node, including their subkeys. Real keys at these paths are hidden.
 constexpr std::wstring_view kOwnKeys[] = {kCluster, LR"(SYSTEM\CurrentControlSet\Services\ClusSvc)",
                                           LR"(SOFTWARE\Microsoft\Windows NT\CurrentVersion\Cluster Server)"};
 constexpr auto kNotFound = static_cast<NTSTATUS>(0xC000'0034), kDenied = static_cast<NTSTATUS>(0xC000'0022),
                kDeleted = static_cast<NTSTATUS>(0xC000'017C), kNoMore = static_cast<NTSTATUS>(0x8000'001A);
 
-// A key of a simulated computer, by its path below HKLM. HKLM itself is open only through RegConnectRegistry.
+// A registry key of a simulated computer, identified by its path below HKLM. Only RegConnectRegistry opens HKLM itself.
 class Key {
  public:
   Key(std::wstring computer, std::wstring path) : computer_(std::move(computer)), path_(std::move(path)) {}
@@ -42,7 +42,8 @@ class Key {
     return path ? computers_.value(computer_, *path, name) : value_in(read(true), name);
   }
 
-  // An enumeration that goes on to the next `index` keeps its listing, so that it takes linear time beside a writer.
+  // Returns the key's subkeys and values. If `index` follows the previous index, reuses the cached listing, so that an
+  // enumeration takes linear time despite concurrent writes.
   std::shared_ptr<const HiveKey> listing(ULONG index = 0) {
     const std::lock_guard guard(lock_);
     const ULONG step = index - std::exchange(last_index_, index);
@@ -64,7 +65,7 @@ class Key {
 
   const std::wstring computer_, path_;
   const Computers computers_;
-  SlimLock lock_;  // of the following
+  SlimLock lock_;  // guards the members below
   std::shared_ptr<const HiveKey> listing_;
   std::int64_t revision_ = 0;
   ULONG last_index_ = 0;
@@ -72,7 +73,7 @@ class Key {
 
 HandleMap<Key>& keys() { return HandleMap<Key>::instance(); }
 
-// The keys of the host that the program has reached by the name of its own node.
+// Returns the handles of real keys that the program opened through RegConnectRegistry with the name of its own node.
 HandleMap<Addressed>& named_keys() { return HandleMap<Addressed>::instance(); }
 
 Addressed how_addressed(const OBJECT_ATTRIBUTES* name) {
@@ -91,7 +92,7 @@ std::wstring_view view_of(const UNICODE_STRING* text) {
   return text && text->Buffer ? std::wstring_view(text->Buffer, text->Length / sizeof(wchar_t)) : L"";
 }
 
-// Returns the status of `work` or of its Refusal.
+// Runs `work` and returns its NTSTATUS. An exception becomes an NTSTATUS, with `if_missing` for ERROR_FILE_NOT_FOUND.
 template <class Work>
 NTSTATUS status_of(NTSTATUS if_missing, const Work& work) {
   constexpr DWORD kWin32Facility = 0xC007'0000;
@@ -117,7 +118,8 @@ NTSTATUS open_handle(HANDLE* handle, std::shared_ptr<Key> key) {
   return status;
 }
 
-// Every key of the process comes by here, so a quick test goes first. Returns an empty path for a key of the system.
+// Returns the path below HKLM if `root` and `below` name a key in or under kOwnKeys, and otherwise "". This runs for
+// every key that the process opens, so a cheap search for "clus" comes first.
 std::wstring own_key_at(HANDLE root, std::wstring_view below) {
   const auto same_letter = [](wchar_t given, wchar_t lower) { return (given | 0x20) == lower; };
   if (own_name().empty() || std::ranges::search(below, std::wstring_view(L"clus"), same_letter).empty()) return {};
@@ -126,7 +128,7 @@ std::wstring own_key_at(HANDLE root, std::wstring_view below) {
   return std::ranges::any_of(kOwnKeys, [&](std::wstring_view each) { return take(rest, each); }) ? path : L"";
 }
 
-// Returns nothing for a key of the system.
+// Opens the key `name` if it is simulated. Returns nothing for a real key, which the caller must open through Windows.
 std::optional<NTSTATUS> open_simulated(HANDLE* handle, const OBJECT_ATTRIBUTES* name, NTSTATUS if_missing) {
   if (!handle || !name) return {};
   const std::wstring_view below = view_of(name->ObjectName);
@@ -140,7 +142,8 @@ std::optional<NTSTATUS> open_simulated(HANDLE* handle, const OBJECT_ATTRIBUTES* 
   });
 }
 
-// The system may reuse a handle that was closed without our hook.
+// Remembers a newly opened real key if the program reached it through its node's name, and returns `status`. Drops
+// stale entries first, because Windows may reuse a handle value that was closed without our hook.
 NTSTATUS opened_by_system(NTSTATUS status, const HANDLE* handle, Addressed addressed) {
   if (status < 0) return status;
   forget(*handle);
@@ -188,7 +191,8 @@ NTSTATUS NTAPI open_ex(HANDLE* handle, ACCESS_MASK access, OBJECT_ATTRIBUTES* na
 NTSTATUS NTAPI create(HANDLE* handle, ACCESS_MASK access, OBJECT_ATTRIBUTES* name, ULONG title, void* key_class,
                       ULONG options, ULONG* disposition) {
   auto status = open_simulated(handle, name, kDenied);
-  if (!status && session::protects_registry(how_addressed(name))) {  // the key must exist
+  // While the real registry is write-protected, open an existing key, but never create a new key.
+  if (!status && session::protects_registry(how_addressed(name))) {
     status = open(handle, access, name);
     if (status == kNotFound) status = kDenied;
   }

@@ -1,10 +1,11 @@
 #pragma once
-// HKLM\Cluster, the keys of ClusSvc, and the registry of other simulated computers. Each hook has the contract of the function that table.cpp pairs it with.
+// Registry hooks that simulate HKLM\Cluster, the keys of ClusSvc, and the registry of other simulated computers.
+// table.cpp names the function that each hook replaces.
 //
-// All registry functions end in a few calls from kernelbase.dll to ntdll.dll. A handle of a simulated key is really one
-// of a volatile system key, without the right to read or write it. So the system itself refuses every change.
+// All registry functions end in a few calls from kernelbase.dll to ntdll.dll. The handle of a simulated key really
+// refers to a volatile system key, and has no read or write access. So Windows itself rejects every change.
 //
-// The program owns that handle. A HandleMap holds the simulated key until the hook of NtClose sees it. Threads: any.
+// The program owns the handle. A HandleMap holds the simulated key until the NtClose hook removes it. Thread-safe.
 #include <windows.h>
 #include <winternl.h>
 
@@ -22,13 +23,15 @@ NTSTATUS NTAPI list_subkey(HANDLE handle, ULONG index, ULONG form, void* buffer,
 NTSTATUS NTAPI query_value(HANDLE handle, UNICODE_STRING* name, ULONG form, void* buffer, ULONG cb, ULONG* cb_needed);
 NTSTATUS NTAPI list_value(HANDLE handle, ULONG index, ULONG form, void* buffer, ULONG cb, ULONG* cb_needed);
 
-// The system opens the handle behind HKEY_CURRENT_USER past our hooks, with all rights. So in a session, these refuse.
+// Deny changes of values in a PowerShell session on a simulated computer. Restricting access at open is not enough,
+// because Windows opens HKEY_CURRENT_USER with all rights, bypassing our hooks.
 NTSTATUS NTAPI set_value(HANDLE handle, UNICODE_STRING* name, ULONG title, ULONG type, void* data, ULONG cb);
 NTSTATUS NTAPI delete_value(HANDLE handle, UNICODE_STRING* name);
 
 bool is_simulated(HANDLE handle);
 
-// Saving needs no access right, so it would save the system key.
+// Hook of RegSaveKey(Ex): fails for a simulated key. Saving needs no access right, so Windows would save the
+// placeholder key behind the handle.
 template <class... Rest>
 LSTATUS WINAPI save(HKEY key, Rest... rest) {
   constexpr LSTATUS(WINAPI * kSelf)(HKEY, Rest...) = &save<Rest...>;
@@ -37,7 +40,8 @@ LSTATUS WINAPI save(HKEY key, Rest... rest) {
 template <class Char, class... Flags>
 inline constexpr LSTATUS(WINAPI* kSave)(HKEY, const Char*, void*, Flags...) = &save<const Char*, void*, Flags...>;
 
-// Returns null for a computer that is not simulated. Throws a Refusal.
+// Opens a root key of a simulated computer, for RegConnectRegistry. Returns null if `machine` is local or not
+// simulated. Throws a Refusal.
 HKEY connect_to_simulated(const std::wstring& machine, HKEY root);
 
 template <class Char>

@@ -1,9 +1,9 @@
 #pragma once
-// What the hooks of a node have in common. A template on `Char` serves the ANSI and the Unicode form of a function.
+// Helpers for the hooks that simulate a node. A template on `Char` serves the ANSI and the Unicode form of a function.
 //
-// A hook runs on whichever thread of the program calls it, possibly under the loader lock or while the process ends. So
-// its static data has no destructor. It does its own work inside error_of() or succeeds(): no exception may reach the
-// program, and a call that succeeds must leave the last error alone.
+// A hook runs on any thread of the program, possibly under the loader lock or during process exit, so its static data
+// has no destructor. A hook does its work inside error_of() or succeeds(): no exception may reach the program, and a
+// successful call must not change the last error.
 #include <windows.h>
 
 #include <atomic>
@@ -20,7 +20,7 @@
 
 namespace clus::preload {
 
-// The function of Windows that `Hook` replaces. table.cpp sets it before the hook can be called.
+// The address of the Windows function that `Hook` replaces. table.cpp sets the address before installing the hook.
 template <auto Hook>
 inline std::atomic<void*> original_address{nullptr};
 
@@ -29,7 +29,7 @@ auto call_original(Arguments... arguments) {
   return reinterpret_cast<decltype(Hook)>(original_address<Hook>.load())(arguments...);
 }
 
-// For a hook that only passes its arguments on. Each fits a pointer.
+// A pointer-sized parameter type, for generic hooks that only forward their arguments.
 template <std::size_t>
 struct AnyParameter {
   using Type = void*;
@@ -59,7 +59,7 @@ std::basic_string<Char> encode(const std::wstring& text, [[maybe_unused]] UINT c
   }
 }
 
-// Runs `work`, and returns the code of its Refusal. The last error is kept.
+// Runs `work`, and returns ERROR_SUCCESS or the Win32 code of the exception that it throws. Preserves the last error.
 template <class Work>
 DWORD error_of(const Work& work) {
   const DWORD last_error = GetLastError();
@@ -70,14 +70,14 @@ DWORD error_of(const Work& work) {
     code = refusal.code;
   } catch (const std::bad_alloc&) {
     code = ERROR_NOT_ENOUGH_MEMORY;
-  } catch (const std::exception&) {  // such as a reply from a library of another release
+  } catch (const std::exception&) {  // for example, an unexpected reply from another version of clusapi.dll
     code = ERROR_INTERNAL_ERROR;
   }
   SetLastError(last_error);
   return code;
 }
 
-// The same for a function that sets the last error.
+// Runs `work`. If it throws, sets the last error and returns FALSE, as a Win32 function would.
 template <class Work>
 BOOL succeeds(const Work& work) {
   const DWORD code = error_of(work);
@@ -85,7 +85,7 @@ BOOL succeeds(const Work& work) {
   return code == ERROR_SUCCESS;
 }
 
-// Returns a copy that lasts as long as the process, for a structure that the system frees as one block.
+// Returns an interned copy of `text` that is never freed, for use in a structure that Windows frees as a single block.
 template <class Char>
 Char* lasting(const std::basic_string<Char>& text) {
   static SlimLock lock;
@@ -94,11 +94,11 @@ Char* lasting(const std::basic_string<Char>& text) {
   return const_cast<Char*>(texts->insert(text).first->c_str());
 }
 
-// What some handles of the system stand for. Threads: any.
+// Maps Windows handles to the simulated objects that they represent. Thread-safe.
 template <class Object>
 class HandleMap {
  public:
-  // It is never destroyed, because hooks still run while the process ends.
+  // Returns the process-wide map, which has no destructor because hooks still run during process exit.
   static HandleMap& instance() {
     static HandleMap map;
     return map;
@@ -119,7 +119,8 @@ class HandleMap {
   }
 
   void remove(void* handle) {
-    const auto object = find(handle);  // outlives the lock, because its destructor closes further handles
+    // Keep the object alive until the lock is released, because its destructor closes other handles.
+    const auto object = find(handle);
     if (!object) return;
     const std::lock_guard guard(lock_);
     objects_->erase(handle);

@@ -1,7 +1,7 @@
 #pragma once
-// Records that a program on a node has changed a key or a service of the host. These hooks are in the program's own
-// imports, because Windows' DLLs write to the registry by themselves. Each has the contract of the function that
-// table.cpp pairs it with.
+// Hooks that record when a program on a simulated node changes a real registry key or service. They go into the
+// program's own imports, because the DLLs of Windows also write to the registry on their own. table.cpp names the
+// function that each hook replaces.
 #include <utility>
 
 #include "preload/host_access.hpp"
@@ -15,7 +15,8 @@ Result of_service(Result result) {
   return result;
 }
 
-// `Id` tells two functions with the same signature apart. Those of the registry return an LSTATUS.
+// A hook that calls the original, and records a successful change: of the registry if `Result` is LSTATUS, otherwise of
+// a service. `Id` distinguishes functions with the same signature.
 template <int Id, class Result, class Parameters>
 struct Function;
 

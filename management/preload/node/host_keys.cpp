@@ -9,7 +9,8 @@
 namespace clus::preload::hive {
 namespace {
 
-// This spares the library a question for every other key. The first is HKLM itself.
+// Patterns of the real keys that have simulated data, so that other keys need no query to clusapi.dll. The empty first
+// pattern matches HKLM itself.
 constexpr std::wstring_view kSharedKeys =
     LR"(,SYSTEM\CurrentControlSet\Control\ComputerName\*,SYSTEM\CurrentControlSet\Services,)"
     LR"(SYSTEM\CurrentControlSet\Services\Tcpip\Parameters,SOFTWARE\Microsoft\Windows NT\CurrentVersion)";
@@ -28,7 +29,8 @@ std::optional<HiveKey> facts_at(HANDLE handle) {
   return path && matches_any(kSharedKeys, *path) ? fact_key(own_name(), *path) : std::nullopt;
 }
 
-// Throws a Refusal for a handle without the right, so that Windows gives its own answer.
+// Adds the real subkeys and values of `handle` that `key` lacks. Throws a Refusal if the handle cannot be queried, so
+// that the call falls through to Windows.
 void add_contents_of_host(HKEY handle, HiveKey& key) {
   DWORD cb_largest = 0;
   if (RegQueryInfoKeyW(handle, {}, {}, {}, {}, {}, {}, {}, {}, &cb_largest, {}, {}) != ERROR_SUCCESS)

@@ -1,16 +1,17 @@
 #pragma once
-// The keys that a node shares with its host, such as Tcpip\Parameters: the node's facts hide the host's values of the
-// same names, and its subkeys are listed too.
+// Overlays simulated data on "shared keys": real registry keys, such as Tcpip\Parameters, that also describe the node.
+// Simulated values hide real values of the same name, and simulated subkeys are added to the listing.
 //
-// Windows reads the real computer name from these keys, through the same calls to ntdll.dll. So only a call that the
-// program has made sees the facts: the hooks below mark the thread, and those of hive.hpp ask shared_key().
+// Windows reads the real computer name from these keys, through the same calls to ntdll.dll. So the overlay applies
+// only to the program's own calls: the hooks below mark the thread, and the hooks of hive.hpp call shared_key().
 #include <utility>
 
 #include "preload/node/hook.hpp"
 
 namespace clus::preload::hive {
 
-// Marks this thread, or removes its mark, for a scope. It keeps the last error.
+// For a scope, marks or unmarks this thread as being inside a registry call of the program, rather than of Windows.
+// Preserves the last error.
 class ProgramsCall {
  public:
   explicit ProgramsCall(bool is_of_program);
@@ -20,14 +21,15 @@ class ProgramsCall {
   const bool was_marked;
 };
 
-// Returns the contents of such a key during a call of the program, and otherwise null. An enumeration that goes on
-// passes its `index`, and gets the contents with which it began.
+// Returns a real key's contents merged with the node's simulated data. Returns null if the key has no simulated data,
+// or Windows itself is the caller. A nonzero `index` continues an enumeration with the contents that it began with.
 std::shared_ptr<const HiveKey> shared_key(HANDLE handle, ULONG index = 0);
-// Returns nothing where the host answers.
+// Returns the simulated value that hides the value `name` of a real key, or nothing if Windows should answer.
 std::optional<HiveValue> shared_value(HANDLE handle, std::wstring_view name);
 void forget_shared_key(HANDLE handle);
 
-// A function that reads a key. `Id` tells two with the same number of parameters apart.
+// A hook of a registry read function, which marks the call as the program's own. `Id` distinguishes functions with the
+// same number of parameters.
 template <int Id, class Parameters>
 struct Reader;
 

@@ -1,5 +1,6 @@
 #pragma once
-// The KEY_..._INFORMATION structures. Source: Microsoft, "KEY_INFORMATION_CLASS" and "KEY_VALUE_INFORMATION_CLASS".
+// Builds the KEY_..._INFORMATION structures for simulated registry keys. Source: Microsoft, "KEY_INFORMATION_CLASS" and
+// "KEY_VALUE_INFORMATION_CLASS".
 #include <windows.h>
 #include <winternl.h>
 
@@ -12,11 +13,13 @@ enum KeyForm : ULONG { kKeyBasic, kKeyNode, kKeyFull, kKeyName, kKeyCached };
 struct Information {
   std::string fixed, rest;
 
-  // Copies as much as fits, and returns the status that says how much that was.
+  // Copies the structure to `buffer`. Returns STATUS_BUFFER_TOO_SMALL if not even `fixed` fits, and
+  // STATUS_BUFFER_OVERFLOW if `rest` is truncated.
   NTSTATUS copy_to(void* buffer, ULONG cb, ULONG* cb_needed) const;
 };
 
-// These throw a Refusal for an unknown form. `path` begins at \REGISTRY.
+// Build the structure of the information class `form`, or throw a Refusal for an unknown class. `path` begins at
+// \REGISTRY.
 Information describe_key(const std::wstring& path, const HiveKey& key, ULONG form);
 Information describe_value(const HiveValue& value, ULONG form);
 

@@ -1,7 +1,8 @@
 #pragma once
-// The name and the domain of the node. Each hook has the contract of the function that table.cpp pairs it with.
+// Hooks that return the simulated node's computer name and domain. table.cpp names the function that each hook
+// replaces.
 #include <winsock2.h>
-// These need winsock2.h.
+// iphlpapi.h must come after winsock2.h.
 #include <iphlpapi.h>
 
 #include "preload/files.hpp"
@@ -11,7 +12,8 @@ namespace clus::preload::names {
 
 inline std::wstring own_domain() { return Computers().status(own_name()).domain; }
 
-// A clustered program that uses its role's network name has that in a variable. Source: Microsoft, "GetHostNameW".
+// Returns the role's network name from the _CLUSTER_NETWORK_* variables, or "". A clustered program sees that name
+// instead of the node's. Source: Microsoft, "GetHostNameW".
 inline std::wstring network_name_in(COMPUTER_NAME_FORMAT format) {
   constexpr const wchar_t* kVariables[] = {L"_CLUSTER_NETWORK_NAME_", L"_CLUSTER_NETWORK_HOSTNAME_",
                                            L"_CLUSTER_NETWORK_DOMAIN_", L"_CLUSTER_NETWORK_FQDN_"};
@@ -65,7 +67,8 @@ BOOL WINAPI computer_name_ex(COMPUTER_NAME_FORMAT format, Char* buffer, DWORD* c
 template <class Char>
 int WINAPI host_name(Char* buffer, int cch) {
   Char real[256];
-  if (call_original<&host_name<Char>>(real, 256) != 0) return SOCKET_ERROR;  // as before WSAStartup
+  // Fail whenever the real function fails, for example before WSAStartup.
+  if (call_original<&host_name<Char>>(real, 256) != 0) return SOCKET_ERROR;
   DWORD capacity = buffer && cch > 0 ? cch : 0;
   return succeeds([&] { copy_name(ComputerNameDnsHostname, buffer, &capacity, WSAEFAULT); }) ? 0 : SOCKET_ERROR;
 }

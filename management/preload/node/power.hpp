@@ -1,6 +1,6 @@
 #pragma once
-// Shuts down a simulated computer instead of this one, without a delay. Each hook has the contract of the function that
-// table.cpp pairs it with.
+// Hooks that shut down a simulated computer instead of the real computer, ignoring any requested delay. table.cpp names
+// the function that each hook replaces.
 #include <vector>
 
 #include "preload/handle.hpp"
@@ -11,7 +11,8 @@ namespace clus::preload::power {
 
 inline constexpr LUID kShutdownPrivilege{19, 0};  // SE_SHUTDOWN_PRIVILEGE
 
-// Without it, Windows refuses the shutdowns that no hook sees, such as that through WMI. Children inherit the loss.
+// Removes the shutdown privilege from this process and its future children. Windows then rejects the shutdowns that no
+// hook sees, such as through WMI.
 inline bool drop_privilege() {
   HANDLE opened = nullptr;
   if (!OpenProcessToken(GetCurrentProcess(), TOKEN_ADJUST_PRIVILEGES, &opened)) return false;
@@ -20,10 +21,11 @@ inline bool drop_privilege() {
   return AdjustTokenPrivileges(token.get(), FALSE, &removed, 0, nullptr, nullptr);
 }
 
-// A program enables the privilege before it shuts its simulated computer down, so that must succeed.
+// Hook of AdjustTokenPrivileges: omits the shutdown privilege from the request. The process has lost that privilege,
+// but a program expects to enable it before a simulated shutdown.
 inline BOOL WINAPI adjust_privileges(HANDLE token, BOOL disables_all, TOKEN_PRIVILEGES* wanted, DWORD cb_previous,
                                      TOKEN_PRIVILEGES* previous, DWORD* cb_needed) {
-  std::vector<TOKEN_PRIVILEGES> others;  // one structure, and room for its array
+  std::vector<TOKEN_PRIVILEGES> others;  // holds one TOKEN_PRIVILEGES, followed by room for its variable-length array
   if (wanted && !disables_all) {
     if (!succeeds([&] { others.resize(std::size_t{wanted->PrivilegeCount} + 1); })) return FALSE;
     const LUID_AND_ATTRIBUTES* const asked = wanted->Privileges;
@@ -35,7 +37,8 @@ inline BOOL WINAPI adjust_privileges(HANDLE token, BOOL disables_all, TOKEN_PRIV
   return call_original<&adjust_privileges>(token, disables_all, wanted, cb_previous, previous, cb_needed);
 }
 
-// Returns the Win32 result. Any name that is not simulated is refused, because it may be an alias of the host.
+// Shuts down or reboots a simulated computer, and returns a Win32 code. Rejects any name that is not simulated, because
+// it may be an alias of the real computer.
 template <class Char>
 DWORD shut_down(const Char* machine, bool reboots) {
   return error_of([&] {

@@ -17,7 +17,8 @@ std::optional<ComputerStatus> look_up_host(const std::wstring& name) try {
   return {};
 }
 
-// Wine resolves names by the hosts file of Linux.
+// Replaces the simulated address if the hosts file maps `name` to a loopback address. Also reads /etc/hosts, which Wine
+// uses.
 void apply_hosts_file(const std::wstring& name, ComputerStatus& host) {
   wchar_t folder[MAX_PATH]{};
   GetSystemDirectoryW(folder, MAX_PATH);
@@ -28,7 +29,7 @@ void apply_hosts_file(const std::wstring& name, ComputerStatus& host) {
       host.loopback = decode(address);
 }
 
-// The entry is the thread's own block of Winsock, which the next call overwrites.
+// Returns a hostent for a simulated computer. The entry is Winsock's per-thread buffer, which the next call overwrites.
 hostent* entry_of(const ComputerStatus& host) {
   hostent* const entry = call_original<&host_by_name>(encode<char>(host.loopback).c_str());
   if (!entry) throw Refusal{GetLastError()};
@@ -38,9 +39,9 @@ hostent* entry_of(const ComputerStatus& host) {
 
 }  // namespace
 
-// To the library, localhost and an address also name a computer. To a resolver they mean themselves.
 std::optional<ComputerStatus> by_name(const std::wstring& name) {
   if (name.empty() && !own_name().empty()) return look_up_host(own_name());
+  // Skip localhost and numeric addresses: clusapi.dll would map them to a computer, but a resolver must not.
   const bool is_address = name.find(L':') != name.npos || name.find_first_not_of(L"0123456789.") == name.npos;
   auto host = is_address || matches_any(L"localhost,localhost.*", name) ? std::nullopt : look_up_host(name);
   if (host) apply_hosts_file(name, *host);
@@ -54,7 +55,7 @@ std::optional<ComputerStatus> by_address(const sockaddr* address, int cb) {
   for (const int each : {bytes.s_b1, bytes.s_b2, bytes.s_b3, bytes.s_b4})
     text += (text.empty() ? L"" : L".") + std::to_wstring(each);
   auto host = text.starts_with(L"127.0.") ? std::nullopt : look_up_host(text);
-  if (host) host->loopback = text;  // the answer repeats the address of the question
+  if (host) host->loopback = text;  // report the queried address, not the computer's default loopback address
   return host;
 }
 

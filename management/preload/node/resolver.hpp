@@ -1,16 +1,16 @@
 #pragma once
-// Resolves simulated names to their loopback addresses, and back, as resolver_posix.c does on Linux. Winsock gets the
-// address in place of the name, so it asks no DNS server, which might know a production server of that name.
-// Each hook has the contract of the function that table.cpp pairs it with.
+// Winsock hooks that resolve simulated names to their loopback addresses, and back, as resolver_posix.c does on Linux.
+// Winsock receives the address instead of the name, so it queries no DNS server, which might know a production server
+// of that name. table.cpp names the function that each hook replaces.
 #include <winsock2.h>
-// This needs winsock2.h.
+// ws2tcpip.h must come after winsock2.h.
 #include <ws2tcpip.h>
 
 #include "preload/node/hook.hpp"
 
 namespace clus::preload::resolver {
 
-// How ADDRINFOA, ADDRINFOW and ADDRINFOEX begin.
+// The leading members that ADDRINFOA, ADDRINFOW and ADDRINFOEX have in common.
 template <class Char>
 struct AddressInfo {
   int flags, family, socket_type, protocol;
@@ -18,16 +18,17 @@ struct AddressInfo {
   Char* canonical_name;
 };
 
-// Both return nothing for what is not simulated, and also if the library cannot answer.
+// Look up a simulated computer. Return nothing if the name or address is not simulated, or if the query fails.
 std::optional<ComputerStatus> by_name(const std::wstring& name);
 std::optional<ComputerStatus> by_address(const sockaddr* address, int cb);
 
-// Winsock frees the canonical name that it has allocated, so it gets that one back first.
+// The canonical name that Winsock allocated and a hook replaced. It is put back before Winsock frees the result.
 struct SystemsName {
   void* text;
 };
 
-// `look_up` calls the system with a name, which outlasts an asynchronous call.
+// Calls the system's resolver `look_up`, with the loopback address in place of a simulated name, and corrects the
+// canonical name. The address string is never freed, because the lookup may be asynchronous.
 template <class Char, class LookUp>
 int resolve(const Char* name, const AddressInfo<Char>* hints, AddressInfo<Char>** found, const LookUp& look_up) {
   const int flags = hints ? hints->flags : 0;

@@ -1,6 +1,6 @@
 #include "preload/node/servers.hpp"
 
-// after <windows.h>
+// lm.h must come after windows.h.
 #include <lm.h>
 
 #include <tuple>
@@ -21,7 +21,8 @@ std::wstring netbios_domain_of(const ComputerStatus& computer) {
   return name;
 }
 
-// The host fills the structure, and `correct` replaces what is simulated. Levels 100 to 102 begin alike.
+// Calls the real function, then lets `correct` overwrite the simulated fields. Only the levels 100 to 102 are
+// corrected; their structures begin with the same members.
 template <auto Hook, class Correct>
 DWORD corrected_info(const wchar_t* server, DWORD level, void** info, const Correct& correct) {
   return error_of([&] {

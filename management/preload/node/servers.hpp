@@ -1,25 +1,26 @@
 #pragma once
-// The functions of Windows whose first parameter names a server. Windows does not know a simulated name, and would look
-// for it in the network. So such a call goes to the host, or fails. Each hook has the contract of the function that
-// table.cpp pairs it with.
+// Hooks of the Windows functions whose first parameter names a server. Windows would search the network for a simulated
+// name, so the hooks redirect the call to the host (the real local computer), or fail it. table.cpp names the function
+// that each hook replaces.
 #include <utility>
 
 #include "preload/node/hook.hpp"
 
 namespace clus::preload::servers {
 
-// For which simulated computers the host may answer.
+// Selects for which simulated computers a hooked call is redirected to the real local computer.
 enum class HostServes {
-  All,      // the answer is alike everywhere, as for a well-known account
-  OwnNode,  // it reads the computer
-  None      // it changes the computer
+  All,      // the result is the same on every computer, as for a well-known account
+  OwnNode,  // the function reads data of one computer, so only the program's own node qualifies
+  None      // the function changes the computer, so even the own node is subject to protects_host()
 };
 
-// Returns whether the call goes to the host in place of the named server. Throws a Refusal.
+// Returns whether `server` is simulated and the call should go to the real local computer instead. Throws a Refusal if
+// the call must fail.
 bool goes_to_host(const std::wstring& server, HostServes serves);
 
-// A function that returns a DWORD returns its error, and any other sets the last error. `Id` tells two functions with
-// the same signature apart.
+// A hook that redirects or fails a call for a simulated server. It returns the error if `Result` is DWORD, and
+// otherwise sets the last error. `Id` distinguishes functions with the same signature.
 template <int Id, HostServes Serves, class Result, class Char, class Parameters>
 struct Function;
 
@@ -40,7 +41,8 @@ struct Function<Id, Serves, Result, Char, std::index_sequence<Others...>> {
 template <int Id, HostServes Serves, class Result, class Char, std::size_t ParameterCount>
 inline constexpr auto kHook = &Function<Id, Serves, Result, Char, std::make_index_sequence<ParameterCount - 1>>::hook;
 
-// These have the name, domain and version of the simulated computer.
+// Hooks of NetWkstaGetInfo, NetServerGetInfo and NetGetJoinInformation, which report the simulated computer's name,
+// domain and version.
 DWORD WINAPI workstation_info(const wchar_t* server, DWORD level, void** info);
 DWORD WINAPI server_info(const wchar_t* server, DWORD level, void** info);
 DWORD WINAPI join_information(const wchar_t* server, wchar_t** name, DWORD* status);

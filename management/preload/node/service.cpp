@@ -14,7 +14,8 @@ DWORD specific_rights(DWORD access) {
   return access;
 }
 
-// The program is an administrator of its simulated computer, but need not be one of the host.
+// Opens the real service manager. Falls back to read access, because the program is an administrator of its simulated
+// computer, but maybe not of the real computer.
 SC_HANDLE open_local_manager(const wchar_t* database, DWORD access) {
   SC_HANDLE handle = OpenSCManagerW(nullptr, database, access);
   if (!handle && GetLastError() == ERROR_ACCESS_DENIED) handle = OpenSCManagerW(nullptr, database, GENERIC_READ);
@@ -29,7 +30,8 @@ std::optional<ServiceFacts> find_service(const std::wstring& computer, const std
   return {};
 }
 
-// A ClusSvc of the host is never shown.
+// Throws ERROR_SERVICE_DOES_NOT_EXIST unless `name` may refer to a real service. Real services appear only on the
+// program's own node, and a real ClusSvc is always hidden.
 void require_of_host(const Manager& manager, const std::wstring& name) {
   if (!manager.is_local || same_path(name, kName)) throw Refusal{ERROR_SERVICE_DOES_NOT_EXIST};
 }
@@ -41,7 +43,7 @@ void require_cluster_service(const ServiceFacts& service) {
   throw Refusal{ERROR_NOT_SUPPORTED};
 }
 
-// Source: Microsoft, "ControlService".
+// Returns the access right that a control code requires. Source: Microsoft, "ControlService".
 DWORD right_to_send(DWORD code) {
   constexpr DWORD kFirstOfUser = 128, kLastOfUser = 255;
   if (code == SERVICE_CONTROL_STOP) return SERVICE_STOP;
@@ -52,7 +54,7 @@ DWORD right_to_send(DWORD code) {
   return SERVICE_PAUSE_CONTINUE;
 }
 
-// Source: Microsoft, "SERVICE_CONTROL_STATUS_REASON_PARAMS".
+// Returns whether `reason` is a valid stop reason. Source: Microsoft, "SERVICE_CONTROL_STATUS_REASON_PARAMS".
 bool is_stop_reason(DWORD reason) {
   const DWORD general = reason & 0xFF00'0000, major = reason & 0x00FF'0000, minor = reason & 0xFFFF;
   if ((general & SERVICE_STOP_REASON_FLAG_CUSTOM) != 0)
@@ -115,7 +117,8 @@ void start_simulated(const Service& service, const std::vector<std::wstring>& ar
     else if (!same_path(each, kName))
       throw Refusal{ERROR_NOT_SUPPORTED};
   }
-  // Without options, the library refuses a service that runs or is disabled.
+  // Drop the options if the service cannot start, so that the plain start fails with the right error (already running,
+  // or disabled).
   const bool can_start =
       facts.start_type != SERVICE_DISABLED && (facts.state == SERVICE_STOPPED || options.clears_quarantine);
   service.computers.start_service(service.computer, can_start ? options : StartOptions());
@@ -145,7 +148,8 @@ void check_stop_reason(DWORD reason, const std::wstring& comment) {
                               "Combine a general, a major and a minor reason, and use fewer than 128 characters."});
 }
 
-// The process ID stays 0: a program might kill any other one.
+// Builds the status of a simulated service. The process ID stays 0, because a program might kill whichever process has
+// the reported ID.
 SERVICE_STATUS_PROCESS status_of(const ServiceFacts& service) {
   constexpr DWORD kWaitHint_ms = 30'000;
   SERVICE_STATUS_PROCESS status{};
@@ -157,7 +161,8 @@ SERVICE_STATUS_PROCESS status_of(const ServiceFacts& service) {
   return status;
 }
 
-// SERVICE_STATUS is the beginning of SERVICE_STATUS_PROCESS. Source: Microsoft, "ControlService", its table of states.
+// Performs ControlService on a simulated service. `status` is a SERVICE_STATUS_PROCESS, or its prefix SERVICE_STATUS.
+// The errors follow the table of states in Microsoft's "ControlService".
 BOOL send_control(const Service& service, DWORD code, void* status, std::size_t cb_status) {
   return succeeds([&] {
     if (!status) throw Refusal{ERROR_INVALID_ADDRESS};
@@ -188,7 +193,7 @@ void prepare_buffer(void* buffer, DWORD cb, DWORD* cb_needed, std::size_t cb_res
 }
 
 std::size_t size_of_setting(DWORD level) {
-  constexpr DWORD kTriggers = 8, kLaunchProtected = 12;  // MinGW lacks their names
+  constexpr DWORD kTriggers = 8, kLaunchProtected = 12;  // MinGW lacks these two SERVICE_CONFIG_* levels
   switch (level) {
     case SERVICE_CONFIG_FAILURE_ACTIONS:
       return sizeof(SERVICE_FAILURE_ACTIONSW);

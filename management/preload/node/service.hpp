@@ -1,11 +1,12 @@
 #pragma once
-// ClusSvc and the services of roles. Each hook has the contract of the function that table.cpp pairs it with.
+// Service control hooks that simulate ClusSvc and the services of roles. table.cpp names the function that each hook
+// replaces.
 //
-// A handle of such a service, or of another simulated computer's manager, is really one of the local manager with only the
-// right to connect. So a function without a hook fails, and changes nothing.
+// The handle of a simulated service, or of another simulated computer's service manager, is really a handle of the
+// local manager with only SC_MANAGER_CONNECT. So a function without a hook fails, and changes nothing.
 //
-// The program owns the handle. A HandleMap holds its Manager or Service, which never changes, until CloseServiceHandle.
-// Every query asks the library again. Threads: any.
+// The program owns the handle. A HandleMap holds the immutable Manager or Service until CloseServiceHandle. Every query
+// reads the current state from clusapi.dll. Thread-safe.
 #include <windows.h>
 #include <winsvc.h>
 
@@ -23,7 +24,7 @@ inline constexpr wchar_t kName[] = L"ClusSvc";
 
 struct Manager {
   std::wstring computer;
-  bool is_local;  // it also has the services of Windows
+  bool is_local;  // this is the program's own node, which also shows the real services of Windows
   Addressed addressed;
   DWORD access;
 };
@@ -45,14 +46,15 @@ struct ListFilter {
 inline HandleMap<Manager>& managers() { return HandleMap<Manager>::instance(); }
 inline HandleMap<Service>& services() { return HandleMap<Service>::instance(); }
 
-// These throw a Refusal.
+// Returns the service manager of a simulated computer, or nothing if `machine` is real. This function and the next four
+// throw a Refusal on failure.
 std::optional<Manager> simulated_manager(const std::wstring& machine, DWORD access);
 SC_HANDLE open_simulated_manager(const Manager& manager, const wchar_t* database);
 SC_HANDLE open_simulated(const Manager& manager, const std::wstring& name, DWORD access);
 std::optional<std::wstring> other_name(const Manager& manager, const std::wstring& name, bool is_display_name);
 void start_simulated(const Service& service, const std::vector<std::wstring>& arguments);
 
-// These throw one only in strict mode, and otherwise warn.
+// Check for arguments that Windows rejects. A violation throws a Refusal in strict mode, and otherwise only warns.
 void require_right_to_list(const Manager& manager);
 void check_filter(const ListFilter& filter);
 void check_stop_reason(DWORD reason, const std::wstring& comment);
@@ -60,17 +62,18 @@ void check_stop_reason(DWORD reason, const std::wstring& comment);
 SERVICE_STATUS_PROCESS status_of(const ServiceFacts& service);
 BOOL send_control(const Service& service, DWORD code, void* status, std::size_t cb_status);
 
-// Zeroes the part of a caller's buffer that a result needs.
+// Stores `cb_result` in `cb_needed`, and zeroes that many bytes of `buffer`. Throws a Refusal if the buffer is too
+// small.
 void prepare_buffer(void* buffer, DWORD cb, DWORD* cb_needed, std::size_t cb_result);
 
-// Copies a string to `next`, which it advances.
+// Copies `text` and a terminator to `next`, advances `next` past them, and returns the copy.
 template <class Char>
 Char* put_string(Char*& next, const std::basic_string<Char>& text) {
   next[text.copy(next, text.size())] = 0;
   return std::exchange(next, next + text.size() + 1);
 }
 
-// ---- the hooks ----------------------------------------------------------------------------------------------------
+// ---- hooks of the service control functions ----
 
 BOOL WINAPI close(SC_HANDLE handle);
 BOOL WINAPI query_status(SC_HANDLE handle, SERVICE_STATUS* status);
@@ -133,7 +136,7 @@ BOOL WINAPI query_config(SC_HANDLE handle, ByChar<Char, QUERY_SERVICE_CONFIGA, Q
     const ServiceFacts facts = service->status(SERVICE_QUERY_CONFIG);
     const auto path = encode<Char>(facts.path), account = encode<Char>(facts.account),
                display_name = encode<Char>(facts.display_name);
-    constexpr std::size_t kTerminators = 5;  // of these strings, and two for an empty list
+    constexpr std::size_t kTerminators = 5;  // one for each of the three strings, and two for an empty list
     const std::size_t cch = path.size() + account.size() + display_name.size() + kTerminators;
     prepare_buffer(config, cb, cb_needed, sizeof *config + cch * sizeof(Char));
     auto* next = reinterpret_cast<Char*>(config + 1);
@@ -147,10 +150,10 @@ BOOL WINAPI query_config(SC_HANDLE handle, ByChar<Char, QUERY_SERVICE_CONFIGA, Q
   });
 }
 
-// Returns the size of the structure for a level of QueryServiceConfig2.
+// Returns the size of the structure for an information level of QueryServiceConfig2.
 std::size_t size_of_setting(DWORD level);
 
-// No optional setting but the description is set.
+// Hook of QueryServiceConfig2. A simulated service has only a description; all other settings read as zero.
 template <class Char>
 BOOL WINAPI query_setting(SC_HANDLE handle, DWORD level, Char** buffer, DWORD cb, DWORD* cb_needed) {
   const auto service = services().find(handle);

@@ -1,5 +1,6 @@
 #pragma once
-// Lists of services: those of Windows in their order, then the simulated ones. A resume handle is an index into that list.
+// Hooks of EnumServicesStatus(Ex). The list has the real services in Windows' order, then the simulated services. A
+// resume handle is an index into that list.
 #include <vector>
 
 #include "preload/node/service.hpp"
@@ -16,7 +17,7 @@ struct Page {
 template <class Char, class Entry>
 class ServiceList {
  public:
-  // `read` fills a page from the system.
+  // Builds the list of a manager's real and simulated services. `read` fetches a Page of real services from Windows.
   template <class Read>
   ServiceList(const Manager& manager, const ListFilter& filter, const Read& read) {
     if (manager.is_local) add_those_of_windows(read);

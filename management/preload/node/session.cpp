@@ -21,8 +21,8 @@ DWORD reading_rights(std::wstring_view subject, Addressed addressed, DWORD reque
   return kept != requested && protects(subject, addressed) ? kept | GENERIC_READ : requested;
 }
 
-// The caller's PowerShell turns the file into a warning: see HostAnswers.cs. In a session, a line on the standard error
-// would be an error.
+// Creates a file that records that the program `name` read the real computer instead of the simulated computer. The
+// calling PowerShell turns the file into a warning (HostAnswers.cs); a line on standard error would become an error.
 void note_answer_of_host(const std::wstring& name) {
   const std::wstring state = environment_variable(L"CLUSAPI_STATE_DIR");
   if (state.empty()) return;
@@ -39,7 +39,7 @@ void refuse_program(const std::wstring& name) {
   TerminateProcess(GetCurrentProcess(), ERROR_ACCESS_DENIED);
 }
 
-// A program of the same name elsewhere is a user's stub.
+// Returns whether `program` is in the folders of Windows. A program with the same name elsewhere is a user's stub.
 bool is_of_windows(const std::wstring& program) {
   wchar_t windows[MAX_PATH]{};
   GetSystemWindowsDirectoryW(windows, MAX_PATH);
@@ -55,7 +55,7 @@ void check_own_program() {
   const ProgramUse use = use_of_program(name, own_arguments());
   if (use.subject.empty() || !is_of_windows(path)) return;
   if (is_allowed(use.subject)) {
-    SetEnvironmentVariableW(kAllowVariable, L"*");  // for the programs that do its work, as net1 does for net
+    SetEnvironmentVariableW(kAllowVariable, L"*");  // also allow child processes, such as net1.exe for net.exe
     return;
   }
   if (use.is_harmless_with_hooks) return;

@@ -20,7 +20,8 @@ namespace {
 
 using servers::HostServes;
 
-// The DLL that exports a function, and the one to which its API set leads.
+// A system DLL with hooked functions, such as kernel32.dll, and the DLL that its API sets resolve to, such as
+// kernelbase.dll.
 struct Exporter {
   const wchar_t *classic, *of_api_set;
   std::atomic<bool> is_resolved{false};
@@ -44,7 +45,7 @@ NodeHook row(const Exporter& exporter, const char* function) {
   return {exporter, function, reinterpret_cast<void*>(Hook), original_address<Hook>};
 }
 
-// A hook that applies only to a process that runs as a node.
+// Returns a table row for a hook that applies only if the process runs as a simulated node.
 template <auto Hook>
 NodeHook of_node(const Exporter& exporter, const char* function) {
   return {exporter, function, reinterpret_cast<void*>(Hook), original_address<Hook>, true};
@@ -52,8 +53,8 @@ NodeHook of_node(const Exporter& exporter, const char* function) {
 
 void* WINAPI find_function(HMODULE module, const char* name);
 
-// The functions of ntdll.dll are hooked in kernelbase.dll. All others are hooked in the program and its own DLLs, so
-// Windows itself keeps the real name and services.
+// All hooked functions. The ntdll.dll functions are hooked in the imports of kernelbase.dll. The others are hooked in
+// the imports of the program and its own DLLs, so Windows itself still sees the real name and services.
 NodeHook node_hooks[] = {
     row<&find_function>(kernel32, "GetProcAddress"),
 
@@ -201,7 +202,7 @@ NodeHook node_hooks[] = {
     row<&hive::delete_value>(ntdll, "NtDeleteValueKey"),
 };
 
-// Looks up the functions of the DLLs that have been loaded since the last call. These DLLs then stay.
+// Looks up the original functions in the system DLLs that have been loaded since the last call, and pins those DLLs.
 void resolve_originals() {
   for (Exporter* each : {&kernel32, &services, &advapi32, &winsock, &ip_helper, &user32, &netapi32, &ntdll}) {
     HMODULE module = nullptr;
@@ -215,7 +216,8 @@ void resolve_originals() {
   }
 }
 
-// Comparing addresses also finds a function that is imported by its ordinal or through a forwarder.
+// Returns the hook that replaces `function`, or else `function` itself. Comparing addresses instead of names also
+// catches imports by ordinal or through a forwarder.
 void* hook_or_same(void* function) {
   for (const NodeHook& hook : node_hooks)
     if (function && &hook.exporter != &ntdll && (function == hook.original || function == hook.of_api_set))
@@ -223,7 +225,8 @@ void* hook_or_same(void* function) {
   return function;
 }
 
-// Wine lacks ControlServiceEx, so there is no address to compare. Its hooks work without it, and are found by name.
+// Returns whether `hook` is for ControlServiceEx and the system lacks that function, as Wine does. Without an original
+// address, the hook must be matched by name.
 bool replaces_missing_function(const NodeHook& hook) {
   return hook.exporter.is_resolved && !hook.original && std::string_view(hook.function).starts_with("ControlServiceEx");
 }
@@ -238,8 +241,9 @@ void* WINAPI find_function(HMODULE module, const char* name) {
   return nullptr;
 }
 
-// The library locks its state folder with the real name of the computer, and resolves the machines of a site.
-// Some DLLs of Windows only work for the program: WScript.Network, and the HTTP clients.
+// Returns whether a module stays unhooked. Our own DLLs need the real names, to lock the state folder and to reach real
+// cluster machines. System DLLs stay unhooked too, except WScript.Network and the HTTP clients, which act only for the
+// program.
 bool keeps_originals(HMODULE module) {
   if (module == GetModuleHandleW(nullptr)) return false;
   const auto is_among = [module](std::initializer_list<const wchar_t*> files) {
@@ -262,7 +266,8 @@ void hook_with_dependencies(HMODULE module, std::set<HMODULE>& seen) {
   }
 }
 
-// With only some of these hooks, a simulated key would be taken for a key of the system.
+// Installs the ntdll.dll registry hooks in kernelbase.dll. Installs none if an import slot is missing, because an
+// unhooked function would treat a simulated key as a real key.
 bool hook_registry() {
   std::vector<std::pair<void**, NodeHook*>> slots;
   for (NodeHook& hook : node_hooks)
@@ -275,7 +280,8 @@ bool hook_registry() {
   });
 }
 
-// Each C runtime has its own copy of the environment. LoadLibraryW initializes one that is only mapped so far.
+// Sets COMPUTERNAME to the node's name, also in each C runtime's copy of the environment. LoadLibraryW initializes a
+// runtime that is mapped but not yet initialized.
 void set_name_variable() {
   const std::wstring name = own_netbios_name();
   if (environment_variable(L"COMPUTERNAME") == name) return;

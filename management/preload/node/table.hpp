@@ -1,20 +1,21 @@
 #pragma once
-// Makes a process that starts with CLUSAPI_COMPUTER_NAME see that simulated computer. Any other process reaches
-// simulated computers by their names, and loses its ways to shut down a real one. Only import slots change, and no code.
+// Installs the hooks that make a process with CLUSAPI_COMPUTER_NAME see that simulated computer as its own. Any other
+// process can reach simulated computers by name, and cannot shut down a real computer. Only import slots are patched.
 //
 // become_node() runs in DllMain, and hook_node_module() on the thread that loads a DLL. Hooks are never removed.
 #include <windows.h>
 
 namespace clus::preload {
 
-// Call it once, when the imports of the program are bound.
+// Hooks the program and its DLLs, and drops the shutdown privilege. Call this once, after the program's imports are
+// bound.
 void become_node();
 
-// Hooks a module that has been loaded since, and its dependencies.
+// Hooks the imports of a newly loaded module and of its dependencies.
 void hook_node_module(HMODULE module);
 
-// Hooks the registry at its first call, and returns whether that has worked. A process that is no node needs it only
-// for another computer's registry.
+// Installs the registry hooks on the first call, and returns whether they are installed. A process that does not run as
+// a node needs the hooks only to read a simulated computer's registry.
 bool intercept_registry();
 
 }  // namespace clus::preload

@@ -11,8 +11,9 @@
 namespace clus::preload {
 namespace {
 
-// The patterns are for the arguments, joined by spaces and without quotes. Harmless ones concern only files, or what is
-// simulated. Arguments that match neither list are refused.
+// A group of system programs, with patterns for their arguments, which are joined by spaces and without quotes. `reads`
+// matches read-only commands, and `harmless` matches commands that touch only files or simulated objects. Any other
+// command counts as a change of the real computer.
 struct SystemProgram {
   std::wstring_view names, subject;
   std::wstring_view reads = L"/?", harmless = L"/?";

@@ -1,5 +1,6 @@
 #pragma once
-// What the command lines of Windows' own programs mean. The hooks use it on Windows, and clusctl under WSL. Pure.
+// Classifies the command lines of Windows' system programs. The hooks use these pure functions on Windows, and clusctl
+// uses them under WSL.
 //
 // `words` always begins with the program.
 #include <string>
@@ -8,31 +9,32 @@
 
 namespace clus::preload {
 
-// Both ignore case. * stands for any text, and % for any without a space.
+// Match `text` against wildcard patterns, ignoring case. * matches any text, and % any text without a space.
 bool matches(std::wstring_view pattern, std::wstring_view text);
 bool matches_any(std::wstring_view patterns, std::wstring_view text, std::wstring_view separators = L",");
 
 std::wstring without_extension(std::wstring_view file);
 
 struct ProgramUse {
-  std::wstring_view subject{};  // as in CLUSAPI_ALLOW_ON_HOST; empty: the program is not listed
+  std::wstring_view subject{};  // a CLUSAPI_ALLOW_ON_HOST category, such as "disks"; empty for an unlisted program
   bool changes = false;
-  bool is_harmless_with_hooks = false;  // it concerns only files, or what they simulate
+  bool is_harmless_with_hooks = false;  // the command touches only files, or objects that the hooks simulate
 };
 
-// `name` has no folder and no extension.
+// Returns which part of the system a command line concerns, and whether it changes that part. `name` is the program,
+// without folder and extension.
 ProgramUse use_of_program(std::wstring_view name, const std::vector<std::wstring>& words);
 
-// Returns the message for a program that a session may not run.
+// Returns the error message for a program that may not run in a PowerShell session on the simulated `computer`.
 std::wstring refusal_of_program(const std::wstring& name, const std::wstring& computer);
 
 struct ShutdownRequest {
   enum class Action { NotUnderstood, Abort, Restart, Stop };
   Action action = Action::NotUnderstood;
-  std::wstring machine{};  // as given; empty: the local one
+  std::wstring machine{};  // the argument of /m; empty for the local computer
 };
 
-// Source: Microsoft, Windows Commands, "shutdown".
+// Parses a command line of shutdown.exe. Source: Microsoft, Windows Commands, "shutdown".
 ShutdownRequest read_shutdown(const std::vector<std::wstring>& words);
 
 }  // namespace clus::preload
