@@ -6,11 +6,11 @@
 namespace clus::preload {
 namespace {
 
-// Returns what `get(buffer, cch)` writes. That function returns the length, or 0 if it fails.
+// Returns the string that `get(buffer, cch)` writes. `get` must return the length, or 0 on failure.
 template <class Get>
 std::wstring read_path(Get get) {
   constexpr DWORD kLongest = 32'768;
-  const auto buffer = std::make_unique_for_overwrite<wchar_t[]>(kLongest);  // every hook comes by here
+  const auto buffer = std::make_unique_for_overwrite<wchar_t[]>(kLongest);  // not zeroed: hooks call this often
   const DWORD cch = get(buffer.get(), kLongest);
   return {buffer.get(), cch < kLongest ? cch : 0};
 }
@@ -18,7 +18,7 @@ std::wstring read_path(Get get) {
 template <class Get>
 std::wstring read_module_path(Get get) {
   std::wstring path = read_path(get);
-  if (path.starts_with(L"UNC\\")) path.replace(0, 3, L"\\");  // as Wine 8 spells a share
+  if (path.starts_with(L"UNC\\")) path.replace(0, 3, L"\\");  // Wine 8 writes \\server as UNC\server
   return path;
 }
 
@@ -35,7 +35,7 @@ std::wstring folder_of(HMODULE module) {
 
 std::wstring folder_of_other_architecture(const std::wstring& folder) {
   const std::wstring other = kOtherArchitecture;
-  // A subfolder, the layout of the zip archive, and that of the NuGet package.
+  // Search a subfolder, and the locations that the zip archive and the NuGet package use.
   std::vector<std::wstring> places{other, L"..\\..\\" + other + L"\\bin", L"..\\..\\win-" + other + L"\\native"};
   if (same_path(folder, full_path(folder + L"..\\" + kOwnArchitecture + L'\\'))) places.emplace_back(L"..");
   for (const std::wstring& relative : places) {

@@ -1,5 +1,5 @@
 #pragma once
-// An owned handle of the kernel.
+// A Windows kernel handle that closes itself.
 #include <windows.h>
 
 #include <memory>
@@ -11,7 +11,7 @@ struct HandleCloser {
 };
 using Handle = std::unique_ptr<void, HandleCloser>;
 
-// Takes ownership of the result of CreateFileW. The handle is null if that failed.
+// Takes ownership of the result of CreateFileW. INVALID_HANDLE_VALUE becomes a null Handle.
 Handle file_handle(HANDLE opened);
 
 }  // namespace clus::preload

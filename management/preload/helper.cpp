@@ -1,5 +1,5 @@
-// cluspreload.exe: preloads the libraries in its own folder for a parent process of the other architecture. Its two
-// arguments are inherited handles, of the suspended process and of its initial thread.
+// cluspreload.exe: preloads the libraries of its own folder into an x86 process for an x64 parent, or the reverse. The
+// two arguments are the inherited handles of the suspended process and of its initial thread.
 #include <cstdio>
 #include <cstdlib>
 

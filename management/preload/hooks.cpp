@@ -1,7 +1,7 @@
-// clusapi_preload.dll: preloads the libraries into the children of its process, and redirects loads by full path.
+// clusapi_preload.dll: preloads our libraries into child processes, and redirects loads of the system's cluster DLLs.
 //
 // Every variant of CreateProcess and of LoadLibrary ends in one call from kernelbase.dll to ntdll.dll. So two import
-// slots cover all callers, and no code is patched. node/table.cpp has the hooks of a process that runs as a node.
+// slots cover all callers, and no code is patched. node/table.cpp lists the hooks that simulate a node.
 #include <windows.h>
 #include <winternl.h>
 
@@ -23,13 +23,13 @@ namespace {
 
 HMODULE this_module = nullptr;
 std::atomic<bool> is_stopped{false};
-bool is_of_fixture = false;  // a fixture has loaded this DLL, for its children only
+bool is_of_fixture = false;  // a test fixture loaded this DLL, only to preload its child processes
 const std::wstring* inherited_folder = nullptr;
 
 NTSTATUS(NTAPI* next_create_process)(HANDLE*, HANDLE*, ULONG, ULONG, void*, void*, ULONG, ULONG, void*, void*, void*);
 NTSTATUS(NTAPI* next_load_dll)(void*, void*, UNICODE_STRING*, HMODULE*);
 
-// Runs `work` for a caller that expects neither an exception nor a new last error. Returns false without memory.
+// Runs `work` inside a hook, and preserves the last error. Returns false if `work` runs out of memory.
 template <class Work>
 bool run_guarded(Work work) {
   const DWORD error = GetLastError();
@@ -44,7 +44,8 @@ bool run_guarded(Work work) {
 
 constexpr auto kNoMemory = static_cast<NTSTATUS>(STATUS_NO_MEMORY);
 
-// CreateProcess always creates the initial thread suspended, and resumes it later.
+// Hook of NtCreateUserProcess: preloads our libraries into the new process. This is safe because CreateProcess always
+// creates the initial thread suspended, and resumes it later.
 NTSTATUS NTAPI create_process(HANDLE* process, HANDLE* thread, ULONG process_access, ULONG thread_access,
                               void* process_attributes, void* thread_attributes, ULONG process_flags,
                               ULONG thread_flags, void* parameters, void* information, void* attributes) {
@@ -56,8 +57,9 @@ NTSTATUS NTAPI create_process(HANDLE* process, HANDLE* thread, ULONG process_acc
   return status;
 }
 
-// Returns our file for the path or API set of a cluster or WMI library, and an empty string for all other names.
-// A program's own copy is replaced too: its resutils.dll would bind to our clusapi.dll, and get the other one's handles.
+// Returns the path of our DLL if `name` is the path or API set of a cluster or WMI library, and otherwise "". A
+// program's own copies are replaced too: its resutils.dll would bind to our clusapi.dll, yet receive handles from its
+// own clusapi.dll.
 std::wstring replacement_for(std::wstring_view name) {
   const std::wstring file(file_name(name));
   for (const Library& each : {kClusapi, kResutils}) {
@@ -121,12 +123,12 @@ void attach() {
 
 extern "C" __declspec(dllexport) void ClusapiStopPreloading() { clus::preload::is_stopped = true; }
 
-// Begins or ends a fixture's test. Under `clusctl run`, children get the libraries in any case.
+// Turns preloading into child processes on or off as a fixture's test begins or ends. No effect under `clusctl run`.
 extern "C" __declspec(dllexport) void ClusapiAdoptChildren(BOOL adopts) {
   if (clus::preload::is_of_fixture) clus::preload::is_stopped = !adopts;
 }
 
-// Returns whether the state folder is still the one with which this process started. See api/edge/kept_engine.hpp.
+// Returns whether CLUSAPI_STATE_DIR is unchanged since this process started. Used by api/edge/kept_engine.hpp.
 extern "C" __declspec(dllexport) BOOL ClusapiHasInheritedFolder() {
   using namespace clus::preload;
   bool is_same = false;
@@ -137,7 +139,7 @@ extern "C" __declspec(dllexport) BOOL ClusapiHasInheritedFolder() {
 extern "C" BOOL WINAPI DllMain(HINSTANCE module, DWORD reason, LPVOID) {
   using namespace clus::preload;
   if (reason != DLL_PROCESS_ATTACH) return TRUE;
-  // The hooks are never removed, so the module must stay.
+  // Pin this DLL, because its hooks are never removed.
   return GetModuleHandleExW(GET_MODULE_HANDLE_EX_FLAG_PIN | GET_MODULE_HANDLE_EX_FLAG_FROM_ADDRESS,
                             reinterpret_cast<LPCWSTR>(module), &this_module) &&
          run_guarded(attach);

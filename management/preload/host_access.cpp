@@ -34,7 +34,7 @@ void note_change_of_host(std::wstring_view subject) noexcept {
     if (!environment_variable(L"CLUSAPI_COMPUTER_NAME").empty() && !is_in_session() && !is_allowed(subject))
       note_gap(L"changed",
                std::wstring(file_name(program_of(GetCurrentProcess()))).append(L" (").append(subject) + L')');
-  } catch (const std::bad_alloc&) {  // the call itself must not fail
+  } catch (const std::bad_alloc&) {  // a lost warning must not fail the hooked call
   }
   SetLastError(error);
 }

@@ -20,7 +20,8 @@ static bool only_reads(const char* name, char* const* words) {
   return !*words;
 }
 
-/* Of the wildcards in the list, it knows only a * at the end of an entry. */
+/* Returns whether the CLUSAPI_ALLOW_ON_HOST value `list` has `word`. The only wildcard is a * at the end of an
+ * entry. */
 static bool is_allowed(const char* word, const char* list) {
   while (list && *list) {
     const size_t length = strcspn(list, ", ");

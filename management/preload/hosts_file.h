@@ -1,6 +1,6 @@
 #pragma once
-/* A test may map its nodes to a loopback address in the hosts file, and listen there. Such an entry wins over the
- * simulated address. Any other entry may be that of a production server, and does not count. */
+/* Reads the hosts file. A test may map its nodes to a loopback address there, and that entry overrides the simulated
+ * address. Entries with other addresses are ignored, because they may be production servers. */
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
@@ -24,7 +24,8 @@ static inline bool lists_name(const char* words, const char* name) {
   return false;
 }
 
-/* Copies the first IPv4 loopback address of the name, and returns whether it has one. Closes the file, if any. */
+/* Copies the first IPv4 loopback address that the file `hosts` lists for `name`, and returns whether one was found.
+ * Closes `hosts`, which may be NULL. */
 static inline bool find_loopback_entry(FILE* hosts, const char* name, char address[kAddressSize]) {
   if (!hosts) return false;
   bool is_found = false;

@@ -10,15 +10,15 @@
 namespace clus::preload {
 namespace {
 
-// The memory that prepend_imports() adds to a process: a Prologue, the import descriptors, and an Entry for each DLL.
+// Begins the block that prepend_imports() adds to a process. The import descriptors and an Entry for each DLL follow.
 struct Prologue {
   static constexpr std::uint64_t kSignature = 0x4F4C'5250'5355'4C43;  // "CLUSPRLO"
   std::uint64_t signature;
   IMAGE_NT_HEADERS original;
 };
 struct Entry {
-  std::uintptr_t lookup[2], address[2];  // each ends with a zero
-  WORD hint;                             // with the next member: an IMAGE_IMPORT_BY_NAME
+  std::uintptr_t lookup[2], address[2];  // import lookup and address tables, each with a terminating zero
+  WORD hint;                             // `hint` and `function` together form an IMAGE_IMPORT_BY_NAME
   char function[62];
   char path[MAX_PATH];
 };
@@ -62,7 +62,8 @@ std::optional<Image> Image::of(HANDLE process) {
 }
 
 bool Image::is_managed() const {
-  if (headers_.OptionalHeader.Magic != IMAGE_NT_OPTIONAL_HDR_MAGIC) return true;  // AnyCPU in a 64-bit process
+  // A PE32 image in a 64-bit process can only be an AnyCPU assembly.
+  if (headers_.OptionalHeader.Magic != IMAGE_NT_OPTIONAL_HDR_MAGIC) return true;
   if (headers_.OptionalHeader.NumberOfRvaAndSizes <= IMAGE_DIRECTORY_ENTRY_COM_DESCRIPTOR) return false;
   const DWORD rva = headers_.OptionalHeader.DataDirectory[IMAGE_DIRECTORY_ENTRY_COM_DESCRIPTOR].VirtualAddress;
   IMAGE_COR20_HEADER clr{};
@@ -76,7 +77,8 @@ bool Image::names_same_file(DWORD name_rva, const Import& import) const {
          _stricmp(name.c_str(), file.c_str()) == 0;
 }
 
-// The size in the data directory is not reliable: the loader reads up to an empty descriptor, too.
+// Returns the program's import descriptors. Like the loader, reads up to the first empty descriptor, because the size
+// in the data directory is not reliable.
 std::optional<std::vector<IMAGE_IMPORT_DESCRIPTOR>> Image::own_imports() const {
   std::vector<IMAGE_IMPORT_DESCRIPTOR> all;
   for (std::uintptr_t rva = imports_rva(headers_); rva != 0; rva += sizeof(IMAGE_IMPORT_DESCRIPTOR)) {
@@ -97,7 +99,8 @@ IMAGE_DATA_DIRECTORY Image::section_of(DWORD rva) const {
   return {};
 }
 
-// Returns the RVA of new memory, or 0. An RVA has 31 usable bits, so the memory must follow the image closely.
+// Allocates `cb` bytes in the process, and returns their RVA, or 0. An RVA has 31 usable bits, so the memory must lie
+// less than 2 GiB after the image.
 DWORD Image::allocate(std::size_t cb) const {
   constexpr std::uintptr_t kGranularity = 0x1'0000, kReach = 0x7F00'0000;
   MEMORY_BASIC_INFORMATION region{};
@@ -135,7 +138,8 @@ bool Image::prepend_imports(const std::vector<Import>& imports) const {
     added.OriginalFirstThunk = rva(offset + offsetof(Entry, lookup));
     added.FirstThunk = rva(offset + offsetof(Entry, address));
     added.Name = rva(offset + offsetof(Entry, path));
-    for (auto& each : *own)  // Windows maps imports in parallel, so the order alone may not decide
+    // Redirect the program's own imports of this DLL too. Windows maps imports in parallel, so order is not enough.
+    for (auto& each : *own)
       if (names_same_file(each.Name, import)) each.Name = added.Name;
   }
   descriptors.insert(descriptors.end(), own->begin(), own->end());
@@ -148,7 +152,8 @@ bool Image::prepend_imports(const std::vector<Import>& imports) const {
   auto& directories = changed.OptionalHeader.DataDirectory;
   directories[IMAGE_DIRECTORY_ENTRY_IMPORT] = {rva(sizeof prologue), static_cast<DWORD>(cb_descriptors)};
   directories[IMAGE_DIRECTORY_ENTRY_BOUND_IMPORT] = {};
-  // Without this entry the loader makes the section of the import directory writable, and ours is in no section.
+  // Add a missing IAT entry. Without it, the loader unprotects the section that holds the import directory, but our
+  // directory is in no section.
   if (directories[IMAGE_DIRECTORY_ENTRY_IAT].VirtualAddress == 0)
     directories[IMAGE_DIRECTORY_ENTRY_IAT] = section_of(imports_rva(headers_));
   return WriteProcessMemory(process_, pointer(base_ + block_rva), block.data(), block.size(), nullptr) &&
@@ -190,12 +195,12 @@ std::vector<BoundImport> bound_imports(HMODULE module) {
   return all;
 }
 
-// Some linkers put the slots on a page of code.
 bool set_import_slot(void** slot, void* function) {
   static SlimLock lock;
   const std::lock_guard guard(lock);
   MEMORY_BASIC_INFORMATION page{};
   VirtualQuery(slot, &page, sizeof page);
+  // Some linkers put the import slots on a page of code, which must stay executable.
   const bool is_code = (page.Protect & (PAGE_EXECUTE_READ | PAGE_EXECUTE_READWRITE | PAGE_EXECUTE_WRITECOPY)) != 0;
   DWORD protection = 0;
   if (!VirtualProtect(slot, sizeof *slot, is_code ? PAGE_EXECUTE_READWRITE : PAGE_READWRITE, &protection)) return false;

@@ -1,8 +1,8 @@
 #pragma once
-// The executable image of a suspended process of our own pointer size. Source: Microsoft, "PE format".
+// Reads and edits the PE image of a suspended process that has our pointer size. Source: Microsoft, "PE format".
 //
-// An Image borrows its process handle, and serves the thread that has created that process. The free functions work on
-// the modules of this process. Any thread may call them, also under the loader lock.
+// An Image borrows its process handle, and only the thread that created the process uses it. The free functions work on
+// the modules of the current process. They are thread-safe, and may be called under the loader lock.
 #include <windows.h>
 
 #include <cstdint>
@@ -13,22 +13,22 @@
 namespace clus::preload {
 
 struct Import {
-  std::string path;  // ASCII, because the loader reads it in the code page of that process
+  std::string path;  // ASCII, because the loader decodes the path in the target process's code page
   std::string function;
 };
 
 class Image {
  public:
-  // Returns nothing if the memory of the process cannot be read.
+  // Reads the PE headers of a process's program. Returns nothing if its memory cannot be read.
   static std::optional<Image> of(HANDLE process);
 
-  // Returns whether it is an IL-only program of .NET Framework. The loader ignores the imports of these.
+  // Returns whether the program is an IL-only .NET Framework assembly, whose imports the loader ignores.
   bool is_managed() const;
 
   WORD machine() const { return headers_.FileHeader.Machine; }
 
-  // Gives the process an import directory that begins with `imports`. The program's own imports of these DLLs get the
-  // same paths. Returns false, with the old directory still in force, if that fails.
+  // Gives the process an import directory that begins with `imports`. The program's own imports of these DLLs are
+  // redirected to the new paths. On failure, returns false and leaves the old directory in effect.
   bool prepend_imports(const std::vector<Import>& imports) const;
 
  private:
@@ -44,31 +44,31 @@ class Image {
   IMAGE_NT_HEADERS headers_{};
 };
 
-// Undoes prepend_imports() in the calling process once the loader has bound the imports. Programs that inspect their
-// own image expect the directory inside it.
+// Undoes prepend_imports() in the calling process, after the loader has bound the imports. Programs that inspect their
+// own image expect the import directory to be inside the image.
 void restore_own_headers();
 
-// Returns the slot through which a loaded module calls an imported function, or null.
+// Returns the import address table slot through which `module` calls `function`, or null if there is none.
 void** import_slot(HMODULE module, const char* function);
 
-// A DLL that a loaded module imports, with its slots. The last slot is null.
+// A DLL that a loaded module imports. `slots` is its import address table, which ends with a null entry.
 struct BoundImport {
   const char* name;
   void** slots;
 };
 std::vector<BoundImport> bound_imports(HMODULE module);
 
-// Changes a slot of this process while other threads may use it.
+// Points an import or vtable slot of this process at `function`. Other threads may be calling through the slot.
 bool set_import_slot(void** slot, void* function);
 
-// Returns null unless the module is loaded and has the function.
+// Returns the address of an exported function, or null if the module is not loaded or lacks the export.
 template <class Function>
 Function find_export(const wchar_t* module, const char* name) {
   const HMODULE loaded = GetModuleHandleW(module);
   return loaded ? reinterpret_cast<Function>(reinterpret_cast<void (*)()>(GetProcAddress(loaded, name))) : nullptr;
 }
 
-// Writes to read-only memory.
+// Writes to read-only memory of `process`, by lifting the page protection temporarily.
 bool overwrite(HANDLE process, void* address, const void* bytes, std::size_t cb);
 
 }  // namespace clus::preload

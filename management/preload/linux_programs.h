@@ -1,6 +1,6 @@
 #pragma once
-/* The Linux programs that change the system, by their subject in CLUSAPI_ALLOW_ON_HOST. The lists have the form of
- * programs_posix.h. powershell/src/Computer/Guard/HostCommands.cs reads this file, too, so keep each row on one line. */
+/* The Linux programs that change the system, by their CLUSAPI_ALLOW_ON_HOST category. Lists are separated by colons.
+ * powershell/src/Computer/Guard/HostCommands.cs parses this file too, so keep each row on one line. */
 
 typedef struct {
   const char *key, *list;
@@ -13,7 +13,7 @@ static const ListOfWords kProgramsBySubject[] = {
     {"system", "sudo:doas:pkexec:su"},
 };
 
-/* With one of these arguments, or with none at all, a program only reads. */
+/* The arguments that mark a command as read-only, by program. A command without arguments is read-only too. */
 static const ListOfWords kReadingWordsByProgram[] = {
     {"*", "status:show:list:list-*:is-*:cat:--status-all:--list:--version:--help"},
     {"systemctl", "--failed"},

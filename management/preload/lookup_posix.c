@@ -6,7 +6,8 @@
 #include "clusapi/testing.h"
 #include "posix.h"
 
-/* A computer's name has no character that JSON escapes. `start` is the member's name up to its opening quote. */
+/* Copies a string member of a JSON reply. `start` is the text up to the value's opening quote. No unescaping is
+ * needed, because names and addresses have no character that JSON escapes. */
 static void copy_member(const char* reply, const char* start, char* value, size_t size) {
   const char* const found = strstr(reply, start);
   if (!found) return;
@@ -15,7 +16,7 @@ static void copy_member(const char* reply, const char* start, char* value, size_
 }
 
 static void ask_library(void* library, const char* arguments, Host* host) {
-  enum { kLeastVersion = 3 }; /* the program may have brought an older library */
+  enum { kLeastVersion = 3 }; /* not the newest version: the program may ship an older libclusapi */
   const PCLUSAPI_TEST_OPEN open_session = FIND(library, ClusapiTestOpen);
   HCLUSTEST session = NULL;
   if (!open_session || open_session(kLeastVersion, NULL, NULL, &session) != 0) return;

@@ -1,6 +1,6 @@
 /* libclusapi-preload.so: gives a Linux process the name and the domain of the computer in CLUSAPI_COMPUTER_NAME.
- * Without that variable, each function only calls that of the C library. `clusctl run` loads it into every process,
- * so it links nothing else. */
+ * Without that variable, each function forwards to the C library. `clusctl run` loads this library into every
+ * process, so it has no other dependencies. */
 #include <dlfcn.h>
 #include <errno.h>
 #include <limits.h>
@@ -20,7 +20,7 @@ typedef struct {
   char text[HOST_NAME_MAX + 1];
 } Name;
 
-/* An empty name: the process does not run as a node. */
+/* Returns the name of the simulated node that this process runs as, or an empty name. */
 static Name own_name(void) {
   Name name = {""};
   const char* const value = variable_in(environ, "CLUSAPI_COMPUTER_NAME");
@@ -39,7 +39,7 @@ __attribute__((constructor)) static void set_name_variable(void) {
   if (name.text[0]) ORIGINAL(setenv)("COMPUTERNAME", name.text, 1);
 }
 
-/* AddressSanitizer otherwise refuses to start after any preloaded library. This one replaces no allocator. */
+/* Lets AddressSanitizer start although this library is loaded first. That is safe: it replaces no allocator. */
 EXPORTED const char* __asan_default_options(void) { return "verify_asan_link_order=0"; }
 
 EXPORTED int gethostname(char* buffer, size_t size) {
@@ -50,7 +50,7 @@ EXPORTED int gethostname(char* buffer, size_t size) {
   return -1;
 }
 
-/* What a fortified program calls for a size that its compiler does not know. */
+/* The form of gethostname() that a program built with _FORTIFY_SOURCE calls if `size` is not a constant. */
 EXPORTED int __gethostname_chk(char* buffer, size_t size, size_t capacity) {
   if (size > capacity) abort();
   return gethostname(buffer, size);
@@ -67,7 +67,8 @@ EXPORTED int __getdomainname_chk(char* buffer, size_t size, size_t capacity) {
   return getdomainname(buffer, size);
 }
 
-/* Allocators and sanitizers call it while they start, when dlsym() is not safe. */
+/* Reports the simulated node's name. Uses the system call, because allocators and sanitizers call uname() during
+ * their startup, when dlsym() is not safe. */
 EXPORTED int uname(struct utsname* names) {
   const int result = (int)syscall(SYS_uname, names);
   if (result == 0 && is_node()) memcpy(names->nodename, own_name().text, sizeof names->nodename);

@@ -1,5 +1,5 @@
 #pragma once
-/* What the files of libclusapi-preload.so share. */
+/* Helpers for the C library functions that libclusapi-preload.so overrides. */
 #include <dlfcn.h>
 #include <stddef.h>
 #include <string.h>
@@ -8,7 +8,7 @@
 #define FIND(library, function) (__extension__(__typeof__(&(function))) dlsym(library, #function))
 #define ORIGINAL(function) FIND(RTLD_NEXT, function)
 
-/* Returns the value of a variable, or NULL. Shells have a getenv() of their own. */
+/* Returns the value of an environment variable, or NULL. getenv() is avoided because shells override it. */
 static inline char* variable_in(char* const* environment, const char* name) {
   const size_t length = strlen(name);
   for (char* const* entry = environment; entry && *entry; ++entry)

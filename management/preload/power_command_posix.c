@@ -3,12 +3,12 @@
 #include "posix.h"
 #include "programs_posix.h"
 
-/* Each list has the form of PATH. */
+/* The lists in this file are separated by colons: see is_among(). */
 static const char kPowerPrograms[] = "shutdown:reboot:poweroff:halt:init:telinit:systemctl";
-/* What these start does not load this library. */
+/* Programs that run another command, in which this library is not preloaded. */
 static const char kWrappers[] = "sudo:doas:pkexec:su:busybox:systemd-run";
 static const char kShells[] = "sh:bash:dash:ash:ksh:zsh:su";
-/* Behind a wrapper, the command follows these words. */
+/* Words that may stand between a wrapper such as sudo and the real command. */
 static const char kPrefixes[] = "env:nohup:nice:setsid:timeout:exec:command:then:else:do:{:KILL:TERM:INT";
 static const char kOptionsWithValue[] = "--user:--group:--prompt:--chdir:--unit";
 
@@ -34,7 +34,8 @@ static PowerCommand of_systemctl(char* const* words) {
     command = kNotSimulated;
   if (command == kHarmless) return kHarmless;
   for (char* const* word = words; *word; ++word) {
-    if (is_among(*word, "status:show:cat:is-active:is-enabled")) return kHarmless; /* of a unit with such a name */
+    /* A query is harmless even if it names a unit such as "reboot". */
+    if (is_among(*word, "status:show:cat:is-active:is-enabled")) return kHarmless;
     if (strncmp(*word, "--host", 6) == 0 || strncmp(*word, "--machine", 9) == 0) return kNotSimulated;
   }
   return has_option(words, "hHM", "--help:--dry-run:--when=cancel:--when=show") ? kNotSimulated : command;
@@ -45,14 +46,15 @@ static bool is_linux_option(const char* word, const char* letters) {
          (word[0] == '-' && word[1] && !word[1 + strspn(word + 1, letters)]);
 }
 
-/* Linux has options, a time and a message. Windows has no time, and its switches may begin with a dash, too. */
+/* Returns whether the arguments of shutdown follow Linux syntax: options, a time and a message. The Windows syntax
+ * has no positional time, and its switches may begin with a dash too. */
 static bool has_linux_syntax(char* const* words) {
   if (has_word(words, "-m:-M:/m:/M")) return false;
   bool needs_time = false;
   for (; *words; ++words) {
     if (is_among(*words, "now") || (**words && strchr("+0123456789", **words))) return true;
     if (is_linux_option(*words, "HPrhkcfF")) continue;
-    needs_time = true; /* as the other options of sysvinit do */
+    needs_time = true; /* sysvinit's options, such as -t, count as Linux syntax only with a time */
     if (is_among(*words, "-t") && words[1])
       ++words;
     else if (!is_linux_option(*words, "HPrhkcfFant0123456789"))
@@ -74,14 +76,14 @@ static PowerCommand of_power_program(const char* name, char* const* words) {
   return is_among(name, "reboot") && !has_option(words, "p", "--poweroff:--halt") ? kReboot : kPowerOff;
 }
 
-/* The last letter of a bundle such as -iu decides. */
+/* Returns whether an option of a wrapper such as sudo takes the next word as its value, as -u and -iu do. */
 static bool takes_value(const char* word) {
   if (word[0] != '-' || word[1] == '-') return is_among(word, kOptionsWithValue);
   const char* const last = strpbrk(word, "ugpD");
   return last && !last[1];
 }
 
-/* Skips wrappers, their options, numbers and assignments. */
+/* Returns the command that wrappers such as sudo run, skipping their options, numbers and variable assignments. */
 static char* const* wrapped_command(char* const* words) {
   for (; *words && !is_among(basename(*words), kShells); ++words) {
     const char* const name = basename(*words);
@@ -94,7 +96,8 @@ static char* const* wrapped_command(char* const* words) {
   return words;
 }
 
-/* A wrapper has its own PATH, so a plain name is the system's program. */
+/* Classifies a command that a wrapper such as sudo runs. The wrapper has its own PATH, so a name without a slash
+ * counts as the system's program. */
 static PowerCommand of_wrapped(char* const* words) {
   if (*words && strcasecmp(basename(*words), "shutdown.exe") == 0) return kNotSimulated;
   if (!*words || !is_among(basename(*words), kPowerPrograms)) return kHarmless;
@@ -103,7 +106,8 @@ static PowerCommand of_wrapped(char* const* words) {
   return command == kWindowsSyntax ? kNotSimulated : command;
 }
 
-/* Looks at the first words of each command, without interpreting quotes. */
+/* Returns whether a shell script has a shutdown command. Examines only the first words of each command, and does not
+ * interpret quotes. */
 static bool script_shuts_down(const char* script) {
   enum { kMostWords = 16 };
   static const char kSeparators[] = ";&|()\n", kBlanks[] = " \t'\"";
@@ -118,7 +122,8 @@ static bool script_shuts_down(const char* script) {
   return false;
 }
 
-/* A script cannot run in part, so it is refused as a whole. */
+/* Classifies the command line of a wrapper such as sudo. A shell script with a shutdown command is rejected as a
+ * whole, because it cannot be run in part. */
 static PowerCommand of_wrapper(char* const* arguments) {
   char* const* words = wrapped_command(arguments);
   if (!*words || !is_among(basename(*words), kShells)) return of_wrapped(words);

@@ -1,17 +1,18 @@
 #pragma once
-/* Recognizes the command lines that shut Linux down, also behind sudo and its like.
+/* Recognizes the command lines that shut Linux down, also behind wrappers such as sudo.
  *
- * Only the programs in the system's folders count, so a test's own stub named "reboot" still runs. These functions are
- * called after vfork(), and so neither allocate nor lock. */
+ * Only programs in the system's folders count, so a test's own stub named "reboot" still runs. This code runs after
+ * vfork(), so it neither allocates nor locks. */
 #include <stdbool.h>
 
 typedef enum {
   kHarmless,
   kReboot,
   kPowerOff,
-  kNotSimulated,  /* it would affect a real computer in another way, such as "systemctl suspend" or "shutdown -c" */
-  kWindowsSyntax, /* "shutdown" with arguments that Linux does not have */
+  kNotSimulated,  /* a power command that is rejected, such as "systemctl suspend" or "shutdown -c" */
+  kWindowsSyntax, /* "shutdown" with arguments that are not Linux syntax, such as /r */
 } PowerCommand;
 
-/* `arguments` begins with the name of the program. With `searches`, a `file` without a slash is looked up in PATH. */
+/* Classifies a command that is about to be executed. `arguments` begins with the program's name. If `searches` is
+ * true, a `file` without a slash is looked up in PATH. */
 PowerCommand power_command(const char* file, bool searches, char* const* arguments);

@@ -1,8 +1,9 @@
-/* Keeps a Linux process from shutting down the host. `clusctl __power` runs in place of a shutdown program,
+/* Keeps a Linux process from shutting down the real computer. `clusctl __power` runs in place of a shutdown program,
  * and of a program that WSL would pass to Windows.
  *
- * There are two guards, because each misses some starts. That in the parent also covers static and setuid programs,
- * and an emptied environment. That in the program itself covers a parent without this library, such as a fixture. */
+ * There are two guards, because each misses some cases. The exec hooks in the parent also cover static and setuid
+ * programs, and a cleared environment. The constructor in the program itself covers a parent without this library,
+ * such as a test fixture. */
 #include <errno.h>
 #include <spawn.h>
 #include <sys/auxv.h>
@@ -17,8 +18,8 @@
 #include "sanitizer_posix.h"
 
 typedef struct {
-  char* verb;             /* of tools/clusctl/power_command.hpp; NULL: the program itself runs */
-  char program[PATH_MAX]; /* if it is not empty, it follows the verb, with the arguments */
+  char* verb;             /* the verb for `clusctl __power` (tools/clusctl/power_command.hpp); NULL if harmless */
+  char program[PATH_MAX]; /* a Windows program that is passed after the verb, with `arguments`; may be empty */
   char* const* arguments;
 } Substitute;
 
@@ -35,7 +36,8 @@ static bool replaces_linux_program(const char* file, bool searches, char* const*
   return command != kHarmless;
 }
 
-/* A program of Windows never loads this library, so only its parent can guard it. */
+/* Returns whether `clusctl __power` must run instead of a child, and fills `substitute`. This includes Windows
+ * programs, which never load this library, so only their parent can guard them. */
 static bool replaces_child(const char* file, bool searches, char* const* arguments, char* const* environment,
                            Substitute* substitute) {
   if (!file || !arguments || !arguments[0]) return false;
@@ -54,7 +56,7 @@ static size_t count_arguments(const Substitute* substitute) {
   return count;
 }
 
-/* Returns false if the environment does not name clusctl. */
+/* Builds the `clusctl __power` command line in `words`. Returns false if CLUSCTL_PROGRAM is not set. */
 static bool write_command_line(Substitute* substitute, char* const* environment, char** words) {
   const size_t count = count_arguments(substitute);
   words[0] = variable_in(environment, "CLUSCTL_PROGRAM");
@@ -79,15 +81,16 @@ static int execute_substitute(Substitute* substitute, char* const* environment) 
   return refuse_shutdown();
 }
 
-/* dlsym() is not safe after fork() or vfork(), so the constructor sets these. */
+/* The C library's functions. The constructor looks them up, because dlsym() is not safe after fork() or vfork(). */
 static __typeof__(&execve) next_execve, next_execvpe;
 
-#if defined(__GLIBC__) /* which passes the arguments of main() to constructors */
+#if defined(__GLIBC__) /* glibc passes the arguments of main() to constructors */
 __attribute__((constructor)) static void guard_own_program(int count, char** arguments) {
   next_execve = ORIGINAL(execve);
   next_execvpe = ORIGINAL(execvpe);
   const char* const file = (const char*)getauxval(AT_EXECFN); /* NOLINT(performance-no-int-to-ptr) */
-  int first = 0;                                              /* a script follows its interpreter and one option */
+  /* Find the program in `arguments`: a script comes after its interpreter and at most one option. */
+  int first = 0;
   for (int i = 1; file && i < count && i <= 2; ++i)
     if (strcmp(arguments[i], file) == 0) first = i;
   Substitute substitute;

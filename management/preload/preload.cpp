@@ -11,7 +11,7 @@
 namespace clus::preload {
 namespace {
 
-// Why a process did not get the libraries. Empty: it did.
+// The reason why preloading into a process failed; empty on success.
 using Obstacle = std::wstring;
 
 Obstacle failed(const wchar_t* what) {
@@ -19,14 +19,14 @@ Obstacle failed(const wchar_t* what) {
   return what + (L" (error " + std::to_wstring(error) + L")");
 }
 
-// ---- what kind of process it is ----------------------------------------------------------------------------------------
+// ---- checks of whether a process can load our DLLs ----
 
 bool is_wow64(HANDLE process) {
   BOOL result = FALSE;
   return IsWow64Process(process, &result) && result;
 }
 
-// An AnyCPU program says x86 in its header, and runs natively.
+// Returns whether the process runs ARM code. That includes an AnyCPU program on ARM64, whose header says x86.
 bool runs_as_arm(HANDLE process, const Image& image) {
   if (image.machine() != IMAGE_FILE_MACHINE_I386) return image.machine() != IMAGE_FILE_MACHINE_AMD64;
   const auto get_machines = find_export<BOOL(WINAPI*)(HANDLE, USHORT*, USHORT*)>(L"kernel32.dll", "IsWow64Process2");
@@ -51,7 +51,7 @@ bool loads_only_local_dlls(HANDLE process) {
   return GetProcessMitigationPolicy(process, ProcessImageLoadPolicy, &policy, sizeof policy) && policy.NoRemoteImages;
 }
 
-// Another account, or a sandbox, may have no access to our files. Returns true unless that is known to be so.
+// Returns false only if the process's token is known to lack access to `file`, as in another account or a sandbox.
 bool may_load(HANDLE process, const std::wstring& file) {
   HANDLE opened = nullptr;
   const Handle primary(OpenProcessToken(process, TOKEN_DUPLICATE, &opened) ? opened : nullptr);
@@ -61,7 +61,7 @@ bool may_load(HANDLE process, const std::wstring& file) {
   DWORD cb = 0;
   GetFileSecurityW(file.c_str(), kParts, nullptr, 0, &cb);
   std::vector<char> descriptor(cb);
-  // A file server decides by its own groups.
+  // Assume access to a remote file, because a file server checks access against its own groups.
   if (!token || is_remote(file) || !GetFileSecurityW(file.c_str(), kParts, descriptor.data(), cb, &cb)) return true;
   GENERIC_MAPPING mapping{FILE_GENERIC_READ, FILE_GENERIC_WRITE, FILE_GENERIC_EXECUTE, FILE_ALL_ACCESS};
   PRIVILEGE_SET privileges{};
@@ -72,7 +72,7 @@ bool may_load(HANDLE process, const std::wstring& file) {
          is_allowed;
 }
 
-// ---- three ways to load ------------------------------------------------------------------------------------------------
+// ---- loading the DLLs: by import directory, by APC, or by a helper process ----
 
 std::string ascii(std::wstring_view text) {
   std::string narrow;
@@ -80,7 +80,7 @@ std::string ascii(std::wstring_view text) {
   return narrow;
 }
 
-// Returns the folder or its 8.3 form, whichever fits into an import directory.
+// Returns the folder or its 8.3 form, whichever is ASCII and short enough for an import directory.
 std::optional<std::string> importable(const std::wstring& folder) {
   wchar_t short_form[MAX_PATH] = L"";
   GetShortPathNameW(folder.c_str(), short_form, MAX_PATH);
@@ -91,7 +91,8 @@ std::optional<std::string> importable(const std::wstring& folder) {
   return {};
 }
 
-// The libraries are loaded before all other imports.
+// Adds the libraries to the front of the import directory, so that they load first. Returns false if that is
+// impossible.
 bool load_by_import(const Image& image, const std::wstring& folder, const std::vector<Library>& libraries) {
   const auto prefix = importable(folder);
   if (!prefix || image.is_managed()) return false;
@@ -100,8 +101,8 @@ bool load_by_import(const Image& image, const std::wstring& folder, const std::v
   return image.prepend_imports(imports);
 }
 
-// The libraries are loaded after the imports, and before the entry point. kernel32.dll has one address in all processes
-// of an architecture.
+// Queues a LoadLibraryW APC for each library, which runs after the imports are loaded and before the entry point. This
+// works because kernel32.dll has the same address in all processes of an architecture.
 Obstacle load_by_apc(HANDLE process, HANDLE thread, const std::wstring& folder, const std::vector<Library>& libraries) {
   const auto load_library = find_export<PAPCFUNC>(L"kernel32.dll", "LoadLibraryW");
   for (const Library& each : libraries) {
@@ -121,7 +122,7 @@ Handle inheritable(HANDLE handle) {
   return Handle(copy);
 }
 
-// A program of the other architecture does the work, and reports its own obstacles.
+// Preloads a process of the other architecture through cluspreload.exe, which reports its own warnings.
 Obstacle load_by_helper(HANDLE process, HANDLE thread, const std::wstring& folder) {
   const std::wstring other = folder_of_other_architecture(folder), architecture = kOtherArchitecture;
   if (other.empty())
@@ -136,7 +137,7 @@ Obstacle load_by_helper(HANDLE process, HANDLE thread, const std::wstring& folde
   if (!CreateProcessW((other + kHelper).c_str(), line.data(), nullptr, nullptr, TRUE, DETACHED_PROCESS, nullptr,
                       nullptr, &how, &started))
     return failed(L"cluspreload.exe cannot be started");
-  for (Handle& each : handles) each.reset();  // or the children of other threads would inherit them meanwhile
+  for (Handle& each : handles) each.reset();  // close now, or children of other threads would inherit the handles
   const Handle helper(started.hProcess), helper_thread(started.hThread);
   WaitForSingleObject(helper.get(), INFINITE);
   DWORD status = 1;
@@ -144,7 +145,8 @@ Obstacle load_by_helper(HANDLE process, HANDLE thread, const std::wstring& folde
   return status == 0 ? Obstacle() : other + kHelper + L" failed with exit status " + std::to_wstring(status);
 }
 
-// A process does not start if one of its imports cannot be loaded, so all known causes of that are checked first.
+// Makes the process load our libraries. A process does not start if an import cannot be loaded, so all known causes of
+// a failed load are checked first.
 Obstacle load_libraries(HANDLE process, HANDLE thread, const std::wstring& folder) {
   if (!has_own_architecture(process)) return load_by_helper(process, thread, folder);
   const auto image = Image::of(process);
@@ -171,7 +173,7 @@ Obstacle load_libraries(HANDLE process, HANDLE thread, const std::wstring& folde
 bool has_own_architecture(HANDLE process) { return is_wow64(process) == is_wow64(GetCurrentProcess()); }
 
 void preload(HANDLE process, HANDLE thread, const std::wstring& folder) {
-  if (!process) return;  // Wine started a Linux program
+  if (!process) return;  // Wine returns no handle when it starts a Linux program
   const std::wstring program = program_of(process);
   if (same_path(file_name(program), kHelper)) return;
   if (const Obstacle obstacle = load_libraries(process, thread, folder); !obstacle.empty())

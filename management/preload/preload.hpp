@@ -13,13 +13,13 @@
 namespace clus::preload {
 
 // Preloads the libraries of `folder` into a process that the caller created suspended. `thread` is its initial thread.
-// A failure is reported (see report.hpp), and leaves the process able to run.
+// A failure only causes a warning (see report.hpp), and the process can still run.
 void preload(HANDLE process, HANDLE thread, const std::wstring& folder);
 
 // Returns whether a process has the pointer size of this one.
 bool has_own_architecture(HANDLE process);
 
-// Stops the preloading into children that this process inherited from its parent, if any.
+// If this process was itself preloaded, stops its hook from preloading child processes automatically.
 void stop_inherited_preloading();
 
 }  // namespace clus::preload

@@ -53,7 +53,7 @@ bool is_of_system(const char* file, bool searches) {
   return false;
 }
 
-/* A program for Linux may be named .exe, too. */
+/* Returns whether a file begins with "MZ". The extension is not enough: a Linux program may be named .exe too. */
 static bool has_windows_header(const char* path) {
   const int file = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
   if (file < 0) return false;

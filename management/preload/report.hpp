@@ -1,5 +1,6 @@
 #pragma once
-// Carries warnings from all processes of a run to clusctl. Their standard error would not do: test runners hide it.
+// Carries warnings from all processes of a `clusctl run` to clusctl, through a file, because test runners hide standard
+// error.
 //
 // clusctl owns the Report, and reads it from one thread. Any thread of any process may call report().
 #include <set>
@@ -10,15 +11,15 @@
 
 namespace clus::preload {
 
-// Sends one line to the Report of the run. A process that cannot reach it writes to its standard error instead.
+// Sends a one-line warning to `clusctl run`. Writes it to standard error instead if the report file is unavailable.
 void report(const std::wstring& warning);
 
-// A temporary file that receives the warnings of this process and of all that it starts from now on.
+// A temporary file that collects the warnings of this process and of all processes that it starts from now on.
 class Report {
  public:
   explicit Report(const std::wstring& path);
 
-  // Returns the new warnings as UTF-8, without repetitions.
+  // Returns the warnings that have arrived since the last call, as UTF-8. Each distinct warning is returned only once.
   std::vector<std::string> take_warnings();
 
  private:

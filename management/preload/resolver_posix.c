@@ -1,5 +1,5 @@
-/* Resolves simulated names to their loopback addresses, and back. The C library gets the address in place of the name,
- * so it asks no DNS server, which might know a production server of that name. */
+/* Resolves simulated names to their loopback addresses, and back. The C library receives the address instead of the
+ * name, so it queries no DNS server, which might know a production server of that name. */
 #include <arpa/inet.h>
 #include <errno.h>
 #include <link.h>
@@ -17,18 +17,19 @@ static int is_network_module(struct dl_phdr_info* module, size_t size, void* con
   return strstr(module->dlpi_name, "libclusapi-net.so") != NULL;
 }
 
-/* A question would create the state folder again after its test. The library's network module resolves the machines
- * of a site while the library is locked. */
+/* Returns whether libclusapi may be queried. Not without a state folder, because a query would recreate a folder
+ * that a test has deleted. Not if libclusapi-net is loaded, because it resolves names while libclusapi is locked. */
 static bool may_ask(void) {
   const char* const folder = variable_in(environ, "CLUSAPI_STATE_DIR");
   if (folder ? access(folder, F_OK) != 0 : !variable_in(environ, "CLUSAPI_COMPUTER_NAME")) return false;
   return dl_iterate_phdr(is_network_module, NULL) == 0;
 }
 
-/* A simulated name has resolved to an address of the user's choice, which the library does not know. */
+/* Set once a simulated name has resolved to an address from the hosts file or CLUSAPI_OWN_ADDRESS. libclusapi does
+ * not know these addresses. */
 static atomic_bool has_chosen_address;
 
-/* Returns the address that the user has chosen for the computer of this process, or an empty string. */
+/* Returns CLUSAPI_OWN_ADDRESS if it is an IPv4 loopback address, and otherwise an empty string. */
 static const char* own_address(void) {
   const char* const address = variable_in(environ, "CLUSAPI_OWN_ADDRESS");
   return address && is_ipv4_loopback(address, strlen(address)) ? address : "";
@@ -40,7 +41,8 @@ static bool take_own_address(Host* host) {
   return strcmp(own.full_name, host->full_name) == 0 && memccpy(host->loopback, own_address(), 0, kAddressSize);
 }
 
-/* To the library, localhost and an address also name a computer. To a resolver they mean themselves. */
+/* Looks up a simulated name. Skips localhost and numeric addresses: libclusapi would map them to a computer, but a
+ * resolver must not. */
 static Host by_name(const char* name) {
   struct in_addr address;
   const bool is_name = name && *name && !strchr(name, ':') && !inet_aton(name, &address) &&
@@ -59,14 +61,14 @@ static Host by_address(const void* address, socklen_t length, int family) {
   const bool is_own = strcmp(text, own_address()) == 0;
   if ((!is_own && strncmp(text, "127.0.", 6) == 0) || !may_ask()) return (Host){0};
   Host host = look_up_host(is_own ? "" : text);
-  memcpy(host.loopback, text, sizeof text); /* the answer repeats the address of the question */
+  memcpy(host.loopback, text, sizeof text); /* report the queried address, not the default loopback address */
   return host;
 }
 
 EXPORTED int getaddrinfo(const char* name, const char* service, const struct addrinfo* hints, struct addrinfo** found) {
   const Host host = by_name(hints && (hints->ai_flags & AI_NUMERICHOST) ? NULL : name);
   const int result = ORIGINAL(getaddrinfo)(host.is_simulated ? host.loopback : name, service, hints, found);
-#if defined(__GLIBC__) /* which allocates that name separately */
+#if defined(__GLIBC__) /* glibc allocates ai_canonname separately, so it can be replaced */
   char* const canonical = host.is_simulated && result == 0 && (*found)->ai_canonname ? strdup(host.full_name) : NULL;
   if (canonical) {
     free((*found)->ai_canonname);
@@ -93,8 +95,9 @@ static bool may_be_simulated(const struct sockaddr_in* target) {
          by_address(&target->sin_addr, sizeof target->sin_addr, target->sin_family).is_simulated;
 }
 
-/* "ssh N2 sudo reboot" would reach the host's own SSH server. A sandbox has a loopback interface to itself.
- * The label avoids the C library's prototype, which has a transparent union. */
+/* Overrides connect() to block SSH to a simulated computer, because "ssh N2 sudo reboot" would reach the real
+ * computer. A sandbox is exempt, since it has its own loopback interface. The asm label avoids the C library's
+ * prototype, which has a transparent union. */
 EXPORTED int guarded_connect(int descriptor, const struct sockaddr* address, socklen_t length) __asm__("connect");
 int guarded_connect(int descriptor, const struct sockaddr* address, socklen_t length) {
   enum { kSshPort = 22 };
@@ -107,7 +110,7 @@ int guarded_connect(int descriptor, const struct sockaddr* address, socklen_t le
   return (__extension__(__typeof__(&guarded_connect)) dlsym(RTLD_NEXT, "connect"))(descriptor, address, length);
 }
 
-/* ---- the older functions ----------------------------------------------------------------------------------------- */
+/* ---- gethostbyname() and the other legacy resolver functions ---- */
 
 static int fill_entry(const Host* host, int family, struct hostent* entry, char* buffer, size_t size,
                       struct hostent** found, int* error) {

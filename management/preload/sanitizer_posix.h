@@ -1,13 +1,13 @@
 #pragma once
 /* Lets a program with AddressSanitizer start after a script has replaced ASAN_OPTIONS.
  *
- * The sanitizer refuses to run behind a preloaded library, unless an option allows that. Our __asan_default_options()
- * has the option, but a program may define its own. So each start of a program puts the option back into the variable.
- * This runs after vfork(), so the caller provides the memory, on its stack. */
+ * The sanitizer refuses to run after a preloaded library unless verify_asan_link_order=0 is set. Our
+ * __asan_default_options() sets that option, but a program may override the function. So the exec hooks add the
+ * option to ASAN_OPTIONS again. They run after vfork(), so the caller provides the memory, on its stack. */
 #include <alloca.h>
 #include <stddef.h>
 
-/* Returns the bytes that with_link_option() needs; 0 if the environment can stay as it is. */
+/* Returns the bytes that with_link_option() needs, or 0 if the environment is to be left unchanged. */
 size_t size_with_link_option(char* const* environment);
 char* const* with_link_option(char* const* environment, void* memory);
 

@@ -1,5 +1,5 @@
-// Keeps the startup hook of the PowerShell module away from Wine. To .NET for Windows, a Linux path is not an absolute
-// one, so no .NET program would start. clusctl.exe sets the variable again for its own children.
+// Hides the PowerShell module's .NET startup hook from Wine. .NET for Windows rejects a Linux path as not absolute, so
+// no .NET program would start. clusctl.exe sets DOTNET_STARTUP_HOOKS again for its own children.
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>

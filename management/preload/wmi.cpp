@@ -22,7 +22,7 @@ bool serves_wmi(const std::wstring& folder) {
 
 std::wstring wmi_replacement_for(std::wstring_view name, HMODULE hooks) {
   const std::wstring_view file = file_name(name);
-  // Once ours has loaded the system's mi.dll, the loader may take a plain name for either.
+  // Redirect the plain name mi.dll too: after our mi.dll has loaded the system's, the loader could pick either module.
   const bool is_mi = (same_path(file, L"mi.dll") || same_path(file, L"mi")) &&
                      (file == name || is_in_system_folder(std::wstring(name)));
   const bool is_com = same_path(file, L"wbemprox.dll") || same_path(file, L"wbemdisp.dll") ||

@@ -54,7 +54,7 @@ struct WatchedOperation<mi::Function<mi::Session*, mi::Number, mi::Options*, mi:
   }
 };
 
-// No two of the entries may have the same type.
+// Hooks entries of the MI session's function table. There is one hook per signature, so the entries' types must differ.
 template <class... Entries>
 void watch_operations(const Entries&... entries) {
   (watch_slot<&WatchedOperation<Entries>::hook>(&entries), ...);
@@ -87,13 +87,13 @@ void watch_system_mi() {
                      table->subscribe, table->get_class);
 }
 
-// COM may unload the module and load it again, so the slot is examined each time.
 void watch_system_wmi(std::wstring_view name, HMODULE module) {
   watch_system_mi();
   if (!same_path(file_name(name), L"wbemprox.dll") || wants_wmi()) return;
   IWbemLocator* const locator = create_locator(module);
   if (!locator) return;
   constexpr int kMethodsOfUnknown = 3;
+  // Check the ConnectServer slot at every load, because COM may unload the DLL and load it again.
   watch_slot<&connect_server>(*reinterpret_cast<void***>(locator) + kMethodsOfUnknown);
   locator->Release();
 }

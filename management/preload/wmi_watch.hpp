@@ -1,17 +1,20 @@
 #pragma once
-// Warns when a program connects to root\MSCluster while our WMI is off.
+// Warns when a program connects to the real root\MSCluster namespace because our WMI libraries are turned off.
 //
-// COM clients, scripts and System.Management all connect through IWbemLocator::ConnectServer. One slot in the method
-// table of the system's locator changes, and each call goes on unchanged. For MI, it is the table of the system's sessions. So this needs no binary of management/wmi.
+// COM clients, scripts and System.Management all connect through IWbemLocator::ConnectServer, so that vtable slot of
+// the system's locator is hooked. For the MI API, the function table of the system's sessions is hooked. The hooks pass
+// each call on unchanged, and need no binary of management/wmi.
 #include <windows.h>
 
 #include <string_view>
 
 namespace clus::preload {
 
-// Call it for each module that is loaded without a replacement.
+// Installs the warning hooks if the system's WMI library has just been loaded. Call this after each load of a DLL that
+// was not redirected.
 void watch_system_wmi(std::wstring_view name, HMODULE module);
-// Call it at the start, because the program may import mi.dll.
+// Installs the warning hooks in the system's mi.dll, if loaded. Call this at startup, since the program may import
+// mi.dll.
 void watch_system_mi();
 
 }  // namespace clus::preload
