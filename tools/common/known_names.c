@@ -6,7 +6,7 @@
 
 #include "text.h"
 
-/* Stores where the id is, or would be. */
+/* Returns whether `id` is in the sorted table. Stores its index in `at`, or the index at which to insert it. */
 static bool find(const KnownNames* names, const char* id, size_t* at) {
   size_t end = names->count;
   for (*at = 0; *at < end;) {

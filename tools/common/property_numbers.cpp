@@ -9,7 +9,8 @@ namespace {
 
 namespace list = clus::property_list;
 
-// Somebody may make the list longer between two tries.
+// Reads the DWORD property `name` from the property list that the control call `ask` returns. Retries in a loop,
+// because the list may grow between two calls.
 template <class Ask>
 DWORD read_number(const char* name, DWORD* number, Ask ask) try {
   std::string bytes;

@@ -1,4 +1,4 @@
-/* States as the SDK names them, without the prefix of their enumeration. */
+/* Names of object states, as in the SDK but without the enumeration's prefix: "Up" for ClusterNodeUp. */
 #ifndef TOOLS_STATE_NAMES_H
 #define TOOLS_STATE_NAMES_H
 
@@ -10,10 +10,10 @@
 extern "C" {
 #endif
 
-/* Returns "Unknown" for a state that objects of that type do not have. */
+/* Returns the name of a state, or "Unknown" if objects of this type have no such state. */
 const char* name_of_state(CLUSTER_OBJECT_TYPE type, int state);
 
-/* Lists the states of a type, by an index from 0. Returns null after the last. */
+/* Enumerates the state names of an object type, by an index from 0. Returns NULL after the last name. */
 const char* state_name_at(CLUSTER_OBJECT_TYPE type, size_t index);
 
 #if defined(__cplusplus)

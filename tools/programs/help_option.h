@@ -1,4 +1,4 @@
-/* The option --help, which all of these programs have. */
+/* The option --help, which all programs in this folder share. */
 #ifndef CLUS_HELP_OPTION_H
 #define CLUS_HELP_OPTION_H
 

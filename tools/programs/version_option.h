@@ -1,4 +1,4 @@
-/* The option --version, which all of these programs have. */
+/* The option --version, which all programs in this folder share. */
 #ifndef CLUS_VERSION_OPTION_H
 #define CLUS_VERSION_OPTION_H
 
