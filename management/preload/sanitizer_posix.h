@@ -7,7 +7,8 @@
 #include <alloca.h>
 #include <stddef.h>
 
-/* Returns the bytes that with_link_option() needs, or 0 if the environment is to be left unchanged. */
+/* Returns the size in bytes of a copy of `environment` with verify_asan_link_order=0 added to ASAN_OPTIONS, or 0 if
+ * the environment is to be left unchanged. */
 size_t size_with_link_option(char* const* environment);
 char* const* with_link_option(char* const* environment, void* memory);
 

@@ -10,11 +10,11 @@
 
 namespace clus::preload {
 
-// Installs the warning hooks if the system's WMI library has just been loaded. Call this after each load of a DLL that
-// was not redirected.
+// Hooks a newly loaded WMI library of the system, to warn of connections to root\MSCluster. Call this after each load
+// of a DLL that was not redirected.
 void watch_system_wmi(std::wstring_view name, HMODULE module);
-// Installs the warning hooks in the system's mi.dll, if loaded. Call this at startup, since the program may import
-// mi.dll.
+// Hooks the system's mi.dll, if loaded, to warn of requests to root\MSCluster. Call this at startup, because the
+// program may import mi.dll.
 void watch_system_mi();
 
 }  // namespace clus::preload

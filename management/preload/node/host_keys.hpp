@@ -28,8 +28,8 @@ std::shared_ptr<const HiveKey> shared_key(HANDLE handle, ULONG index = 0);
 std::optional<HiveValue> shared_value(HANDLE handle, std::wstring_view name);
 void forget_shared_key(HANDLE handle);
 
-// A hook of a registry read function, which marks the call as the program's own. `Id` distinguishes functions with the
-// same number of parameters.
+// A hook of a registry read function. It marks the call as coming from the program, not from Windows, so that the call
+// sees simulated values. `Id` distinguishes functions with the same number of parameters.
 template <int Id, class Parameters>
 struct Reader;
 

@@ -10,9 +10,9 @@ namespace clus::preload::servers {
 
 // Selects for which simulated computers a hooked call is redirected to the real local computer.
 enum class HostServes {
-  All,      // the result is the same on every computer, as for a well-known account
-  OwnNode,  // the function reads data of one computer, so only the program's own node qualifies
-  None      // the function changes the computer, so even the own node is subject to protects_host()
+  All,      // any simulated computer: the result is the same everywhere, as for a well-known account
+  OwnNode,  // only the program's own simulated node, because the result depends on the computer
+  None      // none, because the call changes the computer; CLUSAPI_ALLOW_ON_HOST can allow the program's own node
 };
 
 // Returns whether `server` is simulated and the call should go to the real local computer instead. Throws a Refusal if

@@ -24,7 +24,7 @@ inline constexpr wchar_t kName[] = L"ClusSvc";
 
 struct Manager {
   std::wstring computer;
-  bool is_local;  // this is the program's own node, which also shows the real services of Windows
+  bool is_local;  // the manager belongs to the program's own node, and so also shows the real services
   Addressed addressed;
   DWORD access;
 };
@@ -54,7 +54,7 @@ SC_HANDLE open_simulated(const Manager& manager, const std::wstring& name, DWORD
 std::optional<std::wstring> other_name(const Manager& manager, const std::wstring& name, bool is_display_name);
 void start_simulated(const Service& service, const std::vector<std::wstring>& arguments);
 
-// Check for arguments that Windows rejects. A violation throws a Refusal in strict mode, and otherwise only warns.
+// These three checks detect calls that Windows rejects. They throw a Refusal in strict mode, and otherwise only warn.
 void require_right_to_list(const Manager& manager);
 void check_filter(const ListFilter& filter);
 void check_stop_reason(DWORD reason, const std::wstring& comment);
