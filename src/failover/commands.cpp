@@ -12,10 +12,8 @@
 namespace clus::failover {
 namespace {
 
-// In this file, a source such as ".53" means MS-CMRP 3.1.4.2.53.
-
-// Returns why the group cannot move to `node`, or None. MS-CMRP 3.1.4.2.53 has these checks, except for affinity rules
-// (3.1.4.2.50) and network links (our own, for real clusters).
+// Returns why the group cannot move to `node`, or None. The checks follow MS-CMRP 3.1.4.2.53, and 3.1.4.2.50 for
+// affinity rules. The check of network links is our own.
 Error objection(const Group& group, const World& world, NodeNumber node, bool ignores_rules) {
   if (!world.find(node)) return Error::NodeNotFound;
   if (!world.is_up(node)) return Error::HostNodeNotAvailable;
@@ -68,13 +66,13 @@ bool lock_at_or_above(const Group& group, std::size_t resource) {
 
 bool is_going_offline(const Resource& resource) { return resource.state == ResourceState::OfflinePending; }
 
-// Returns whether the resource can run on `node`, or else its group is inactive and has an eligible node to move to.
+// Returns whether the resource can start: `node` is a possible owner, or the group is inactive and can move elsewhere.
 bool can_start(const Group& group, std::size_t resource, NodeNumber node, const World& world) {
   if (can_run_on(group.resources[resource], node)) return true;
   return !is_active(group) && !candidates(group, world).empty();
 }
 
-// Returns the best node on which `resource`, an alternative of an "or" dependency, is not on standby.
+// Returns the best node to move the group to, so that `resource`, one alternative of an "or" dependency, can start.
 Result<NodeNumber> node_for_alternative(const Group& group, std::size_t resource, const World& world,
                                         const Wish& wish) {
   if (is_active(group) && !wish.best_node) return Error::NodeCannotHost;
@@ -85,10 +83,8 @@ Result<NodeNumber> node_for_alternative(const Group& group, std::size_t resource
 
 }  // namespace
 
-// ---- a group --------------------------------------------------------------------------------------------------------
-
-// Brings a group online, as in MS-CMRP 3.1.4.2.50. GroupMoving follows its message text in winerror.h. Microsoft's page
-// on OnlineClusterGroup allows the call to fail for an unsuitable node.
+// Brings a group online, as in MS-CMRP 3.1.4.2.50. The error for a moving group comes from its text in winerror.h.
+// Microsoft's page on OnlineClusterGroup allows failing for an unsuitable node.
 Error start(Group& group, const World& world, const Destination& to) {
   Place& place = group.place;
   if (place.is_moving()) return Error::GroupMoving;
@@ -123,8 +119,8 @@ void terminate(Group& group, const World& world) {
     if (!group.resources[*i].is_stuck) running.terminate(*i);
 }
 
-// Begins a move, as in MS-CMRP 3.1.4.2.52 and 3.1.4.2.131. GroupMoving follows its message text in winerror.h, and the
-// check of LockedFromMoving follows the property's name.
+// Begins to move a group, as in MS-CMRP 3.1.4.2.52 and 3.1.4.2.131. The error for a moving group comes from its text in
+// winerror.h. The effect of LockedFromMoving is inferred from its name.
 Error move(Group& group, const World& world, const Destination& to) {
   Place& place = group.place;
   if (place.is_moving()) return Error::GroupMoving;
@@ -152,8 +148,6 @@ Error cancel(Group& group) {
   return Error::None;
 }
 
-// ---- a resource -----------------------------------------------------------------------------------------------------
-
 // Brings a resource online, as in MS-CMRP 3.1.4.2.18, with the possible owners of 3.1.4.2.25. A start without the
 // resource's network or a required provider is rejected, because it could only fail.
 Error start(Group& group, std::size_t resource, const World& world, const Wish& wish) {
@@ -178,7 +172,8 @@ Error start(Group& group, std::size_t resource, const World& world, const Wish& 
   const NodeNumber there = node == place.owner() && place.is_moving() ? place.target() : node;
   if (!can_start(group, resource, there, world) || awaits_other_owner(group, resource, there))
     return Error::NodeCannotHost;
-  // The disk of another site is requested all the same, and starts when its group moves there.
+  // Reject a resource that lacks its network on that node. A disk of another site is accepted, and starts when its
+  // group moves there.
   if (on_standby(group, there)[resource] && group.resources[resource].other_sites.empty()) return kNetworkNotAvailable;
   if (node != place.owner()) place.move(node, MoveReason::Start);
   place.release();
@@ -213,8 +208,8 @@ Error stop(Group& group, std::size_t resource, const World& world, const Wish& w
   return Error::None;
 }
 
-// Restarts a resource. MS-CMRP 3.1.4.2.142 defines that as a stop and a return to the persistent state, so a restart
-// has no errors of its own.
+// Restarts a resource: stops it, and returns it to its PersistentState (MS-CMRP 3.1.4.2.142). Returns the errors of a
+// stop or a start.
 Error restart(Group& group, std::size_t resource, const World& world) {
   if (is_pending(group.resources[resource].state)) return Error::InvalidState;
   if (!persists(group, group.resources[resource])) return stop(group, resource, world, Wish{.lasts = false});
@@ -230,13 +225,11 @@ Error fail(Group& group, std::size_t resource, Error status, const World& world)
   const ResourceState state = group.resources[resource].state;
   if (!is_active(state)) return Error::InvalidState;
   if (state == ResourceState::OfflinePending)
-    Running(group, world).terminate(resource);  // a stopping resource needs no recovery
+    Running(group, world).terminate(resource);  // just finish the stop; do not restart or fail over
   else
     Running(group, world).fail(resource, status);
   return Error::None;
 }
-
-// ---- outcomes -------------------------------------------------------------------------------------------------------
 
 Error outcome(const Group& group, const World& world) {
   const auto any = [&](auto&& is) { return std::any_of(group.resources.begin(), group.resources.end(), is); };

@@ -28,11 +28,12 @@ struct Destination {
   bool is_live = false;        // migrate running virtual machines live
 };
 
-// ---- a group ----
 Error start(Group& group, const World& world, const Destination& to);  // brings all the group's resources online
 void stop(Group& group, const World& world);
-void terminate(Group& group, const World& world);                     // stops the group's resources by force
-Error move(Group& group, const World& world, const Destination& to);  // without a target, selects the best other node
+void terminate(Group& group, const World& world);  // stops the group's resources by force
+
+// Begins a move, by default to the best other node.
+Error move(Group& group, const World& world, const Destination& to);
 // Cancels the group's move, and resets each resource's desired state to its PersistentState.
 Error cancel(Group& group);
 
@@ -45,19 +46,18 @@ struct Wish {
   bool ignores_locks = false;
 };
 
-// ---- a resource, by its position ----
-Error start(Group& group, std::size_t resource, const World& world, const Wish& wish);  // also starts its providers
-// Also stops the resources that cannot run without this one.
+// Brings the resource at index `resource` online, with its providers.
+Error start(Group& group, std::size_t resource, const World& world, const Wish& wish);
+// Takes a resource offline, with the dependents that cannot run without it.
 Error stop(Group& group, std::size_t resource, const World& world, const Wish& wish);
 // Stops the resource, then returns it to its PersistentState.
 Error restart(Group& group, std::size_t resource, const World& world);
 // Simulates a failure of the resource.
 Error fail(Group& group, std::size_t resource, Error status, const World& world);
 
-// ---- results ----
-// These return a command's result after advance(). None: complete. IoPending: still in progress or waiting.
-// ResourceFailed, ProviderFailed: a resource or its provider has failed. NodeCannotHost, DependencyNotFound: the start
-// is blocked until the cause is removed.
+// These return the result of a start, stop or move command, once advance() has acted on it. None: complete. IoPending:
+// in progress or waiting. ResourceFailed, ProviderFailed: a resource or its provider has failed. NodeCannotHost,
+// DependencyNotFound: the start is blocked until the cause is removed.
 Error outcome(const Group& group, const World& world);
 Error outcome_of_start(const Group& group, std::size_t resource, const World& world);
 Error outcome_of_stop(const Group& group, std::size_t resource);

@@ -39,7 +39,7 @@ std::int64_t go_home(Group& group, const World& world) {
   const std::int64_t offset_ms = has_window(group) && world.utc_offset_ms ? world.utc_offset_ms() : 0;
   const std::int64_t when = failback_time(group, world.now_ms, offset_ms);
   if (when > world.now_ms) return when;
-  group.place.move(home, MoveReason::Failback);  // `away` stays set until arrival, because the target may fail first
+  group.place.move(home, MoveReason::Failback);  // failback stays pending until arrival, in case `home` fails first
   return 0;
 }
 

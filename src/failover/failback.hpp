@@ -5,8 +5,8 @@
 
 namespace clus::failover {
 
-// Returns the first eligible preferred owner that precedes the current owner and on which the group has not failed, or
-// 0.
+// Returns the failback target, or 0: the first eligible node above the current owner in the preferred owners list, on
+// which the group has not failed.
 NodeNumber way_back(const Group& group, const World& world);
 
 // Returns whether the group has a failback window. A missing hour, or two equal hours, allow failback at any time.
@@ -19,8 +19,8 @@ std::int64_t failback_time(const Group& group, std::int64_t now_ms, std::int64_t
 // Begins a failback if one is allowed now. Returns the time at which a closed failback window opens, or else 0.
 std::int64_t go_home(Group& group, const World& world);
 
-// Moves the group to a resumed node that has recalled it (MS-CMRP 3.1.4.2.127). The group moves if the node asked for
-// its drained groups, if the node is its failback target (ignoring the window), or if its owner is paused.
+// Moves an unlocked group to a node that was resumed with failback (MS-CMRP 3.1.4.2.127), in three cases: it was
+// drained from there and failback is immediate; the node is its failback target, at any hour; or its owner is paused.
 void follow_recall(Group& group, const World& world);
 
 }  // namespace clus::failover

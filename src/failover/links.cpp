@@ -36,15 +36,15 @@ bool is_worse_linked(const Group& group, const World& world, NodeNumber node) {
 }
 
 bool has_lost_link(const Resource& resource, NodeNumber owner) {
-  // A wrong Address or Network property also fails a start with NetworkNotFound. So that case is a link failure only if
-  // the owner is known to lack the link.
+  // A start that fails with NetworkNotFound counts as a lost link only if the owner is known to lack the link, because
+  // a wrong Address or Network property gives that error, too.
   return is_address_with_network_error(resource) &&
          (resource.status == kNetworkNotAvailable || resource.last_failure.in == Failure::In::Service ||
           lacks_link(resource, owner));
 }
 
 bool awaits_link(const Resource& resource) {
-  // Running::recover() resets the failure count after a link failure, and raises it after any other network error.
+  // A failure count of 0 identifies a lost link: Running::recover() counts every other network error.
   return resource.state == ResourceState::Failed && !is_active(resource) && resource.wanted &&
          resource.action != RestartAction::None && resource.failures.count == 0 &&
          is_address_with_network_error(resource);

@@ -1,11 +1,12 @@
 #pragma once
-// Handles address resources of real clusters on nodes that have no link to the address's network. A link failure uses
-// up no restart and no failover. The address waits, and its group prefers the nodes that lack the fewest links.
+// Handles IP address resources on nodes whose network link is down, in real clusters. A link failure counts toward no
+// restart or failover threshold. The address waits for the link, and its group prefers the nodes with the fewest links
+// down.
 #include "failover/world.hpp"
 
 namespace clus::failover {
 
-// Counts the group's addresses that should be online but have no link on `node`. Addresses on standby do not count.
+// Counts the group's IP addresses that should be online on `node`, but whose network link is down there.
 std::size_t links_lacking(const Group& group, NodeNumber node);
 
 // Returns whether the owner is up, and `node` lacks more of the group's network links than the owner does.

@@ -43,7 +43,8 @@ const Resource* last_to_fail_on(const Group& group, NodeNumber node) {
   return last;
 }
 
-// Returns whether the group is offline and has a resource to start. A witness on a paused node need not be offline.
+// Returns whether all the group's resources are offline, and at least one should be online. On a paused owner, a
+// witness that is not offline is ignored.
 bool waits_to_start(const Group& group, const World& world) {
   const bool paused = !world.takes_groups(group.place.owner());
   const std::vector<bool> meant = meant_online(group);
@@ -75,8 +76,8 @@ NodeNumber target_of_drain(const Group& group, const World& world) {
   return other == world.nodes.end() ? 0 : other->number;
 }
 
-// Returns the target of a move other than a drain, or 0 if the group stays. If the target is unavailable, another node
-// is selected, unless the move is to return on failure or was caused by a resume.
+// Returns the node to which a move other than a drain should go, or 0 to abandon the move. Replaces an unavailable
+// target by the best other node, except for a resume or a move with return on failure.
 NodeNumber target_of_move(const Group& group, const World& world) {
   const NodeNumber target = group.place.target();
   if (world.takes_groups(target) && can_host(group, target)) return target;
@@ -111,8 +112,7 @@ void note_move(Group& group, NodeNumber from, MoveReason reason, const World& wo
 void leave_for_a_start(Group& group, const World& world) {
   const NodeNumber owner = group.place.owner();
   if (group.place.memory().held || (world.takes_groups(owner) && !is_offline(group))) return;
-  if (!waits_to_start(group, world) || suits(group, world, owner))
-    return;  // suits() is tested last, because affinity rules read other groups
+  if (!waits_to_start(group, world) || suits(group, world, owner)) return;
   const bool stays = group.place.state() == Place::State::Staying;
   if (stays && can_host(group, owner) && is_allowed(group, world, owner)) return;
   const auto nodes = candidates(group, world, owner);

@@ -10,7 +10,7 @@ namespace clus::failover {
 // Returns whether the resource's dependency expression holds, given which resources are available in `there`.
 bool has_what_it_needs(const Resource& resource, const std::vector<bool>& there);
 
-// Returns the resource and its direct and indirect providers.
+// Returns the indexes of the resource and of all its direct and indirect dependencies.
 std::set<std::size_t> with_needs(const Group& group, std::size_t resource);
 
 // Returns all resources that are connected to `resource` by dependencies in either direction, including itself.

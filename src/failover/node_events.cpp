@@ -38,7 +38,7 @@ bool node_recalls(Place& place, NodeNumber node, bool owner_is_paused) {
 }
 
 void forget_node(Place& place, NodeNumber node) {
-  // The evicted node still owns a lost group that no other node could take.
+  // The evicted node can still be the owner, if no other node could take the group. Leave the group without an owner.
   if (place.owner() == node) place.wait_on(0);
   if (place.source() == node) (void)place.turn_back(false);
   if (place.target() == node) place.redirect(kAnyNode);

@@ -30,7 +30,8 @@ struct Order {
   bool operator==(const Order&) const = default;
 };
 
-// The result of an operation. A later failure of an online resource is a second report with the number of its start.
+// The result of a start, stop or termination. If the online resource fails later, a second report repeats its start's
+// operation number.
 struct Report {
   std::uint32_t order = 0;
   Error status = Error::None;
@@ -38,7 +39,8 @@ struct Report {
   bool operator==(const Report&) const = default;
 };
 
-// The planner's channel to the executors of resources. A report can arrive at any time, even as its order is sent.
+// The interface for sending operations to whatever runs the resources, and receiving the results. A result can arrive
+// at any time, even during send().
 class Mailbox {
  public:
   virtual ~Mailbox() = default;

@@ -11,9 +11,7 @@ Place::Place(State state, NodeNumber owner, NodeNumber target, NodeNumber source
 
 bool Place::has_failed_on(NodeNumber node) const { return contains(memory_.failed_on, node); }
 
-// ---- moving ---------------------------------------------------------------------------------------------------------
-
-// Sets the target of a move. A lost group stays Lost until wake_on().
+// Sets the target of a move, and enters the state Moving, unless the group has lost its owner.
 void Place::head_for(NodeNumber to) {
   target_ = to;
   if (state_ != State::Lost) state_ = State::Moving;
@@ -90,8 +88,6 @@ void Place::complete() {
   if (state_ == State::Arriving || state_ == State::Staying) state_ = State::Settled;
 }
 
-// ---- failure --------------------------------------------------------------------------------------------------------
-
 void Place::fail_over(NodeNumber to, bool begins_period) {
   if (begins_period) memory_.failed_on.clear();
   if (!has_failed_on(owner_)) memory_.failed_on.push_back(owner_);
@@ -117,8 +113,6 @@ void Place::wait_on(NodeNumber node) {
   end_exemption_elsewhere();
 }
 
-// ---- nodes ----------------------------------------------------------------------------------------------------------
-
 void Place::drain(NodeNumber target, bool forced) {
   move(target, MoveReason::Drain);
   memory_.move = forced ? MoveKind::ForcedDrain : MoveKind::Drain;
@@ -127,7 +121,8 @@ void Place::drain(NodeNumber target, bool forced) {
 
 void Place::survive_drain() { memory_.has_survived_drain = true; }
 
-// Ends the drain when its node is resumed. A group that is recalled keeps `drained_from` until end_recall().
+// Ends the group's drain when the drained node is resumed. `then` decides whether a group that has left returns; an
+// immediate return keeps `drained_from` until end_recall().
 void Place::end_drain(DrainedGroups then) {
   const NodeNumber node = memory_.drained_from;
   if (owner_ != node && then == DrainedGroups::ComeBack) return recall(node);
@@ -154,8 +149,6 @@ void Place::nodes_came(const std::set<NodeNumber>& nodes) {
 }
 
 void Place::came_home() { memory_.away = false; }
-
-// ---- starting -------------------------------------------------------------------------------------------------------
 
 void Place::activate() { memory_.activated_on = 0; }
 void Place::hold() { memory_.held = true; }

@@ -54,14 +54,14 @@ class Place {
   enum class State { Settled, Moving, Arriving, Staying, Lost };
 
   struct Memory {
-    bool away = false;                        // the group was displaced, as by a failure, and may fail back
-    std::vector<NodeNumber> failed_on;        // nodes that the group left after a failure, until they rejoin
+    bool away = false;                        // the group was displaced from a node, and may fail back
+    std::vector<NodeNumber> failed_on;        // nodes that the group has failed over from, until they rejoin
     NodeNumber drained_from = 0;              // the paused node whose drain moves or has moved the group
-    bool has_survived_drain = false;          // the group has reached its desired state on another node since the drain
+    bool has_survived_drain = false;          // since the drain, the group has reached its desired state elsewhere
     NodeNumber exempt_on = 0;                 // the node on which the group is exempt from affinity rules
-    NodeNumber activated_on = 0;              // the group's DefaultOwner if that is not its owner; otherwise 0
+    NodeNumber activated_on = 0;              // the DefaultOwner node, or 0 if that is the current owner
     bool held = false;                        // after a node loss, a group with Priority 0 waits for a start command
-    NodeNumber recalled_to = 0;               // the resumed node that has asked for the group; a lock delays the move
+    NodeNumber recalled_to = 0;               // a resumed node to which the group may have to move back, or 0
     MoveKind move = MoveKind::Plain;          // the kind of the current move
     MoveReason reason = MoveReason::Unknown;  // the reason for the current move
     bool operator==(const Memory&) const = default;
@@ -87,27 +87,26 @@ class Place {
   // Returns the DefaultOwner property: the node on which the group was last started, or to which a caller moved it.
   NodeNumber default_owner() const { return memory_.activated_on != 0 ? memory_.activated_on : owner_; }
 
-  // ---- moving ----
-  void move(NodeNumber to, MoveReason reason);  // begins a move that keeps the failback state
+  void move(NodeNumber to, MoveReason reason);  // begins a move, without cancelling a pending failback
+
   // Begins a move that a caller requested, and cancels any pending failback.
   void send(NodeNumber to, bool may_return, MoveReason reason = MoveReason::Command);
-  void queue();                  // makes the current move wait
+  void queue();                  // makes the move wait for pending or locked resources
   void begin_move();             // lets a queued move proceed
   void redirect(NodeNumber to);  // changes the target of the current move
   void arrive();
   void give_up();
-  // Begins a move back to source() if that node accepts the group; returns whether it did.
+  // Begins a move back to source(), if `takes_it` says that this node accepts the group. Returns whether the move
+  // began.
   bool turn_back(bool takes_it);
   void complete();
 
-  // ---- failure ----
   void fail_over(NodeNumber to, bool begins_period);
   void lose();
   void wake_on(NodeNumber node);
   void wait_on(NodeNumber node);  // sets the owner on which the group starts when quorum returns
 
-  // ---- nodes ----
-  void drain(NodeNumber target, bool forced = false);  // begins the move off a drained owner
+  void drain(NodeNumber target, bool forced = false);  // begins to move the group off its drained owner
   void survive_drain();
   void end_drain(DrainedGroups then);
   void recall(NodeNumber node);
@@ -115,10 +114,9 @@ class Place {
   void nodes_came(const std::set<NodeNumber>& nodes);  // forgets the group's failures on these nodes
   void came_home();                                    // ends failback: the group is on its first preferred owner
 
-  // ---- starting ----
   void activate();  // makes the owner the DefaultOwner, when a resource starts
   void hold();
-  void release();  // clears `held`, so that the group may start
+  void release();  // lets a Priority 0 group start again after a node loss
   void exempt();   // exempts the group from affinity rules on its target, or else its owner
 
   bool operator==(const Place&) const = default;

@@ -20,7 +20,8 @@ void note_end_of_run(Group& group, const Resource& resource, const World& world)
 
 void continue_round(Group& group, Resource& resource, const World& world) {
   const std::uint32_t pauses = std::min(group.failovers.count, kMostDoublings);
-  // Schedule the retry even if the group moves, because the move may be abandoned.
+  // Schedule the resource's retry, with exponential backoff. Do so even if the group moves, because the move may be
+  // abandoned.
   resource.due_ms = world.now_ms + std::min(kFirstPause_ms << pauses, kLongestPause_ms);
   Place& place = group.place;
   if (turn_back(group, world) || place.is_moving()) return;

@@ -15,10 +15,12 @@
 namespace clus::failover {
 namespace {
 
-// The restart delay of an address whose machine reports a lost link that the cluster does not know of.
+// Delay before restarting an IP address whose machine reports a lost link, while the cluster still considers the link
+// up.
 constexpr std::int64_t kLinkDelay_ms = 500;
 
-// Marks a resource Offline. A stop keeps the failure count if the desired state is still online, except in a restart.
+// Marks a stopped resource Offline. Keeps its failure count if it should still be online, unless a caller is restarting
+// it.
 void go_offline(Resource& resource) {
   const Tally failures = resource.wanted && !resource.restarting ? resource.failures : Tally{};
   rest(resource);
@@ -73,8 +75,6 @@ Running::Running(Group& group, const World& world)
       for (const std::size_t provider : part) dependents_[provider].push_back(i);
 }
 
-// ---- orders and reports ---------------------------------------------------------------------------------------------
-
 void Running::give(std::size_t i, Task task) {
   Resource& resource = group_.resources[i];
   const std::int64_t limit_ms = task == Task::Terminate ? resource.deadlock_limit_ms : resource.pending_limit_ms;
@@ -120,8 +120,6 @@ void Running::end_order(std::size_t i, Error status, std::string why) {
   }
 }
 
-// ---- time -----------------------------------------------------------------------------------------------------------
-
 void Running::end_what_is_due() {
   for (std::size_t i = 0; i < group_.resources.size(); ++i) {
     Resource& resource = group_.resources[i];
@@ -130,9 +128,9 @@ void Running::end_what_is_due() {
     } else if (resource.state == ResourceState::Failed) {
       if (has_lost_link(resource, group_.place.owner()) && !resource.is_stuck) resource.failures = {};
       if (awaits_link(resource) && has_come(resource.due_ms)) resource.due_ms = 0;
-      if (awaits_link(resource)) continue;  // step() restarts the address
+      if (awaits_link(resource)) continue;  // step() restarts the address when its link returns
       const bool retries = resource.is_stuck || (resource.action != RestartAction::None && !stays_failed(resource));
-      // The restart policy may have changed since the failure.
+      // Schedule a missing retry, in case the restart policy has changed since the failure.
       if (retries && resource.due_ms == 0) retry_later(resource);
       if (has_come(resource.due_ms)) try_again(i);
     }
@@ -152,15 +150,14 @@ std::int64_t Running::next_due() const {
   return next;
 }
 
-// ---- one step after another -----------------------------------------------------------------------------------------
-
-// Starts or stops each resource that can change now. A dependent does not start on a provider that is to stop. It keeps
-// running on that provider only while an operation is pending, which may start an alternative.
+// Starts or stops each resource that can change state now, and returns whether any did. A dependent does not start on a
+// provider that is about to stop. It keeps running on that provider only while a pending operation may start an
+// alternative.
 bool Running::step() {
   const auto meant = meant_online(group_, order_);
-  // Resources that are online, should stay so, and have their providers.
+  // For each resource: whether it is online and will stay so, so that dependents may start on it.
   std::vector<bool> serves(group_.resources.size(), false);
-  // Resources that are online with their providers, even if they should stop.
+  // For each resource: whether it and its providers are still online, even if about to stop.
   std::vector<bool> holds(group_.resources.size(), false);
   bool changed = false;
   for (const std::size_t i : order_) {
@@ -199,16 +196,14 @@ bool Running::is_relied_on(std::size_t provider) const {
   });
 }
 
-// ---- starting -------------------------------------------------------------------------------------------------------
-
 bool Running::may_start(const Resource& resource) {
   const Place& place = group_.place;
-  // After an abandoned move, the group restarts even on a paused node.
+  // A group whose move was abandoned (state Staying) may restart even on a paused node.
   const bool stays = place.state() == Place::State::Staying;
   if (place.memory().held || !(stays || may_start_on(resource, world_, place.owner()))) return false;
-  // Wait until affinity rules allow this node.
+  // Do not start an offline group while affinity rules forbid its current node.
   if (is_offline(group_) && !is_allowed(group_, world_, place.owner())) return false;
-  // A displaced group waits for a possible owner.
+  // Do not start a group that was displaced to a node that is not a possible owner.
   if (place.memory().away && is_offline(group_) && !can_host(group_, place.owner())) return false;
   if (!start_order_) start_order_ = world_.start_order ? world_.start_order(group_) : StartOrder{};
   if (!start_order_->may) wake_at(start_order_->at_ms);
@@ -225,8 +220,6 @@ bool Running::bring_online(std::size_t i) {
   give(i, Task::Start);
   return true;
 }
-
-// ---- stopping -------------------------------------------------------------------------------------------------------
 
 bool Running::bring_offline(std::size_t i) {
   if (group_.resources[i].state != ResourceState::Failed) return pull_down(i);
@@ -258,8 +251,6 @@ void Running::retry_stuck() {
     if (group_.resources[i].is_stuck) terminate(i);
 }
 
-// ---- failure --------------------------------------------------------------------------------------------------------
-
 void Running::fail(std::size_t resource, Error status) { fail(resource, Failure::In::Request, status, {}); }
 
 void Running::note_failure(std::size_t i, Failure::In in, Error status, std::string why) {
@@ -288,7 +279,7 @@ void Running::recover(Resource& resource) {
   }
   resource.failures = counted(resource.failures, world_.now_ms, resource.restart_period_ms);
   const bool may_move = resource.action == RestartAction::Failover;
-  const bool restarts_here = world_.takes_groups(group_.place.owner());  // a paused node restarts nothing
+  const bool restarts_here = world_.takes_groups(group_.place.owner());  // false on a paused node: try failover first
   if (may_move && !restarts_here && fail_over(group_, world_)) return;
   if (resource.failures.count <= resource.restarts) {
     resource.due_ms = world_.now_ms + std::max<std::int64_t>(resource.restart_delay_ms, kMoment_ms);
@@ -309,7 +300,7 @@ bool Running::follow_link(std::size_t i) {
   }
   if (resource.due_ms > world_.now_ms && resource.due_ms <= world_.now_ms + kLinkDelay_ms) return false;
   try_again(i);
-  // Allow the restart on a paused node (state Staying) if the group would not move to another node to start.
+  // On a paused owner, enter the state Staying, which permits the restart there, unless the group can start elsewhere.
   Place& place = group_.place;
   if (!world_.takes_groups(place.owner()) && !place.is_moving() &&
       (is_active(group_) || candidates(group_, world_, place.owner()).empty()))

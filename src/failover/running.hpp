@@ -23,7 +23,7 @@
 
 namespace clus::failover {
 
-// The shortest delay. It keeps a resource that always fails at once from looping forever at one instant.
+// The minimum delay for timers, so that a resource that always fails immediately cannot loop without time passing.
 inline constexpr std::int64_t kMoment_ms = 1;
 
 // Resets a resource to Offline, and clears its failure count, operation and timer. The resource must not be running.
@@ -39,8 +39,8 @@ bool is_late(const Report& report, const Resource& resource);
 // Resets each resource's desired state to its PersistentState.
 void want_what_persists(Group& group);
 
-// Returns for each resource whether it should run: its desired state is online, and so is that of its required
-// providers. A resource on standby (subnets.hpp) should not run.
+// Returns for each resource whether it should run now: it and its required providers have the desired state online, and
+// are not restarting, lacking a required dependency, or on standby (subnets.hpp).
 std::vector<bool> meant_online(const Group& group);
 
 // Starts, stops and recovers the resources of one group during one planning pass.

@@ -12,7 +12,7 @@ std::vector<bool> on_standby(const Group& group, NodeNumber node) {
   const std::vector<Resource>& all = group.resources;
   std::vector<bool> standby(all.size(), false);
   for (std::size_t i = 0; i < all.size(); ++i) standby[i] = contains(all[i].other_sites, node);
-  if (contains(standby, true)) return standby;  // such a group has only disks, which have no alternatives
+  if (contains(standby, true)) return standby;  // Available Storage has only disks, so the rules below do not apply
   const auto is_barred = [&](const Resource& each) {
     return contains(each.off_network, node) || (!group.is_real && !can_run_on(each, node));
   };

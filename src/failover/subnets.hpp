@@ -18,18 +18,19 @@ namespace clus::failover {
 inline constexpr Error kNetworkNotAvailable = from_win32(5035);  // ERROR_NETWORK_NOT_AVAILABLE
 inline constexpr Error kDiskNotConnected = from_win32(5963);     // ERROR_CLUSTER_DISK_NOT_CONNECTED
 
-// Returns for each resource whether it is on standby on `node`: it cannot run there, for lack of a network or ownership
-// of its own or of a provider, and each of its dependents has an alternative or is also on standby.
-// A disk is on standby on the nodes in its `other_sites`.
+// Returns for each resource whether it is "on standby" on `node`: it stays offline there without failing. That applies
+// if its subnet or possible owners, or a provider's, exclude the node, and each dependent has an alternative or is also
+// on standby. A disk is on standby on the nodes in its `other_sites`.
 std::vector<bool> on_standby(const Group& group, NodeNumber node);
 inline std::vector<bool> on_standby(const Group& group) { return on_standby(group, group.place.owner()); }
 
-// Returns whether the resource is on standby on `node`, and `node` is not a possible owner of it or of a provider.
+// Returns whether the resource stays offline, without failing, because `node` is not a possible owner of it or of a
+// provider.
 bool awaits_other_owner(const Group& group, std::size_t resource, NodeNumber node);
 
-// Sets the other alternatives of an "or" dependency to come online, if the requested ones are all on standby and one of
-// them needs another owner. MS-CMRP 3.1.4.2.18 requires one alternative to come online. Does nothing in a real cluster,
-// which never starts a resource that its operator has left offline.
+// Requests the other alternatives of an "or" dependency online, if none of the requested ones can run on this node, and
+// at least one needs another owner. MS-CMRP 3.1.4.2.18 requires one alternative to come online. Does nothing in a real
+// cluster, which never starts what its operator has left offline.
 void want_substitutes(Group& group);
 
 }  // namespace clus::failover
