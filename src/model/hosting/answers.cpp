@@ -1,4 +1,5 @@
-// Implements the functions of assignments.hpp that write: they store the results that a machine's runner reports.
+// Stores the results that a machine reports for its real resources. Implements the writing functions of
+// assignments.hpp.
 #include <algorithm>
 #include <charconv>
 #include <optional>
@@ -25,7 +26,7 @@
 namespace clus::model {
 namespace {
 
-// The current run-time row of an assignment's resource, with its key, its decoded state and the owner node.
+// A real resource's stored run-time row, with its key, its decoded state and its owner node.
 struct AssignmentRow {
   std::string key;
   Record row;
@@ -33,8 +34,8 @@ struct AssignmentRow {
   failover::NodeNumber node;
 };
 
-// Reads the row of an assignment's resource. Returns nothing if the resource is gone or simulated, or its group is
-// lost.
+// Reads the run-time row of an assignment's resource. Returns nothing if the resource is deleted or simulated, or its
+// group has lost its node.
 std::optional<AssignmentRow> find_assignment_row(Transaction& tx, const Assignment& assignment) {
   const std::string key = keys::run_resource(assignment.cluster_id, assignment.resource_id);
   const auto row = complete_cluster(tx, assignment.cluster_id) ? tx.read(key) : std::nullopt;
@@ -62,7 +63,8 @@ void put_result(Record& parameters, const Property& property, const std::string&
     parameters.set_big(property.name, *number);
 }
 
-// Stores the read-only private properties among `results`, and ignores the rest. The caller must write `row`.
+// Stores the read-only private properties among `results`, and ignores the rest. StatusDNS goes into `row`, which the
+// caller must write.
 void store_results(Transaction& tx, const Assignment& assignment, Record& row, const PropertyTexts& results) {
   const std::string key = keys::reg_parameters(assignment.cluster_id, assignment.resource_id);
   const Record before = tx.read(key).value_or(Record{kParameters, {}});
@@ -122,7 +124,8 @@ Status answer(Context context, const Shift& shift, const Assignment& assignment,
   return change_on_time(context, assignment.cluster_id, [&](Transaction& tx, Context looking) -> Status {
     if (answer.beside) {
       answer.beside(tx);
-      // If the cluster was destroyed, erase its rows, or the commit would leave its guard row behind.
+      // If the cluster was destroyed, erase all its keys, or this commit would recreate the key that guards its
+      // transactions.
       if (!tx.exists(keys::cluster(assignment.cluster_id))) tx.erase_all(keys::all_of_cluster(assignment.cluster_id));
     }
     auto found = find_assignment_row(tx, assignment);

@@ -1,4 +1,4 @@
-// Implements the functions of assignments.hpp that only read. Those that write are in answers.cpp.
+// Reads which real resources a machine must start, monitor or stop. The writing functions are in answers.cpp.
 #include "model/hosting/assignments.hpp"
 
 #include <algorithm>
@@ -74,7 +74,8 @@ void complete_assignment(Transaction& tx, Wishes& wishes, failover::NodeNumber n
   if (assignment.is_to_stop()) assignment.providers = all_providers_of(tx, assignment);
 }
 
-// Collects one cluster's assignments for the runner with the lease `shift`, and the cluster's Network Names.
+// Returns one cluster's Network Names, and the resources that the machine holding the lease `shift` must start, monitor
+// or stop.
 Assignments assignments_in(Transaction& tx, const std::string& cluster_id, const Shift& shift) {
   Assignments found;
   if (!complete_cluster(tx, cluster_id)) return found;
@@ -128,14 +129,14 @@ Result<Assignments> read_assignments(Context context, const Shift& shift) {
     auto found = look<Assignments>(context, id, [&](Transaction& tx) -> Result<Assignments> {
       is_own = has_machine(tx, id, shift.machine);
       Assignments assignments = assignments_in(tx, id, shift);
-      // A cluster that is still being created has no registry root. Windows' defaults would give it a lease timeout of
-      // 20 seconds, so keep our default.
+      // Read the lease timeout from the cluster's properties. A cluster that is still being created has none, and keeps
+      // our default instead of Windows' 20 seconds.
       if (const auto root = is_own ? tx.read(keys::reg(id, "")) : std::nullopt)
         assignments.hold_ms = hold_time_in(*root);
       if (is_own) assignments.dll_types = tx.read(keys::cluster(id)).value_or(Record{}).list(kDllTypes);
       return assignments;
     });
-    // Another cluster's damage must not block this machine.
+    // Skip a damaged cluster, unless this machine belongs to it.
     if (found.error() == Error::DatabaseCorrupt && !is_own) continue;
     if (!found) return found.error();
     if (is_own) {

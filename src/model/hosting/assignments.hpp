@@ -1,5 +1,6 @@
 #pragma once
-// The operations that real clusters assign to the runner of one machine, and the results that the runner reports.
+// The interface between real clusters and each machine's runner, the process that starts, monitors and stops resources:
+// the runner reads its assignments, and reports the results.
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -22,19 +23,20 @@ struct HostName {
   bool operator==(const HostName&) const = default;
 };
 
-// The specification of what a real resource runs. Untrusted: anyone who may change the cluster controls every field.
+// The configuration with which a machine runs a real resource. Untrusted: anyone who may change the cluster controls
+// every field.
 struct Wish {
   std::string type{};            // the resource type, spelled as in standard_types.hpp
   PropertyTexts properties{};    // the writable private properties, including defaults
   HostName name{};               // this Network Name, or the one on which the resource depends
   std::string network{};         // an address resource's subnet, such as "10.0.0.0/24"; may be empty
   std::string leased{};          // the address that the resource last got through EnableDhcp
-  bool follows_another = false;  // this resource last had the same address on another node
+  bool follows_another = false;  // the resource last ran with this address on another node
   bool operator==(const Wish&) const = default;
 };
 
-// A real resource that is online on this machine, or has an operation pending here. `wish` reflects the current
-// properties, but a running resource keeps the specification with which it was started.
+// A real resource that this machine must start, monitor or stop. `wish` has its current configuration, but a running
+// resource keeps the one with which it was started.
 struct Assignment {
   std::string cluster_id{}, resource_id{}, group_id{};
   std::string name{};                          // the resource's name, for the log only
@@ -43,10 +45,10 @@ struct Assignment {
   Wish wish{};
   Millis looks_alive_ms = 0, is_alive_ms = 0;  // health check intervals; 0 disables the check
   Millis pending_ms = 0, deadlock_ms = 0;
-  std::string waits_for{};                 // why the start waits, as stored by note_wait()
+  std::string waits_for{};                 // why the start is delayed; empty if it is not
   std::uint32_t maintenance_switches = 0;  // how often maintenance mode was toggled; odd means on
   Millis first_check_ms = 0;               // time allowed to pass the first health check; 0: PendingTimeout
-  bool lacks_timeouts = false;             // a new OCF agent that still needs adopt_timeouts()
+  bool lacks_timeouts = false;             // a new OCF agent whose default timeouts are not yet stored
   std::vector<std::string> providers{};    // for a stop: ids of the resource's direct and indirect dependencies
   bool is_to_stop() const { return task == failover::Task::Stop || task == failover::Task::Terminate; }
   bool is_in_maintenance() const { return maintenance_switches % 2 == 1; }
@@ -62,14 +64,14 @@ struct Assignments {
   std::vector<std::string> stuck{};      // IDs of the resources on this machine whose termination has failed
 };
 
-// Returns the work for the runner that holds the lease `shift`. There are no assignments unless the node is up under
-// that lease, in a cluster with quorum. Reads one snapshot per cluster, writes nothing, and contacts no other machine.
+// Returns the resources that the machine holding the lease `shift` must start, monitor or stop. There are none unless
+// its node is up under that lease, with quorum. Reads one local snapshot per cluster, and writes nothing.
 Result<Assignments> read_assignments(Context context, const Shift& shift);
 
 // Returns all real resources of the machine's cluster, wherever they run, as assignments without an operation.
 Result<std::vector<Assignment>> read_possible_assignments(Context context, const std::string& machine);
 
-// Returns a real resource's specification, independent of the node. Fails with InvalidRequest for a simulated resource.
+// Returns a real resource's configuration, independent of the node. Fails with InvalidRequest for a simulated resource.
 Result<Wish> read_wish(Context context, const std::string& cluster_id, const std::string& resource_id);
 
 // Returns whether a resource exists and is online.
@@ -79,22 +81,23 @@ struct Answer {
   failover::Report report{};
   PropertyTexts results{};  // read-only properties and the assigned "Address"; ignored if the report is stale
 
-  // Additional writes for the report's transaction. They run even if the report is stale, or the resource or cluster is
-  // gone.
+  // A callback for additional writes in the transaction that stores this result. Runs even if the result is stale, or
+  // the resource or cluster is gone.
   std::function<void(Transaction&)> beside{};
 
-  bool is_refusal = false;  // the runner rejected the start without trying it
+  bool is_refusal = false;  // the machine rejected the start without trying it
 };
 
-// Stores a runner's result and advances the group, in one transaction. The result is silently ignored if it is stale,
-// if the node is not up under the lease `shift`, or if maintenance mode was toggled since the assignment was read.
+// Stores the result of a resource operation and re-evaluates the group, in one transaction. Silently ignores the result
+// if it is stale, the node is not up under the lease `shift`, or maintenance mode was toggled since the assignment was
+// read.
 Status answer(Context context, const Shift& shift, const Assignment& assignment, const Answer& answer);
 
 // Records why an assignment's start is waiting, and suspends its timeout. An empty `why` ends the wait and restarts
 // PendingTimeout. Does nothing if the start has been superseded.
 Status note_wait(Context context, const Assignment& assignment, const std::string& why);
 
-// Terminates a stuck resource again now, instead of after its RetryPeriodOnFailure. A runner calls this once the
+// Retries a resource's failed termination now, instead of after RetryPeriodOnFailure. A machine calls this once the
 // resource no longer runs.
 Status retry_termination(Context context, const std::string& cluster_id, const std::string& resource_id);
 

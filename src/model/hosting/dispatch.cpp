@@ -60,7 +60,8 @@ void Dispatch::finish(const failover::Group& group, const failover::Resource& re
 
 void Dispatch::send(const failover::Group& group, const failover::Resource& resource) {
   const failover::Node* const node = world_.find(resource.order.node);
-  // A command can issue an operation before advance() notices that the node is lost. No runner gets that operation.
+  // Pass the operation to the resource's executor, unless the node is down: a command can arrive before advance()
+  // handles the loss.
   Pledge pledge = node && node->up ? runner_of(errand_of(resource.id)).take(job_of(group, resource, *node)) : Pledge{};
   if (pledge.report && pledge.at_ms <= world_.now_ms && !errands_.contains(resource.id)) {
     at_once_ = {&resource, std::move(pledge.report)};
@@ -81,7 +82,7 @@ std::optional<failover::Report> Dispatch::receive(const failover::Group& group, 
   } else if (errand.is_adopted) {  // an older library version began the operation: keep its due time
     pledge = runner_of(errand).take(job_of(group, resource, *node));
     if (pledge.report) pledge.at_ms = resource.order.deadline_ms;
-  } else if (!pledge.report && pledge.at_ms <= world_.now_ms) {  // the delay that held the operation back has passed
+  } else if (!pledge.report && pledge.at_ms <= world_.now_ms) {  // an injected delay has ended, so the DLL may run it
     pledge = {};
   }
   std::optional<failover::Report> arrived;

@@ -53,8 +53,8 @@ Status check_somebody_replies(Transaction& tx, const std::string& cluster_id, co
                                  node + ": clusnode allow --resource-dll TYPE=FILE");
 }
 
-// Overwrites an existing call with `row`, or erases it if `row` is null. Not synced: no caller survives a power
-// failure.
+// Overwrites a stored control code request with `row`, or erases it if `row` is null. Skips the disk sync, because no
+// caller survives a power failure.
 Status change_call(Context context, const std::string& cluster_id, const std::string& key, const Record* row) {
   return run(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     if (!tx.exists(key)) return {};

@@ -1,8 +1,10 @@
 #pragma once
-// Passes control codes from a program to a resource DLL through the store, and returns the replies.
+// Passes control codes from an API caller to a resource DLL in another process through the store, and returns the
+// replies.
 //
-// The caller writes each call as a row, and watches that row. The supervisor overwrites the row with the reply and then
-// erases it, so a killed caller leaves nothing behind. No transaction is open meanwhile, because the DLL calls the API.
+// The caller writes each call as a row, and watches that row. The DLL's supervisor process overwrites the row with the
+// reply and then erases it, so a killed caller leaves nothing behind. No transaction is open meanwhile, because the DLL
+// calls the API.
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -36,8 +38,9 @@ struct DllReply {
 // Returns whether a resource DLL runs the resource.
 Result<bool> is_run_by_dll(Context context, const std::string& cluster_id, const std::string& resource_id);
 
-// Fills in the call's type and node, and stores it at `key`, below prefix_of_dll_calls(). Returns the DeadlockTimeout
-// for the reply. Fails with kNoDll or HostNodeNotAvailable if no resource host could reply.
+// Submits a control code to a resource DLL: fills in the call's type and node, and stores it at `key`, below
+// prefix_of_dll_calls(). Returns the DeadlockTimeout. Fails with kNoDll or HostNodeNotAvailable if no resource host
+// could reply.
 Result<Millis> post_call(Context context, const std::string& cluster_id, const std::string& key, DllCall& call);
 
 // Stores the DLL's reply to the call at `key`, and then erases the row. Does nothing if the call is gone.

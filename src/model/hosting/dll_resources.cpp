@@ -59,8 +59,8 @@ class DllResourceReader {
            key.starts_with(keys::reg_objects(cluster_id_, ObjectKind::ResourceType));
   }
 
-  // Adds the IDs of the resources that a changed row affects. Registry keys are case-folded, so their IDs are read from
-  // the value.
+  // Adds to `ids` the resources that a changed row affects. For registry rows, the ID comes from the value, because the
+  // key is case-folded.
   void add_concerned(const store::Kv& kv, std::set<std::string>& ids) {
     const std::string last = kv.key.substr(kv.key.rfind('/') + 1);
     if (kv.key.starts_with(keys::run_resources(cluster_id_))) {
@@ -152,7 +152,7 @@ Status prolong_order(Context context, const std::string& cluster_id, const std::
     read_running(resource, *row);
     const Errand errand = read_order(resource, *row);
     if (!resource.order.is_open() || resource.order.number != order || resource.order.deadline_ms == 0) return {};
-    // The group's timer is not updated. It fires at the old deadline, and finds nothing due.
+    // Extend only the operation's deadline. The group's timer still fires at the old one, which is harmless.
     resource.order.deadline_ms = context.clock.now() + 2 * kHostLead_ms;
     write_order(*row, resource, errand);
     tx.write(key, *row);

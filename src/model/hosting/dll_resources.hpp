@@ -1,5 +1,6 @@
 #pragma once
-// Reads the resources that resource DLLs run, for the supervisor, which manages the resource host processes.
+// Reads the state of the resources that resource DLLs implement, for the supervisor: the process that manages the
+// resource hosts.
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -28,7 +29,7 @@ struct DllResource {
   failover::Order order{};
   bool is_held_back = false;  // an injected fault delays or replaces the operation, so the DLL must not get it now
   bool is_online = false;
-  bool may_run = false;  // the resource is online, pending or stuck
+  bool may_run = false;  // the resource is online or pending, or its termination is unconfirmed
 };
 
 // The cluster-wide state that all DLL resources share.
@@ -43,13 +44,14 @@ struct Setting {
 };
 
 struct DllResources {
-  std::optional<Setting> setting{};  // set only by a full read, which lists all DLL resources
-  // By resource ID; nullopt: deleted, or not run by a DLL.
+  std::optional<Setting> setting{};  // cluster-wide state; set only when all resources were read
+
+  // The DLL resources by ID. nullopt marks a resource that is deleted, or not run by a DLL.
   std::map<std::string, std::optional<DllResource>> dll_resources{};
 };
 
-// Which clusters a supervisor serves. Any local user can write to a site's simulated clusters, so a supervisor that
-// runs as root uses RealClusters, and sees no DLL resources in the others.
+// Which clusters the supervisor of resource DLLs serves. A supervisor that runs as root serves only RealClusters,
+// because any local user can write to simulated ones.
 enum class Reach { AllClusters, RealClusters };
 
 Result<DllResources> read_dll_resources(Context context, const std::string& cluster_id, Reach reach);

@@ -79,7 +79,8 @@ void change_each(Hosting& hosting, const std::string& group_id, const std::set<s
   hosting.advance(*group);
 }
 
-// Calls `visit` for the next batch of groups that have resources of the event's types. Returns whether all are done.
+// Calls `visit` for as many groups with resources of the event's types as fit in this transaction. Returns whether all
+// are done.
 template <class Visit>
 bool visit_portion(Transaction& tx, const std::string& cluster_id, GroupEvent& event, const Visit& visit) {
   Portion portion(tx, event);
@@ -203,8 +204,8 @@ bool apply_loss_of_supervisor(Transaction& tx, Hosting& hosting, const std::stri
   });
 }
 
-// Assigns resources to the event's runner. The new runner runs none of them yet, so they are reset to Offline, and
-// start again if their desired state is online.
+// Switches the resources of the event's types to a new executor, such as a DLL instead of the simulation. They are
+// reset to Offline, and start again if their desired state is online.
 bool apply_change_of_runner(Transaction& tx, Hosting& hosting, const std::string& cluster_id, GroupEvent& event) {
   return visit_portion(tx, cluster_id, event, [&](const std::string& group_id, const std::set<std::string>& ids) {
     for (const std::string& id : ids) {
@@ -224,8 +225,8 @@ bool claim_type(Transaction& tx, const std::string& cluster_id, const std::strin
   return true;
 }
 
-// Binds a newly registered type to the supervisor that offers it. If that supervisor was killed, a later call detects
-// that. Real clusters ignore offers, because any user of a site can write one.
+// Binds a newly registered resource type to its DLL, if a supervisor process has announced one; the engine checks later
+// whether that process still lives. Real clusters ignore announcements, because any local user can write one.
 void type_is_made(Transaction& tx, const std::string& cluster_id, const std::string& type) {
   Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
   if (is_real(cluster)) return;
@@ -237,8 +238,8 @@ void type_is_made(Transaction& tx, const std::string& cluster_id, const std::str
   tx.write(keys::cluster(cluster_id), cluster);
 }
 
-// Unbinds a deleted type from its DLL. A real cluster keeps the binding: it ignores offers, so the type would be
-// simulated if it were registered again.
+// Unbinds a deleted resource type from its DLL. A real cluster keeps the binding, or the type would be simulated if it
+// were registered again.
 void type_is_deleted(Transaction& tx, const std::string& cluster_id, const std::string& type) {
   const Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
   if (is_real(cluster))

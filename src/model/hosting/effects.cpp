@@ -29,7 +29,7 @@ constexpr std::string_view kPlacing[] = {"AntiAffinityClassNames", "ClusterEnfor
 // Group and resource properties that never affect placement or state.
 constexpr std::string_view kWords[] = {"Name", "Description"};
 
-// Resource properties that affect the planner even while the resource is offline.
+// Resource properties that affect the group's placement or state even while the resource is offline.
 constexpr std::string_view kRelevantWhileOffline[] = {"Type", "PossibleOwners", "PersistentState"};
 
 // Group set properties that affect only the set's dependents.

@@ -19,8 +19,8 @@ class Effects {
   // cluster. On an error, the caller must abort the transaction.
   Status check(Transaction& tx, const std::string& cluster_id) const;
 
-  // Recounts votes and schedules the affected groups. Call after the transaction's last change; settle_groups() then
-  // advances them.
+  // Applies the recorded registry changes: recounts votes, and schedules the affected groups for settle_groups() to
+  // re-evaluate. Call after the transaction's last change.
   void take(Transaction& tx, Context context, const std::string& cluster_id) const;
 
  private:

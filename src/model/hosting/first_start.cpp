@@ -93,7 +93,7 @@ Result<Starts> look_at_starts(Context context, const std::string& cluster_id, co
     }
     return starts;
   });
-  // On failure, the keeper daemon applies the due changes.
+  // Apply due timers, such as restarts. Errors are ignored, because the elected clusnode daemon applies them, too.
   if (found && is_due) (void)settle_groups(context, cluster_id);
   return found;
 }

@@ -1,4 +1,5 @@
-// The methods of Hosting that apply an event to many groups, in batches. See state/groups/backlog.hpp.
+// Applies events such as a node loss to all affected groups, in batches that fit in a transaction. See
+// state/groups/backlog.hpp.
 #include <algorithm>
 #include <utility>
 
@@ -15,8 +16,8 @@ namespace {
 using EventKind = GroupEvent::Kind;
 using OnEmptied = std::function<void(const std::string& id)>;
 
-// Removes `node` from the value `list` of each object below `prefix`. Returns false if the transaction filled up first;
-// each call makes progress.
+// Removes `node` from the list property `list` of each object below `prefix`. Returns false if the transaction reached
+// its size limit first; call again to continue.
 bool remove_from_lists(Transaction& tx, const std::string& prefix, const char* list, const std::string& node,
                        const OnEmptied& on_emptied) {
   bool has_begun = false;
@@ -46,7 +47,7 @@ bool forget_owner(Transaction& tx, const std::string& cluster_id, failover::Node
 }
 
 // Erases an evicted node from the history of groups and resources, so that a new node with its number does not inherit
-// that history. Returns false if the transaction filled up first.
+// that history. Returns false if the transaction reached its size limit first.
 bool forget_past_of(Transaction& tx, const std::string& cluster_id, failover::NodeNumber node) {
   bool has_begun = false;
   const auto forget_in = [&](const std::string& prefix, const auto& forget) {
@@ -69,8 +70,6 @@ bool forget_past_of(Transaction& tx, const std::string& cluster_id, failover::No
 
 }  // namespace
 
-// ---- applying -------------------------------------------------------------------------------------------------------
-
 void Hosting::raise(GroupEvent event) {
   has_raised_ = true;
   event.at_ms = world_.now_ms;
@@ -81,7 +80,7 @@ void Hosting::raise(GroupEvent event) {
 void Hosting::work_off_backlog() {
   GroupEvent event = Backlog(tx_, cluster_id_).first();
   world_.now_ms = std::min(world_.now_ms, event.at_ms);
-  // apply() can change the backlog, so each branch reads it again.
+  // Dequeue the event, or store its progress. Each branch reloads the event queue, because apply() can change it.
   if (apply(event))
     Backlog(tx_, cluster_id_).remove_first();
   else
@@ -93,8 +92,8 @@ bool Hosting::apply(GroupEvent& event) {
   switch (event.kind) {
     case EventKind::OwnerGone:
       return forget_owner(tx_, cluster_id_, event.node(), [&](const std::string& resource) {
-        // A resource on standby may now be able to start. Its group is online, so an event for waiting groups would
-        // miss it.
+        // Re-evaluate the resource's group even if it is online: the resource may now start on a node that was not a
+        // possible owner.
         const auto id = tx_.read(keys::run_resource(cluster_id_, resource)).value_or(Record{}).text(value::kGroup);
         if (auto row = tx_.read(keys::run_group(cluster_id_, id)); row && row->big(value::kOnlineSince) != 0)
           look_soon(id, *row, event.simulation ? &*event.simulation : nullptr);
@@ -112,8 +111,8 @@ bool Hosting::apply(GroupEvent& event) {
   }
 }
 
-// Applies the event to the Place of each group in the next batch, and returns whether all groups are done. A group in
-// `applied_ahead` has its new Place already, but is re-evaluated because it may have missed earlier events.
+// Updates the placement of the next batch of groups for the event, and returns whether all groups are done. Groups in
+// `applied_ahead` are updated already, and are only re-evaluated, in case they missed earlier events.
 bool Hosting::for_each_place(GroupEvent& event) {
   const std::string prefix = keys::run_groups(cluster_id_);
   PlaceChanges changes(tx_, cluster_id_);
@@ -135,12 +134,10 @@ bool Hosting::for_each_place(GroupEvent& event) {
   return true;
 }
 
-// ---- the events of nodes --------------------------------------------------------------------------------------------
-
 void Hosting::put_waiting_on_agenda() { raise({.kind = EventKind::Waiting}); }
 
-// Raises the group events for a membership change. Losing quorum counts as losing all nodes, and regaining it as all
-// nodes joining.
+// Notifies the groups of nodes that have left or joined. Losing quorum counts as losing all nodes, and regaining it as
+// all nodes joining.
 void Hosting::follow(const membership::Derived& change) {
   std::set<failover::NodeNumber> gone(change.gone.begin(), change.gone.end());
   std::set<failover::NodeNumber> came(change.came.begin(), change.came.end());

@@ -54,7 +54,8 @@ NewEntry new_entry_of(const failover::Group& group, const failover::Happening& h
   return entry;
 }
 
-// Merges the latest similar entry into `entry`, once the event has recurred kUnfoldedRepeats times in quick succession.
+// Replaces the latest similar history entry by `entry`, with a raised count, once kUnfoldedRepeats such entries have
+// occurred in quick succession.
 void fold_repeat(Transaction& tx, Rows& rows, Record& entry) {
   const char* const compared = entry.find(kEntryLikeness) ? kEntryLikeness : kEntryText;
   const std::string likeness = entry.text(compared);

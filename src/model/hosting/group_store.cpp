@@ -46,7 +46,7 @@ void find_lacks(Group& group) {
   }
 }
 
-// Returns when the failback target's restored network links will have been stable for long enough, or 0 if they are.
+// Returns the time until which failback must wait for the target's restored network links to prove stable, or 0.
 Millis failback_waits_until(Transaction& tx, const std::string& cluster_id, const Group& group,
                             const failover::World& world) {
   Millis until_ms = 0;
@@ -57,7 +57,7 @@ Millis failback_waits_until(Transaction& tx, const std::string& cluster_id, cons
   return until_ms;
 }
 
-// Returns how long a machine's runner may wait for dependents to stop before it terminates `provider`.
+// Returns the time allowed for the active dependents of `provider` to stop: the sum of their PendingTimeouts.
 Millis time_for_dependents(const Group& group, std::size_t provider) {
   std::vector<bool> needs_it(group.resources.size(), false);
   Millis time_ms = 0;
@@ -81,8 +81,6 @@ GroupStore::GroupStore(Transaction& tx, Context context, std::string cluster_id,
       dispatch_(dispatch),
       agenda_(tx, cluster_id_),
       faults_(tx, cluster_id_) {}
-
-// ---- reading --------------------------------------------------------------------------------------------------------
 
 std::optional<Group> GroupStore::load(const std::string& group_id) {
   const auto key = tx_.read(keys::reg_group(cluster_id_, group_id));
@@ -152,8 +150,8 @@ void GroupStore::find_needs(Group& group) {
   }
 }
 
-// Finds the nodes outside each address's subnet. Skips groups without an "or" dependency, where nothing can be on
-// standby.
+// Records for each IP address the nodes outside its subnet. Skips groups without an "or" dependency, which need all
+// their addresses on every node.
 void GroupStore::find_subnets(Group& group) {
   const auto has_alternative = [](const Resource& each) {
     return std::any_of(each.needs.begin(), each.needs.end(), [](const auto& any_of) { return any_of.size() > 1; });
@@ -165,8 +163,8 @@ void GroupStore::find_subnets(Group& group) {
     if (is_address_type(each.type)) each.off_network = addresses_->nodes_off_network(each.id);
 }
 
-// Finds the nodes on which each disk of Available Storage is on standby. Such a node lacks the disk, and another node
-// sees it. A disk that has been online still fails on a node that sees no disk of the group: that node is no site.
+// Records for each disk of Available Storage the nodes where it stays offline without failing, because only other nodes
+// see it. Exception: a disk that has been online does fail on a node that sees none of the group's disks.
 void GroupStore::find_other_sites(Group& storage) {
   std::vector<Resource>& all = storage.resources;
   const auto is_disk = [](const Resource& each) { return same_name(each.type, kDiskType); };
@@ -199,8 +197,6 @@ void GroupStore::find_links(Group& group) {
     each.without_link = addresses_->nodes_without_link(each.id);
   }
 }
-
-// ---- writing --------------------------------------------------------------------------------------------------------
 
 bool GroupStore::save(Group& group) {
   log_journal(tx_, cluster_id_, group, world_);
@@ -255,8 +251,8 @@ bool GroupStore::save_row(const Group& group, GroupState was) {
   return is_news && (is == GroupState::Online || was == GroupState::Online);
 }
 
-// Writes the changed PersistentState properties. If the group's default owner has changed, removes an explicitly set
-// DefaultOwner, so that the property follows the group's Place again.
+// Writes the changed PersistentState properties. If the group's default owner has changed, deletes an explicitly set
+// DefaultOwner property, so that the computed value applies again.
 void GroupStore::save_properties(const Group& before, const Group& group) {
   if (before.place.default_owner() != group.place.default_owner()) {
     const std::string at = keys::reg_group(cluster_id_, group.id);

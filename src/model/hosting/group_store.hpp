@@ -1,5 +1,5 @@
 #pragma once
-// Loads groups from the store for the planner, and saves the planner's changes.
+// Loads groups from the store for the failover logic, and saves the resulting changes.
 #include <map>
 #include <optional>
 #include <string>
@@ -20,15 +20,15 @@ class GroupStore {
   GroupStore(Transaction& tx, Context context, std::string cluster_id, const failover::World& world,
              Dispatch& dispatch);
 
-  // Loads a group with its resources, or returns nothing if it does not exist. A command runs the group with the
-  // calling program's simulation settings; with `only_looks`, the group's stored settings apply.
+  // Loads a group with its resources, or returns nothing if it does not exist. The group gets the caller's simulation
+  // settings, but keeps its stored ones if the caller only applies due timers (`only_looks`).
   std::optional<failover::Group> load(const std::string& group_id);
 
   // Returns a loaded group as it is stored, without unsaved changes.
   const failover::Group& stored(const std::string& group_id) const { return stored_.at(group_id); }
 
-  // Saves a loaded group, schedules its next timer, and logs its journal. Returns whether the group has entered or left
-  // the Online state.
+  // Saves a loaded group, schedules its next timer, and logs its failures and moves. Returns whether the group has
+  // entered or left the Online state.
   bool save(failover::Group& group);
 
  private:
@@ -48,7 +48,7 @@ class GroupStore {
   const failover::World& world_;
   Dispatch& dispatch_;
   Agenda agenda_;
-  StoredFaults faults_;  // read only to find the resources that a fault locks
+  StoredFaults faults_;  // injected faults; read only to find the locked resources
   std::optional<AddressResources> addresses_;
   std::map<std::string, failover::Group> stored_;
   // The caller's simulation settings to store with each group, by group ID.

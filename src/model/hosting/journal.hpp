@@ -31,7 +31,7 @@ std::string describe_migration(const failover::FailedMigration& failed, const fa
 std::string describe_happening(const failover::Group& group, const failover::Happening& happening,
                                const failover::World& world);
 
-// Writes the journal of a group to the log, once the transaction is committed.
+// Logs the group's new failures, restarts and moves, once the transaction is committed.
 void log_journal(Transaction& tx, const std::string& cluster_id, const failover::Group& group,
                  const failover::World& world);
 

@@ -12,8 +12,8 @@
 namespace clus::model {
 namespace {
 
-// The toggle count is valid only for the stored operation number. So any stop ends maintenance mode, even a stop by an
-// older library version that does not know these values.
+// The stored values of maintenance mode: a toggle count, and the number of the resource operation for which that count
+// is valid. Any stop changes that number and so ends the mode, even a stop by an older library version.
 constexpr char kMaintenanceOrder[] = "MaintenanceOrder", kMaintenanceSwitches[] = "MaintenanceSwitches";
 
 Result<Record> row_for_maintenance(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {

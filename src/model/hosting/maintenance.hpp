@@ -9,7 +9,7 @@
 namespace clus::model {
 
 // Returns how often maintenance mode was toggled since the resource came online; odd means on. Unlike a flag, the count
-// lets a runner detect a maintenance that began and ended between two reads.
+// reveals a maintenance that began and ended between two reads.
 std::uint32_t maintenance_switches_in(const Record& row);
 
 // These read and set maintenance mode. They fail with InvalidFunction for a simulated resource or an unsupported type,

@@ -10,8 +10,8 @@
 namespace clus::model {
 namespace {
 
-// Schedules each group that has an address with a network outage on its owner. The runner then reports the failure, or
-// does so after a pending start has ended.
+// Schedules a re-evaluation of each group with an IP address whose network is down on its owner. That fails the
+// address, after any pending start has ended.
 void look_at_cut_addresses(Transaction& tx, Hosting& hosting, const std::string& cluster_id) {
   AddressResources addresses(tx, cluster_id);
   for (const auto& stored : address_resources(tx, cluster_id)) {

@@ -8,18 +8,18 @@ namespace clus::model {
 
 class Hosting;
 
-// Recomputes membership, and schedules the groups whose addresses have lost their network. Call in the transaction that
-// changed a network's faults or role.
+// Recomputes membership, and schedules a re-evaluation of the groups whose IP addresses have lost their network. Call
+// in the transaction that changed a network's faults or role.
 void networks_are_changed(Transaction& tx, Context context, const std::string& cluster_id);
 
-// Schedules all groups that have an address resource. Call when a node gains or loses an interface or its link.
+// Schedules a re-evaluation of all groups with an IP address. Call when a node gains or loses an interface or its link.
 void interfaces_are_changed(Transaction& tx, Context context, const std::string& cluster_id);
 
-// Schedules the groups whose addresses have lost their route. Call when nodes join or leave, which can cause that.
+// Schedules a re-evaluation of the groups whose IP addresses have lost their route. Call when nodes join or leave.
 void follow_lost_routes(Transaction& tx, Hosting& hosting, const std::string& cluster_id);
 
-// Updates a real cluster's interfaces from its machines, and schedules the groups with addresses if any interface
-// changed.
+// Updates a real cluster's network interfaces from its machines. If any changed, schedules a re-evaluation of the
+// groups with IP addresses.
 Status follow_real_networks(Context context, const std::string& cluster_id);
 
 }  // namespace clus::model

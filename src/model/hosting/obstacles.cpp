@@ -61,8 +61,8 @@ NodeObjection objection_of_node(const failover::Group& group, const failover::Wo
           "move the other groups or change the rule"};
 }
 
-// Returns the failed resource to report: `part` if it has failed, else a stuck resource, else the first failed one, or
-// null.
+// Returns the resource to name in an error message: `part` if it has failed, else one that could not be terminated,
+// else the first failed one, or null.
 const failover::Resource* first_failed(const failover::Group& group, Part part) {
   const auto& all = group.resources;
   const auto has_failed = [](const failover::Resource& each) { return each.state == ResourceState::Failed; };
@@ -113,7 +113,7 @@ std::string cause_of_answer(Error answer, const failover::Group& group, Part par
 bool restarts_soon(const failover::Resource& resource, std::int64_t now_ms) {
   if (resource.state != ResourceState::Failed || resource.is_stuck || resource.due_ms == 0) return false;
   const bool is_within_threshold = resource.failures.count != 0 && resource.failures.count <= resource.restarts;
-  // Either condition suffices, because the restart policy may have changed since the failure.
+  // Also accept a retry that is due within RestartDelay, because RestartThreshold may have changed since the failure.
   return is_within_threshold || resource.due_ms - now_ms <= std::int64_t{resource.restart_delay_ms};
 }
 

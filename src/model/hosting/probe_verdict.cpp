@@ -19,15 +19,15 @@ Record run_row_of_agent(Transaction& tx, const Assignment& assignment) {
   return tx.read(keys::run_resource(assignment.cluster_id, assignment.resource_id)).value_or(Record{});
 }
 
-// Returns whether the machine has a live runner that answers probes. A row of probes does not prove that, because the
-// row survives a downgrade to 0.3.0.
+// Returns whether the machine is running and takes part in probing OCF agents. Stored probe results do not prove that,
+// because they survive a downgrade to 0.3.0.
 bool answers_probes(Transaction& tx, const std::string& machine) {
   const Shift shift = shift_of(tx, machine).value_or(Shift{});
   const Readiness readiness = readiness_of(tx, machine).value_or(Readiness{});
   return shift.takes_orders() && (readiness.shares_fencing || readiness.shift != shift.id);
 }
 
-// Returns whether the machine's lease has expired. A lease that its runner closed, as for a reboot, does not count.
+// Returns whether the machine's lease has expired. A lease that was closed cleanly, as for a reboot, does not count.
 bool has_lost_its_shift(Transaction& tx, const std::string& machine) {
   const Shift shift = shift_of(tx, machine).value_or(Shift{});
   return !shift.is_open && !shift.is_ending;
@@ -36,13 +36,14 @@ bool has_lost_its_shift(Transaction& tx, const std::string& machine) {
 // Returns whether the resource stopped only recently. A prompt restart on the same node is as safe as the previous run,
 // so inconclusive probes do not block it. After a longer outage, the resource may have been started elsewhere by hand.
 bool has_just_run(const Record& row, Millis now_ms) {
-  constexpr Millis kRestartWithin_ms = 120'000;  // a hanging probe can take half of this time
+  constexpr Millis kRestartWithin_ms = 120'000;  // twice the time that a hanging probe can take
   const Millis stopped_ms = track_record_in(row).stopped_ms;
   return taken_in(row).node != 0 && stopped_ms != 0 && now_ms - stopped_ms < kRestartWithin_ms;
 }
 
-// Returns why an agent's first start must wait: a running possible owner has not allowed its probe. Only the first
-// start waits, because an operator attends it, and the setup before it often leaves disks mounted.
+// Returns why an OCF agent's first start must wait, or an empty string: a running possible owner has not allowlisted
+// the agent, and so cannot probe it. Only the first start is this strict: an operator attends it, and setup often
+// leaves disks mounted.
 std::string objection_to_first_start(Transaction& tx, const Assignment& assignment,
                                      const std::vector<std::string>& refusers) {
   if (run_row_of_agent(tx, assignment).number(kNeverStarted) == 0) return {};

@@ -8,15 +8,18 @@ namespace clus::model {
 struct ProbeVerdict {
   std::string objection{};  // why the start must wait, such as a copy that may run elsewhere; empty: no reason
   std::string awaited{};    // a running machine whose probe result is still missing; empty: none
-  // Lost machines that may still run the resource; set only if nothing else blocks the start.
+
+  // Machines with an expired lease that may still run the resource; set only if nothing else blocks the start.
   std::vector<std::string> lost{};
 };
 
-// Evaluates the other nodes' probes for a start on `machine`, which acquired the resource's lock at revision `asked`.
+// Decides from the other nodes' probes whether the resource may start on `machine`. `asked` is the revision at which
+// `machine` locked the resource; older probes are outdated.
 Result<ProbeVerdict> judge_by_probes(Context context, const Assignment& assignment, const std::string& machine,
                                      store::Revision asked);
 
-// Returns whether a start of the resource is waiting, on any node.
+// Returns whether a pending start of the resource is being delayed on any node, for example by a lock or a missing
+// probe.
 Result<bool> has_waiting_start(Context context, const Assignment& assignment);
 
 // Returns whether an OCF agent depends on another agent. Its files may then be on a disk that only the owner has

@@ -23,7 +23,8 @@ bool is_hopeless(const Prospect& prospect) {
   return prospect.outcome != Error::None && prospect.outcome != Error::IoPending;
 }
 
-// Derives a dependent's expected outcome from its provider's. `link` is the sentence that names the dependency.
+// Converts the prediction for a provider's start into one for its dependent. `link`, a sentence that names the
+// dependency, is put before the explanation.
 Prospect through(const std::string& link, const Prospect& provider) {
   const Error outcome = provider.outcome == Error::ResourceFailed ? Error::ProviderFailed : provider.outcome;
   return {outcome, provider.why.empty() ? link : link + " " + provider.why};
@@ -49,7 +50,7 @@ std::vector<Part> culprits(const failover::Group& group, IsObstacle&& is_obstacl
   return found;
 }
 
-// Returns the resources that must be online for the goal: `part`, or else the group's top-level resources.
+// Returns the resources that a wait for Online depends on: the one in `part`, or else the group's top-level resources.
 std::vector<std::size_t> decisive(const failover::Group& group, Part part) {
   return part ? std::vector{*part} : failover::top_level(group);
 }
@@ -88,17 +89,14 @@ Prospect Prospects::of_what_is_wanted(const failover::Group& group, Part part) {
   return {};
 }
 
-// ---- what goes on by itself -----------------------------------------------------------------------------------------
-
-// Returns whether the group has a due timer, or the cluster has unapplied events, so that its stored state may be
-// outdated.
+// Returns whether the group's stored state may be outdated, because a timer is due or node events are still queued.
 bool Prospects::is_due(const std::string& group_id) {
   const std::string entry = tx_.read(keys::run_group(cluster_id_, group_id)).value_or(Record{}).text(value::kAgenda);
   return (!entry.empty() && keys::agenda_time(entry) <= world_.now_ms) || !Backlog(tx_, cluster_id_).empty();
 }
 
-// Describes the operation, restart or move in progress in the group, if any. Any activity may end in a failover, and so
-// help any resource. A start that waits without a deadline is reported first.
+// Returns IoPending with a description if an operation, restart or move is in progress in the group. A wait must then
+// continue, because a failover could still help any resource. A start without a deadline is described first.
 std::optional<Prospect> Prospects::activity(const failover::Group& group) {
   const std::string owner = name_of_node(world_, group.place.owner());
   const std::string moving =
@@ -121,8 +119,6 @@ std::optional<Prospect> Prospects::activity(const failover::Group& group) {
     if (each.is_locked && group.place.is_queued()) return goes_on(moving + " " + why_locked(each));
   return goes_on(moving);
 }
-
-// ---- the goals ------------------------------------------------------------------------------------------------------
 
 Prospect Prospects::of_settling(const failover::Group& group) {
   if (auto active = activity(group)) return *std::move(active);
@@ -173,11 +169,12 @@ Prospect Prospects::of_start(const failover::Group& group, Part part) {
   }
   for (const std::size_t i : asked)
     if (all[i].state != ResourceState::Online) return of_offline_resource(group, i);
-  // A restarting resource waits for its dependents to stop.
+  // The resource is online but restarting, and waits for its dependents to stop. That fails only if one cannot be
+  // terminated.
   return failover::is_stuck(group) ? of_settling(group) : goes_on({});
 }
 
-// Returns the expected outcome of waiting for a resource that is not online, in a group with no operation in progress.
+// Predicts whether an offline or failed resource will come online, in a group with no operation in progress.
 Prospect Prospects::of_offline_resource(const failover::Group& group, std::size_t resource) {
   const failover::Resource& it = group.resources[resource];
   if (it.state == ResourceState::Failed) return {Error::ResourceFailed, why_failed(it, world_)};
@@ -202,8 +199,6 @@ Prospect Prospects::of_offline_resource(const failover::Group& group, std::size_
   return place.value_or(goes_on({}));
 }
 
-// ---- nodes and rules ------------------------------------------------------------------------------------------------
-
 // Returns why the resource cannot start on its group's owner, if anything. Mirrors the checks of failover::Running.
 std::optional<Prospect> Prospects::bar_of_place(const failover::Group& group, const failover::Resource& resource) {
   const failover::NodeNumber owner = group.place.owner();
@@ -222,8 +217,8 @@ std::optional<Prospect> Prospects::bar_of_place(const failover::Group& group, co
   return Prospect{bar, why_not_on(group, world_, is_offline ? 0 : owner)};
 }
 
-// Returns a pending outcome if the group may still get a node: a possible owner is joining, or a group that shares an
-// affinity rule with it is changing.
+// Returns IoPending if a group that cannot start may soon get a node: a possible owner is joining, or a group that
+// shares an affinity rule with it is changing.
 std::optional<Prospect> Prospects::hope_for_place(const failover::Group& group) {
   const std::string waits = "Group " + in_quotes(group.name) + " waits for ";
   for (const failover::Node& node : world_.nodes) {
@@ -239,8 +234,6 @@ std::optional<Prospect> Prospects::hope_for_place(const failover::Group& group) 
   }
   return std::nullopt;
 }
-
-// ---- groups and sets that it depends on -----------------------------------------------------------------------------
 
 std::optional<Prospect> Prospects::bar_of_providers(const failover::Group& group) {
   const failover::StartOrder order = world_.start_order(group);

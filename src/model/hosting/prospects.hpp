@@ -16,20 +16,20 @@ namespace clus::model {
 // The state that a caller waits for. The values match CLUSAPI_GOAL_*.
 enum class Goal : std::uint32_t { Settled = 0, Online = 1, Offline = 2 };
 
-// The expected outcome of a wait for a group or resource.
+// A prediction of whether a group or resource will reach the state that a caller waits for.
 struct Prospect {
-  Error outcome = Error::None;  // None: goal reached; IoPending: in progress; any other: unreachable
+  Error outcome = Error::None;  // None: state reached; IoPending: on its way; else why it is unreachable
   std::string why{};            // explains the outcome to the user
 };
 
-// Computes the expected outcomes of waits for one cluster's groups, within one transaction. Writes nothing.
+// Predicts whether one cluster's groups and resources will reach a given state, within one transaction. Writes nothing.
 class Prospects {
  public:
   Prospects(Transaction& tx, const std::string& cluster_id, Hosting& hosting);
 
   Prospect of(const failover::Group& group, Part part, Goal goal);
 
-  // Returns the expected outcome of waiting for each resource in `part` to reach its desired state.
+  // Predicts whether the resource `part`, or else all the group's resources, will reach their desired state.
   Prospect of_what_is_wanted(const failover::Group& group, Part part);
 
  private:
@@ -53,7 +53,7 @@ class Prospects {
   const failover::World& world_;
   GroupGraph graph_;
   Affinities affinities_;
-  std::map<std::string, Prospect> providers_;  // cached results of of_provider(), by group ID
+  std::map<std::string, Prospect> providers_;  // cached predictions for provider groups, by group ID
   int depth_ = 0;                              // the recursion depth of of_provider()
 };
 

@@ -57,7 +57,7 @@ void try_witness(MembershipRows& rows, Context context, membership::Occasion occ
   if (node != 0) {
     row.remove(value::kWitnessLost);
     rows.facts().witness.up = true;
-    // A witness that votes must be brought online.
+    // The witness now has its vote again, so set its desired state to online.
     if (!witness->resource().wanted) want_witness(tx, rows.cluster_id(), witness->resource().id);
   } else if (witness && witness->resource().retry_ms != failover::kUnlimited) {
     row.set_big(value::kDue, static_cast<std::uint64_t>(hoped.now_ms) + std::max(witness->resource().retry_ms, 1U));
@@ -89,8 +89,8 @@ membership::Derived votes_are_changed(Transaction& tx, Context context, const st
   MembershipRows rows(tx, cluster_id);
   Hosting hosting(tx, context, cluster_id);
   membership::Derived derived = reconcile(rows, hosting, {OccasionKind::Decision});
-  // Set the witness's desired state to online, unless it was stopped on purpose. That state outlasts its role as
-  // witness.
+  // Set the witness resource's desired state to online, unless a caller has stopped it. The resource keeps that state
+  // after it ceases to be the witness.
   const std::string witness = witness_of(tx, cluster_id);
   const auto row = witness.empty() ? std::nullopt : tx.read(keys::run_resource(cluster_id, witness));
   if (row && !is_stopped_witness(*row)) {

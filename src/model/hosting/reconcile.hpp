@@ -11,8 +11,8 @@ class Hosting;
 
 // Recomputes and stores the membership, and notifies the groups. Do not pass the same `rows` twice.
 //
-// Without quorum, this is the only way for a failed witness to recover. So it retries the witness when a node is
-// started or comes up, and for the occasions Witness and Force. The node that acquires the witness gets the core group.
+// Without quorum, also retries a failed witness, which cannot recover otherwise: when a node is started or comes up, or
+// `occasion` is Witness or Force. The node that acquires the witness gets the core group.
 membership::Derived reconcile(MembershipRows& rows, Context context, membership::Occasion occasion = {});
 
 // Recomputes and stores the membership as of the time of `hosting`, without retrying a failed witness.

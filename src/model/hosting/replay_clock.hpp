@@ -17,7 +17,7 @@ class ReplayClock final : public Clock {
   const Millis at_ms_;
 };
 
-// Returns a context for applying due changes as of the clock `then`, which must outlive the context.
+// Returns a copy of `context` for applying overdue timers, with the clock `then`, which must outlive the copy.
 inline Context looking_at(const Context& context, const Clock& then) {
   Context looking{context.store, context.random, then, context.simulation, context.whole};
   looking.strict = context.strict;

@@ -9,8 +9,8 @@
 namespace clus::model {
 namespace {
 
-// Returns whether the cluster may have due changes. This local read avoids a needless settle_groups(), which contacts a
-// majority and would delay a report that a start elsewhere may be waiting for.
+// Returns whether the cluster may have due timers or queued events. This local read usually saves calling
+// settle_groups(), whose round trip to a majority would delay failover.
 bool has_work(Context context, const std::string& cluster_id) {
   const auto found = look<bool>(context, cluster_id, [&](Transaction& tx) -> Result<bool> {
     return Agenda(tx, cluster_id).next(context.clock.now()).work != Agenda::Work::None;

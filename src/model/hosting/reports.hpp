@@ -1,5 +1,5 @@
 #pragma once
-// Receives operation results from runners that are separate processes: machines' runners and DLL supervisors.
+// Receives the results of resource operations that other processes have executed: real machines and resource DLL hosts.
 #include <functional>
 #include <string>
 
@@ -8,17 +8,17 @@
 
 namespace clus::model {
 
-// Runs `body` in a transaction on the cluster, and applies due timers before and after it. The result is therefore the
-// same whether or not another program has already noticed a timeout.
+// Runs `body` in a transaction on the cluster, and applies due timers before and after it. A late result thus always
+// finds its operation timed out.
 Status change_on_time(Context context, const std::string& cluster_id,
                       const std::function<Status(Transaction&, Context)>& body);
 
-// Delivers a report to the planner, and advances the group. Ignores a stale report. Fails with InvalidRequest for a
-// simulated resource.
+// Applies the result of a resource operation, and re-evaluates the group. Ignores a stale result. Fails with
+// InvalidRequest for a simulated resource.
 Status take_report(Transaction& tx, Context context, const std::string& cluster_id, const std::string& resource_id,
                    const failover::Report& report);
 
-// Calls take_report() in its own transaction, for a DLL supervisor. Runners of machines use answer() in
+// Applies the result of a resource DLL's operation, in its own transaction. Real machines use answer() in
 // assignments.hpp.
 Status report(Context context, const std::string& cluster_id, const std::string& resource_id,
               const failover::Report& report);

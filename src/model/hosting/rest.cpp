@@ -14,7 +14,8 @@
 namespace clus::model {
 namespace {
 
-// Returns whether re-evaluating the group would replace its stored simulation settings with this program's.
+// Returns whether the group's stored simulation settings must be replaced by the caller's, which requires re-evaluating
+// the group.
 bool lacks_simulation(Transaction& tx, Context context, const std::string& cluster_id, const std::string& group_id,
                       const Record& row) {
   if (!context.simulation || (context.simulation->is_default && has_simulation(row))) return false;
@@ -23,7 +24,7 @@ bool lacks_simulation(Transaction& tx, Context context, const std::string& clust
   return left != row;
 }
 
-// Returns whether the group's row says Online. If the group has an offline resource, the row may predate that resource.
+// Returns whether the group's stored state is Online. That state can be outdated if an offline resource was just added.
 bool is_noted_online(const Record& row) {
   return noted_state(row) == GroupState::Online || row.big(value::kOnlineSince) != 0;
 }
@@ -70,17 +71,17 @@ bool Rest::may_decide_place(const std::vector<std::string>& providers) const {
 }
 
 bool Rest::allows_deletion() {
-  // The group's stored scenario may name this resource, and would have to be updated.
+  // With configured faults (a scenario), re-evaluate the group: its stored copy of them may name this resource.
   if (!holds_ || (context_.simulation && !context_.simulation->scenario.empty())) return false;
   const auto key = tx_.read(keys::reg_resource(cluster_id_, id_));
   if (!key || !key->list("PossibleOwners").empty() || !dependents_.of(id_).empty()) return false;
   const auto providers = DependencyGraph(tx_, cluster_id_, kResourceDependencies).providers(id_);
   if (!std::ranges::all_of(providers, [this](const std::string& each) { return rests(each); })) return false;
-  // Deleting the resource can turn a provider that has other dependents into a mere alternative, which may let the
-  // group run on more nodes.
+  // Re-evaluate if a provider restricts the possible owners and one has other dependents: the deletion may make that
+  // provider optional, and let the group run on more nodes.
   const auto is_shared = [this](const std::string& each) { return dependents_.of(each).size() > 1; };
   if (may_decide_place(providers) && std::ranges::any_of(providers, is_shared)) return false;
-  // Another idle resource must remain, or the deletion could make the group Online.
+  // Require another resource that is meant to stay offline, or the deletion could make the group Online.
   auto others = tx_.read(keys::reg_group(cluster_id_, group_id_)).value_or(Record{}).list("Contains");
   return std::erase(others, id_) != 0 && !others.empty() && rests_above(others.back());
 }

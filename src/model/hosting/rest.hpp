@@ -1,7 +1,7 @@
 #pragma once
-// An optimization: decides from a few rows that a change to a resource cannot affect its group, so that the group need
-// not be loaded and planned. A resource is idle, or "rests", if both its state and its desired state are offline. The
-// planner then uses only its possible owners, PersistentState, type and dependencies.
+// An optimization: decides from a few rows that a change to an idle resource cannot affect its group, so that the group
+// need not be loaded and re-evaluated. A resource is idle, or "rests", if its state and desired state are offline. Only
+// its possible owners, PersistentState, type and dependencies then matter.
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -21,19 +21,19 @@ class Rest {
   bool holds_in_offline_group() const;
   bool holds_with(const std::vector<std::string>& others) const;
 
-  // Returns whether any of `providers`, or of their own providers, has a list of possible owners. Depending on that
-  // resource can then change where the group can run.
+  // Returns whether depending on `providers` could change where the group can run: one of them, or of their own
+  // providers, restricts its possible owners.
   bool may_decide_place(const std::vector<std::string>& providers) const;
 
-  // Returns whether the resource and all its direct and indirect dependents are idle. Its dependencies on other idle
-  // resources then affect neither a start nor the group's state.
+  // Returns whether the resource and all its direct and indirect dependents are offline and meant to be. Changing its
+  // dependencies on other offline resources then cannot affect the group.
   bool holds_above() { return holds_ && rests_above(id_); }
 
-  // Returns whether the resource is idle, has no dependents, and can be deleted without re-evaluating its group.
+  // Returns whether the resource is offline, has no dependents, and can be deleted without re-evaluating its group.
   bool allows_deletion();
 
-  // Returns whether `node` can leave the resource's possible owners without re-evaluating the group: the resource is
-  // idle, and the group is settled on another node and awaits no failback.
+  // Returns whether `node` can be removed from the resource's possible owners without re-evaluating the group: the
+  // resource is meant to stay offline, and the group is on another node, with no move or failback pending.
   bool can_spare(std::uint32_t node) const;
 
   const std::string& group_id() const { return group_id_; }

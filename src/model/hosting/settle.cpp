@@ -11,12 +11,14 @@
 namespace clus::model {
 namespace {
 
-constexpr std::size_t kGroupsAtOnce = 128;  // the most groups that one transaction advances
-// How many steps of overdue timers are replayed at their own times; the rest apply at once.
+constexpr std::size_t kGroupsAtOnce = 128;  // the most groups that one transaction re-evaluates
+
+// The most transactions that apply overdue timers as of their original due times. Remaining timers apply as of the
+// present.
 constexpr int kMomentsReplayed = 1'000;
 
-// Detects a group whose timers recur faster than this caller applies them, so that the group falls ever further behind
-// the clock. Many groups that are each late once do not count, nor does a clock jump or a retry.
+// Detects a group whose timers recur faster than they are applied, so that catching up would never end. Many groups
+// that are each late once do not count, nor does a clock jump or a retry.
 class LagWatch {
  public:
   void note(const Agenda& agenda, Millis due_ms, Millis now_ms) {
@@ -47,8 +49,8 @@ class LagWatch {
 
 Status settle_groups(Context context, const std::string& cluster_id, const OtherChanges& others) {
   context.only_looks = true;
-  // The time up to which timers are applied once replaying stops, so that a fast-recurring timer cannot hold the
-  // caller.
+  // The cutoff for timers once this call stops applying them at their original times, so that a fast-recurring timer
+  // cannot block the caller forever.
   Millis end_ms = context.clock.now();
   bool replays = true;
   int moments = 0;

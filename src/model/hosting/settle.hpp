@@ -1,5 +1,5 @@
 #pragma once
-// Applies a cluster's due timers (its agenda): restarts, timeouts, failbacks and simulated results.
+// Applies a cluster's due timers: restarts, timeouts, failbacks and simulated results.
 #include <functional>
 #include <string>
 
@@ -7,21 +7,20 @@
 
 namespace clus::model {
 
-// A callback that applies the earliest change due by `until_ms` that is not a group's timer. Returns whether any was
+// A callback that applies the earliest timer due by `until_ms` that does not belong to a group. Returns whether any was
 // due.
 using OtherChanges = std::function<bool(Transaction&, Millis until_ms)>;
 
-// Applies the backlog of events, and then all due timers in order, each as of its scheduled time. At each time,
-// `others` runs before the groups.
-// After 1,000 transactions, or if one group keeps falling behind the clock, the remaining due groups advance as of a
-// single time, after `others` has caught up to that time.
+// Brings the cluster's groups up to date: applies queued events, then all due timers in order, each as of its due time.
+// At each time, `others` runs first. After 1,000 transactions, or if a group keeps falling behind the clock, the
+// remaining timers apply as of a single time.
 Status settle_groups(Context context, const std::string& cluster_id, const OtherChanges& others = {});
 
-// Applies due timers if `done` is a success, and returns `done`. Errors such as a full disk or low memory are ignored,
-// because the change is already committed; the timers stay due.
+// Applies due timers after a successful change, and returns that change's status, `done`. Ignores its own errors, such
+// as a full disk, because the change is already committed; the timers stay due.
 Status and_settle(Status done, Context context, const std::string& cluster_id);
 
-// Runs `body` in a transaction on a fully created cluster, and then advances the groups that `body` has made due.
+// Runs `body` in a transaction on a fully created cluster, and then re-evaluates the groups that `body` has scheduled.
 Status change_conditions(Context context, const std::string& cluster_id,
                          const std::function<Status(Transaction&, Hosting&)>& body);
 

@@ -17,8 +17,8 @@
 namespace clus::model {
 namespace {
 
-// Returns whether the witness's state is outdated: Online although its voter is unavailable, or Failed although it
-// works.
+// Returns whether the witness's state is outdated: Online although its etcd voter is unavailable, or Failed although
+// that voter is up.
 bool is_witness_behind(Transaction& tx, const std::string& cluster_id, const SiteVotes& votes) {
   const std::string witness = witness_of(tx, cluster_id);
   const auto row = witness.empty() ? std::nullopt : tx.read(keys::run_resource(cluster_id, witness));
@@ -27,7 +27,8 @@ bool is_witness_behind(Transaction& tx, const std::string& cluster_id, const Sit
   return resource_state(*row) == (works ? ResourceState::Failed : ResourceState::Online);
 }
 
-// Returns whether the cluster's stored votes or quorum differ from the site's, as after a recount by an older runner.
+// Returns whether the cluster's stored votes or quorum disagree with the etcd voters, as after a recount by an older
+// version.
 bool are_votes_behind(Transaction& tx, const std::string& cluster_id, const SiteVotes& votes) {
   const std::vector<Voter> nodes = read_voters(tx, cluster_id);
   const auto is_behind = [&](const Voter& node) {

@@ -7,14 +7,14 @@
 
 namespace clus::model {
 
-inline constexpr char kVoterRunner[] = "voter";  // the runner name of a real cluster's witness; never stored
+inline constexpr char kVoterRunner[] = "voter";  // names the executor of a real cluster's witness; never stored
 
-// Copies the site's etcd voters to the cluster's votes, and fails or starts its witness. Called by the keeper daemon.
-// If the cluster is up to date, writes nothing and contacts no other machine.
+// Updates the cluster's votes from the etcd voters, and fails or starts its witness to match. Called by the elected
+// daemon. If nothing has changed, writes nothing and contacts no other machine.
 Status follow_site_voters(Context context, const std::string& cluster_id);
 
-// Gives a new cluster its site's votes, and a witness if exactly one etcd voter is not a node. Does nothing if the site
-// has stored no voters.
+// Sets a new cluster's votes from the etcd voters, and creates a witness if exactly one voter is not a node. Does
+// nothing if no voters are recorded.
 void begin_with_site_votes(Transaction& tx, Context context, const Plan& plan);
 
 // Deletes the witness if its file share is on the machine that has just become `node`.

@@ -30,8 +30,8 @@ void put_result_of_start(Record& row, const std::string& machine, Error status) 
   if (!pairs.empty()) row.set_list(kFailedStarts, pairs);
 }
 
-// Returns whether a user is moving or draining the resource's group. A machine that awaits its fence moves its groups
-// with the same command, which does not count.
+// Returns whether a user is moving or draining the resource's group. Excludes the moves that a machine requests itself
+// before it is fenced.
 bool is_moved_on_request(Transaction& tx, const Assignment& assignment, const std::string& machine) {
   const auto group = Hosting(tx, tx.context(), assignment.cluster_id).load(assignment.group_id);
   if (!group || !group->place.is_moving() || awaits_fence(tx, machine)) return false;
@@ -88,10 +88,10 @@ void extend_track_record(Transaction& tx, Record& row, const std::string& machin
     if (status == Error::None && !row.find(kFencesLeft)) return;
     if (resource.wanted && !is_moved_on_request(tx, assignment, machine)) return;
     row.remove(kFencesLeft);
-    // One extra, because the fence for this requested stop does not count.
+    // After a failed stop that a user requested, allow one extra fence, so that the resulting fence does not count.
     if (status != Error::None) row.set_number(kFencesLeft, kFencesInARow + 1);
   } else if (resource.state == ResourceState::Failed && last.in == failover::Failure::In::Start) {
-    // A start that timed out had no report of its own.
+    // Record a timed-out start when its termination is reported, because the start itself reported nothing.
     if (last.status == Error::Timeout) put_result_of_start(row, machine, last.status);
   }
 }

@@ -1,5 +1,5 @@
 #pragma once
-// The failed starts and the fence count that a real resource's row records. Placement does not depend on them.
+// A real resource's stored record of failed starts, and of how many more fences it may cause. Placement ignores both.
 //
 //   - A failed start is remembered until the resource starts on that machine.
 //   - Each fence after a failed stop uses up one of kFencesInARow. Only a stop that a user has requested restores the
@@ -19,15 +19,16 @@ struct TrackRecord {
   // The error of the last start on each machine where it failed, by case-folded name.
   std::map<std::string, Error> failed_starts{};
 
-  // Returns whether a machine that cannot stop the resource may be fenced. That needs fences left, and is pointless for
-  // a lock holder whose resource has never started: there is no service to rescue.
+  // Returns whether a machine that cannot stop the resource may be fenced. Not if the resource's fences are used up, or
+  // the machine holds its lock but the resource has never started, so that there is no service to rescue.
   bool justifies_fence(bool holds_lock) const { return fences_left != 0 && (has_started || !holds_lock); }
 };
 
 TrackRecord track_record_in(const Record& row);
 Result<TrackRecord> read_track_record(Context context, const Assignment& assignment);
 
-// Updates the track record in `row` from a runner's result, which must not be stale. The caller must write `row`.
+// Updates the failed starts and the fence count in `row` from an operation's result, which must not be stale. The
+// caller must write `row`.
 void extend_track_record(Transaction& tx, Record& row, const std::string& machine, const Assignment& assignment,
                          const Answer& answer);
 

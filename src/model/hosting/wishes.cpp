@@ -65,8 +65,8 @@ PropertyTexts property_texts(const PrivateValues& values, const Record& paramete
   return texts;
 }
 
-// Returns whether an address should be online, and its last failure was not a start. An address that failed to start
-// may belong to another machine.
+// Returns whether an IP address is expected to come online: it is requested, and its last failure was not a start. An
+// address that failed to start may belong to another machine.
 bool is_expected_online(const Record& row) {
   const failover::Resource resource = running_in(row);
   return resource.wanted && resource.last_failure.in != failover::Failure::In::Start;
@@ -106,8 +106,6 @@ Wish Wishes::of(const Record& key, failover::NodeNumber node) {
   return wish;
 }
 
-// ---- addresses ------------------------------------------------------------------------------------------------------
-
 std::optional<Subnet> Wishes::subnet(const Record& parameters) {
   if (!networks_) {
     networks_.emplace();
@@ -141,8 +139,6 @@ bool wants_lease(const Wish& wish) {
   return address.empty() || parse_ip(address) == parse_ip(wish.network.substr(0, wish.network.find('/')));
 }
 
-// ---- names ----------------------------------------------------------------------------------------------------------
-
 // Returns the DNS label for a Network Name's next start. After the cluster is renamed, that is the pending new name,
 // because DnsName changes only once the resource is online.
 std::string Wishes::label_to_take(const std::string& id) {
@@ -160,7 +156,8 @@ bool Wishes::is_in_other_subnet(const std::string& id, const Record& row) {
   return contains(addresses_.nodes_off_network(id), group.number(value::kOwner));
 }
 
-// Returns the addresses of a Network Name's providers that run or are about to. If there are none, returns all of them.
+// Returns the IP addresses for a Network Name: those of its providers that are online or about to be, or else those of
+// all its providers.
 std::vector<std::string> Wishes::addresses_below(const std::string& id) {
   std::vector<std::string> running, others;
   const std::vector<std::string> providers = graph_.providers(id);

@@ -1,5 +1,5 @@
 #pragma once
-// Builds each real resource's specification (Wish) from its properties and dependencies.
+// Builds the configuration (Wish) with which a machine runs each real resource, from its properties and dependencies.
 #include <map>
 #include <optional>
 #include <string>
@@ -11,12 +11,12 @@
 
 namespace clus::model {
 
-// Builds the specifications of one cluster's real resources within one transaction. Caches networks and names.
+// Builds the run configurations of one cluster's real resources within one transaction. Caches networks and names.
 class Wishes {
  public:
   Wishes(Transaction& tx, const std::string& cluster_id);
 
-  // Returns the specification of the resource with the registry key `key`, for running on `node`, or on any node if 0.
+  // Returns the configuration for running the resource with the registry key `key` on `node`, or on any node if 0.
   Wish of(const Record& key, failover::NodeNumber node);
 
   // Returns the DNS label and addresses of the Network Name resource `id`.
@@ -42,6 +42,7 @@ class Wishes {
   AddressResources addresses_;
   std::optional<std::vector<Record>> networks_;
   std::map<std::string, HostName> names_;  // cached results of host_name(), by resource ID
+
   // Caches the ID of the Network Name on which each resource depends; empty: none.
   std::map<std::string, std::string> providers_;
 };

@@ -1,9 +1,8 @@
 #pragma once
-// The in-transaction part of the runner for resource DLLs in a simulated cluster.
+// Decides, within the transaction, what happens to an operation on a DLL resource in a simulated cluster.
 //
-// The supervisor reads operations from the resources' rows (dll_resources.hpp). Injected faults apply first: an
-// operation with a scheduled result (Pledge) is either ended by that result, or withheld from the DLL until the
-// result's time.
+// Injected faults apply first: they fail or delay the operation with a scheduled result (Pledge). Unless it fails, the
+// DLL's supervisor process reads the operation from the resource's row (dll_resources.hpp), and executes it.
 #include <memory>
 #include <string>
 
@@ -11,7 +10,8 @@
 
 namespace clus::model {
 
-// Creates the DLL runner. `simulation` is the transaction's simulated runner, the only one that may consume faults.
+// Creates the executor for DLL resources. It applies injected faults through `simulation`, so that each fault is
+// counted only once.
 std::unique_ptr<Runner> make_dll_runner(Transaction& tx, const std::string& cluster_id, Runner& simulation);
 
 // Returns the result for a resource whose DLL is not hosted: a stop or termination succeeds, and anything else fails.

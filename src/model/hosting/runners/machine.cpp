@@ -1,5 +1,5 @@
-// The in-transaction part of the runner for real resources. The runner process on the node's machine reads operations
-// from the resources' rows (assignments.hpp). Injected faults and scenarios do not apply.
+// Checks operations on real resources within the transaction that issues them. A process on the node's machine, the
+// runner, then reads them from the store (assignments.hpp) and executes them. Injected faults do not apply.
 #include "model/hosting/runners/machine.hpp"
 
 #include <algorithm>
@@ -26,8 +26,8 @@ std::string word_for(const failover::Resource& resource) {
   return has_spaces ? '\'' + resource.name + '\'' : resource.name;
 }
 
-// Returns the result for a resource on a machine without a runner: a stop or termination succeeds, and anything else
-// fails.
+// Returns the result of an operation on a machine that has no process to run resources: a stop or termination succeeds,
+// and anything else fails.
 failover::Report report_without_runner(const failover::Resource& resource, const std::string& machine) {
   const failover::Order& order = resource.order;
   if (order.is_open() && order.task != failover::Task::Start) return {order.number};
@@ -64,8 +64,8 @@ class MachineRunner final : public Runner {
     return addresses_.failed_link(job.resource.id, job.node.number);
   }
 
-  // Returns why an address cannot start, so that a duplicate of an online address fails instead of waiting for its
-  // lock. An address without a Network property is left to the machine, which knows its subnets.
+  // Returns why an IP address cannot start, if anything. Checking here makes a duplicate address fail instead of
+  // waiting for the address's lock. An address without a Network property is checked by the machine instead.
   Objection objection_to_address(const failover::Resource& resource) {
     if (!is_address_type(resource.type)) return {};
     const auto parameters = tx_.read(keys::reg_parameters(cluster_id_, resource.id));
@@ -91,7 +91,7 @@ void runner_has_left(Transaction& tx, Context context, const std::string& cluste
 bool apply_loss_of_runner(Transaction& tx, Hosting& hosting, const std::string& cluster_id, GroupEvent& event) {
   const failover::Node* const found = hosting.world().find(event.node());
   const std::string machine = found ? found->name : std::string();
-  // If the machine has a runner again, that runner reports the results itself.
+  // Nothing to do if the machine holds a lease again: it then reports its resources' results itself.
   if (shift_of(tx, machine)) return true;
   Portion portion(tx, event);
   for (const auto& [key, row] : groups_of_node(tx, cluster_id, event.node())) {

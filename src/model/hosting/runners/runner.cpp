@@ -21,7 +21,8 @@ constexpr RunnerKind kRunnerKinds[] = {
 #undef CLUS_RUNNER
 };
 
-// The fallback for an unknown runner name, as from a later version. Leaves operations in their rows for that runner.
+// Stands in for an unknown kind of executor, as from a later version. Does nothing, so operations stay stored for the
+// real one.
 class RunnerElsewhere final : public Runner {
  public:
   Pledge take(const Job&) override { return {}; }

@@ -15,7 +15,7 @@
 
 namespace clus::model {
 
-// The input of a runner's method: a resource, its group, and the node on which it runs or is to run.
+// The arguments of a resource operation: the resource, its group, and the node on which it runs or is to run.
 struct Job {
   const failover::Group& group;  // may have changes that are not yet stored
   const failover::Resource& resource;
@@ -29,11 +29,12 @@ class Runner {
  public:
   virtual ~Runner() = default;
 
-  // Accepts the resource's new operation, in the transaction that stores it. Returns the scheduled result, if any.
+  // Begins the resource's new start, stop or termination, in the transaction that stores it. Returns the result and its
+  // due time, if already known.
   virtual Pledge take(const Job& job) = 0;
 
-  // Monitors an online resource each time its group is advanced. Returns the failure or next check that replaces
-  // `pledge`.
+  // Monitors an online resource whenever its group is re-evaluated. Returns its next scheduled failure or health check;
+  // `pledge` is the previous one.
   virtual Pledge watch(const Job& job, const Pledge& pledge) = 0;
 
   // Returns whether the job's node can acquire the witness. Without quorum no operations are issued, so only this can
@@ -44,7 +45,7 @@ class Runner {
   virtual failover::Report migrate(const Job&) { return {}; }
 };
 
-// Creates the named runner for one transaction on the cluster. An empty name selects the simulated runner.
+// Creates the named executor of resource operations, for one transaction. An empty name selects the simulation.
 std::unique_ptr<Runner> make_runner(const std::string& name, Transaction& tx, const std::string& cluster_id);
 
 }  // namespace clus::model

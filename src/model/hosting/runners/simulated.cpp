@@ -1,5 +1,5 @@
-// The runner of simulated resources. It has no process, and decides each operation's result when the operation is
-// issued, from the injected faults, the group's stored simulation settings, and the free addresses.
+// Executes the operations of simulated resources, without a process. Each result is decided when the operation is
+// issued, from the injected faults, the group's simulation settings, and the free addresses.
 #include <algorithm>
 #include <map>
 #include <set>
@@ -32,8 +32,8 @@ bool concerns(const Fault& fault, const Job& job, Step step) {
                            : fault.is_about(job.resource.id, job.resource.type);
 }
 
-// Combines `before` with the scenario's faults for this step. The scenario's default entry applies only to resources
-// that have no entry of their own.
+// Adds to `before` the effect of the configured faults (the scenario) on this step. The scenario's default entry
+// applies only to resources that have no entry of their own.
 Effect effect_of_scenario(const Job& job, Step step, const Effect& before) {
   const std::vector<Fault>& scenario = job.simulation.scenario;
   if (scenario.empty()) return before;
@@ -60,7 +60,8 @@ bool is_deadlock(const Effect& effect, const Job& job) {
   return effect.hangs || effect.delay_ms.value_or(0) > Millis{job.resource.deadlock_limit_ms};
 }
 
-// Returns whether the address is on standby on this node. The planner then stops it, so it must not be failed.
+// Returns whether the IP address belongs to another subnet and is not needed on this node, so that it is stopped
+// instead of failed.
 bool is_on_standby(const Job& job) {
   if (job.resource.off_network.empty()) return false;
   const auto at = static_cast<std::size_t>(&job.resource - job.group.resources.data());
@@ -100,8 +101,8 @@ class SimulatedRunner final : public Runner {
     return {pledge.at_ms > job.now_ms ? std::min(pledge.at_ms, next_ms) : next_ms};
   }
 
-  // Returns whether a start of the witness would succeed. Only a failure consumes faults here; after a success, the
-  // real start triggers them.
+  // Returns whether the witness could start on the job's node. Counts a hit of the injected faults only on failure;
+  // otherwise the actual start does.
   bool arbitrate(const Job& job) override {
     if (!why_no_disk(job).empty()) return false;
     const auto applies = [&](const Fault& fault) { return concerns(fault, job, Step::Start); };
@@ -112,8 +113,8 @@ class SimulatedRunner final : public Runner {
     return false;
   }
 
-  // Returns the error of a `migrate` or `start` fault on the target. A start fault counts because a live migration
-  // starts the resource on the target before stopping it on the source.
+  // Returns the error with which an injected `migrate` or `start` fault fails a live migration to the job's node. Start
+  // faults count because the resource starts on the target before it stops on the source.
   failover::Report migrate(const Job& job) override {
     for (const Step step : {Step::Migrate, Step::Start}) {
       const auto applies = [&](const Fault& fault) { return concerns(fault, job, step); };
@@ -126,8 +127,8 @@ class SimulatedRunner final : public Runner {
   }
 
  private:
-  // Returns whether a disk is in maintenance mode. A move ends the mode, but the rows still show it just after arrival,
-  // so the stored owner must match the job's node.
+  // Returns whether a disk is in maintenance mode. A move ends the mode, so a stored mode is ignored while the store
+  // still shows the previous owner.
   bool is_in_maintenance(const Job& job) {
     if (!same_name(job.resource.type, kDiskType)) return false;
     const Record row = tx_.read(keys::run_resource(cluster_id_, job.resource.id)).value_or(Record{});
@@ -159,7 +160,7 @@ class SimulatedRunner final : public Runner {
     return why_disk_is_missing(tx_, cluster_id_, job.resource.id, job.node.name);
   }
 
-  // Returns the strict mode violation that fails this start, if any. Outside strict mode, logs a warning instead.
+  // Returns the rule of Windows that this start violates, if strict mode is on. Otherwise only logs a warning.
   std::optional<Violation> refusal_of_start(const Job& job) {
     auto violation = violation_of_start(tx_, cluster_id_, job.resource.id, job.resource.type);
     if (!violation || job.simulation.is_strict) return violation;
@@ -186,7 +187,7 @@ class SimulatedRunner final : public Runner {
     return pledge_of(effect, job.simulation.start_ms, job);
   }
 
-  // Returns whether the holder's address is online, or scheduled to come online.
+  // Returns whether the IP address resource `holder` is online, or its pending start will succeed.
   bool has_address(const failover::Group& group, const AddressHolder& holder) {
     if (holder.cluster_id != cluster_id_) return has_or_gets(tx_, holder);
     for (const failover::Resource& each : group.resources) {
@@ -210,16 +211,16 @@ class SimulatedRunner final : public Runner {
     return effect.has_outcome() || is_deadlock(effect, job);
   }
 
-  // Returns whether a failing health check runs at once, in instant mode. The number is limited, because a policy may
-  // allow endless restarts; the resource then stays online until its next regular check.
+  // Returns whether a health check that will fail runs immediately, as it does in instant mode (no simulated delays).
+  // The number per transaction is limited, because a policy may allow endless restarts.
   bool takes_instant_check(const Job& job) {
     constexpr int kMostInstantChecks = 32;
     return job.simulation.is_instant && would_fail_check(job) &&
            ++instant_checks_[job.resource.id] <= kMostInstantChecks;
   }
 
-  // Returns whether health checks must be scheduled: a fault would fail one, or has hits to count. A permanent fault
-  // that only slows checks needs no timers after its first hit.
+  // Returns whether simulated health checks need timers: an injected fault would fail one, or its hits must be counted.
+  // For a permanent fault that only slows checks, only the first hit is counted.
   bool has_use_for_checks(const Job& job) {
     const auto is_counted = [&](const Fault& fault) {
       return concerns(fault, job, Step::Health) &&

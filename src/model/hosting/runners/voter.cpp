@@ -1,5 +1,5 @@
-// The runner of a real cluster's witness, which is online while the etcd voter that it represents is up. It accesses no
-// share or disk. Injected faults and scenarios do not apply.
+// Executes the operations of a real cluster's witness, which is online while the etcd voter that it represents is up.
+// No share or disk is accessed, and injected faults do not apply.
 #include <utility>
 
 #include "model/hosting/runners/runner.hpp"
