@@ -1,7 +1,6 @@
 #pragma once
 // Marks a transaction with the capabilities of the library that sends it, so that a daemon can keep older libraries
-// from changing a real cluster. The oldest would only simulate its resources, and later ones would apply their own vote
-// count.
+// from changing a real cluster. They would simulate its resources, or miscount its votes.
 //
 // Every write of the model has a guard on a revision. That guard's `value` is unused but still transmitted, so it
 // carries the mark, and all stores and the daemons of 0.1.0 (e3a016d) ignore it. The mark grants no permission.

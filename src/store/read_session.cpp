@@ -29,8 +29,8 @@ Status ReadSession::rewind(const Range& query, RangeResult& found) {
   return {};
 }
 
-// Reads the change log into `earlier_`. Stops at `newest`, so that a busy writer cannot prolong the call. The log may
-// end before `newest`, because a replica omits some keys.
+// Reads the change log up to revision `newest`, and saves each changed key's old value in `earlier_`. The limit keeps a
+// busy writer from prolonging the call. A replica's log may end earlier, because it omits some keys.
 Status ReadSession::follow(Revision newest) {
   if (newest > followed_ && !changes_) {
     auto watch = store_.watch(Bytes(1, '\0'), Bytes(kNoEnd), revision_ + 1);

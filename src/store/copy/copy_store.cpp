@@ -40,7 +40,7 @@ class CopyWatch final : public Watch {
     constexpr std::chrono::years kForever{1};  // caps the timeout, so that the deadline cannot overflow
     const auto deadline = Clock::now() + std::min<milliseconds>(timeout, kForever);
     for (;;) {
-      // Take the ticket before reading, so that any later change ends the sleep.
+      // Read the wake counter before looking for changes, so that any later change ends the sleep.
       const std::uint32_t ticket = copy_->page().ticket();
       const bool is_current = copy_->await(0, &cancelled_);
       if (cancelled_) return Error::Aborted;
@@ -48,7 +48,7 @@ class CopyWatch final : public Watch {
       const Revision before = position_.revision;
       auto found = copy_->look({key_, end_}, position_);
       if (!found || !found->events.empty()) return found;
-      if (position_.revision != before) continue;  // the bounded scan advanced, so more revisions may follow
+      if (position_.revision != before) continue;  // no match in the scanned revisions; scan the next ones
       const auto left = std::chrono::ceil<milliseconds>(deadline - Clock::now());
       if (left.count() <= 0 || interrupted_.exchange(false)) return Error::WaitTimeout;
       sleep(ticket, left);
@@ -63,8 +63,8 @@ class CopyWatch final : public Watch {
                            std::cref(on_page));
   }
 
-  // Wakes this watch's thread after `reason` was set. Readers cannot change the futex word in the read-only page, so a
-  // single wake could be lost. Therefore repeats until the thread has woken.
+  // Wakes this watch's thread after the flag `reason` was set. Repeats until the thread has woken: a single wake could
+  // be lost, because readers cannot change the futex word in the read-only page.
   void wake(const std::atomic<bool>& reason) {
     constexpr std::int64_t kAgain_us = 50;
     while (reason && copy_->sleepers().nudge(place_)) {

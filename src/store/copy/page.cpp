@@ -95,8 +95,6 @@ void let_all_read(const std::string& path) {
   if (::chmod(path.c_str(), 0644) != 0) fail(Error::AccessDenied, "cannot let others read " + path);
 }
 
-// ---- the daemon's side -----------------------------------------------------------------------------------------------
-
 CopyPageWriter::CopyPageWriter(const std::string& path) : path_(path), file_(whole_page(path)) {
   void* const view = ::mmap(nullptr, CopyPage::kSize, PROT_READ | PROT_WRITE, MAP_SHARED, file_.handle(), 0);
   if (view == MAP_FAILED) fail(Error::NotEnoughMemory, "cannot map " + path + ": " + std::strerror(errno));
@@ -117,7 +115,7 @@ void CopyPageWriter::wake() noexcept {
 }
 
 void CopyPageWriter::move_to(Revision logged, Revision revision) noexcept {
-  // Store `logged` first: a reader must never pair the new revision with the old log position.
+  // Store `logged` first: a reader that sees the new `revision` must also see the matching `logged`.
   page_->logged.store(logged);
   page_->revision.store(revision);
   page_->moves.fetch_add(1);
@@ -136,8 +134,6 @@ void CopyPageWriter::confirm(std::uint32_t confirmed_ms) noexcept {
   page_->current_until.store(clock_.until(confirmed_ms, CopyClock::kValid_ms));
   if (!was_current) wake();
 }
-
-// ---- the readers' side -----------------------------------------------------------------------------------------------
 
 CopyPageReader::CopyPageReader(std::string path) : path_(std::move(path)) {
   void* const view = ::mmap(nullptr, CopyPage::kSize, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
@@ -177,7 +173,7 @@ bool CopyPageReader::await(Revision revision, std::int64_t limit_ms, const std::
     if (left_ms <= 0 || (given_up != nullptr && given_up->load())) return false;
     follow();
     if (!is_expected()) return false;
-    if (was_current && moves != 0)  // daemons of 0.1.0 (e3a016d) leave `moves` at 0
+    if (was_current && moves != 0)  // version 0.1.0 (e3a016d) of the daemon never signals `moves`
       sleep_on(page_->moves, moves, std::min(left_ms, kLook_ms));
     else
       wait(ticket, std::min(left_ms, kLook_ms));

@@ -24,7 +24,7 @@ struct CopyPage {
   std::atomic<std::uint32_t> history;                    // incremented when the database is reloaded from scratch
   std::atomic<std::uint32_t> opened;                     // incremented when readers must reopen the database files
 
-  // Incremented before the daemon overwrites pages that readers may need; see CopyVfs.
+  // Incremented before the daemon overwrites database pages, so that lock-free readers know to retry; see CopyVfs.
   std::atomic<std::uint32_t> overwrites;
   std::atomic<std::uint32_t> wakes;  // futex word on which readers wait for a change
 
@@ -34,7 +34,7 @@ struct CopyPage {
   std::atomic<std::uint64_t> running_until;
   std::atomic<Error> fault;          // why the daemon cannot write the replica; valid until `running_until`
   std::atomic<std::uint32_t> moves;  // futex word that is incremented whenever `revision` is set
-  std::atomic<Revision> logged;      // newest revision in the change log; later ones changed only omitted keys
+  std::atomic<Revision> logged;      // last revision that changed a replicated key
 };
 static_assert(sizeof(CopyPage) <= CopyPage::kSize);
 static_assert(std::atomic<std::uint64_t>::is_always_lock_free && std::atomic<std::uint32_t>::is_always_lock_free);
@@ -68,7 +68,8 @@ class CopyPageWriter {
   CopyPage* operator->() const noexcept { return page_; }
   bool is_in_place() const noexcept;  // returns false if the file was deleted or replaced
   void wake() noexcept;
-  // Publishes the replica's revision. Wakes the readers that wait for a revision, but no watches.
+  // Publishes the replica's revision, and its last revision with a change (`logged`). Wakes the threads that wait for a
+  // revision, but no watches.
   void move_to(Revision logged, Revision revision) noexcept;
 
   std::string origin() const;
@@ -109,12 +110,12 @@ class CopyPageReader {
   // meanwhile.
   void follow() noexcept;
 
-  // Waits until the replica is current and has reached `revision`. Returns false after `limit_ms`, when the daemon no
-  // longer expects to catch up, or when `*given_up` is set.
+  // Waits until the replica is current and has reached `revision`. Returns false after `limit_ms`, if the daemon is
+  // gone or has been cut off for too long, or when `*given_up` is set.
   bool await(Revision revision, std::int64_t limit_ms, const std::atomic<bool>* given_up = nullptr) noexcept;
 
-  // Returns a ticket for wait(), which sleeps until a wake after the ticket was taken, or for at most `limit_ms`.
-  // wait() may return early.
+  // Returns the wake counter. Given this value, wait() sleeps until the next wake, or for at most `limit_ms`; it may
+  // return early.
   std::uint32_t ticket() const noexcept { return page_->wakes.load(std::memory_order_acquire); }
   void wait(std::uint32_t ticket, std::int64_t limit_ms) const noexcept;
   void wake() const noexcept;  // wakes the threads in wait(), in all processes

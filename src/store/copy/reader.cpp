@@ -143,7 +143,7 @@ bool CopyReader::known(const Txn& txn, TxnResult& result) {
 Result<RangeResult> CopyReader::range(const Range& query, Revision at) {
   if (at == 0) return std::get<RangeResult>(std::move(read({.then = {query}}).responses.front()));
   return in_snapshot([&](Reader& reader) -> Result<RangeResult> {
-    const Revision reached = page_->revision.load();  // read before the snapshot begins, so the snapshot covers it
+    const Revision reached = page_->revision.load();  // read first, so that the snapshot includes this revision
     const Revision newest = reader.newest();
     if (at >= newest && at <= std::max(newest, reached)) return reader.select(query, at);
     if (at > newest || at < reader.oldest()) return Error::InvalidData;
@@ -151,14 +151,15 @@ Result<RangeResult> CopyReader::range(const Range& query, Revision at) {
   });
 }
 
-// While the replica is not current, each call returns a new number, so that callers do not trust their caches.
+// Returns a counter that changes with the replica's contents. While the replica is not current, each call returns a new
+// number, so that callers distrust their caches.
 std::uint64_t CopyReader::change_count() const noexcept {
   const std::uint64_t unknown = page_.is_current() ? unknown_.load(std::memory_order_relaxed) : ++unknown_;
   return page_->count.load(std::memory_order_acquire) + unknown;
 }
 
-// Returns the start position of a watch. If `from` lies in the future and the replica has been reloaded, the store has
-// probably gone back, so the position is made invalid.
+// Returns the start position of a watch. Returns an invalid position if `from` lies in the future and the replica has
+// been reloaded, because the store was then probably restored from a backup.
 CopyReader::Position CopyReader::watch_from(Revision from) {
   require_current();
   const std::uint32_t history = page_->history.load();

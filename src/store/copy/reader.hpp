@@ -1,5 +1,5 @@
 #pragma once
-// A program's read-only access to the files of the local replica. Errors are thrown as Failure; see failure.hpp.
+// A client process's read-only access to the files of the local replica. Errors are thrown as Failure; see failure.hpp.
 #include <atomic>
 #include <memory>
 #include <optional>
@@ -29,8 +29,8 @@ class CopyReader final : private ForkMember {
   void require_current();
   Error why_not_current() const;  // returns the error for an expired replica, and records its explanation
 
-  // Waits until the replica is current and has reached `revision`. Returns false on timeout, or when `*given_up` is
-  // set.
+  // Waits until the replica is current and has reached `revision`. Returns false on timeout, if the daemon is gone or
+  // cut off, or when `*given_up` is set.
   bool await(Revision revision, const std::atomic<bool>* given_up = nullptr) noexcept;
 
   // The next revision that a watch will read. A position becomes invalid when the daemon reloads the replica, which
@@ -39,7 +39,7 @@ class CopyReader final : private ForkMember {
     Revision revision = 0;
     std::uint32_t history = 0;
   };
-  Position watch_from(Revision from);  // 0 starts at the next revision
+  Position watch_from(Revision from);  // returns a watch's start position; `from` 0 means the next revision
 
   // Returns a watch's next batch without waiting for one, and advances `position`. The batch is empty if none was
   // found. Fails with InvalidData if the position was compacted or the replica was reloaded.

@@ -27,7 +27,7 @@ constexpr milliseconds kQuestionEvery = 500ms;
 constexpr milliseconds kSilence = 3'000ms;  // a watch that lags and delivers nothing for this long is restarted
 constexpr milliseconds kPause = 50ms, kLongestPause = 1'000ms;  // backoff between two replication attempts
 
-// Margin by which readers time out before the origin, despite their coarse clock.
+// Readers give up this much earlier than requests to the replicated store time out, to allow for their coarse clock.
 constexpr milliseconds kEarlier = 20ms;
 constexpr std::size_t kRows = 1'000;  // rows per request while the replica is reloaded
 
@@ -88,7 +88,7 @@ class Follower final : public Replica {
     const auto deadline = Clock::now() + milliseconds(timeout_ms);
     while (!page_.await(revision, std::chrono::ceil<milliseconds>(deadline - Clock::now()).count())) {
       if (Clock::now() >= deadline) return Error::WaitTimeout;
-      sleep_us(std::chrono::microseconds(kPause).count());  // await() returns at once while the origin is lost
+      sleep_us(std::chrono::microseconds(kPause).count());  // avoid spinning: await() fails at once without etcd
     }
     return {};
   }
@@ -120,8 +120,8 @@ class Follower final : public Replica {
     Follower& follower_;
   };
 
-  // Registers the active watch for a scope. During that scope, other threads may also apply their writes to the
-  // replica. At its end, the replica is marked as not current.
+  // Marks replication as active while this object lives: other threads may then apply their own writes to the replica.
+  // The destructor marks the replica as not current.
   class Session {
    public:
     Session(Follower& follower, Watch& watch) : follower_(follower) {
@@ -143,13 +143,13 @@ class Follower final : public Replica {
     Follower& follower_;
   };
 
-  // Applies a local write to the replica if it has the next revision. Errors are ignored, because the watch delivers
-  // the same change.
+  // Applies a write made through this daemon to the replica at once, if it has the next revision. Errors are ignored,
+  // because the watch delivers the same change.
   void take(Revision before, const TxnResult& result, const std::vector<Op>& changes) noexcept {
     (void)contain([&]() -> Status {
       const std::lock_guard lock(mutex_);
       if (watch_ == nullptr) return {};
-      if (result.revision <= before) watch_->cancel();  // the origin's revision went back, so resynchronize
+      if (result.revision <= before) watch_->cancel();  // the store's revision went back, so resynchronize
       if (result.revision == copy_.revision() + 1) copy_.apply(result.revision, changes);
       return {};
     });
@@ -177,7 +177,7 @@ class Follower final : public Replica {
     std::unique_lock lock(page_mutex_);
     while (!beats_.wait_for(lock, stop, kQuestionEvery, [&] { return stop.stop_requested(); })) {
       copy_.beat(fault_);
-      if (!last_contact_ || !is_open_) continue;  // readers should not wait while the replica's files fail
+      if (!last_contact_ || !is_open_) continue;  // do not keep readers waiting if the files cannot be opened
       lock.unlock();
       const auto contact = contain([this] { return Result(last_contact_()); });
       lock.lock();
@@ -199,7 +199,8 @@ class Follower final : public Replica {
       if (error == Error::DatabaseCorrupt) copy_.discard();
       is_open_ = is_open_ && (error == Error::InvalidData || error == Error::Aborted || error == Error::Unavailable);
       note_fault(is_open_ ? Error::None : error);
-      // Start over with an empty database: the state may have shrunk enough to fit.
+      // Discard a replica that has outgrown the disk. The next attempt reloads the state, which may have shrunk by
+      // then.
       if (fault_ == Error::DiskFull && copy_.is_oversized()) copy_.discard();
 
       std::unique_lock lock(mutex_);
@@ -223,8 +224,8 @@ class Follower final : public Replica {
     copy_.beat(error);
   }
 
-  // Opens the replica, and follows the origin until an error occurs. InvalidData means that the replica must be
-  // reloaded. After Aborted, the next session checks whether it must.
+  // Opens the replica, and replicates changes until an error occurs. InvalidData means that the replica must be
+  // reloaded; after Aborted, the next call checks whether it must.
   Status session() {
     if (!is_open_) {
       const std::lock_guard lock(page_mutex_);
@@ -246,8 +247,8 @@ class Follower final : public Replica {
   }
   std::unique_ptr<Watch> watch_from(Revision revision) { return value_of(origin_.follow(revision)); }
 
-  // Returns a watch that continues after the replica's revision. Returns null if the origin's history does not contain
-  // that revision, so that the replica must be reloaded.
+  // Returns a watch on the replicated store that continues after the replica's revision. Returns null if the replica
+  // must be reloaded, as when the store's history lacks that revision.
   std::unique_ptr<Watch> resume() {
     const Revision mine = copy_.revision(), newest = this->newest();
     if (is_stale_ || copy_.page().origin() != name_ || newest < mine) return nullptr;
@@ -304,7 +305,7 @@ class Follower final : public Replica {
       }
       const auto left = std::chrono::ceil<milliseconds>(question - Clock::now());
       const auto batch = watch.next(std::max(left, 0ms).count());
-      // The watch was compacted or reset. The replica may still be valid, so let the next session check.
+      // The watch was compacted or reset. Restart replication, which checks whether the replica must be reloaded.
       if (batch.error() == Error::InvalidData) return Error::Aborted;
       if (!batch && batch.error() != Error::WaitTimeout) return batch.error();
       if (!batch && copy_.revision() < owed && Clock::now() - moved > kSilence) return Error::Unavailable;
@@ -325,10 +326,10 @@ class Follower final : public Replica {
   Changes changes_;
   std::mutex mutex_;
   std::condition_variable stopped_;
-  Watch* watch_ = nullptr;          // the current session's watch, or null; guarded by mutex_
-  Revision to_forget_ = 0;          // compaction deferred to the next session, where it ends lagging watches
-  std::atomic<bool> stops_{false};  // written under mutex_
-  std::mutex page_mutex_;           // keeps the heartbeat off the status page while it is replaced
+  Watch* watch_ = nullptr;          // the watch on the replicated store, or null; guarded by mutex_
+  Revision to_forget_ = 0;          // revision to compact the replica to once replication resumes, or 0
+  std::atomic<bool> stops_{false};  // tells the replication thread to exit; written under mutex_
+  std::mutex page_mutex_;           // blocks the heartbeat thread while the status page is replaced
   std::condition_variable_any beats_;
   std::atomic<bool> is_open_{false};       // whether the replica's files are open; written only by thread_
   std::atomic<Error> fault_{Error::None};  // why the replica cannot be written; written only by thread_

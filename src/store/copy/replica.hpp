@@ -6,8 +6,7 @@
 //   changes from that revision on.
 // - It resumes from its last revision, even after a restart or a crash. It is reloaded if the origin has compacted the
 //   following revisions, or lacks the replica's newest one, because it is another store or was restored from a backup.
-// - Twice a second, the daemon asks the origin for its newest revision. Once the replica has that revision, it counts
-// as
+// - Twice a second, the daemon asks the origin for its newest revision. With that revision, the replica counts as
 //   current for 3 seconds from the request. So it expires when the daemon dies or is cut off, and programs then wait.
 #include <chrono>
 #include <functional>
@@ -20,9 +19,8 @@
 namespace clus::store {
 
 struct ReplicaOptions {
-  // Identifies the replicated store in up to 64 bytes, such as an etcd cluster ID. A replica of another store is
-  // reloaded. Without an ID, a restore from backup goes unnoticed if the store then repeats the replica's newest change
-  // at the same revision.
+  // An ID of the replicated store, up to 64 bytes. The replica is reloaded when the ID changes. Without an ID, a
+  // restore from backup can go unnoticed, if the store then repeats the replica's newest change at the same revision.
   std::string origin{};
   Kept kept{};  // how much history the replica keeps; capped at a sixteenth of its file system
 
@@ -30,10 +28,10 @@ struct ReplicaOptions {
   // such keys advances the replica's revision, but wakes no watch and does not count against `kept`.
   Bytes left_out{};
 
-  // Called with each batch of changes from the origin's watch, including the omitted keys. Must not block.
+  // Called with each batch of changes from the replicated store, including keys that the replica omits. Must not block.
   std::function<void(const Batch&)> overhear{};
 
-  // Returns the time of the last contact with the replicated store. If set, programs keep waiting for a store that is
+  // Returns the time of the last contact with the replicated store. If set, readers keep waiting for a store that is
   // alive but too busy to answer.
   std::function<std::chrono::steady_clock::time_point()> last_contact{};
 
@@ -50,8 +48,8 @@ class Replica {
 
   virtual Usage usage() const = 0;  // the replica's size at revision()
 
-  // Returns the last revision that changed the replica, which is the one that reads report. Later revisions changed
-  // only omitted keys.
+  // Returns the last revision that changed the replica, which is the revision that reads report. Later revisions
+  // changed only keys that are not replicated.
   virtual Revision last_change() const noexcept = 0;
   // Waits until last_change() differs from `last`, or the timeout expires.
   virtual void await_change(Revision last, std::int64_t timeout_ms) = 0;

@@ -30,8 +30,6 @@ int g_users = 0;  // number of CopyVfs objects; guarded by g_open_files
 
 sqlite3_vfs* platform() { return sqlite3_vfs_find(platform_vfs()); }
 
-// ---- a reader's state for an open database ------------------------------------------------------------------------
-
 // A read-only mapping of SQLite's WAL index, the -shm file.
 class Index {
  public:
@@ -53,7 +51,7 @@ class Index {
       const std::size_t begin = views_.size() * step_;
       struct stat status {};
       if (::fstat(file_, &status) != 0) return SQLITE_IOERR_SHMSIZE;
-      // The daemon has not yet extended the file to this region.
+      // Succeed without a mapping if the daemon has not yet extended the file to this region.
       if (static_cast<std::size_t>(status.st_size) < begin + step_) return SQLITE_READONLY;
       views_.reserve(views_.size() + 1);
       void* const view = ::mmap(nullptr, step_, PROT_READ, MAP_SHARED, file_, static_cast<off_t>(begin));
@@ -101,12 +99,10 @@ class Reading {
   Index index_;
 };
 
-// ---- files -----------------------------------------------------------------------------------------------------------
-
 // This VFS's sqlite3_file. The underlying VFS's file object follows it in memory, at offset kFrontSize.
 struct Front {
   sqlite3_file base;
-  Reading* reading;  // set only for readers; the WAL file shares the object of its database
+  Reading* reading;  // a reader's state, shared by its database and WAL files; unset in the daemon
 };
 constexpr std::size_t kFrontSize = (sizeof(Front) + 15) / 16 * 16;
 
@@ -143,7 +139,8 @@ int not_reserved(sqlite3_file*, int* reserved) {
 }
 void barrier(sqlite3_file*) { std::atomic_thread_fence(std::memory_order_seq_cst); }
 
-// The daemon's xShmMap. With the first region, it takes all WAL index locks in shared mode, and keeps them.
+// The daemon's xShmMap. On mapping the first region, takes and keeps all WAL index locks in shared mode, so that no
+// other SQLite can write.
 int map_index(sqlite3_file* file, int region, int size, int extend, void volatile** mapped) {
   const int code = methods_of(file).xShmMap(real_of(file), region, size, extend, mapped);
   if (code != SQLITE_OK || region != 0) return code;

@@ -64,8 +64,8 @@ class CopyWriter::Tables final : public Writer {
  public:
   explicit Tables(const std::string& path) : Writer(path, CopyVfs::daemon(), kForeign_ms) {
     leave_log_when_closed();
-    // An older daemon has left large values in the packed table layout. Force a reload, which needs less space than
-    // converting the table.
+    // Force a reload if an older daemon has left large values in a table without a key index. A reload needs less space
+    // than converting the table.
     if (store::needs_index(database_)) throw Failure{Error::IncompatibleVersions};
   }
 
@@ -152,7 +152,8 @@ void CopyWriter::open() {
   tables_.reset();
   if (!place_ || !is_in_place()) place_.emplace(name_);
   page().doubt();
-  // Increment before and after opening: a reader that opens in between may get a mix of old and new files.
+  // Tell readers to reopen the files, both before and after opening: in between, a reader may get a mix of old and new
+  // files.
   page()->opened.fetch_add(1);
   try {
     open_files();
@@ -175,7 +176,7 @@ void CopyWriter::open_files() {
   tables_ = std::make_unique<Tables>(path);
   tables_->compare_with_log();
   let_all_read(path + "-shm");
-  if (!left_out_.empty()) tables_->drop(left_out_);  // an older daemon may have replicated the omitted keys
+  if (!left_out_.empty()) tables_->drop(left_out_);  // purge unreplicated keys that an older daemon stored
   entries_ = tables_->entries();
   update_share();
   const Usage found = tables_->usage();
@@ -183,8 +184,8 @@ void CopyWriter::open_files() {
     const std::lock_guard lock(usage_mutex_);
     usage_ = found;
   }
-  // Resume from the status page's revision if it is later than the last logged change, which the origin may have
-  // compacted.
+  // Resume from the status page's revision if it is later than the last logged change, because the replicated store may
+  // have compacted that change.
   const Revision logged = tables_->newest();
   logged_ = logged;
   pass(page()->logged.load() == logged ? std::max(logged, page()->revision.load()) : logged);
@@ -206,7 +207,7 @@ void CopyWriter::discard() noexcept {
   if (!place_) return;
   page()->overwrites.fetch_add(1);
   std::error_code missing;
-  for (const char* const suffix : {"", "-wal"})  // truncate first: idle readers keep deleted files open
+  for (const char* const suffix : {"", "-wal"})  // truncate to free the space, even if readers hold the files open
     std::filesystem::resize_file(place_->folder.database() + suffix, 0, missing);
   for (const char* const suffix : {"", "-wal", "-shm", "-journal"}) remove_file(place_->folder.database() + suffix);
 }
@@ -231,7 +232,7 @@ void CopyWriter::replace(const Batch& newest, const std::function<std::vector<Kv
     for (const Event& event : newest.events)
       if (keeps(event.kv.key)) note(event, batch_);
     tables_->append({newest.revision - 1, 0}, batch_);
-    page()->history.fetch_add(1);  // before the commit, so that no watch mistakes the reload for a change
+    page()->history.fetch_add(1);  // invalidate watches first, so that none takes the reload for a change
     transaction.commit();
   }
   entries_ = 1;
@@ -291,8 +292,7 @@ void CopyWriter::apply(Revision revision, const std::vector<Op>& changes) {
   });
 }
 
-// Advances the replica's revision without touching the database or the change count, so no cache is invalidated and no
-// watch wakes.
+// Advances the replica's revision without writing the database, invalidating caches or waking watches.
 void CopyWriter::pass(Revision revision) noexcept {
   revision_ = revision;
   page().move_to(logged_, revision);
@@ -307,7 +307,8 @@ std::int64_t CopyWriter::trim(const LogMark& before, const LogMark& now) {
   const Revision fitting = tables_->first_from(now.written - std::min(kept_.bytes, share_), now.revision);
   const Revision counted = tables_->entry_behind(std::max<std::int64_t>(entries_ - kept_.revisions, 0));
   const Revision first = std::max(counted, fitting);
-  // All watches are still positioned in the gap before the new entry, so keep the entry that precedes that gap.
+  // If unlogged revisions precede the new entry, keep the previous entry too, or watches at those revisions would seem
+  // compacted.
   const bool follows_gap = first == now.revision && before.revision + 1 < first;
   return tables_->keep_from(follows_gap ? first - 1 : first);
 }

@@ -34,7 +34,7 @@ class CopyWriter {
   const std::string& folder() const noexcept { return name_; }
   Revision revision() const noexcept { return revision_; }   // thread-safe; 0 if there is no replica yet
   Revision last_change() const noexcept { return logged_; }  // newest revision in the change log; thread-safe
-  Usage usage() const;                                       // thread-safe
+  Usage usage() const;                                       // the replica's estimated size; thread-safe
   CopyPageWriter& page() noexcept { return place_->page; }
   void beat(Error fault) noexcept {
     if (place_) place_->page.beat(fault);
@@ -89,12 +89,12 @@ class CopyWriter {
   const std::string name_;
   const Kept kept_;
   const Bytes left_out_;
-  std::optional<Place> place_;  // empty only after open() has failed
+  std::optional<Place> place_;  // the folder, its lock and the status page; empty only after open() has failed
   std::unique_ptr<Tables> tables_;
   BatchWriter batch_;
   std::atomic<Revision> revision_{0}, logged_{0};
   std::int64_t entries_ = 0, appended_ = 0;  // entries in the change log; entries appended by this object
-  std::int64_t share_ = 0;  // byte limit for the change log, and separately for the WAL: a fraction of the file system
+  std::int64_t share_ = 0;                   // size limit in bytes for the change log, and separately for the WAL
   mutable std::mutex usage_mutex_;
   Usage usage_;
 };

@@ -41,7 +41,8 @@ Result<std::string> Daemons::ask(const char* target, const std::string& body, Ki
     }
     leave(*line);
     if (made.end == End::Lost && kind == Kind::Change) {
-      // However long the write took, leave the caller enough of the shared timeout to check its outcome.
+      // Record the outage as recent, however long the write took, so that the caller has time left to check whether the
+      // write was applied.
       (void)note({std::max(outage.since, Clock::now() - kSlow - kSameCall), Clock::now(), std::move(made)});
       return cause::restate(Error::OutcomeUnknown);
     }

@@ -14,8 +14,8 @@ namespace clus::store::remote {
 
 struct Nothing {};
 
-// Runs a transaction. `seen` is the newest revision that the program knows, so that a lagging daemon catches up before
-// it answers.
+// Runs a transaction. `seen` is the newest revision that the client knows; a lagging daemon catches up to it before
+// answering.
 struct TxnRequest {
   static constexpr char kTarget[] = "/v1/txn";
   using Answer = TxnResult;
@@ -36,7 +36,8 @@ struct CatchUpRequest {
   using Answer = Revision;
 };
 
-// Always refused with AccessDenied: only the daemons decide how much history a site keeps.
+// Requests compaction of the history. Always refused with AccessDenied, because only the daemons decide how much to
+// keep.
 struct CompactRequest {
   static constexpr char kTarget[] = "/v1/compact";
   using Answer = Nothing;
@@ -63,8 +64,8 @@ struct WaitRequest {
   Revision revision = 0;
 };
 
-// Acquires the liveness lock `id` (see store::Owners). The daemon holds it until this connection sends a ReleaseRequest
-// or closes.
+// Acquires the lock `id`, by which others can tell that the client is alive (see store::Owners). The daemon holds it
+// until this connection sends a ReleaseRequest or closes.
 struct HoldRequest {
   static constexpr char kTarget[] = "/v1/hold";
   using Answer = Nothing;
@@ -82,7 +83,7 @@ struct HeldRequest {
   std::string id{};
 };
 
-// Asks for the site's time: the clock that all its machines use for cluster timers.
+// Asks for the shared time that all machines use for cluster timers.
 struct TimeRequest {
   static constexpr char kTarget[] = "/v1/time";
   struct Answer {

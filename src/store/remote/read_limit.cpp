@@ -12,7 +12,7 @@
 namespace clus::store::remote {
 namespace {
 
-// Up to this many overlapping reads go directly to the store, which is faster than read_each_row_once(). The library
+// Up to this many reads of one key in a transaction skip the slower deduplication in read_each_row_once(). The library
 // often reads both a key and a prefix that contains it.
 constexpr std::size_t kHarmlessOverlap = 2;
 
@@ -60,7 +60,7 @@ Txn cover_of(const std::vector<Span>& spans) {
   return cover;
 }
 
-// Returns what a row counts against the limit. Even a row that is only counted has a cost, which bounds the request's
+// Returns the bytes that reading a row counts against the request's limit. Even a count-only read has a cost, to bound
 // CPU time.
 std::size_t cost_of(const Kv& row, bool with_key, bool with_value) {
   return sizeof row + (with_key ? row.key.size() : 0) + (with_value ? row.value.size() : 0);

@@ -1,6 +1,6 @@
 #pragma once
-// Implements the liveness locks of store::Owners through a daemon, which holds each lock while the program's connection
-// is open. A lost lock is never reacquired.
+// Implements store::Owners, the locks that show whether a process is alive, through a daemon. The daemon holds each
+// lock while the client's connection is open. A lost lock is never reacquired.
 #include <memory>
 
 #include "store/owner.hpp"

@@ -1,5 +1,5 @@
 #pragma once
-// The client of the store that the daemons serve; see service.hpp. Even change_count() sends a request.
+// A Store that sends every call, even change_count(), to a clusnode daemon; see service.hpp.
 //
 // In addition to the errors of every Store, calls can fail with these, each with an explanation:
 //   AccessDenied       the daemon rejects the certificate, or this user may not use the socket

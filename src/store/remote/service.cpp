@@ -13,7 +13,7 @@ namespace clus::store::remote {
 namespace {
 
 constexpr std::int64_t kLongestWait_ms = 1'000;
-constexpr std::size_t kEnoughChanges = 256u << 10;  // an answer takes no further batch once it has this many bytes
+constexpr std::size_t kEnoughChanges = 256u << 10;  // byte limit after which an answer takes no more changes
 
 template <class T>
 void send(net::Reply& reply, const Result<T>& result) {
@@ -23,7 +23,7 @@ void send(net::Reply& reply, const Result<T>& result) {
 }
 
 // Raises the revision of a result to at least `revision`. The replica reports the revision of its last change, which a
-// program that has seen a later one would mistake for a rollback.
+// client that has seen a later one would mistake for a rollback.
 void raise_revision_to(Revision revision, RangeResult& read) { read.revision = std::max(read.revision, revision); }
 
 void raise_revision_to(Revision revision, TxnResult& result) {
@@ -68,15 +68,13 @@ void Service::serve(const net::Request& request, net::Reply reply, Permit& permi
 }
 
 Result<TimeRequest::Answer> Service::answer(const TimeRequest&, const Client&) {
-  // The daemon may not know the site's time until its replica is current.
+  // Fail unless the replica is current, because until then the daemon may not know the shared time.
   if (const auto current = current_revision(); !current) return current.error();
   return TimeRequest::Answer{clock_.now(), clock_.utc_offset()};
 }
 
-// ---- the store -------------------------------------------------------------------------------------------------------
-
-// Lets the replica catch up to `seen`, which the program may have learned from another daemon. Returns `seen`, or 0 if
-// the site itself has not reached that revision.
+// Waits for the replica to reach revision `seen`, which the client may have learned from another daemon. Returns
+// `seen`, or 0 if the replicated store itself is not that far.
 Result<Revision> Service::reach(Revision seen) {
   if (const auto newest = seen > replica_.revision() ? copy_->catch_up() : seen; !newest) return newest;
   return seen <= replica_.revision() ? seen : 0;
@@ -170,9 +168,8 @@ void Service::wake_parked(const std::stop_token& stop) {
   }
 }
 
-// ---- owners ----------------------------------------------------------------------------------------------------------
-// These requests read the replica first, so that they fail fast if the majority is known to be lost. A hold is never
-// destroyed under the mutex.
+// Acquires a liveness lock for the client's connection. Like the other lock requests, reads the replica first to fail
+// fast without a majority, and never releases a lock under the mutex.
 
 Result<Nothing> Service::answer(const HoldRequest& request, const Client& client) {
   if (const auto current = current_revision(); !current) return current.error();

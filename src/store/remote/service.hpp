@@ -29,7 +29,7 @@ class Permit {
   virtual void note_change(const Txn& txn, const Result<TxnResult>& result) = 0;
 };
 
-// Handles the store requests of programs. Must outlive the HTTP server that calls it.
+// Handles the store requests of client processes. Must outlive the HTTP server that calls it.
 class Service {
  public:
   using WriteGate = std::function<Result<TxnResult>(const Txn&)>;

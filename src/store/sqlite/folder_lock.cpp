@@ -10,7 +10,8 @@ namespace clus::store {
 
 namespace {
 
-constexpr unsigned kFolder = 0, kGate = 1;  // byte offsets in the lock file; older libraries lock only kFolder
+// Offsets of the main lock and of the gate, which prevents starvation; older libraries lock only kFolder.
+constexpr unsigned kFolder = 0, kGate = 1;
 
 }  // namespace
 
@@ -39,7 +40,7 @@ bool FolderLock::wait(const StateFolder& folder, int limit_ms) {
   while (steady_clock::now() < deadline) {
     const std::optional<File> shared = File::open(folder.revision());
     if (shared && shared->size() >= static_cast<std::int64_t>(SharedPage::kSize)) {
-      leave_gate();  // only the head of the queue may hold the gate, or it could never get the lock
+      leave_gate();  // release the gate byte, or the head of the queue could never get the lock
       page_.emplace(*shared);
       return Queue(**page_, (*page_)->folder).wait_in_line(limit_ms, [this] { return try_lock(); });
     }

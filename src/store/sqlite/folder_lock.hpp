@@ -27,7 +27,7 @@ class FolderLock {
   File file_;
   const Kind kind_;
   bool gate_ = false;
-  std::optional<PageView> page_;  // mapped only after waiting in the queue, to wake the next waiter on release
+  std::optional<PageView> page_;  // the wait queue's page, mapped only after a wait; used to wake the next waiter
 };
 
 }  // namespace clus::store

@@ -66,7 +66,7 @@ bool is_on_network(const std::string& path) {
 
 #else
 
-// Reads the boot ID with stdio, because iostreams would add twenty symbol lookups to every load of the library.
+// Returns the boot ID. Uses stdio, because iostreams would add twenty symbol lookups to every load of the library.
 std::string this_computer() {
   std::FILE* const file = std::fopen("/proc/sys/kernel/random/boot_id", "re");
   if (file == nullptr) {

@@ -27,7 +27,7 @@ bool is_packed(Database& database) {
 // Returns whether the disk has space to convert the table. The new table needs space in both the write-ahead log and
 // the database. If it fitted only in the log, the disk would stay full.
 bool has_room_for_index(Database& database) {
-  constexpr std::int64_t kTimes = 3;  // space for the WAL, for the database, and for partly filled pages
+  constexpr std::int64_t kTimes = 3;  // multiple of the table's size: WAL, database and partly filled pages
   const std::int64_t bytes = database.number("SELECT sum(2 * length(key) + length(value) + 32) FROM kv");
   const auto space = free_space(sqlite3_db_filename(database.handle(), "main"));
   return !space || *space >= kTimes * bytes;

@@ -15,10 +15,8 @@ namespace clus::store {
 
 inline constexpr std::size_t kLargeValue = 32 << 10;
 
-// Call the functions below only inside a transaction.
-
-// Returns whether the table kv should be converted: it has the packed layout and a large value. Scans all rows, but
-// reads no values.
+// Returns whether the table kv needs a separate key index: it has none, and has a large value. Scans all rows, but
+// reads no values. Call this and the following functions inside a transaction.
 bool needs_index(Database& database);
 
 // Returns the result of needs_index(), given that the table had no large value at `revision`. Usually reads only the

@@ -8,7 +8,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr std::int64_t kTry_us = 500;        // poll interval of the queue's head, unless it is woken
-constexpr std::int64_t kRarely_us = 20'000;  // poll interval of a former head that others have skipped
+constexpr std::int64_t kRarely_us = 20'000;  // poll interval of a waiter that others have skipped as dead
 
 // Returns `to - from` as a signed number, for counters that wrap around.
 std::int32_t distance(std::uint32_t from, std::uint32_t to) { return static_cast<std::int32_t>(to - from); }
@@ -37,8 +37,8 @@ class Unchanged {
   Clock::time_point since_ = Clock::now();
 };
 
-// Returns how long the waiter at `place` tolerates a head without heartbeat, which a busy machine may merely not have
-// scheduled. Waiters nearer the front give up sooner, so that one of them takes over.
+// Returns how long the waiter at position `place` waits for a heartbeat of the queue's head before skipping it as dead.
+// The time allows for a busy machine, and is shorter near the front, so that an early waiter takes over.
 Unchanged::Clock::duration patience(std::int32_t place) { return 200ms + std::min(place, 40) * 50ms; }
 
 // Returns the monotonic time, which is comparable between processes.
@@ -63,8 +63,8 @@ bool Queue::wait_in_line(int limit_ms, const std::function<bool()>& attempt) {
   return wait_to_be_first(number, limit) && try_as_first(number, limit, attempt);
 }
 
-// Retries the lock during the caller's reserved turn. Must poll, because older library versions ignore the reservation
-// and may hold the lock.
+// Tries the lock during the turn that the caller has reserved, and returns whether it got it. Polls, because older
+// library versions ignore reservations and may hold the lock.
 bool Queue::come_back(const std::function<bool()>& attempt) {
   while (is_kept_by_caller() && distance(now_ms(), words_.kept_until.load()) > 0) {
     if (attempt()) return true;
@@ -77,7 +77,7 @@ bool Queue::is_kept_by_other() const noexcept {
   const std::uint32_t keeper = words_.keeper.load();
   if (keeper == 0 || keeper == caller_) return false;
   const std::int32_t left = distance(now_ms(), words_.kept_until.load());
-  // The reservation expires, in case its holder died. A time too far ahead comes from a restored file.
+  // Ignore an expired reservation, whose holder may have died, and one too far ahead, which comes from a restored file.
   return left > 0 && left <= kKept_ms;
 }
 
@@ -85,7 +85,7 @@ std::uint32_t Queue::take_number() noexcept {
   std::uint32_t next = words_.next.load();
   for (;;) {
     const std::uint32_t first = words_.first.load();
-    // `next` can lag behind `first` if an older copy of the file was restored.
+    // Take the next number, but at least `first`: `next` can lag behind if an older copy of the file was restored.
     const std::uint32_t mine = distance(next, first) > 0 ? first : next;
     if (words_.next.compare_exchange_weak(next, mine + 1)) return mine;
   }

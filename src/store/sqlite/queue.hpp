@@ -17,7 +17,8 @@ namespace clus::store {
 
 class Queue {
  public:
-  // `caller` identifies this waiter to other processes, so that it can keep its turn. Pass 0 if it never does.
+  // Uses the shared queue in `words`. `caller` is a unique ID with which this waiter can reserve the next turn, or 0 if
+  // it never does.
   Queue(const SharedPage& page, QueueWords& words, std::uint32_t caller = 0) noexcept
       : page_(page), words_(words), caller_(caller) {}
 
@@ -25,8 +26,8 @@ class Queue {
   // Returns false only if no waiter at all has got the lock for `limit_ms`.
   bool wait(int limit_ms, const std::function<bool()>& attempt);
 
-  // Like wait(), but always takes a number first, so that `attempt` runs only in the caller's turn. Use it if a failed
-  // attempt can leave a partial lock.
+  // Like wait(), but always joins the queue, even an empty one, so that `attempt` runs only in the caller's turn. Use
+  // it if a failed attempt can leave a partial lock.
   bool wait_in_line(int limit_ms, const std::function<bool()>& attempt);
 
   // Wakes the head of the queue after the lock was released. Without this call, the head notices at its next poll.

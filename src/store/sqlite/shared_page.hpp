@@ -22,7 +22,7 @@ struct SharedPage {
 
   char magic[8];
   alignas(64) std::atomic<std::uint64_t> count;
-  std::atomic<std::uint64_t> covered;    // newest database revision that `count` reflects
+  std::atomic<std::uint64_t> covered;    // newest revision that the change counter `count` includes
   std::atomic<std::uint64_t> announced;  // revision that a writer is committing, or 0
   alignas(64) std::atomic<std::uint32_t> wakes;
   std::atomic<std::uint32_t> polled;  // nonzero once a Windows process, which cannot use futexes, has mapped the page

@@ -7,7 +7,7 @@
 
 namespace clus::store {
 
-// Keeps a Place in the line of waiters for a scope. Construct and destroy it with the mutex held.
+// Keeps a thread's entry in the line of waiters while this object lives. Construct and destroy it with the mutex held.
 class Sleepers::InLine {
  public:
   InLine(Sleepers& line, Place& place) noexcept : line_(line), place_(place) {

@@ -15,7 +15,8 @@
 namespace clus::store {
 namespace {
 
-// Limits for one transaction of the copy. The byte limit leaves room for a single row that exceeds it.
+// Limits for each transaction that copies rows into memory. kBytesAtOnce is below the store's limit, because a single
+// row may exceed it.
 constexpr std::size_t kRowsAtOnce = 1'000, kBytesAtOnce = kMaxTxnBytes / 4;
 
 struct CloseDatabase {

@@ -44,8 +44,6 @@ sqlite3_file* real_of(sqlite3_file* file) {
 }
 const sqlite3_io_methods& methods_of(sqlite3_file* file) { return *real_of(file)->pMethods; }
 
-// ---- locks -----------------------------------------------------------------------------------------------------------
-
 int lock_shared(const RangeLocks& locks) noexcept {
   int code = locks.set(Kind::Shared, kPending, 1);  // fails while a writer waits for the readers to finish
   if (code != SQLITE_OK) return code;
@@ -98,8 +96,6 @@ int check_reserved(sqlite3_file* file, int* reserved) {
   return code;
 }
 
-// ---- the WAL index ------------------------------------------------------------------------------------------------
-
 int open_index(DatabaseFile& self) {
   struct stat status {};
   if (::fstat(self.locked, &status) != 0) return SQLITE_IOERR_FSTAT;
@@ -135,8 +131,6 @@ int unmap_index(sqlite3_file* file, int remove) {
   self.index = nullptr;
   return SQLITE_OK;
 }
-
-// ---- opening and closing ---------------------------------------------------------------------------------------------
 
 int close(sqlite3_file* file) {
   DatabaseFile& self = database(file);

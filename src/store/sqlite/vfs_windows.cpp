@@ -55,8 +55,8 @@ int while_writable(const char* path, const char* suffix, DWORD disposition, cons
   return code;
 }
 
-// Implements xShmMap, with retries. The first connection truncates the WAL index, which Windows refuses while any view
-// of the file exists (SetEndOfFile, Remarks). An exiting program's view outlives its locks.
+// Implements xShmMap, and retries if truncating the WAL index fails. Windows refuses that while any view of the file
+// exists (SetEndOfFile, Remarks), and an exiting process's view outlives its locks.
 int map_index(sqlite3_file* database, int region, int size, int extend, void volatile** memory) {
   const ProcessIdentity identity;
   const Extension& extension = *extension_of(database);

@@ -18,8 +18,8 @@ class WakeEvents {
   WakeEvents& operator=(const WakeEvents&) = delete;
   ~WakeEvents() { LocalFree(descriptor_); }
 
-  // Holds the event of one ticket. Construct the Waiter before checking that the ticket is still current, so that no
-  // wake is lost.
+  // Waits on the named event for one value of the wake counter, the ticket. Construct the Waiter before checking that
+  // the counter still has that value, so that no wake is lost.
   class Waiter {
    public:
     Waiter(const WakeEvents& events, std::uint32_t ticket) noexcept;
