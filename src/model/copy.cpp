@@ -45,7 +45,7 @@ Result<CopiedRows> read_rows_to_copy(store::Store& source, const std::string& cl
     for (store::Kv& row : std::get<store::RangeResult>(response).kvs)
       if (!is_of_other_cluster(row, cluster_id)) rows.push_back(std::move(row));
   if (rows.empty() || rows.back().key != keys::cluster(cluster_id)) return Error::RpcServerUnavailable;
-  // The index of IP addresses is not copied, so overwrite the value that marks it as complete.
+  // The index of IP addresses is not copied, so clear the mark in the global sequence key that declares it complete.
   if (rows.front().key == keys::kSeq) rows.front().value = "copied";
   return rows;
 }
@@ -67,7 +67,8 @@ Status write_copied_rows(store::Store& target, CopiedRows rows) {
   return write_rows(target, std::move(rows), {{.key = std::string(keys::kSeq)}});
 }
 
-// Group ID -> IDs of the group's resources that are real, pending, stuck or waiting for a timer.
+// The resources to restart in a copied cluster, by group ID: those that are real, pending, stuck or waiting for a
+// timer.
 using WaitingResources = std::map<std::string, std::vector<std::string>>;
 
 WaitingResources waiting_resources_in(const CopiedRows& rows, const std::string& cluster_id) {

@@ -6,12 +6,12 @@
 
 namespace clus::model {
 
-// Copies a consistent snapshot of a cluster, with its IDs, into an empty store. The copy has simulated nodes and
-// resources and no injected faults, and its pending resources restart at once. Fails with ObjectAlreadyExists if the
-// target is not empty, and with InvalidState while the cluster is being created or destroyed.
+// Copies a consistent snapshot of a cluster, with its IDs, into a new store. The copy has simulated nodes and resources
+// and no injected faults, and its pending resources restart at once. Fails with ObjectAlreadyExists if the target has
+// ever held a cluster, and with InvalidState while the cluster is being created or destroyed.
 Status copy_cluster(store::Store& source, const std::string& cluster_id, Context target);
 
-// Copies all rows of a store unchanged. Fails with ObjectAlreadyExists if the target is not empty.
+// Copies all rows of a store unchanged. Fails with ObjectAlreadyExists if the target has ever held a cluster.
 Status copy_store(store::Store& source, store::Store& target);
 
 // Writes any number of rows, in as many transactions as needed. Fails with ObjectAlreadyExists if the guards in `claim`

@@ -14,8 +14,8 @@ namespace {
 
 store::Range whole_store() { return {std::string(1, '\0'), std::string(1, '\0')}; }
 
-// Returns whether a row stands for something that works only in the state folder itself, not in a copy. A program's row
-// outlives the program, so it counts only while the program runs.
+// Returns whether a row prevents working on an in-memory copy of the state folder: it records a running program, a
+// setup call, a hosted resource DLL or an injected CreateCluster fault.
 bool needs_the_folder(store::Owners& owners, const store::Kv& row) {
   if (row.key.starts_with(keys::kPrograms)) {
     const auto is_alive = owners.held(row.key.substr(keys::kPrograms.size()));
@@ -26,8 +26,8 @@ bool needs_the_folder(store::Owners& owners, const store::Kv& row) {
 
 Error folder_has_changed() { return cause::keep(Error::Busy, "Another program has changed the state folder."); }
 
-// Reserves the new cluster in the state folder, provided that the global scope still has the revision `of_clusters`.
-// Returns the reservation's revision.
+// Reserves the new cluster in the state folder, and returns the reservation's revision. Fails with Busy if the set of
+// clusters has changed since the revision `of_clusters`.
 Result<store::Revision> reserve_for_draft(Context folder, const Attempt& attempt, const std::string& name,
                                           store::Revision of_clusters) {
   const Status reserved = run(folder, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
@@ -46,7 +46,7 @@ Result<store::Revision> reserve_for_draft(Context folder, const Attempt& attempt
 
 struct Draft::Difference {
   std::string cluster_id, name;
-  std::vector<store::Kv> ahead;  // rows that can be written early: nobody reads them while the cluster is only reserved
+  std::vector<store::Kv> ahead;  // rows written before the final commit; invisible until then
   store::Txn last;
 };
 
@@ -73,8 +73,8 @@ store::Revision Draft::revision_of(const std::string& key) const {
   return found == revisions_.end() ? 0 : found->second;
 }
 
-// Returns the changes made in `memory`, split into early writes and the final transaction. Node rows go into the final
-// transaction, because a rollback that found them would change the nodes' computers.
+// Returns the rows changed in `memory`, split into those written in advance and those of the final commit. Node rows
+// wait for the final commit, so that rolling back a failed publish() leaves the nodes' computers unchanged.
 Result<Draft::Difference> Draft::compare(store::Store& memory) const {
   auto all = memory.range(whole_store());
   if (!all) return all.error();
@@ -116,8 +116,8 @@ Status Draft::publish(store::Store& memory, Context folder, store::Owners& owner
   if (!reserved) return reserved.error();
   found->last.generation = generation_;
   found->last.guards.push_back({.key = std::string(keys::kSeq), .number = *reserved});
-  // IP addresses and registered resource DLLs can change without a change of the global scope, so guard them
-  // separately.
+  // Fail the commit if the IP addresses in use or the hosted resource DLLs have changed. The guard on the global
+  // sequence key does not detect these changes.
   const std::string addresses(keys::kAddresses);
   found->last.guards.push_back(
       {.key = addresses, .end = store::prefix_end(addresses), .cmp = store::Guard::Cmp::Lt, .number = copied_ + 1});
@@ -128,7 +128,7 @@ Status Draft::publish(store::Store& memory, Context folder, store::Owners& owner
   if (published && published->succeeded) return {};
   {
     const cause::Interlude of_the_failure;
-    (void)undo_create(folder, attempt.id, attempt.cluster_id);  // if this fails, the next program rolls back
+    (void)undo_create(folder, attempt.id, attempt.cluster_id);  // if this fails, another process rolls back later
   }
   return published || written.error() == Error::ObjectAlreadyExists ? folder_has_changed() : published.error();
 }

@@ -11,7 +11,7 @@ namespace clus::model {
 
 struct ObjectSettings {
   std::string id, name;
-  std::vector<ListedProperty> common{}, own{};  // writable common and private properties; a missing one has its default
+  std::vector<ListedProperty> common{}, own{};  // writable common and private properties, if explicitly set
   std::vector<std::string> owners{};            // a group's preferred or a resource's possible owners; empty if not set
   bool has_keys = false;                        // the object has registry subkeys other than Parameters
 };

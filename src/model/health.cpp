@@ -44,7 +44,8 @@ std::vector<bool> expected_online(const failover::Group& group) {
   return expected;
 }
 
-// Returns whether the resource has dependents, and each of them has an online provider in the same "or" dependency.
+// Returns whether a resource is redundant: it has dependents that should be online, and each has another online
+// provider in the same "or" dependency.
 bool has_working_alternative(const failover::Group& group, std::size_t resource) {
   const auto is_online = [&](std::size_t each) { return group.resources[each].state == ResourceState::Online; };
   bool is_needed = false;
@@ -118,9 +119,9 @@ class RoleExaminer {
   }
 
  private:
-  // Reports resources that an OCF agent's probe found, or may have found, running on the wrong node. A failed probe
-  // also marks the node as unable to start the resource, unless the agent's files may be on a disk that another agent
-  // mounts.
+  // Reports the group's resources that an OCF agent's probe found, or may have found, running on the wrong node. Also
+  // records a failed probe as a reason why that node cannot start the resource, unless the agent's files may be on a
+  // disk that only the owner mounts.
   void examine_probes(const failover::Group& group) {
     for (const AgentProbes& probes : probes_) {
       for (std::size_t i = 0; i < group.resources.size(); ++i) {
@@ -139,8 +140,8 @@ class RoleExaminer {
     }
   }
 
-  // Returns why clients cannot reach the group although its addresses are online, or an empty string. An address stays
-  // online if no other node would do better, as behind a switch that drops all traffic.
+  // Returns why clients cannot reach the group although its IP addresses are online, or an empty string. This happens
+  // if no other node is better connected, as behind a switch that drops all traffic.
   std::string why_unreachable(const failover::Group& group) {
     const std::string owner = name_of_node(group.place.owner());
     std::string why;
@@ -175,8 +176,8 @@ class RoleExaminer {
     return why.empty() ? "Resource " + in_quotes(it.name) + " is not online yet." : why;
   }
 
-  // Returns why a node that failover would choose could not run the group: it lacks an allowlist or a network. Empty if
-  // it could.
+  // Returns why the group could not run on a failover candidate: the node lacks a needed network, or the allowlist that
+  // permits real resources. Returns an empty string if it could run.
   std::string hidden_obstacle(const failover::Group& group, const failover::Node& node) {
     if (view_.is_real && !shift_of(tx_, node.name)) return " " + node.name + " has no allowlist.";
     const std::vector<bool> standby = failover::on_standby(group, node.number);

@@ -12,7 +12,7 @@ namespace clus::model {
 namespace {
 
 constexpr char kDrainedFrom[] = "drained from ";
-constexpr std::size_t kLongestTerm = 3 * kMaxObjectName;  // in UTF-8 bytes; the registry API can store longer names
+constexpr std::size_t kLongestTerm = 3 * kMaxObjectName;  // longest indexed name, in UTF-8 bytes
 
 template <ObjectKind Kind>
 std::string keys_of_objects(std::string_view cluster_id) {
@@ -59,8 +59,8 @@ Terms set_terms(const Record& set) {
   return terms;
 }
 
-// Returns the provider IDs in a row's dependency expression. Skips a value whose name is too long to be an object's ID,
-// because each index entry would repeat that name.
+// Returns the index terms of a dependency expression's row: the IDs of its providers. Returns none if the value's name
+// is too long for an object ID, which keeps index keys short.
 Terms provider_terms(const Record& row) {
   constexpr std::size_t kLongestId = 64;
   if (row.values.empty() || row.values.front().name.size() > kLongestId) return {};

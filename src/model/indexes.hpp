@@ -35,7 +35,7 @@ struct Index {
 
   std::string entries(std::string_view cluster_id) const;  // returns the key prefix of all entries of the index
 
-  // Returns the key prefix of one term's entries. Each entry continues with the end of the indexed row's key.
+  // Returns the key prefix of the index entries for `term`. The rest of an entry's key identifies the indexed row.
   std::string entries(std::string_view cluster_id, std::string_view term) const;
   std::string counts(std::string_view cluster_id) const;  // returns the key prefix of the per-term row counts
 };
@@ -44,7 +44,7 @@ namespace indexes {
 
 // Indexes the run-time rows of groups by the number of their owner node.
 extern const Index kByOwner;
-// Indexes the run-time rows of groups by the terms kNotOnline, kAway, drained_from() and failed_on().
+// Indexes groups by condition: not fully online, eligible for failback, drained from a node, or failed on a node.
 extern const Index kByCondition;
 inline constexpr char kNotOnline[] = "not online", kAway[] = "away";
 std::string drained_from(std::uint32_t node);
@@ -52,20 +52,20 @@ std::string failed_on(std::uint32_t node);
 // Returns the key prefix of the index entries of all drained groups, whichever node they were drained from.
 std::string of_drained_groups(std::string_view cluster_id);
 
-extern const Index kWeightlessNodes;  // nodes whose NodeWeight is 0, under the term "0"
-extern const Index kGroupsByType;     // only core, storage and CSV groups, by CLUSGROUP_TYPE
-extern const Index kGroupsByClass;    // groups by anti-affinity class name
-extern const Index kResourcesByType;  // resources by case-folded type name
-extern const Index kRulesByGroup;     // affinity rules by the IDs of their groups
-extern const Index kSetsByGroup;      // group sets by the IDs of their groups, and by kGlobal and kWaitsElsewhere
+extern const Index kWeightlessNodes;  // indexes the nodes whose NodeWeight is 0
+extern const Index kGroupsByType;     // indexes core, storage and CSV groups by CLUSGROUP_TYPE
+extern const Index kGroupsByClass;    // indexes groups by anti-affinity class name
+extern const Index kResourcesByType;  // indexes resources by case-folded type name
+extern const Index kRulesByGroup;     // indexes affinity rules by the IDs of their groups
+extern const Index kSetsByGroup;      // indexes group sets by member ID, and by being global or having remote providers
 inline constexpr char kGlobal[] = "global", kWaitsElsewhere[] = "elsewhere";
 
-// These index dependency expressions by the IDs of their providers. They cover only expressions stored in separate
-// rows.
+// Reverse dependency indexes: they map a provider's ID to the dependency expressions that name it. Only expressions
+// stored in separate rows are covered.
 extern const Index kResourcesByProvider, kGroupsByProvider;
 
-// Returns all indexes except the name indexes, in the order in which they are rebuilt. Changing them requires a new
-// kIndexVersion in signature.cpp.
+// Returns the indexes that must be rebuilt after an older library version has written, in rebuild order: all but the
+// name indexes. Changing the list requires a new kIndexVersion in signature.cpp.
 std::span<const Index* const> rebuilt();
 
 // Returns the indexes of objects by case-folded name. Every library version maintains these, so they are always

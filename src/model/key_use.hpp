@@ -6,9 +6,9 @@ namespace clus::model::keys {
 
 enum class Use {
   Data,       // the cluster registry with its objects, and all unknown keys
-  Running,    // run-time state, timers and running calls, which grow only with the number of objects
-  Index,      // index entries; the capacity check looks at the indexed rows instead
-  Signature,  // sequence keys, which every commit overwrites, so they do not grow
+  Running,    // run-time state, timers and setup calls in progress; bounded by the number of objects
+  Index,      // secondary index entries, which do not count as user data
+  Signature,  // per-commit sequence keys, which are overwritten and so do not accumulate
 };
 
 Use use_of(std::string_view key);

@@ -1,6 +1,7 @@
 #pragma once
-// The signature that each commit writes to the sequence key of its scope: eight random bytes, followed by how far the
-// scope's indexes are complete. Older libraries write only the random bytes, so their commits invalidate the indexes.
+// The format of the value that each commit writes to its cluster's sequence key, or to the global one: eight random
+// bytes that identify the commit, followed by how far the indexes are built. Older library versions write only the
+// random bytes, which marks the indexes as invalid.
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -13,8 +14,8 @@ namespace clus::model {
 struct Coverage {
   static constexpr std::size_t kAll = 255;
 
-  std::size_t complete = kAll;  // how many indexes are complete, in the order of indexes::rebuilt()
-  std::string next{};           // the row key, without its prefix, at which the first incomplete index resumes
+  std::size_t complete = kAll;  // number of fully built indexes, counted in rebuild order
+  std::string next{};           // the row key, without its prefix, at which the index rebuild resumes
 
   bool covers(std::size_t index, std::string_view row) const {
     return index < complete || (index == complete && row < next);
@@ -23,7 +24,8 @@ struct Coverage {
 
 std::string make_signature(Random& random);
 
-// Appends the index coverage to a commit's signature. A signature without coverage marks the stored indexes as invalid.
+// Appends the progress of the index rebuild to the bytes that identify a commit. Without `coverage`, the result marks
+// the stored indexes as invalid.
 std::string with_coverage(std::string signature, const std::optional<Coverage>& coverage);
 std::optional<Coverage> coverage_in(std::string_view value);
 

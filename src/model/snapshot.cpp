@@ -49,7 +49,7 @@ class SnapshotReader {
       const std::uint32_t number = number_at(key);
       const std::string& name = nodes_[number] = row(keys::reg(id_, node_path(number))).text("NodeName");
       const bool is_up = node.number(value::kState) == static_cast<std::uint32_t>(NodeState::Up);
-      // No program can resume a node that is down, so its paused flag then counts as state, not as a setting.
+      // Classify the paused flag of a down node as state rather than as a setting, because the node cannot be resumed.
       const Kind of_pause = is_up ? Kind::Setting : Kind::State;
       facts_.push_back({of_pause, "node " + name, node.number(value::kPaused) != 0 ? "paused" : "active"});
       facts_.push_back({Kind::State, "the state of node " + name, is_up ? "Up" : "Down"});

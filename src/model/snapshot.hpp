@@ -10,8 +10,8 @@
 namespace clus::model {
 
 struct SnapshotFact {
-  // State facts can change by themselves after a failure; Setting and Hash facts change only through a program. A Hash
-  // is only for comparison, not for display.
+  // State is a run-time fact, such as a group's owner, that a failure can change. Setting changes only on request. Hash
+  // is the checksum of a registry entry, meant only for comparison.
   enum class Kind { State, Setting, Hash };
   Kind kind = Kind::State;
   std::string subject, value;

@@ -22,8 +22,8 @@ Terms terms_in(const Index& index, std::optional<std::string_view> bytes, declty
   return terms;
 }
 
-// Returns true if a row is large and a change leaves its index terms as they were. This fast path skips two checksums,
-// and applies to most changes.
+// Returns true if a change to a large row leaves its index terms unchanged, as most changes do. This is a fast path
+// that skips verifying the checksums of both versions.
 bool keeps_terms_of_large_row(const Index& index, std::string_view before, std::string_view after) {
   constexpr std::size_t kLarge = 1'024;
   return after.size() >= kLarge &&
@@ -82,10 +82,8 @@ struct Transaction::IndexChange {
   }
 };
 
-// ---- Querying the indexes -------------------------------------------------------------------------------------------
-
-// Returns how far a scope's stored indexes are complete, or nothing if they are invalid. A scope that was never written
-// has no rows, and so counts as complete.
+// Returns how far the indexes under the sequence key `scope` are built, or nothing if they are invalid. If that key was
+// never written, there is nothing to index, and they count as complete.
 std::optional<Coverage> Transaction::stored_coverage(const std::string& scope) {
   const Row* const seq = stored(scope);
   return seq ? coverage_in(seq->value) : Coverage{};
@@ -173,8 +171,6 @@ std::map<std::string, std::int64_t> Transaction::count(const Index& index, const
   return change.counts;
 }
 
-// ---- Updating the indexes at commit ---------------------------------------------------------------------------------
-
 void Transaction::follow_writes(IndexChange& change, const std::function<bool(std::string_view)>& is_covered) {
   if (!erased_prefixes_.empty() && !erased(change.index.entries(change.cluster_id))) {
     const auto below = range_below(erased_prefixes_, change.rows);
@@ -198,8 +194,8 @@ void Transaction::follow_writes(IndexChange& change, const std::function<bool(st
   }
 }
 
-// Adds up to `room` stored rows, starting at `next`, to the index, and updates both arguments. Ignores this
-// transaction's writes. Returns whether the index is now complete.
+// Continues an index rebuild: indexes up to `room` stored rows, starting at the key `next`, and updates both arguments.
+// Ignores this transaction's writes. Returns whether the index is now complete.
 bool Transaction::rebuild(IndexChange& change, std::string& next, std::size_t& room) {
   const auto found =
       look_up({.key = change.rows + next, .end = store::prefix_end(change.rows), .limit = room, .uncounted = true});
@@ -228,9 +224,9 @@ void Transaction::put_down(const IndexChange& change) {
   }
 }
 
-// Updates a cluster's indexes for this commit, and returns how far they are complete. After an older library's commit,
-// the first commit clears the indexes, and each further commit rebuilds a part. So no commit takes long, and old and
-// new libraries that write in turn waste no rebuilding.
+// Updates a cluster's indexes for this commit, and returns how far they are built. If an older library version has
+// invalidated them, the first commit only clears them, and each further commit rebuilds a part. This keeps commits
+// short, and wastes no work if old and new versions write in turn.
 Coverage Transaction::keep_rebuilt_indexes(const std::string& cluster_id) {
   auto coverage = stored_coverage(keys::seq(cluster_id));
   if (!coverage) {

@@ -14,8 +14,8 @@ constexpr int kLossesBeforeTicket = 2;
 constexpr std::uint32_t kShortestTurn_ms = 500, kLongestTurn_ms = 16'000;
 constexpr char kTicketScopes[] = "Scopes", kTicketTime[] = "Time";
 
-// Writes or erases a ticket. Ignores all errors except Unavailable, because the next read shows whether the change was
-// made.
+// Writes or erases a transaction's ticket in the queue of writers. Ignores all errors except Unavailable, because the
+// next read shows whether the change was made.
 Status change_ticket(store::Store& store, store::Op change) {
   const Error error = store.txn({.then = {std::move(change)}}).error();
   return error == Error::Unavailable ? error : Error::None;
@@ -65,7 +65,7 @@ void Turn::give_back() noexcept {
   const cause::Interlude of_the_transaction;
   try {
     (void)change_ticket(store_, store::Delete{ticket_});
-  } catch (const std::bad_alloc&) {  // the next waiter erases the ticket after its timeout
+  } catch (const std::bad_alloc&) {  // safe to ignore: the next waiting writer erases the ticket after a timeout
   }
 }
 

@@ -1,9 +1,10 @@
 #pragma once
 // Orders conflicting transactions of several machines, so that short transactions cannot starve a long one.
 //
-// A transaction that has lost two conflicts writes a ticket that names its scopes. Before changing one of these scopes,
-// others wait for all earlier tickets. The commit erases the ticket. A waiter erases a ticket that exceeds its
-// requested time, because its owner may have died. An owner that is alive then takes a new ticket for twice the time.
+// A transaction that has lost two conflicts writes a ticket that names the clusters it changes (its scopes). Other
+// writers of these clusters wait for all earlier tickets. The commit erases the ticket. A waiter erases a ticket that
+// has timed out, because its owner may have died. A live owner then takes a new ticket for twice the time, up to a
+// limit.
 //
 // Tickets only provide fairness. A transaction's guards keep it correct in any case.
 #include <cstdint>
@@ -25,11 +26,11 @@ class Turn {
   Turn(const Turn&) = delete;
   Turn& operator=(const Turn&) = delete;
 
-  // Waits for earlier tickets on the same scopes before the transaction's next attempt. Takes a ticket first if
-  // `lost_runs`, the number of conflicts so far, is at least two.
+  // Waits until the transactions queued earlier for the same clusters have finished. Queues this transaction first if
+  // it has already lost at least two conflicts (`lost_runs`).
   Status await(int lost_runs);
 
-  const std::string& ticket() const noexcept { return ticket_; }  // returns the ticket's store key; empty if none
+  const std::string& ticket() const noexcept { return ticket_; }  // store key of the queue entry; empty if not queued
   void ticket_is_erased() noexcept { ticket_.clear(); }
 
  private:
@@ -41,7 +42,7 @@ class Turn {
   Random& random_;
   const std::vector<std::string>& scopes_;
   std::string ticket_;
-  std::uint32_t time_ms_ = 0;  // how long the ticket asks other writers to wait
+  std::uint32_t time_ms_ = 0;  // how long other writers wait for this transaction
 };
 
 }  // namespace clus::model

@@ -63,8 +63,8 @@ void plan_leased_addresses(Transaction& tx, Plan& plan) {
   }
 }
 
-// Removes one entry from `missing` whose subnet contains `address`, which the user has added in its place. Returns
-// whether there was such an entry.
+// Removes an omitted address from `missing` if the user has added `address` in the same subnet instead. Returns whether
+// an entry was removed.
 bool replace_missing(std::map<std::string, std::string>& missing, const std::string& address) {
   const auto ip = parse_ip(address);
   const auto found = std::ranges::find_if(missing, [&](const auto& each) {
@@ -76,8 +76,8 @@ bool replace_missing(std::map<std::string, std::string>& missing, const std::str
   return true;
 }
 
-// Returns `address` if it is free. If it is in use, or belongs to a described computer or a gateway, warns and returns
-// an empty string, which requests DHCP.
+// Returns `address` if no node, resource, simulated computer or gateway has it. Otherwise warns, and returns an empty
+// string, which requests DHCP.
 std::string address_if_free(Transaction& tx, const std::string& address) {
   AddressBook book(tx);
   const auto has_it = [&](const AddressHolder& holder) { return has_or_gets(tx, holder); };
@@ -90,10 +90,9 @@ std::string address_if_free(Transaction& tx, const std::string& address) {
   return {};
 }
 
-// Plans the address resources that CreateCluster omitted. Existing ones enter the plan with `is_omitted`, so that they
-// are not written again; their `v6` only shows address_resource_name() whether the plain name is taken.
+// Adds to `plan` the core group's existing addresses, and the address resources that CreateCluster omitted.
 void plan_addresses_of_creation(Transaction& tx, const Record& cluster, Plan& plan) {
-  std::map<std::string, std::string> missing;  // address -> "ADDRESS/PREFIX"
+  std::map<std::string, std::string> missing;  // omitted addresses: address -> "ADDRESS/PREFIX"
   for (const std::string& each : cluster.list(kOmittedAddresses)) missing[each.substr(0, each.find('/'))] = each;
   for (const std::string& id :
        tx.read(keys::reg_group(plan.cluster_id, plan.core_group_id)).value_or(Record{}).list("Contains")) {
@@ -102,6 +101,8 @@ void plan_addresses_of_creation(Transaction& tx, const Record& cluster, Plan& pl
     const std::string address = tx.read(keys::reg_parameters(plan.cluster_id, id)).value_or(Record{}).text("Address");
     const bool is_core = tx.read(keys::run_resource(plan.cluster_id, id)).value_or(Record{}).number(value::kCore) != 0;
     if (missing.erase(address) == 0 && !is_core && !replace_missing(missing, address)) continue;
+    // List the existing address without writing it again (`is_omitted`). Clear `v6` only if the resource has the
+    // default name, so that no new resource gets that name.
     plan.addresses.push_back(
         {.text = {}, .network = {}, .v6 = !same_name(key.text("Name"), kAddressResource), .is_omitted = true});
     plan.address_ids.push_back(id);
@@ -171,8 +172,8 @@ void add_missing_resources(Transaction& tx, const Plan& plan) {
   touch_holder(tx, plan.cluster_id, ObjectKind::Resource);
 }
 
-// Searches for the computer account of a new cluster name. Any conflicting account yields ObjectAlreadyExists, the
-// error that CreateClusterNameAccount uses for it.
+// Looks up the computer account for a new cluster name. Reports a conflicting account as ObjectAlreadyExists, as
+// CreateClusterNameAccount does.
 AccountSearch search_name_account(Transaction& tx, const std::string& cluster_id, const std::string& name,
                                   const std::string& domain) {
   AccountSearch found = search_account(tx, name, cluster_id);
@@ -187,8 +188,8 @@ AccountSearch search_name_account(Transaction& tx, const std::string& cluster_id
   return found;
 }
 
-// Returns the DNS domain that the cluster will have with this access point; empty for none. If the account would be
-// outside the nodes' domain, fails in strict mode, and otherwise returns the current domain.
+// Returns the DNS domain that the cluster will have with the access point `wanted`; empty for none. If its computer
+// account would be outside the nodes' domain, strict mode fails, and other modes keep the current domain.
 Result<std::string> domain_with(Transaction& tx, const std::string& cluster_id, const AccessPoint& wanted) {
   constexpr char kCall[] = "CreateClusterNameAccount";
   const StrictMode& strict = tx.context().strict;

@@ -16,24 +16,26 @@ struct AccessPoint {
   std::string domain{};                               // the DNS domain in the caller's cluster name; may be empty
 };
 
-// Marks a new cluster's row if core resources were omitted or failed to start, so that give_access_point() can repair
-// them. `statuses` has their start results.
+// Records in a new cluster's row that core resources were omitted or, if simulated, failed to start (`statuses`), so
+// that give_access_point() can repair them later.
 void note_partial_success(const Plan& plan, const std::vector<Error>& statuses, Record& cluster);
 
-// What the caller of give_access_point() has to bring online.
+// The group or resource that the caller must bring online after give_access_point() has changed the access point.
 struct AccessPointStart {
   std::string group_id{};     // empty if nothing has to be started
   std::string resource_id{};  // empty to start the whole group
 };
 
-// Implements CreateClusterNameAccount: gives the cluster this access point, and renames it as rename_cluster() does.
-// Creates a missing name resource, offline, and the addresses that CreateCluster omitted. A Network Name without any
-// gets a DHCP address on each client network. A cluster without a domain takes that of the name, or else of its
-// computers.
+// Implements CreateClusterNameAccount: gives the cluster the administrative access point `wanted`, and renames the
+// cluster. Creates the name resource (offline) and the IP address resources if they are missing. A new Network Name
+// without addresses gets a DHCP address on each client network. A cluster without a domain takes the domain of the new
+// name, or else of its computers.
 //
-// NoSuchDomain: in strict mode, the account does not fit the nodes' domain. ObjectAlreadyExists: the cluster already
-// has an account or this kind of access point, or the account or a resource name is taken. NetworkNotFound: there is no
-// client network. AccessDenied: the account cannot be created.
+// Errors:
+// - NoSuchDomain: in strict mode, the computer account does not fit the nodes' domain.
+// - ObjectAlreadyExists: the cluster has an account or this kind of access point, or a needed name is taken.
+// - NetworkNotFound: there is no client network.
+// - AccessDenied: the account cannot be created.
 Result<AccessPointStart> give_access_point(Context context, const std::string& cluster_id, const AccessPoint& wanted);
 
 // Searches for the computer account that give_access_point() would use. In strict mode, fails with NoSuchDomain if the

@@ -21,7 +21,7 @@ class AnswerCache {
   // used with the same T.
   template <class T, class Read>
   Result<std::shared_ptr<const T>> get(const store::Store& store, const std::string& question, const Read& read) {
-    // Take the count before reading, so that a concurrent change invalidates the result.
+    // Read the store's change count before computing the result, so that a concurrent change invalidates the result.
     const std::uint64_t count = store.change_count();
     std::unique_lock lock(mutex_);
     if (const auto known = answers_.find(question); known != answers_.end() && count == change_count_)

@@ -21,7 +21,8 @@ namespace {
 
 constexpr char kRejoinInterval[] = "RejoinEvery";
 constexpr Millis kNoComeback = std::numeric_limits<Millis>::max();
-constexpr int kWitnessTriesReplayed = 1'000;  // the most fault-consuming witness restarts that are replayed singly
+// Limits how many overdue witness restarts, each failed by an injected fault, are simulated one by one.
+constexpr int kWitnessTriesReplayed = 1'000;
 
 // Returns the time of the first retry after `end_ms`, given an attempt at `at_ms` and a retry every `interval_ms`.
 Millis first_try_after(Millis end_ms, Millis at_ms, Millis interval_ms) {
@@ -63,8 +64,8 @@ bool Comebacks::apply_first(Transaction& tx, Millis until_ms) {
   return true;
 }
 
-// If the cluster has an injected StartService fault, finishes the reboot of one due node, and returns whether it did.
-// Without such a fault, nodes that are due together join together.
+// Finishes the reboot of a single due node if the cluster has an injected StartService fault, so that the fault applies
+// node by node. Returns whether a reboot was finished.
 bool Comebacks::finish_faulty_boot(Transaction& tx, const Rows& nodes, Millis until_ms, Millis at_ms) const {
   if (!contains(faulty_functions(tx.read(keys::cluster(cluster_id_)).value_or(Record{})), faults::kStartFunction))
     return false;
@@ -78,8 +79,8 @@ bool Comebacks::finish_faulty_boot(Transaction& tx, const Rows& nodes, Millis un
   return false;
 }
 
-// Returns when the row's next timer is due, or kNoComeback. If the clock was set back after the row was written, the
-// timer is due by `until_ms` at the latest.
+// Returns when the next timer in a node or quorum row is due, or kNoComeback if there is none. If the clock was set
+// back after the row was written, returns at most `until_ms`.
 Millis Comebacks::due_in(const Record& row, Millis until_ms) const {
   const Millis due_ms = power::first_timer(row, time_in(row, value::kDue));
   if (due_ms == 0) return kNoComeback;
@@ -96,7 +97,7 @@ void Comebacks::try_node(MembershipRows& members, std::uint32_t number, const Re
   membership::NodeFacts* const node = members.find(number);
   if (node == nullptr) return;  // a store read has failed, which fails the transaction
   members.touch(*node);
-  // In any other state, the timer only ends a quarantine, which the caller's reconcile_at() handles.
+  // Only a Joining or Retrying node tries to join. Any other node's timer ends a quarantine, in reconcile_at().
   if (node->service != Service::Joining && node->service != Service::Retrying) return;
   if (node->service == Service::Retrying && row.find(power::kJoinsFor)) {
     node->service = Service::Joining;
@@ -114,8 +115,8 @@ void Comebacks::try_node(MembershipRows& members, std::uint32_t number, const Re
   node->due_ms = first_try_after(context_.clock.now(), at_ms, interval_ms);
 }
 
-// Tries to restart the failed witness. A failure that consumed no injected fault would repeat until a node joins, so
-// the retries up to then are skipped.
+// Retries the start of the failed witness, as of `at_ms`. If the start fails without using up an injected fault, skips
+// the overdue retries before the next node timer, because they would fail too.
 void Comebacks::retry_witness(Transaction& tx, Millis at_ms) {
   const auto faults_before = tx.read_bytes(keys::faults(cluster_id_));
   MembershipRows members(tx, cluster_id_);

@@ -1,6 +1,6 @@
 #pragma once
-// Applies the timers of nodes and of the witness: attempts to rejoin or restart, and the steps of a shutdown or reboot.
-// These timers are stored in the node and quorum rows, not in the groups' timer queue.
+// Processes the timers of nodes and of the witness: a node's attempts to rejoin, the steps of its shutdown or reboot,
+// and restarts of a failed witness. These timers are stored in the node and quorum rows.
 #include <string>
 
 #include "model/cluster/outage.hpp"
@@ -8,18 +8,17 @@
 
 namespace clus::model {
 
-// Stores the interval between a node's attempts to join. Without it, the configuration of the reading program applies.
+// Stores the interval between a node's attempts to join, overriding each process's configured rejoin_ms.
 void put_rejoin_interval(Record& node_row, Millis again_ms);
 
-// Applies a cluster's due node and witness timers during one settle() call. Must not outlive its constructor's
-// arguments.
+// Processes a cluster's expired node and witness timers. Must not outlive its constructor's arguments.
 class Comebacks {
  public:
   Comebacks(Context context, const std::string& cluster_id, Millis again_ms, const Rejoin& rejoin)
       : context_(context), cluster_id_(cluster_id), again_ms_(again_ms), rejoin_(rejoin) {}
 
-  // Applies the earliest timers that are due by `until_ms`, as of their due time, and returns whether there were any.
-  // After a failed attempt, skips the retries up to now that would fail in the same way.
+  // Processes the earliest timers that are due by `until_ms`, as if at their due time. Returns whether any was due.
+  // After a failed join or witness start, skips the overdue retries, which would fail too.
   bool apply_first(Transaction& tx, Millis until_ms);
 
  private:
@@ -34,7 +33,7 @@ class Comebacks {
   const std::string& cluster_id_;
   const Millis again_ms_;
   const Rejoin& rejoin_;
-  Millis nodes_due_ms_ = 0;  // lower bound of all node timers; avoids rereading the node rows for each group timer
+  Millis nodes_due_ms_ = 0;  // no node timer is due before this time, so the node rows need no reread until then
   int witness_tries_ = 0;
 };
 

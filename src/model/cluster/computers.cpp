@@ -37,7 +37,8 @@ Status check_changeable(Transaction& tx, const ComputerStatus& status) {
 
 using ComputerChange = std::function<Status(Transaction&, const ComputerStatus&)>;
 
-// Runs `change` in a transaction that also guards the computer's cluster. Returns the status that `change` was given.
+// Runs `change` on a simulated computer, in a transaction that also covers the computer's cluster. Returns the
+// computer's status from before the change.
 Result<ComputerStatus> change_computer(Context context, const std::string& name, const ComputerChange& change) {
   for (;;) {
     const auto host = find_host(context, name);
@@ -119,8 +120,8 @@ Status shut_down(Context context, const std::string& name, bool restarts) {
       return Status();
     }
     write_computer(tx, status.computer);
-    // Counting a shutdown ends the computer's programs. A draining node keeps them running, and is counted when it goes
-    // down.
+    // Count an instant shutdown now, which ends the programs on the computer. A node that drains first is counted only
+    // when it goes down.
     if (!takes_time) count_shutdown(tx, status.computer.name, true);
     power_of(tx, status).shut_down(restarts);
     return Status();
@@ -145,8 +146,8 @@ const char* contradiction_of_node(const Computer& wanted, const ComputerStatus& 
   return wanted.adapters.empty() || has_same_adapters(wanted, actual) ? nullptr : "adapters";
 }
 
-// Returns a computer's status with the properties that its cluster imposes. A node without a described domain is bound
-// to the cluster's domain only if the cluster has a computer account.
+// Returns a computer's status, including the properties that its cluster membership fixes. The cluster fixes the domain
+// only if the cluster has a computer account.
 ComputerStatus binding_status(Transaction& tx, const ComputerStatus& described) {
   ComputerStatus status = Inventory(tx).full_status(described.computer.name);
   if (!has_account(access_point_in(tx.read(keys::reg(status.cluster_id, "")).value_or(Record{}))))
@@ -202,8 +203,8 @@ struct LeavingComputer {
   bool is_reached = true;
 };
 
-// Returns whether a computer that leaves its cluster keeps a stored record. It does if a test has described it,
-// or in strict mode if it is unreachable.
+// Returns whether to store the state of a simulated computer that leaves its cluster: yes if a test has configured the
+// computer, or in strict mode if the computer is unreachable.
 bool keeps_facts(Transaction& tx, const LeavingComputer& leaving) {
   const bool is_described = leaving.computer.is_described;
   if (leaving.is_reached) return is_described;
@@ -211,8 +212,8 @@ bool keeps_facts(Transaction& tx, const LeavingComputer& leaving) {
                                      is_described ? Circumstance::DescribedComputer : Circumstance::None);
 }
 
-// Returns the simulated computers of a cluster's nodes. Returns none if all nodes are up and no test has described a
-// computer, because nothing then has to be stored.
+// Returns the simulated computers of a cluster's nodes, each with its reachability. As a shortcut, returns none if all
+// nodes are up and no computer has a stored row.
 std::vector<LeavingComputer> leaving_computers(Transaction& tx, const std::string& cluster_id) {
   std::vector<LeavingComputer> all;
   const auto is_up = [](const auto& row) { return state_of(row.second) == NodeState::Up; };
@@ -304,7 +305,7 @@ Status shut_computer_down(Context context, const std::string& name) { return shu
 Status reboot_computer(Context context, const std::string& name) {
   const Status begun = shut_down(context, name, true);
   if (!begun || power_takes_time(context)) return begun;
-  // An instant reboot: finish the boot now, so that the caller need not wait for the node's timer.
+  // The reboot is instant, so finish the boot now instead of making the caller wait for the node's timer.
   return operate(context, name, [](Transaction& tx, const ComputerStatus& status) {
     if (status.is_starting && power_of(tx, status).is_booting()) power_of(tx, status).finish_boot();
     return Status();

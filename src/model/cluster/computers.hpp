@@ -7,9 +7,8 @@
 //    | '-----------------------'  | clear, reinstall: its node stays listed, and Down      | clear, reinstall
 //    '----------------------------+--------------------------------------------------------'
 //
-// Power is independent of these states. Most operations store a row for the computer, which makes it "described".
-// Each is decided in one commit; shutdown.hpp has the later steps. Operations fail with InvalidState while a setup call
-// is working on the computer, or if it is a real machine.
+// Power is independent of these states. A computer with its own stored row, which most operations create, is called
+// "described". Operations fail with InvalidState on a real machine, or while cluster setup is using the computer.
 #include <functional>
 #include <set>
 #include <string>
@@ -20,8 +19,8 @@ namespace clus::model {
 
 using ComputerEdit = std::function<Status(Computer&)>;
 
-// Changes the description of a simulated computer. `edit` may run several times, and cannot switch the power. Fails
-// with InvalidState if the change conflicts with the computer's cluster membership.
+// Changes the settings of a simulated computer through the callback `edit`, which may run several times and cannot
+// switch the power. Fails with InvalidState if the change conflicts with the computer's cluster membership.
 Status edit_computer(Context context, const std::string& name, const ComputerEdit& edit);
 
 // Switches a simulated computer on or off. A node loses power abruptly, and starts its cluster service at power-on.
@@ -51,23 +50,23 @@ void free_computer_of_node(Transaction& tx, const std::string& cluster_id, std::
 
 enum class Cleanup {
   Possible,
-  Assumed,     // the computer is unreachable, but is freed anyway: it is not described, and strict mode is off
+  Assumed,     // the computer is unreachable but treated as cleaned up (default computers outside strict mode)
   Impossible,  // the computer is unreachable, and keeps its stale cluster configuration
-  ByName,      // the computer was already cleared, so the cleanup affects whichever cluster it is in now
+  ByName,      // the node's configuration was already cleared; clean up the computer that now has its name
 };
 
-// Prepares a simulated computer for the eviction of its node: copies the node's state back to the computer's own row,
-// and returns whether cleanup is possible. A computer that misses its cleanup is marked stale; otherwise the caller
-// frees it. Call this before erasing the node, in a transaction that guards keys::kSeq.
+// Prepares the eviction of a simulated node: saves its computer's state, and returns whether that computer can be
+// cleaned up. If so, the caller does the cleanup. Call this before erasing the node, in a transaction that guards
+// keys::kSeq.
 Cleanup part_with_computer(Transaction& tx, const std::string& cluster_id, std::uint32_t number,
                            const std::string& name);
 
-// Does the work of part_with_computer() for all nodes of a cluster that is being erased. In the rollback of a creation,
-// the computers are not remembered as former nodes.
+// Saves the state of all simulated computers of a cluster that is being erased. With `is_rollback`, for a failed
+// CreateCluster, the computers are not remembered as former nodes.
 void part_with_computers(Transaction& tx, const std::string& cluster_id, bool is_rollback);
 
-// Returns the case-folded names of the computers that would miss their cleanup in DestroyCluster. Warns if other
-// computers would miss it only on Windows.
+// Returns the case-folded names of the unreachable computers that DestroyCluster cannot clean up. Warns if the
+// simulation cleans up an unreachable computer anyway, which Windows could not.
 Result<std::set<std::string>> computers_out_of_reach(Context context, const std::string& cluster_id);
 
 }  // namespace clus::model

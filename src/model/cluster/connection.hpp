@@ -1,5 +1,6 @@
 #pragma once
-// The nodes on which the connection of a cluster handle depends. docs/reference/clusters.md#connections
+// Tracks which nodes a cluster handle is connected through, so that the handle fails when they fail. See
+// docs/reference/clusters.md#connections.
 #include <cstdint>
 #include <string>
 
@@ -16,17 +17,17 @@ struct Connection {
     bool is(const NodeView* node) const { return node != nullptr && node->serial == serial; }
   };
 
-  Node host{};                // the node on which the program runs
-  Node server{};              // the node to which the program has connected
+  Node host{};                // the node on which the client program runs
+  Node server{};              // the node to which the client program has connected
   bool follows_name = false;  // opened by cluster or role name, so the connection follows the core group's owner
-  std::string played{};       // the simulated computer as which the opening thread acted, if any
+  std::string played{};       // the simulated computer on which the handle was opened, if any
 
   bool depends_on_nodes() const { return host.number != 0 || server.number != 0; }
 
   enum class Obstacle { None, ServerDown, HostCutOff };
 
-  // Returns what breaks the connection, if anything. `host_now` and `server_now` are the nodes that currently have the
-  // numbers of `host` and `server`, or null.
+  // Returns whether the connection is broken because the server node is down or the client's node is cut off.
+  // `host_now` and `server_now` are the current states of these nodes, or null if they no longer exist.
   Obstacle obstacle(const NodeView* host_now, const NodeView* server_now, const Serials& cut_off) const {
     if (server.number != 0 && !(server.is(server_now) && server_now->runs())) return Obstacle::ServerDown;
     if (host.number == 0 || (host.is(host_now) && host_now->runs())) return Obstacle::None;

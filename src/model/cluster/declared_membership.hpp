@@ -25,10 +25,10 @@ struct DeclaredVotes {
   bool witness = false;
 };
 
-// Applies the declared node states and votes in one commit. New quarantines and failures are dated now, and a node that
-// this takes down does not count as failed. Without `votes`, the votes are recomputed. Forced quorum ends at once if
-// the members have a majority. Fails with NodeNotFound, with NotSupported for a real cluster, and with InvalidState if
-// quorum would be lost or a cleared node restored.
+// Sets the declared node states and votes in one commit. Without `votes`, the votes are recomputed. New quarantines and
+// failure records start now, and declaring a node down does not count as a failure. Forced quorum ends at once if the
+// members have a majority. Fails with NodeNotFound, with NotSupported for a real cluster, and with InvalidState if
+// quorum would be lost or a node with a cleared configuration would return.
 Status declare_membership(Context context, const std::string& cluster_id, const std::vector<DeclaredNode>& nodes,
                           const std::optional<DeclaredVotes>& votes, std::optional<bool> is_forced);
 

@@ -12,7 +12,7 @@ namespace clus::model {
 
 bool is_kept_from_joining(Transaction& tx, const std::string& cluster_id, const std::string& node) {
   const std::string name = tx.read(keys::cluster(cluster_id)).value_or(Record{}).text(value::kName);
-  tx.rely_on(keys::faults_of_create(name));  // the cluster's scope does not guard this key
+  tx.rely_on(keys::faults_of_create(name));  // abort the commit if these faults change meanwhile
   StoredFaults stored = StoredFaults::of_create(tx, name);
   return std::ranges::any_of(membership::kCreateSteps, [&](Phase step) {
     const auto applies = [&](const faults::Fault& fault) {

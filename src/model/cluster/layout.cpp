@@ -116,9 +116,9 @@ class Layout {
     return true;
   }
 
-  // Returns whether an interface may share an address that other nodes have, and warns if so. The NAT adapters of
-  // several nodes can have one address. Across clusters, the computer must be described; otherwise one cluster file was
-  // probably applied under two names.
+  // Returns whether an interface may duplicate another node's address, as NAT adapters do, and warns if so. A duplicate
+  // across clusters needs an explicitly configured computer; otherwise one cluster file was probably applied twice by
+  // mistake.
   bool share_with_nodes(const DeclaredInterface& declared) {
     const auto ip = parse_ip(declared.address);
     if (!ip) return false;
@@ -133,8 +133,8 @@ class Layout {
     return true;
   }
 
-  // Reserves the explicitly declared addresses first, and then the current addresses of the other interfaces, if still
-  // free.
+  // Reserves the interfaces' addresses: first the explicitly declared ones, and then, if still free, the current
+  // address of each interface that declares none.
   Status take_given_addresses() {
     for (const DeclaredNetwork& network : networks_)
       for (const DeclaredInterface& each : network.interfaces) {

@@ -11,9 +11,9 @@ namespace clus::model {
 
 struct DeclaredInterface {
   std::string node, adapter;
-  std::string address;  // if empty, the interface keeps its address, or else gets a free one
+  std::string address;  // if empty, keep the current address, or allocate a free one
 
-  bool is_described = false;  // the caller is about to store a description of the node's simulated computer
+  bool is_described = false;  // the cluster file also configures the node's simulated computer
 };
 
 struct DeclaredNetwork {

@@ -14,15 +14,15 @@ namespace {
 
 using Why = NodeChange::Why;
 
-// Returns Why::Came if a down node should come up: its machine is present with a new boot mark, and no timer is
-// pending.
+// Returns Why::Came if a down node should come up now that its machine is present. The node stays down if it has a
+// pending timer, or if its row already records this boot, as after a requested stop.
 std::optional<Why> judge_return(const Record& row, const Presence& presence) {
   const bool waits = state_of(row) == NodeState::Down && row.big(value::kDue) == 0;
   return waits && row.text(value::kBoot) != presence.boot_mark ? std::optional(Why::Came) : std::nullopt;
 }
 
-// Returns the change for an up node from the state of its machine's lease (`shift`). The lease can begin before the
-// daemon reports the new boot, so a new boot under the known lease is only recorded.
+// Decides whether an up node must go down, given the lease (`shift`) of its machine. A new boot id under an unchanged
+// lease is only recorded, because a lease can begin before the daemon reports the boot.
 std::optional<Why> judge_by_shift(const Record& row, const Shift& shift, bool is_same_boot) {
   const std::string known = shift_id_in(row);
   if (!shift.takes_orders()) return Why::ShiftEnded;
@@ -77,8 +77,8 @@ void note_shifts(Transaction& tx, Context context, const ClusterView& view, cons
   }
 }
 
-// Brings the nodes up or takes them down, and returns the changes that took effect. A node without a network does not
-// come up; its row records the boot, so that it is not tried again.
+// Brings the nodes up or takes them down, and returns the changes that took effect. A node without a working network
+// stays down.
 std::vector<NodeChange> apply_changes(Transaction& tx, Context context, const std::string& cluster_id,
                                       const std::vector<NodeChange>& changes) {
   const bool come = changes.front().why == Why::Came;

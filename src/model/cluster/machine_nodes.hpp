@@ -25,20 +25,20 @@
 
 namespace clus::model {
 
-// A predicate: whether a machine's heartbeat key has been missing for long enough to declare it lost. `arrived` is the
-// revision at which the machine last created that key.
+// Callback that returns whether a machine's heartbeat key has been missing for long enough to declare the machine lost.
+// `arrived` is the store revision at which the machine last created that key.
 using IsLost = std::function<bool(const std::string& machine, store::Revision arrived)>;
 
 struct NodeChange {
-  // With Noted and RunnerLeft, the node stays up.
+  // Why a node changes. ShiftEnded: its machine's lease ended. The node stays up with Noted (a new lease or boot id is
+  // recorded) and RunnerLeft (the machine no longer runs real resources).
   enum class Why { Came, Lost, Rebooted, ShiftEnded, Noted, RunnerLeft };
   const NodeView* node;
   Why why;
 };
 
-// Compares the nodes with their machines' heartbeats and leases, and returns the next batch of changes: nodes that come
-// up, or else nodes that go down, or else nodes that stay up. This order adds votes before any are lost. Reads only the
-// local replica.
+// Compares the nodes with their machines' heartbeats and leases, and returns the next batch of state changes, without
+// applying it. Nodes that come up are returned before nodes that go down, so that votes are gained before any are lost.
 Result<std::vector<NodeChange>> compare_with_machines(Context context, const ClusterView& view, const IsLost& is_lost);
 
 // Commits and returns the changes that compare_with_machines() finds, and updates votes and groups accordingly.

@@ -22,7 +22,7 @@ std::uint32_t node_of_interface(const Record& record) {
   return static_cast<std::uint32_t>(std::strtoul(record.text("Node").c_str(), nullptr, 10));
 }
 
-// Assigns a network to a node, so that a rollback of that node's addition erases the network.
+// Records a node as the creator of a network, so that rolling back the node's addition also erases the network.
 void hand_network_over(Transaction& tx, const std::string& cluster_id, std::uint32_t node, const std::string& id) {
   auto row = tx.read(keys::run_node(cluster_id, node));
   if (!row) return;
@@ -36,8 +36,8 @@ std::string former_node_key(const std::string& cluster_id, const std::string& no
   return keys::all_of_cluster(cluster_id) + "former/" + name_key(node);
 }
 
-// Returns the IDs of the networks at other locations: those that share no node with some network in `own`. If `own` is
-// empty, the first node's networks are used.
+// Returns the IDs of the networks at other sites of a multi-site cluster: those that share no node with some network in
+// `own`. An empty `own` means the first node's networks.
 std::set<std::string> networks_of_other_sites(Transaction& tx, const std::string& cluster_id,
                                               std::vector<std::string> own) {
   std::map<std::uint32_t, std::vector<std::string>> by_node;
@@ -54,8 +54,8 @@ std::set<std::string> networks_of_other_sites(Transaction& tx, const std::string
   return others;
 }
 
-// Returns the default interfaces of a node without described adapters. Each takes the adapter name that another node
-// uses on its network, or else the next free name.
+// Returns the default interfaces for a new node whose adapters are not specified. Each interface copies the adapter
+// name of another node on its network, or else takes the next free name.
 std::vector<Interface> usual_interfaces(Transaction& tx, const std::string& cluster_id, const Rows& networks,
                                         std::vector<std::string> former) {
   std::map<std::string, Record> examples;  // one existing interface per network ID

@@ -8,11 +8,11 @@
 
 namespace clus::model {
 
-// Creates an interface for each adapter, and a network for each new subnet, which is recorded in `node`. Returns the
-// interfaces' addresses.
+// Creates a new node's interface for each adapter, and a network for each new subnet. Records the new networks in
+// `node`, and returns the interfaces' addresses.
 //
-// Without adapters, the node joins every network that has nodes. Networks that share no node count as different
-// locations; the node then joins those of its former location, or else of the first node.
+// If `adapters` is empty, the node joins every network that has nodes. In a multi-site cluster, it joins only the
+// networks of its former site, or else of the first node's site.
 std::vector<std::string> add_interfaces(Transaction& tx, const std::string& cluster_id, NodeRow& node,
                                         const std::vector<Adapter>& adapters);
 

@@ -11,8 +11,8 @@
 namespace clus::model {
 namespace {
 
-// Returns the lowest unused node number. A running addition or eviction keeps its number reserved, because its rollback
-// or completion refers to it.
+// Returns the lowest unused node number. A node that is still being added or evicted keeps its number, because the
+// rollback or completion refers to it.
 std::uint32_t lowest_free_number(Transaction& tx, const std::string& cluster_id) {
   std::vector<std::uint32_t> taken;
   const std::string rows = keys::run_nodes(cluster_id);
@@ -34,8 +34,8 @@ void forget_value(Transaction& tx, const std::string& key, Record record, const 
   tx.write(key, record);
 }
 
-// Removes all references to an evicted node whose number is being reused. This cannot be left to the eviction, which an
-// older library may have performed.
+// Removes all references to an evicted node before its number is reused. The eviction may have left them behind if an
+// older library version performed it.
 void forget_former_node(Transaction& tx, Context context, const std::string& cluster_id, std::uint32_t number) {
   Hosting hosting(tx, context, cluster_id);
   hosting.raise({.kind = GroupEvent::Kind::OwnerGone, .nodes = {number}});
@@ -50,7 +50,7 @@ void forget_former_node(Transaction& tx, Context context, const std::string& clu
 
 NewNumber take_node_number(Transaction& tx, Context context, const std::string& cluster_id, Record cluster) {
   const NewNumber taken{lowest_free_number(tx, cluster_id), cluster.number(value::kNextNode, 1)};
-  // Keep NextNode increasing, because older libraries use it as the next node number.
+  // Keep NextNode above all node numbers, because older library versions give that number to the next new node.
   cluster.set_number(value::kNextNode, taken.serial + 1);
   tx.write(keys::cluster(cluster_id), cluster);
   if (taken.number != taken.serial) forget_former_node(tx, context, cluster_id, taken.number);

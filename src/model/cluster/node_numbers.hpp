@@ -12,8 +12,8 @@ struct NewNumber {
   std::uint32_t serial = 0;  // unique in the cluster's lifetime, unlike `number`, which can be reused
 };
 
-// Allocates a number for a new node, and removes all references to an evicted node that had it. Also writes `cluster`,
-// the cluster's row. The transaction must guard both the cluster and the global scope.
+// Allocates a number for a new node, and removes all references to an evicted node that had this number. Writes the
+// cluster's row, `cluster`. The transaction must guard both the cluster's and the global sequence key.
 NewNumber take_node_number(Transaction& tx, Context context, const std::string& cluster_id, Record cluster);
 
 }  // namespace clus::model

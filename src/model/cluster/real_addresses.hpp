@@ -5,9 +5,9 @@
 
 namespace clus::model {
 
-// Writes the plan's resources like write_resources(), but gives each address the existing network that contains it, and
-// that network's prefix. An address outside all networks gets none. If there are other addresses, its failure does not
-// move the group, because no node could host it.
+// Writes a new real cluster's core resources, and assigns each IP address to the existing network that contains it. If
+// one of several addresses is outside all networks, its failure is set not to move the group, because no node could
+// host it.
 void write_real_resources(Transaction& tx, Plan plan);
 
 }  // namespace clus::model

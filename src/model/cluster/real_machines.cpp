@@ -69,7 +69,7 @@ Result<std::vector<std::string>> locks_of_machine(Context context, const std::st
   const auto shift = shifts.empty() ? std::nullopt : decode_shift(shifts.front().value);
   std::vector<std::string> names;
   if (!shift || !shift->is_open) return names;
-  // A lock's row stores its holder's lease ID in the same format as a lease's row, so decode_shift() reads both.
+  // Collect the locks held under the machine's lease. A lock's row has the format of a lease's row.
   for (const store::Kv& lock : std::get<store::RangeResult>(answer->responses.back()).kvs)
     if (const auto holder = decode_shift(lock.value); holder && holder->id == shift->id)
       names.push_back(lock.key.substr(keys::kLocks.size()));

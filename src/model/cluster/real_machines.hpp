@@ -8,8 +8,7 @@
 
 namespace clus::model {
 
-// Returns whether a runner, the process that runs real resources, has a lease record for any of these machines. The
-// runner need not be running.
+// Returns whether any of these machines is set up to run real resources: it has a lease record, whether open or closed.
 Result<bool> any_has_runner(Context context, const std::vector<std::string>& machines);
 
 Result<bool> is_real_cluster(Context context, const std::string& cluster_id);
@@ -22,8 +21,8 @@ Status check_daemons(Context context);
 // NodeUnreachable if its lease has ended or it has not yet published its interfaces.
 Objection objection_to_joining(Context context, const std::string& machine);
 
-// Returns the names of the locks held under a machine's current lease, which stand for the resources that it still
-// runs.
+// Returns the names of the resource locks that a machine holds under its current lease, and thus which resources it
+// still runs.
 Result<std::vector<std::string>> locks_of_machine(Context context, const std::string& machine);
 
 }  // namespace clus::model

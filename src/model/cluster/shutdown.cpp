@@ -18,8 +18,8 @@
 namespace clus::model {
 namespace {
 
-// How often a shutdown checks its drain. A fixed interval makes the end time independent of when programs read the
-// cluster.
+// How often a node that is shutting down checks whether its drain has finished. A fixed interval makes the shutdown
+// time deterministic.
 constexpr Millis kBetweenDrainChecks_ms = 1'000;
 
 }  // namespace
@@ -116,7 +116,7 @@ void NodePower::check_drain() {
 faults::Effect NodePower::meet_faults_of(const char* function) {
   const std::string name = tx_.read(keys::reg(cluster_id_, node_path(number_))).value_or(Record{}).text("NodeName");
   faults::Effect effect = StoredFaults(tx_, cluster_id_).meet_call({function, {}, name, {name}});
-  if (effect.loses_reply) effect.status = Error::None;  // a reboot has no caller whose reply could be lost
+  if (effect.loses_reply) effect.status = Error::None;  // ignore an injected lost reply: a reboot sends no reply
   if (effect.has_outcome())
     tx_.warn_when_done("Node " + name + " does not return from its reboot: " + function + " failed with " +
                        error_in_words(effect.status) + ". " + faults::origin_of(effect));

@@ -1,7 +1,6 @@
 #pragma once
-// Stops, shuts down and starts a simulated node. Each function runs in one transaction, and stores the later steps as
-// timers that any reader applies. So an operation completes even if its caller dies, as a program does that reboots its
-// own node.
+// Stops, shuts down and starts a simulated node. Later steps are stored as timers, which any process that reads the
+// cluster runs. So an operation completes even if its caller dies, as when a program reboots its own node.
 //
 //               shut down             drained, or               restart: after                after
 //   Up  ----->  Up, and draining ---> ShutdownTimeout... ---> Off  -- kReboot_ms -->  starting -- kServiceStart_ms --> Up
@@ -9,8 +8,8 @@
 // The times and the drain apply only if power_takes_time(). Otherwise the roles fail over as the node goes down, and a
 // rebooted node returns a millisecond later, so that observers still see it leave.
 //
-// A reboot triggers the injected faults of two functions. An error in Boot keeps the computer off, and one in
-// StartService keeps its cluster service stopped; neither is retried. An injected delay lengthens the step.
+// Tests can inject faults into a reboot: an error in Boot keeps the computer off, and an error in StartService keeps
+// its cluster service stopped. Neither is retried. An injected delay lengthens the step.
 #include <cstdint>
 #include <string>
 
@@ -33,12 +32,12 @@ class NodePower {
   void cut_power();
   void stop_service();  // stops the cluster service gracefully, even if that costs quorum
 
-  // Powers the node on, and starts its cluster service. A node that is split off or quarantined joins when that ends.
-  // Fails with InvalidState if its cluster configuration was cleared.
+  // Powers the node on, and starts its cluster service. A partitioned or quarantined node joins only once the partition
+  // or quarantine ends. Fails with InvalidState if the node's cluster configuration was cleared.
   Status start_service(Millis delay_ms = 0);
 
-  // Begins a graceful shutdown or reboot. If the node is already draining for one, this only updates whether it
-  // restarts.
+  // Begins a graceful shutdown, or a reboot if `restarts`. If a shutdown is already draining the node, only updates
+  // `restarts`.
   void shut_down(bool restarts);
 
   // Handles the timer of a shutdown's drain: takes the node down if the drain has ended or timed out, or else sets the

@@ -19,8 +19,8 @@ namespace {
 
 constexpr char kAdvancedBy[] = "Advanced";
 
-// Returns the time of the cluster's earliest timer, but at most `end_ms`. Repeated attempts to join count only with
-// `with_retries`, because a node that failed once keeps failing until a test intervenes.
+// Returns when the cluster's earliest timer is due, but at most `end_ms`. Ignores the timers of repeated join attempts
+// unless `with_retries`, because these attempts keep failing until a test intervenes.
 Millis first_timer_until(Millis end_ms, Transaction& tx, const std::string& cluster_id, bool with_retries) {
   const auto consider = [&](Millis due_ms) { end_ms = due_ms != 0 ? std::min(end_ms, due_ms) : end_ms; };
   for (const std::string& entry : Agenda(tx, cluster_id).due_by(end_ms, 1)) consider(keys::agenda_time(entry));
@@ -34,8 +34,8 @@ Millis first_timer_until(Millis end_ms, Transaction& tx, const std::string& clus
   return end_ms;
 }
 
-// Advances the clock to the next timer, by at most `most_ms`, and returns the step. The commit touches every cluster's
-// scope, which restarts concurrent transactions with the new time and wakes notification ports.
+// Advances the test clock to the next timer, by at most `most_ms`, and returns the time advanced. The commit counts as
+// a change of every cluster, so concurrent transactions restart with the new time and notification ports wake up.
 Result<Millis> step_clock(Context context, const std::vector<std::string>& clusters, Millis most_ms, bool is_first) {
   std::vector<std::string> scopes{std::string(keys::kSeq)};
   for (const std::string& id : clusters) scopes.push_back(keys::seq(id));

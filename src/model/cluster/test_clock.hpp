@@ -11,7 +11,7 @@
 namespace clus::model {
 
 inline constexpr Millis kMostAdvance_ms = Millis{36'500} * 24 * 3'600'000;  // limit of the total offset: 100 years
-inline constexpr int kMostClockSteps = 100'000;  // the most timer steps in one advance_clock()
+inline constexpr int kMostClockSteps = 100'000;  // limit on the timers at which one advance_clock() stops
 
 // Adds the offset stored by advance_clock() to a base clock. Thread-safe.
 class TestClock final : public Clock {
@@ -33,8 +33,8 @@ class TestClock final : public Clock {
   mutable Millis advanced_ms_ = 0;
 };
 
-// Advances the test clock by `by_ms`. Stops at each timer and calls `settle` for every cluster, so that no process sees
-// a timer fire late. Fails with InvalidParameter beyond kMostAdvance_ms, and with NoSystemResources after
+// Advances the test clock by `by_ms`, stopping at each timer. At each stop, `settle` runs every cluster's due timers,
+// so that none fires late. Fails with InvalidParameter beyond kMostAdvance_ms, and with NoSystemResources after
 // kMostClockSteps.
 Status advance_clock(Context context, Millis by_ms, const std::function<Status(const std::string& cluster_id)>& settle);
 

@@ -17,8 +17,8 @@ struct Upgrade {
   std::uint32_t from = 0, to = 0;  // cluster versions before and after; equal if there is nothing to upgrade
 };
 
-// Raises the functional level by one if all nodes have a higher version; with `only_check`, changes nothing. Fails with
-// kNoHigherVersion if only some nodes are newer, and with NodeDown if a node is not up.
+// Raises the functional level by at most one, if all nodes have a higher version than the cluster. With `only_check`,
+// changes nothing. Fails with kNoHigherVersion if only some nodes are newer, and with NodeDown if a node is not up.
 Result<Upgrade> upgrade_cluster(Context context, const std::string& cluster_id, bool only_check);
 
 // Returns what upgrade_cluster() would do. Skips reading the store if the view shows no node newer than the cluster.

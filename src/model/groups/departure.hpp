@@ -1,12 +1,11 @@
 #pragma once
-// Remembers where a group's move began. move_group() fills the Departure, the group's handle keeps it in memory, and
-// outcome_of_move() reads it.
+// Records where a group's move began, so that outcome_of_move() can later decide whether the move succeeded.
 #include "failover/group.hpp"
 
 namespace clus::model {
 
-// A group's owner and last move when a move command was accepted. The owner alone is not enough to judge the move,
-// because the group may leave and return.
+// A group's owner and previous move at the time a move was requested. The previous move reveals whether the group has
+// since left and returned.
 struct Departure {
   failover::NodeNumber from = 0;  // the source node; 0 if no move began
   failover::Move last_move{};

@@ -13,8 +13,8 @@
 namespace clus::model {
 namespace {
 
-// Explains why a group is still on the node that it should have left. `settling` is the final result of waiting for the
-// group to reach a stable state.
+// Explains why a group is still on the node that it should have left. `settling` has the error, if any, that keeps the
+// group from reaching a stable state.
 Prospect why_it_stays(const failover::Group& group, const failover::World& world, const Prospect& settling) {
   const failover::NodeNumber owner = group.place.owner();
   const std::string stays = "Group " + in_quotes(group.name) + " stays on " + name_of_node(world, owner) + ". ";

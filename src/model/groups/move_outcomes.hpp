@@ -15,8 +15,8 @@ Result<Prospect> outcome_of_move(Context context, const std::string& cluster_id,
 // Returns whether a drain is pending, has failed or has succeeded. It has succeeded once the node owns no group, and no
 // drained group has failed to start.
 Result<Prospect> outcome_of_drain(Context context, const std::string& cluster_id, failover::NodeNumber node);
-// Returns a drain's outcome within a transaction, ignoring groups that arrived on the node after the drain. This is
-// also the source of NodeDrainStatus and DrainErrorCode.
+// Returns whether a node's drain is pending, has failed or has succeeded, as reported in NodeDrainStatus and
+// DrainErrorCode. Ignores groups that arrived on the node after the drain.
 Prospect verdict_on_drain(Transaction& tx, Context context, const std::string& cluster_id, failover::NodeNumber node);
 
 }  // namespace clus::model

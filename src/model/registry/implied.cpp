@@ -24,8 +24,8 @@ std::string_view id_in_path(std::string_view path, ObjectKind kind) {
   return fits && same_name(path.substr(0, cut), holder_name(kind)) ? path.substr(cut + 1) : std::string_view();
 }
 
-// Returns the key prefix of the tombstones for a registry key's deleted values. It ends in a null character, which no
-// value name has, so no library version mistakes a tombstone for a value.
+// Returns the store key prefix of the tombstones that mark a registry key's deleted default values. The prefix ends in
+// a null character, so no library version mistakes a tombstone for a value.
 std::string marks_of(const std::string& cluster_id, const std::string& path) {
   return keys::reg_values(cluster_id, path) + '\0';
 }

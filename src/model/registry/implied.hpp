@@ -14,18 +14,18 @@
 
 namespace clus::model::registry {
 
-// Returns whether the path is a Parameters key that shows unstored private properties: that of a resource, or of a
-// resource type that has any.
+// Returns whether `path` is a Parameters key in which unset private properties appear with their defaults. That holds
+// for resources, and for resource types that have private properties.
 bool has_implied_values(std::string_view path);
 // Returns whether the path is the key of a resource type that shows a Parameters subkey even if none is stored.
 bool has_implied_subkey(std::string_view path);
 
-// Returns the path of the stored key on which this key's existence depends: the parent for a resource type's implied
-// Parameters key, and otherwise `path` itself.
+// Returns the stored registry key that must exist for `path` to exist. That is `path` itself, except that a resource
+// type's Parameters key needs only the type's key.
 std::string_view anchor_of(std::string_view path);
 
-// Adds the private properties that are not stored to a Parameters key, within one transaction. has_implied_values()
-// must hold for the key's path.
+// Supplies the default and computed private properties that appear in a Parameters key without being stored.
+// has_implied_values() must hold for the key's path.
 class ImpliedValues {
  public:
   ImpliedValues(Transaction& tx, const std::string& cluster_id, const std::string& path);
@@ -33,8 +33,8 @@ class ImpliedValues {
   // Returns the rows to prefetch for reading the key and calling add_to().
   static Foreseen rows(const std::string& cluster_id, const std::string& path);
 
-  // Returns the default or computed value that programs see in place of `stored`, which is null if the key stores no
-  // value of this name. Returns nothing if the stored state applies.
+  // Returns the default or computed value of the private property `name`. Returns nothing if the stored value applies,
+  // or the property is unknown or was deleted. `stored` is null if no value is stored.
   std::optional<Value> find(const std::string& name, const Value* stored) const;
 
   // Adds the default and computed property values to the key's stored record.

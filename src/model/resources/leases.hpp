@@ -1,13 +1,14 @@
 #pragma once
-// Renews and releases the DHCP lease of a simulated IP address resource. Neither affects a real or unleased address.
+// Renews and releases the DHCP lease of a simulated IP address resource. Has no effect in a real cluster, or before an
+// address was leased.
 #include <string>
 
 #include "model/transaction.hpp"
 
 namespace clus::model {
 
-// Sets the times of a DHCP lease anew. Fails with InvalidFunction if the resource is not an IP address, and with
-// InvalidState if the address is static.
+// Renews a simulated DHCP lease by resetting its start and expiry times. Fails with InvalidFunction if the resource is
+// not an IP address, and with InvalidState if the address is static.
 Status renew_lease(Context context, const std::string& cluster_id, const std::string& id);
 
 // Frees a DHCP address if its resource is offline, and otherwise does nothing. Fails as renew_lease() does.

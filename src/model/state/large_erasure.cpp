@@ -3,7 +3,7 @@
 namespace clus::model {
 
 bool erase_surplus(Transaction& tx, const std::string& prefix) {
-  constexpr std::size_t kBatchRows = 4'000;  // erasing rows one by one costs more than erasing a range
+  constexpr std::size_t kBatchRows = 4'000;  // rows per transaction; small, because they are erased one by one
   constexpr std::size_t kMostBytes = 1 << 20;
   if (!tx.context().store.is_replicated()) return false;
   const auto keys = tx.first_keys(prefix, store::prefix_end(prefix), kMostRowsErasedAtOnce + 1);

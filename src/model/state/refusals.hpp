@@ -1,6 +1,5 @@
 #pragma once
-// Win32 error codes, mostly from MS-CMRP, with which a cluster refuses a request. The library only returns these codes
-// and never reacts to them.
+// Win32 error codes, mostly from MS-CMRP, with which a cluster refuses a request.
 #include "base/error.hpp"
 
 namespace clus::model::refusal {

@@ -11,7 +11,8 @@ namespace {
 
 constexpr char kHasRunners[] = "HasRunners", kHidden[] = "Hidden";
 
-// Stores the stage that older library versions should see for a complete cluster, according to the flags in its row.
+// Sets the stored Stage of a complete cluster so that older library versions see it as hidden, read-only or normal,
+// according to the flags in its row.
 void put_released_stage(Record& cluster) {
   Stage stage = Stage::Complete;
   if (cluster.number(kHasRunners) != 0) stage = Stage::Formed;
@@ -19,8 +20,8 @@ void put_released_stage(Record& cluster) {
   cluster.set_number(value::kStage, static_cast<std::uint32_t>(stage));
 }
 
-// Sets or clears a flag in the row of a complete cluster, and updates the stored stage. Returns whether the row
-// changed.
+// Sets or clears a flag that restricts older library versions' access to a complete cluster. Returns whether the
+// cluster's row changed.
 bool put_mark(Record& cluster, const char* mark, bool is_set) {
   if ((cluster.number(mark) != 0) == is_set || stage_of(cluster) != Stage::Complete) return false;
   if (is_set)

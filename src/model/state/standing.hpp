@@ -13,16 +13,14 @@ enum class Stage : std::uint32_t { Reserved = 1, Formed = 2, Complete = 3, Conde
 
 Stage stage_of(const Record& cluster);
 
-// Makes a complete cluster read-only for older library versions, which would simulate the starts of resources that
-// really run. Stores the stage Formed, in which older versions neither change a cluster nor run its timers, and a flag
-// from which stage_of() restores Complete. Returns whether `cluster` changed.
+// Makes a cluster read-only for older library versions, which would wrongly simulate resources that really run. They
+// see the cluster as still being created, while stage_of() keeps returning Complete. Returns whether `cluster` changed.
 bool close_to_released_libraries(Record& cluster);
-// Undoes close_to_released_libraries(). Call it when all resources of the cluster are simulated again.
+// Lets older library versions change the cluster again. Call it once all resources of the cluster are simulated.
 void open_to_released_libraries(Record& cluster);
 
-// Hides a complete cluster from older library versions, or reveals it again. Stores the stage Reserved, in which older
-// versions do not find a cluster, and a flag from which stage_of() restores Complete. Returns whether `cluster`
-// changed.
+// Hides a cluster from older library versions, or reveals it again. They see a hidden cluster as merely reserved, while
+// stage_of() keeps returning Complete. Returns whether `cluster` changed.
 bool hide_from_released_libraries(Record& cluster, bool hides);
 
 // The kind of setup call in progress, stored as the value `Kind` of a row in attempts/.
@@ -31,8 +29,8 @@ enum class AttemptKind : std::uint32_t { Create = 1, Add = 2, Destroy = 3 };
 // Returns whether a cluster is visible to programs: it has formed, and is not marked for deletion.
 bool is_seen(const Record& cluster);
 
-// Returns the row of a cluster that programs may change. Fails with InvalidState while the formed cluster is still
-// being created, and with RpcServerUnavailable if the cluster does not exist or has no quorum.
+// Returns a cluster's row if the cluster is fully created and has quorum. Fails with InvalidState while the formed
+// cluster is still being created, and otherwise with RpcServerUnavailable.
 Result<Record> complete_cluster(Transaction& tx, const std::string& cluster_id);
 
 // Returns the row of a fully created cluster, even without quorum. Meant for automatic changes, which need no quorum.

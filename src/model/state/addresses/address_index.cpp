@@ -20,7 +20,7 @@ namespace {
 constexpr char kNodes[] = "Nodes", kResources[] = "Resources";
 constexpr std::size_t kIdAt = 3;
 
-constexpr char kBlocks[] = "Blocks";  // lists the address blocks that a cluster uses; stored in a separate row
+constexpr char kBlocks[] = "Blocks";  // value that lists the 256-address blocks in which a cluster has addresses
 
 std::string hex(std::uint8_t byte) {
   constexpr char kDigits[] = "0123456789abcdef";
@@ -46,7 +46,8 @@ std::string entry(const IpAddress& address, const std::string& id) {
   return hex(address.bytes[last_byte(address)]) + ' ' + id;
 }
 
-// Returns the index rows for the given address holders, by store key.
+// Builds the rows of the IP address index from the nodes and resources that have each address. Returns them by store
+// key.
 std::map<std::string, Record> rows_for(const AddressHolders& holders) {
   struct Entries {
     std::vector<std::string> nodes, resources;
@@ -76,7 +77,7 @@ std::map<std::string, Record> rows_for(const AddressHolders& holders) {
   return rows;
 }
 
-// Returns the stored address of a resource, and the address that the resource still runs with, if that is another.
+// Returns a resource's configured IP address and, if different, the address with which it is still online.
 std::vector<std::string> addresses_of(Transaction& tx, const std::string& cluster_id, const std::string& id) {
   std::vector all{tx.read(keys::reg_parameters(cluster_id, id)).value_or(Record{}).text("Address")};
   std::string running = running_parameters(tx, cluster_id, id).text("Address");
@@ -102,8 +103,6 @@ void read_resources(Transaction& tx, const std::string& cluster_id, AddressHolde
 Rows address_resources(Transaction& tx, const std::string& cluster_id) {
   return resources_of_types(tx, cluster_id, {kIpv4Type, kIpv6Type});
 }
-
-// ---- reading --------------------------------------------------------------------------------------------------------
 
 AddressHolders read_all_holders(Transaction& tx) {
   AddressHolders found;
@@ -138,16 +137,14 @@ void foresee_holders(Foreseen& foreseen, const IpAddress& block) {
   foreseen.prefixes.push_back(keys::addresses(block_name(block)));
 }
 
-// ---- writing --------------------------------------------------------------------------------------------------------
-
 void write_holders(Transaction& tx, const AddressHolders& holders) {
   for (const auto& [key, row] : rows_for(holders)) tx.write(key, row);
 }
 
 namespace {
 
-// Returns the global transaction scope and the scope of each cluster. Returns nothing while a cluster is being created,
-// because some of its addresses are stored only in the index, and a rebuild would lose them.
+// Returns the global sequence key and that of each cluster, which an index rebuild must guard. Returns nothing while a
+// cluster is being created, because some of its addresses exist only in the index, and a rebuild would lose them.
 std::optional<std::vector<std::string>> all_scopes(Transaction& tx) {
   std::vector<std::string> scopes{std::string(keys::kSeq)};
   for (const auto& [key, cluster] : tx.list(std::string(keys::kClusters))) {
@@ -161,7 +158,7 @@ std::optional<std::vector<std::string>> all_scopes(Transaction& tx) {
 }  // namespace
 
 void make_address_index(Context context) {
-  constexpr std::size_t kMostScopes = 4'000;  // limit for one transaction
+  constexpr std::size_t kMostScopes = 4'000;  // the most clusters that one rebuild transaction can guard
   constexpr int kTries = 3;
   std::optional<std::vector<std::string>> scopes;
   const Status looked = inspect(context, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {

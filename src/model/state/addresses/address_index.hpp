@@ -27,7 +27,7 @@ using AddressHolders = std::map<IpAddress, std::vector<AddressHolder>>;
 
 inline bool has_address_index(Transaction& tx) { return tx.has_indexes(std::string(keys::kSeq)); }
 
-// Returns the holders of all addresses from hosts/ and the cluster registries, without using the index.
+// Returns the nodes and resources that have each IP address, by scanning all clusters instead of using the index.
 AddressHolders read_all_holders(Transaction& tx);
 
 // Returns the first address of the block that contains `address`. A block is 256 addresses that differ only in the last
@@ -37,12 +37,11 @@ AddressHolders read_holders(Transaction& tx, const IpAddress& block);
 
 void foresee_holders(Foreseen& foreseen, const IpAddress& block);
 
-// Writes the initial index rows for clusters that have none yet.
+// Writes the IP address index for new clusters, which have no index rows yet.
 void write_holders(Transaction& tx, const AddressHolders& holders);
 
-// Builds the address index if it is missing or out of date. Does nothing, so that a later call can retry, while a
-// cluster is being created, after repeated conflicts, or if the store fails. With thousands of clusters, the index is
-// never built.
+// Builds the IP address index if it is missing or out of date. Gives up silently while a cluster is being created,
+// after repeated conflicts, if the store fails, or if there are thousands of clusters.
 void make_address_index(Context context);
 
 // Returns whether a block is marked as having no free address. Allocating the last address sets the mark, and freeing

@@ -51,8 +51,6 @@ std::string why_no_network(const Record& parameters) {
 
 bool is_global_v6(const IpAddress& address) { return address.bytes[0] != 0 && address.bytes[0] < 0xFE; }
 
-// ---- networks -------------------------------------------------------------------------------------------------------
-
 const std::vector<AddressResources::Network>& AddressResources::networks() {
   if (networks_) return *networks_;
   networks_.emplace();
@@ -111,8 +109,6 @@ void follow_network_name(Transaction& tx, const std::string& cluster_id, const s
   }
 }
 
-// ---- addresses ------------------------------------------------------------------------------------------------------
-
 // Returns a node or another online resource that has `address`, or null if there is no such conflict.
 const AddressHolder* AddressResources::rival(const IpAddress& address, const std::string& resource_id,
                                              const IsOnline& is_online) {
@@ -120,7 +116,8 @@ const AddressHolder* AddressResources::rival(const IpAddress& address, const std
     if (holder.cluster_id == cluster_id_ && holder.resource_id == resource_id) continue;
     if (!holder.node.empty()) return &holder;
     if (!(is_online ? is_online(holder) : has_online(tx_, holder))) continue;
-    // Only strict mode refuses an address that its holder gives up at the next restart: see violation_of_change().
+    // Ignore a resource that no longer uses the address. If it keeps the address only until its next restart, that is a
+    // conflict only in strict mode.
     const AddressUse use = address_use(tx_, holder, address);
     if (use != AddressUse::Outdated && (use != AddressUse::UntilRestart || tx_.context().strict.is_on)) return &holder;
   }

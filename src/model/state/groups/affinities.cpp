@@ -42,7 +42,7 @@ std::optional<NodeNumber> Affinities::host_of(const std::string& group_id) {
   const auto row = tx_.read(keys::run_group(cluster_id_, group_id));
   if (!key || !row || has_only_offline(tx_, cluster_id_, *key)) return std::nullopt;
   const failover::Place place = read_place(*row);
-  // A drained group that is about to return counts on the resumed node, so that groups with affinity return together.
+  // Count a drained group that is about to fail back as already on its old node, so that related groups follow it.
   const NodeNumber resting = place.due_back_on() != 0 ? place.due_back_on() : place.owner();
   const NodeNumber host = place.is_moving() ? place.target() : resting;
   const auto node = tx_.read(keys::run_node(cluster_id_, host));

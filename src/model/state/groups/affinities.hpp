@@ -15,9 +15,8 @@ namespace clus::model {
 // Returns the registry keys of all affinity rules that include a group, whether enabled or not.
 Rows rules_naming(Transaction& tx, const std::string& cluster_id, const std::string& group_id);
 
-// Evaluates a cluster's affinity rules and anti-affinity classes within one transaction. Rules are cached, but the
-// owners of groups are read on every call. In a cluster without rules, a group without an anti-affinity class costs two
-// reads.
+// Evaluates a cluster's affinity rules and anti-affinity classes within one transaction. Caches the rules, but rereads
+// the owners of groups on every call.
 class Affinities {
  public:
   Affinities(Transaction& tx, std::string cluster_id) : tx_(tx), cluster_id_(std::move(cluster_id)) {}

@@ -15,12 +15,11 @@ namespace clus::model {
 namespace {
 
 constexpr std::uint32_t kHighestPriority = 9'999;
-// In bytes; only a direct registry write can set a longer name.
+// The longest group name, in bytes, that is used for ordering timers. Only a direct registry write can exceed it.
 constexpr std::size_t kLongestName = 3 * kMaxObjectName;
 
-// Returns the sort key for groups of equal priority: the core group comes first, and the others follow by name. The key
-// has no slash, because all library versions split a timer entry at its last two slashes. The final byte 0x01 sorts
-// "web" before "web 2".
+// Returns the key that orders simultaneous timers of groups with equal priority: the core group first, then by name.
+// Slashes are replaced, because they separate the fields of a timer's key. The final 0x01 sorts "web" before "web 2".
 std::string rank_among_equals(const Record& group) {
   if (group.number("GroupType") == kGroupTypeCore) return "0";
   std::string name = fold_case(group.text("Name"));

@@ -14,22 +14,21 @@ class Agenda {
  public:
   Agenda(Transaction& tx, std::string cluster_id) : tx_(tx), cluster_id_(std::move(cluster_id)) {}
 
-  // Returns the keys of up to `limit` earliest entries that are due at `time_ms`. keys::agenda_time() and
+  // Returns the store keys of the earliest `limit` timers that are due by `time_ms`. keys::agenda_time() and
   // keys::agenda_group() parse these keys.
   std::vector<std::string> due_by(std::int64_t time_ms, std::size_t limit) const;
 
   enum class Work { None, Backlog, Due, ClockSetBack };
   struct Next {
     Work work = Work::None;
-    std::int64_t at_ms = 0;  // due time of the first entry, if `work` is Due
+    std::int64_t at_ms = 0;  // due time of the earliest timer, if `work` is Due
   };
-  // Returns the next work for the cluster: a backlog of group events if there is one, or else the first timer if it is
-  // due. Returns ClockSetBack if that timer is not due, but was written at a time that is now in the future.
+  // Returns what the cluster must process next: queued group events (Backlog), or else an expired timer (Due). Returns
+  // ClockSetBack if the earliest timer is not due, and its write time lies in the future.
   Next next(std::int64_t now_ms) const;
-  // Returns those of the first `limit` entries that were written at a time after `now_ms`, which means that the clock
-  // was set back.
+  // Returns the timers, among the earliest `limit`, whose write time lies in the future because the clock was set back.
   std::vector<std::string> ahead_of(std::int64_t now_ms, std::size_t limit) const;
-  void renew(const std::string& entry);  // rewrites the entry, so that its write time is now
+  void renew(const std::string& entry);  // rewrites a timer with the current write time, after the clock was set back
 
   // Sets a group's timer to `due_ms`, or cancels the timer if `due_ms` is 0. Records the entry's key in `row`, the
   // group's run-time row, which the caller must write.

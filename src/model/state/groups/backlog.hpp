@@ -6,7 +6,8 @@
 // in order, before any group timer. Until then, Backlog::place_of() computes a group's up-to-date placement.
 //
 // Older library versions do not know the backlog, so the cluster is hidden from them while a queued event stops running
-// resources. A real cluster with quorum stays visible, because older runners would otherwise stop all services.
+// resources. A real cluster with quorum stays visible, because machines on an older version would stop all its
+// services.
 #include <string>
 #include <vector>
 
@@ -14,8 +15,7 @@
 
 namespace clus::model {
 
-// Returns the queued group events, oldest first. They are stored in the row run/quorum, which every reader of group
-// states reads anyway.
+// Returns the queued events, such as a node loss, that have not yet been applied to all groups, oldest first.
 std::vector<GroupEvent> backlog_in(const Record& quorum_row);
 
 // Reads and updates a cluster's queue of partly applied group events. The constructor loads the queue, so later changes
@@ -46,20 +46,22 @@ class Backlog {
   std::vector<GroupEvent> events_;
 };
 
-// Returns whether the transaction has written so much that it should not start on another group.
+// Returns whether the transaction has reached its write limit, so that further groups must wait for the next
+// transaction.
 bool is_full(const Transaction& tx);
 
-// Returns whether the transaction has written twice the limit of is_full(), and so has no room even to schedule the
-// groups that wait for the last one processed.
+// Returns whether the transaction has written twice its normal limit, and so has no room even to set the timers of
+// further groups.
 bool is_overfull(const Transaction& tx);
 
-// The batch of groups to which one transaction applies an event, in the order of their ids. A batch has at least one
-// group.
+// The batch of groups to which one transaction applies a cluster-wide event, such as a node loss. Takes groups in id
+// order, and always at least one.
 class Portion {
  public:
   Portion(const Transaction& tx, GroupEvent& event) : tx_(tx), event_(event) {}
 
-  // Returns whether the transaction has room for the group. If so, marks the event as applied up to this group.
+  // Adds the group to the batch, and records the event as applied up to this group. Returns false if the transaction is
+  // full.
   bool take(const std::string& group_id);
 
  private:

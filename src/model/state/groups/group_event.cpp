@@ -146,8 +146,8 @@ bool PlaceChanges::apply(const GroupEvent& event, const std::string& group_id, c
       const bool is_resumed = failover::node_resumed(place, event.node(), event.then, waits());
       const bool is_recalled = event.then == failover::DrainedGroups::AsTheyMay &&
                                failover::node_recalls(place, event.node(), is_paused(place.owner()));
-      // In a real cluster, also wake groups with a failed resource: an address that lost its network link waits for any
-      // node that can take its group.
+      // In a real cluster, also re-evaluate groups with a failed resource: an IP address that lost its link may be able
+      // to move to the resumed node.
       return is_resumed || is_recalled ||
              (is_real(tx_, cluster_id_) && has_failed_resource(tx_, cluster_id_, group_id));
     }

@@ -15,11 +15,11 @@
 namespace clus::model {
 
 struct GroupEvent {
-  // The numeric values are stored, and must not change.
+  // The type of event. The numeric values are stored, and must not change.
   enum class Kind : std::uint32_t {
     All = 0,        // re-evaluate every group
     Waiting = 1,    // re-evaluate the groups that wait to start or to fail back
-    NodesLost = 2,  // nodes went down; failover/node_events.hpp handles the node events
+    NodesLost = 2,  // the nodes in `nodes` went down
     NodesCame = 3,
     NodeDrained = 4,
     NodeResumed = 5,
@@ -36,9 +36,9 @@ struct GroupEvent {
   bool is_forced = false;                                        // for NodeDrained: also move locked groups
   failover::DrainedGroups then = failover::DrainedGroups::Stay;  // for NodeResumed: the failback type
 
-  // The affected resource types, for SupervisorLeft and RunnerChanged.
+  // The resource types whose DLL host manager has ended (SupervisorLeft), or whose executor changes (RunnerChanged).
   std::vector<std::string> types{};
-  std::string runner{};  // for RunnerChanged: the types' new executor
+  std::string runner{};  // for RunnerChanged: what runs these types from now on; empty for the simulation
 
   Millis at_ms = 0;
   std::optional<faults::Simulation> simulation{};  // simulation settings of the program that caused the event
@@ -55,8 +55,8 @@ struct GroupEvent {
 Record record_of(const GroupEvent& event);
 GroupEvent group_event_in(const Record& record);
 
-// Applies events to the placement of groups. Caches the rows of nodes, which must not change during the object's
-// lifetime.
+// Applies cluster-wide events, such as a node loss or drain, to the placement of groups. Caches node rows, which must
+// not change during the object's lifetime.
 class PlaceChanges {
  public:
   PlaceChanges(Transaction& tx, std::string cluster_id);

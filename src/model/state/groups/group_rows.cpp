@@ -81,8 +81,6 @@ void put_text(Record& row, const char* value, const std::string& text) {
     row.remove(value);
 }
 
-// ---- settings -------------------------------------------------------------------------------------------------------
-
 void read_settings(failover::Group& group, const Record& key) {
   group.id = key.name;
   group.name = key.text("Name");
@@ -113,8 +111,6 @@ void read_settings(failover::Resource& resource, const Record& key) {
   resource.deadlock_limit_ms = key.number("DeadlockTimeout", resource.deadlock_limit_ms);
   resource.persistent_state = key.number("PersistentState");
 }
-
-// ---- running --------------------------------------------------------------------------------------------------------
 
 Place read_place(const Record& row) {
   Place::Memory memory;
@@ -217,8 +213,8 @@ GroupState noted_state(const Record& row) {
 
 bool note_state(Record& row, GroupState was, GroupState is, std::int64_t now_ms) {
   if (was == is && noted_state(row) == is) return false;
-  // Do not date the change if the state is merely stored for the first time: the group was created online, or was
-  // started by an older library version.
+  // Record the time of the state change, unless an unchanged state is merely being stored for the first time, as for a
+  // group that was created online.
   if (was != is || row.find(value::kState)) put_time(row, value::kStateSince, now_ms);
   row.set_number(value::kState, static_cast<std::uint32_t>(is));
   return true;

@@ -15,13 +15,13 @@ void read_running(failover::Resource& resource, const Record& row);
 void write_running(Record& row, const failover::Group& group);
 void write_running(Record& row, const failover::Resource& resource);
 
-// Reads only a group's placement from its run-time row. The value `Stays` is ignored if `Lost` or `MoveTo` is set.
+// Reads a group's placement, meaning its owner and any move in progress, from its run-time row.
 failover::Place read_place(const Record& row);
 void write_place(Record& row, const failover::Place& place);
 
-// Records in a group's row that its state changed from `was` to `is`, and returns whether the row was updated. The
-// state is derived from the resources, and is stored only to date the change. The row is also updated if `was` equals
-// `is` but the stored state differs, as after adding or removing resources or dependencies.
+// Stores a group's new state `is` and the time of the change in the group's row, and returns whether the row changed.
+// If the previous state `was` equals `is`, only corrects an outdated stored state, as after adding or removing
+// resources.
 bool note_state(Record& row, GroupState was, GroupState is, std::int64_t now_ms);
 GroupState noted_state(const Record& row);
 // Returns the time at which a group entered `state`, which must be its current state. Returns 0 if the time is unknown.

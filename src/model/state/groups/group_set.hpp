@@ -13,7 +13,7 @@
 namespace clus::model {
 
 struct AvailabilityDomains {
-  std::uint32_t fault = 0, update = 0;  // for a set, the numbers of domains; for a group, its zero-based domain indexes
+  std::uint32_t fault = 0, update = 0;  // fault and update domains: counts for a set, zero-based indexes for a group
   bool operator==(const AvailabilityDomains&) const = default;
 };
 

@@ -1,7 +1,7 @@
 #pragma once
-// Stores the settings with which a group's resources are simulated: start and stop times, and the fault scenario.
-// Starts and stops can follow long after a command, and are issued by whichever program then uses the cluster. So the
-// group's row keeps the settings of the last program that gave the group a command.
+// Stores in a group's row how its resources are simulated: start and stop durations, and injected faults. The settings
+// come from the last process that gave the group a command, so that other processes simulate later starts and stops
+// alike.
 #include <optional>
 #include <string>
 #include <vector>
@@ -20,7 +20,7 @@ bool has_simulation(const Record& group_row);
 // have given the group commands.
 std::optional<faults::Simulation> simulation_in(const Record& group_row);
 
-// Returns a program's simulation settings, with the scenario reduced to the faults that apply to the group's resources.
+// Returns the simulation settings `configured`, keeping only the injected faults that apply to the group's resources.
 faults::Simulation simulation_for(Transaction& tx, const std::string& cluster_id, const std::string& group_id,
                                   const faults::Simulation& configured);
 

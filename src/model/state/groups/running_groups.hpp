@@ -16,8 +16,8 @@ std::map<failover::NodeNumber, std::size_t> count_groups_of_nodes(Transaction& t
 Rows groups_of_node(Transaction& tx, const std::string& cluster_id, failover::NodeNumber node);
 Rows groups_drained_from(Transaction& tx, const std::string& cluster_id, failover::NodeNumber node);
 
-// Removes the fully online groups from `group_ids`, keeping the order. This is only an optimization, so a short list is
-// returned unchanged.
+// Removes the fully online groups from `group_ids`, to spare the caller reading them. Keeps the order. Returns a short
+// list unchanged, because filtering would not pay off.
 std::vector<std::string> without_most_online(Transaction& tx, const std::string& cluster_id,
                                              std::vector<std::string> group_ids);
 

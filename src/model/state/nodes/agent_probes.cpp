@@ -69,7 +69,7 @@ Status announce_agent_probes(store::Store& store, const std::string& machine) {
 
 Status forget_agent_probes(store::Store& store, const std::string& machine) {
   const std::string key = keys::agent_probes(machine);
-  // Keep the results if the machine has a lease: its runner is then back, and has probed since the reboot.
+  // Clear the results only if the machine holds no lease. With a lease, it is running again and its results are fresh.
   const store::Guard has_row{.key = key, .cmp = store::Guard::Cmp::Gt}, has_no_lease{.key = keys::pulse(machine)};
   const store::Put put{key, encode_agent_probes({machine})};
   return store.txn({.guards = {has_row, has_no_lease}, .then = {put}}).error();

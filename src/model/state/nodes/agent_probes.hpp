@@ -1,10 +1,10 @@
 #pragma once
-// The results of probing OCF resource agents on a machine, for resources whose locks that machine does not hold. The
-// machine's runner, the process that runs real resources, writes the row.
+// The stored results of OCF agent probes, with which each machine checks that it is not running resources whose locks
+// it does not hold.
 //
-// A new revision of a resource's lock also requests a probe: each runner probes again, and stores that revision with
-// the result. The lock holder can thus distinguish fresh results from stale ones. The row outlives the runner's lease,
-// because a resource such as a mount does, too.
+// Each change of a resource's lock makes all machines probe again, and store the lock's revision with the result. The
+// lock holder can thus distinguish fresh results from stale ones. The results outlive the machine's lease, because a
+// resource such as a mount does, too.
 #include <cstdint>
 #include <map>
 #include <string>
@@ -17,7 +17,7 @@ namespace clus::model {
 struct AgentProbe {
   bool runs = false;            // the agent's last definite answer in this boot was "running"
   std::string trouble{};        // why the last probe failed, in whole sentences
-  store::Revision answers = 0;  // revision of the resource's lock when the last probe began
+  store::Revision answers = 0;  // revision of the resource's lock when the last probe began; identifies stale results
   bool is_unknown = false;  // a probe failed without ruling out that the resource runs, and no stop has succeeded since
   bool is_refused = false;  // the machine's allowlist does not permit the agent
 
@@ -42,12 +42,12 @@ Result<AgentProbes> read_agent_probes(store::Store& store, const std::string& ma
 // Returns the probe results of the cluster's nodes, whether up or down. Nodes that run version 0.3.0 publish none.
 std::vector<AgentProbes> agent_probes_of_nodes(Transaction& tx, const std::string& cluster_id);
 
-// Creates an empty row of probe results for a machine that has none. A runner calls this before it opens its lease, so
-// that starts on other nodes wait for its probes.
+// Creates an empty row of probe results for a machine that has none. Called before the machine opens its lease, so that
+// other nodes wait for its probes before starting resources.
 Status announce_agent_probes(store::Store& store, const std::string& machine);
 
-// Clears the probe results of a machine that is known to be off. The empty row stays, so that starts wait for the
-// machine's probes as soon as it returns.
+// Clears the probe results of a machine that is known to be off. An empty row stays, so that other nodes wait for new
+// probes before starting resources once the machine returns.
 Status forget_agent_probes(store::Store& store, const std::string& machine);
 
 // Describes a resource that may be running on `machine` outside the cluster's control, with the remedy. The text

@@ -19,15 +19,15 @@ struct ProbingAddress {
 
 Connectivity connectivity_of(const MachineAddress& own, const std::vector<ProbingAddress>& site);
 
-// Returns whether an interface that was cut off should stay so although the probe results no longer prove it: the
-// interface reaches no host, while another machine has a carrier in the same subnet.
+// Returns whether an interface that is marked as cut off must keep that mark: it still reaches no host, while another
+// machine has a carrier in the same subnet.
 bool stays_cut_off(const MachineAddress& own, const std::vector<ProbingAddress>& site);
 
 // Returns whether `machine` has lost contact with the other machines in the subnet of `address`, and reaches no other
 // host there.
 bool is_isolated(const std::string& machine, const IpAddress& address, const std::vector<ProbingAddress>& site);
 
-// Returns the addresses and probe results of all running machines of the site, including machines that are not cluster
+// Returns the addresses that have probe results, on all running machines, including machines that are not cluster
 // nodes.
 std::vector<ProbingAddress> probing_addresses(Transaction& tx);
 

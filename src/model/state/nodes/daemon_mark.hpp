@@ -10,7 +10,8 @@ inline constexpr char kKnowsRealValue[] = "KnowsReal";
 
 inline bool knows_real_clusters(const Record& alive) { return alive.number(kKnowsRealValue) != 0; }
 
-// Flag of a daemon that, when elected as controller, copies etcd's voters to each real cluster. See site_voters.hpp.
+// Capability flag: as the elected controller, this daemon copies etcd's voting members to each real cluster's quorum
+// state. See site_voters.hpp.
 inline constexpr char kKnowsSiteVotesValue[] = "KnowsVotes";
 
 inline bool knows_site_votes(const Record& alive) { return alive.number(kKnowsSiteVotesValue) != 0; }

@@ -91,8 +91,8 @@ bool awaits_fence(Transaction& tx, const std::string& machine) {
   const auto fence = fence_of(tx, machine);
   if (!fence || !fence->is_open()) return false;
   tx.rely_on(keys::fence(machine));
-  // A request against an earlier lease of the machine is never executed, so it counts only if fencing has already
-  // begun.
+  // Count the request only if fencing has begun, or the machine still has the lease that the request targets. A request
+  // against an earlier lease is never executed.
   return fence->stage == Fence::Stage::Begun || shift_of(tx, machine).value_or(Shift{}).id == fence->target_shift;
 }
 

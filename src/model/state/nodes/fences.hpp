@@ -20,21 +20,21 @@ struct Fence {
   std::string machine{};
   Stage stage = Stage::Requested;
   Cause cause = Cause::Lost;
-  // The resource that caused the request because it waits to start or cannot be stopped. `resource` is its name.
+  // The resource on whose behalf the machine is fenced, for example after a failed stop. `resource` is its name.
   std::string cluster_id{}, resource_id{}, resource{};
-  // For a test, the index of the device to use among the target machine's fence devices.
+  // For a fence test: the index of the fence device to use, among those of the target machine.
   std::uint32_t device = 0;
   store::Revision lock = 0;  // revision of the target's resource lock that fencing must release; 0 if none
 
   std::string requester_shift{}, target_shift{};  // lease ids of requester and target when the request was made
-  std::string executor{}, executor_shift{};       // machine that made the last attempt, and its lease id
+  std::string executor{}, executor_shift{};       // machine that last tried to fence the target, and its lease id
 
   // Error messages by executing machine: why it could not fence the target, or not power the target on afterwards.
   std::map<std::string, std::string> troubles{};
-  // An unconfirmed power-off command may still take effect, even after the request has ended.
+  // Whether a power-off command was sent but not confirmed, and so may still take effect after the request has ended.
   bool is_in_doubt = false;
   bool is_powered_on = false;  // the executor has powered the target on again
-  Millis at_ms = 0;            // when the request was made, withdrawn or completed, in site time
+  Millis at_ms = 0;            // when the request was made, withdrawn or completed, by the machines' shared clock
   std::uint32_t count = 0;     // how many times the target machine has been fenced
 
   bool is_open() const { return stage != Stage::Withdrawn && stage != Stage::Done; }

@@ -12,9 +12,8 @@ namespace clus::model {
 
 inline constexpr std::uint32_t kRoleForNodes = 1, kRoleForClients = 2;  // bits of CLUSTER_NETWORK_ROLE
 
-// A snapshot of the links between nodes and networks, given the injected faults. For a cluster without faults, the
-// constructor reads only one row. In a real cluster all links count as working, because leases detect lost nodes there,
-// and the nodes report failed addresses.
+// A snapshot of which networks each node can use, given the injected faults. In a real cluster, all links count as
+// working here, because real outages are detected by leases and probes.
 class Links {
  public:
   Links(Transaction& tx, const std::string& cluster_id);

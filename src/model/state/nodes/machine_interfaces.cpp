@@ -12,8 +12,8 @@ namespace {
 // Names of parallel lists in the stored row, with one entry per address.
 constexpr char kOwnAdapters[] = "Adapters", kOwnAddresses[] = "Addresses", kOwnPrefixes[] = "Prefixes";
 constexpr char kOwnCarriers[] = "Carriers";
-// Each entry is "-" if the address does not probe. Otherwise it is "+", then a ProbeResult letter and address for each
-// target, as in "+ A10.0.0.2 M10.0.0.3".
+// The stored list of probe results, with one entry per address: "-" if the address does not probe, or else "+" followed
+// by a ProbeResult letter and address for each target, as in "+ A10.0.0.2 M10.0.0.3".
 constexpr char kOwnProbes[] = "Probes";
 
 std::string probes_in_words(const std::optional<ProbeResults>& probes) {

@@ -37,8 +37,8 @@ struct MachineAddress {
 std::string encode_interfaces(const std::string& machine, const std::vector<MachineAddress>& addresses);
 std::optional<std::vector<MachineAddress>> decode_interfaces(const Record& row);
 
-// Returns the addresses that a machine has published, or nothing if it has published none. The read is not guarded,
-// because the elected daemon applies later changes to the cluster anyway.
+// Returns the addresses that a machine has published, or nothing if it has published none. A concurrent change does not
+// abort the transaction, because the controller daemon applies such changes later.
 std::optional<std::vector<MachineAddress>> interfaces_of_machine(Transaction& tx, const std::string& machine);
 
 }  // namespace clus::model

@@ -30,14 +30,14 @@ std::string encode_alive(const std::string& machine, const Alive& alive);
 struct Presence {
   std::optional<Alive> alive{};
 
-  // Store revision at which the machine last created its heartbeat key, which distinguishes one absence from the next.
-  // 0 if the machine is unknown to the site.
+  // Store revision at which the machine last created its heartbeat key; 0 if it never did. Distinguishes one outage of
+  // the machine from the next.
   store::Revision arrived = 0;
 
   // The machine's last lease, set only by presence_of_node() in a real cluster. If set, the lease decides whether the
   // machine is present, instead of the heartbeat key.
   std::optional<Shift> shift{};
-  // Alive::boot_mark() of the machine, set only by presence_of_node(). For a machine with a lease, it is known even
+  // Identifies the machine's current boot; set only by presence_of_node(). For a machine with a lease, it stays known
   // after the heartbeat key has expired.
   std::string boot_mark{};
 
@@ -52,7 +52,8 @@ Result<Presence> find_presence(Context context, const std::string& machine);
 // Explains to the user why a machine is absent, with the remedy.
 std::string why_absent(const std::string& machine, const Presence& presence);
 
-// Records in a node's row the boot and the lease with which the node is up.
+// Records the machine's current boot id and lease id in its node's row, so that a later reboot or new lease is
+// detected.
 void put_presence(Record& row, const Presence& presence);
 // Returns the lease id in a node's row, or an empty string if the node has no lease.
 std::string shift_id_in(const Record& row);

@@ -20,8 +20,6 @@ constexpr char kForcedQuorum[] = "FixQuorum";
 
 }  // namespace
 
-// ---- reading --------------------------------------------------------------------------------------------------------
-
 MembershipRows::MembershipRows(Transaction& tx, std::string cluster_id)
     : tx_(tx),
       cluster_id_(std::move(cluster_id)),
@@ -59,7 +57,8 @@ void MembershipRows::read_rules() {
   if (choice && choice->number(quorum_key::kType) == quorum_type::kLegacy)
     rules.kind = membership::QuorumKind::DiskOnly;
   rules.dynamic = root.number(kDynamicQuorum, 1) != 0;
-  // The minimum of three votes does not apply if the nodes are machines, because their witness is only simulated.
+  // With a witness, dynamic quorum keeps at least three votes. Clusters of real machines are exempt, because their
+  // witness is only simulated.
   rules.keeps_three = cluster_.number(value::kOfMachines) == 0;
   if (const Node* const yields = find(root.number(kYieldingNode)))
     rules.yields = static_cast<std::size_t>(yields - facts_.nodes.data());
@@ -91,8 +90,8 @@ void MembershipRows::read_witness(const Record& quorum_row) {
     facts_.witness_owner = group->number(value::kOwner);
 }
 
-// Marks started nodes that have not joined as off if their machine is absent. The elected daemon does this only for
-// nodes that are members.
+// Marks a node as off if it is waiting to join and its machine is absent. The controller daemon detects absent machines
+// only for nodes that have joined.
 void MembershipRows::read_waiting_machines() {
   for (Node& node : facts_.nodes)
     if (!node.is_member && node.service == membership::Service::Started && !note_presence(node).is_there())
@@ -134,8 +133,6 @@ Error MembershipRows::refusal_of(const Node& node) const {
   return cause::keep(Error::NodeUnreachable, links_.why_isolated(without_link.number));
 }
 
-// ---- changing facts -------------------------------------------------------------------------------------------------
-
 Status MembershipRows::start(Node& node) {
   if (node.is_cleared)
     return cause::keep(Error::InvalidState, "The cluster configuration of " + name_of(node) +
@@ -158,8 +155,6 @@ void MembershipRows::heal() {
   cut_off_.clear();
   for (Node& node : facts_.nodes) node.is_split_off = false;
 }
-
-// ---- writing --------------------------------------------------------------------------------------------------------
 
 void MembershipRows::store(const membership::Derived& derived) {
   facts_ = derived.cluster;
@@ -195,7 +190,7 @@ void MembershipRows::store_node(const Node& before, const Node& node) {
     tx_.warn_when_done(line("quarantined for " + std::to_string(facts_.quarantine.duration_ms / 1'000) + " s"));
 }
 
-// Updates the set of split-off nodes if the sides of the split have changed. An unchanged split keeps the entries of
+// Updates the set of nodes that a network partition cuts off. If the partition is unchanged, keeps the set, including
 // evicted nodes.
 void MembershipRows::store_sides() {
   if (is_split() && std::ranges::equal(facts_.nodes, stored_.nodes, {}, &Node::is_split_off, &Node::is_split_off))

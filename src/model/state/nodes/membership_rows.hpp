@@ -1,8 +1,8 @@
 #pragma once
-// Loads the inputs of a cluster's membership (node states, links, votes and witness), and stores the derived result. A
-// command changes facts(), and then calls reconcile() in hosting/reconcile.hpp. No other code may write the rows of
-// nodes in between. An instance must not outlive one run of a transaction's body. find() points into facts(), which
-// store() overwrites.
+// Loads the inputs of a cluster's membership (node states, links, votes and witness), and stores the derived result.
+//
+// Usage: change facts(), and then call reconcile() in hosting/reconcile.hpp, without writing node rows in between. An
+// instance must not outlive one attempt of its transaction. store() overwrites the nodes to which find() points.
 #include <cstdint>
 #include <set>
 #include <string>
@@ -40,8 +40,8 @@ class MembershipRows {
   bool is_split() const { return !cut_off_.empty(); }
   void heal();
 
-  // Makes store() write the node's row even if it is unchanged. The new write time makes the node's deadline count by
-  // the current clock, in case the clock was set back.
+  // Makes store() rewrite the node's row even if it is unchanged. This refreshes the row's write time, so that a clock
+  // that was set back is handled only once.
   void touch(const Node& node) { touched_.insert(node.number); }
 
   // Writes and logs the changes of membership and quorum. Afterwards, facts() returns the derived state.

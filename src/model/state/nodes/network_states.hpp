@@ -12,8 +12,8 @@
 
 namespace clus::model {
 
-// Interface states are represented as NetworkState. Unavailable and Up have the same numbers for both; these are the
-// two other interface states.
+// The interface states Failed and Unreachable. Interfaces reuse the type NetworkState, whose values Unavailable and Up
+// match theirs.
 inline constexpr NetworkState kInterfaceFailed{1}, kInterfaceUnreachable{2};
 
 // The connectivity of a real cluster's interface, derived from network probes in connectivity.hpp. The numeric values
@@ -29,7 +29,7 @@ enum class Connectivity : std::uint32_t {
 struct Attachment {
   std::string_view interface_id, network_id, node_name;
   bool has_carrier = true;
-  bool has_route = true;  // false if NetworkFaults::without_route() lists the interface
+  bool has_route = true;  // false if the interface is alone in its subnet, and reaches no other subnet
   Connectivity connectivity = Connectivity::Whole;
 };
 

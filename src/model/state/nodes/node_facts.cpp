@@ -48,7 +48,7 @@ membership::NodeFacts facts_in(const Record& row, std::uint32_t number) {
                              .losses_ms = decimals_in<std::vector<Millis>>(row, kLosses),
                              .vote = vote_in(row),
                              .due_ms = time_in(row, value::kDue)};
-  // Ignore the remaining values if the node is up, because older library versions do not clear them.
+  // For a node that is up, ignore the values that describe a down node: older library versions do not clear them.
   if (state_of(row) == NodeState::Up) return node;
   node.is_member = false;
   node.service = service_in(row);

@@ -8,23 +8,22 @@
 
 namespace clus::model::power {
 
-// Set while a node drains before a shutdown: the time of the next progress check, the deadline, and the shutdown count
-// (kShutdowns) at the start. A power failure raises that count, and so cancels the shutdown.
+// Values in a node's row while it drains before a shutdown: the time of the next progress check, the deadline, and the
+// power-off count (kShutdowns) at the start. A power failure raises that count, and so cancels the shutdown.
 inline constexpr char kDrainCheckAt[] = "DrainCheckAt", kDrainUntil[] = "DrainUntil", kDrainInBoot[] = "DrainInBoot";
 inline constexpr char kRestarts[] = "Restarts";
 
-// Flag that is set while the cluster service is Joining or Retrying because it was started or the computer was
-// rebooted.
+// Flag in a node's row: the node is not up yet because its cluster service is starting or its computer is rebooting.
 inline constexpr char kStarting[] = "Starting";
 
-// For a node that is made to join a new cluster late: how many ms the node stays Joining after it has been Down.
+// Value in the row of a simulated node that joins a new cluster late: how long its Joining state lasts, in ms.
 inline constexpr char kJoinsFor[] = "JoinsFor";
 
 // The time until which a rebooting computer is off, and the time of its boot. The rows of simulated computers have
 // these values, too.
 inline constexpr char kOffUntil[] = "OffUntil", kBootedAt[] = "BootedAt";
 
-// The shutdown count (kShutdowns) after the last graceful shutdown.
+// Value in a node's row: the power-off count (kShutdowns) after the last graceful shutdown.
 inline constexpr char kLastGraceful[] = "LastGraceful";
 
 // Returns when to check the progress of the drain that precedes a shutdown, or 0 if no check is scheduled.

@@ -1,6 +1,6 @@
 #pragma once
-// The readiness report that each machine publishes: which resources it could not start, and which machines it can
-// fence. Group placement never depends on the report.
+// The readiness report that each machine publishes: which resources it would be unable to start, and which machines it
+// can fence. Group placement never depends on the report.
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -13,13 +13,13 @@ namespace clus::model {
 
 struct Readiness {
   struct Warning {
-    std::string kind{}, object{}, text{};  // same meaning as in HealthFinding; all three are non-empty
+    std::string kind{}, object{}, text{};  // category, affected object's name and message; all non-empty
   };
 
   std::string machine{};
   std::string shift{};                             // id of the lease under which the report was made
   std::uint64_t allowlist_time = 0;                // modification time of the allowlist file that was checked
-  std::map<std::string, std::string> obstacles{};  // by resource id: why the machine could not start the resource
+  std::map<std::string, std::string> obstacles{};  // by resource id: why a start on this machine would fail
   std::vector<Warning> warnings{};
   // Sorted ids of the resources that require fencing. Filled only if this machine has no watchdog.
   std::vector<std::string> lingering{};
@@ -29,7 +29,7 @@ struct Readiness {
   std::vector<std::string> fences_after_stop{};
   // Whether the machine creates and executes stored fence requests. Version 0.3.0 does not.
   bool shares_fencing = false;
-  std::uint32_t leases = 0, late_renewals = 0, lapsed_addresses = 0;  // totals over all leases of the machine
+  std::uint32_t leases = 0, late_renewals = 0, lapsed_addresses = 0;  // cumulative counters for the metrics
 };
 
 std::string encode_readiness(const Readiness& readiness);

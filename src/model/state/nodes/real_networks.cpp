@@ -29,7 +29,7 @@ struct RealInterface {
   std::vector<std::string> addresses{};
   bool has_carrier = true;
   Connectivity connectivity = Connectivity::Whole;
-  bool stays_cut_off = false;  // if the interface is stored as cut off, it should remain so
+  bool stays_cut_off = false;  // the probes still justify an earlier CutOff state
 };
 
 // Groups a machine's published addresses into interfaces, one per adapter and subnet. IPv4 interfaces come first, so
@@ -89,7 +89,7 @@ class NetworkDifferences {
       network_names_.insert(fold_case(network.text("Name")));
       if (const auto subnet = subnet_of(network)) networks_.emplace(*subnet, std::move(network));
     }
-    std::map<std::string, std::vector<Record>> stored;  // interface keys by node id
+    std::map<std::string, std::vector<Record>> stored;  // the interfaces' registry keys, by node id
     for (auto& [key, interface] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface))) {
       interface_names_.insert(fold_case(interface.text("Name")));
       ++uses_[interface.text("Network")];
@@ -200,7 +200,7 @@ class NetworkDifferences {
   Transaction& tx_;
   const std::string& cluster_id_;
   const std::vector<NodeRow> nodes_;
-  const Millis now_ms_;  // 0 for new nodes, whose links do not count as just recovered
+  const Millis now_ms_;  // recovery time to record for links; 0 (none) when adding new nodes
   std::vector<ProbingAddress> site_;
   std::map<Subnet, Record> networks_;
   std::map<std::string, int> uses_;                        // number of interfaces per network id, after apply()

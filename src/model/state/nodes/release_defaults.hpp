@@ -1,7 +1,7 @@
 #pragma once
-// Property defaults in which a Windows Server release differs from its documentation. A simulated cluster gets them if
-// it is created in strict mode. They are stored with each object, so that older library versions see the same values.
-// Source: the property lists that windows_exporter recorded on Windows Server 2022 in Azure.
+// Property defaults that real Windows Server has, but that differ from its documentation. A simulated cluster gets them
+// if it is created in strict mode. They are stored with each object, so that older library versions see the same
+// values. Source: the property lists that windows_exporter recorded on Windows Server 2022 in Azure.
 #include "base/strict.hpp"
 #include "base/windows_release.hpp"
 #include "model/record.hpp"

@@ -38,9 +38,9 @@ class Resiliency {
       : Resiliency(tx.read(keys::cluster(cluster_id)).value_or(Record{}),
                    tx.read(keys::reg(cluster_id, "")).value_or(Record{}), strict) {}
 
-  // Returns whether quarantine and default isolation are enabled. They are opt-in, because tests that take a node down
-  // repeatedly rely on their absence. A node's version in a cluster file does not opt in, because existing files have
-  // that key. A real cluster never enables them, because it needs all its machines.
+  // Returns whether node quarantine and the default isolation of virtual machines are enabled. They are opt-in, because
+  // they would break tests that take a node down repeatedly. A node's version in a cluster file does not opt in,
+  // because existing files set it. A real cluster never enables them, because it needs all its machines.
   bool is_asked_for() const {
     const auto is_set = [&](const char* name) { return root_.find(name) != nullptr; };
     const bool is_chosen =

@@ -16,8 +16,8 @@ namespace clus::model {
 
 membership::QuarantineRules quarantine_rules(const Record& cluster_row, const Record& root_key, StrictMode strict);
 
-// Isolates those of the lost nodes `numbers` that were running virtual machines. Call it in the transaction that takes
-// the nodes down, before their groups are notified.
+// Marks each lost node in `numbers` as isolated if it runs a virtual machine with a resiliency period and is not
+// quarantined. Call it in the transaction that takes the nodes down, before their groups are notified.
 void isolate_hosts(Transaction& tx, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers);
 
 Millis isolated_until(const Record& node_row);  // end of the isolation; 0 unless the node is down and was isolated

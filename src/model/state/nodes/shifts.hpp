@@ -16,7 +16,7 @@ inline constexpr Millis kDefaultHold_ms = 5'000, kShortestHold_ms = 2'500, kLong
 
 // One lease of the process that runs real resources on a machine.
 struct Shift {
-  std::string machine{};  // machine name
+  std::string machine{};
   std::string id{};
   bool is_open = false;
   bool is_ending = false;  // the lease holder is stopping all resources, and releases each lock after its stop

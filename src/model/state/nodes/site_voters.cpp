@@ -107,8 +107,8 @@ std::string SiteVotes::voter_of_witness() const {
 }
 
 Objection SiteVotes::objection_to_choice(const std::string& resource_id) const {
-  // With an odd number of voters, accept a witness that represents no voter. On Windows, too, the witness then has no
-  // vote.
+  // Accept the witness if it represents an etcd voter, or if the number of voters is odd. With an odd number, the
+  // witness has no vote, as on Windows.
   if (!voter_of(resource_id).empty() || voters_.all.size() % 2 != 0) return {};
   return {Error::NotQuorumCapable,
           std::string("The witness of a real cluster represents a voter that is not a node, and the site has none. ") +

@@ -29,8 +29,8 @@ struct SiteVoters {
 void put_voters(Record& row, const SiteVoters& voters);
 SiteVoters voters_in(const Record& row);
 
-// Returns the site's voters. Returns nothing if none are published: no machine runs real resources, or the daemon was
-// an older version until now.
+// Returns the machines that are voting members of etcd. Returns nothing if no daemon has published them, as when no
+// machine runs real resources.
 std::optional<SiteVoters> read_site_voters(Transaction& tx);
 
 // Flag in a real cluster's row: the cluster uses etcd's votes instead of counting its own. Set once, when all daemons
@@ -39,8 +39,8 @@ inline constexpr char kSiteVotesValue[] = "SiteVotes";
 inline bool has_site_votes(const Record& cluster) { return cluster.number(kSiteVotesValue) != 0; }
 bool has_site_votes(Transaction& tx, const std::string& cluster_id);
 
-// Stores the site's voters in a cluster, and switches the cluster to these votes. The caller must then call
-// reconcile().
+// Copies the list of etcd voters into a cluster's state, and makes the cluster use these votes for quorum. The caller
+// must then call reconcile().
 void take_site_voters(Transaction& tx, const std::string& cluster_id, const SiteVoters& voters);
 
 inline constexpr char kShareWitnessType[] = "File Share Witness";
@@ -48,21 +48,21 @@ inline constexpr char kShareWitnessType[] = "File Share Witness";
 // Relates the site's etcd voters to the nodes and the witness of one real cluster.
 class SiteVotes {
  public:
-  // Returns nothing if the cluster counts its own votes instead of using etcd's.
+  // Reads how etcd's voters map to a cluster's nodes. Returns nothing if the cluster counts its own votes instead.
   static std::optional<SiteVotes> read(Transaction& tx, const std::string& cluster_id);
 
   const SiteVoters& voters() const { return voters_; }
   bool is_node(const std::string& machine) const;
   std::vector<std::string> voters_beside_nodes() const;
-  // 1 if the node's machine is a voter, even while down; otherwise 0
+  // Returns 1 if the node's machine is an etcd voter, even while down, and otherwise 0.
   std::uint32_t weight_of(std::uint32_t node) const;
 
-  // Returns the voter that a resource would represent as the witness. Among the voters that are not nodes, that is the
-  // host in the resource's SharePath, or else the first. Returns an empty string if all voters are nodes.
+  // Returns the etcd voter that a resource would represent as the witness: the host in its SharePath if that is a voter
+  // but not a node, or else the first such voter. Returns an empty string if all voters are nodes.
   std::string voter_of(const std::string& resource_id) const;
   std::string voter_of_witness() const;
 
-  // Returns why the resource cannot be chosen as the witness: the number of voters is even, and all of them are nodes.
+  // Rejects the resource as the witness if it has no etcd voter to represent, and the number of voters is even.
   Objection objection_to_choice(const std::string& resource_id) const;
   // Returns why the resource cannot be online as the witness, for example because the voter that it represents is down.
   Objection objection_to_online(const std::string& resource_id) const;
@@ -70,8 +70,8 @@ class SiteVotes {
   // Returns whether the cluster keeps running if `machine` fails: another node is up, and the voters keep their
   // majority.
   bool outlives_loss_of(const std::string& machine) const;
-  // Returns whether another node is up. Eviction cannot cost the majority, because an evicted machine keeps its etcd
-  // vote.
+  // Returns whether the cluster keeps running if `machine` is evicted, which only needs another node to be up. An
+  // evicted machine keeps its etcd vote.
   bool outlives_eviction_of(const std::string& machine) const;
   std::string machine_of(std::uint32_t node) const;  // returns an empty string for an unknown node number
 

@@ -24,8 +24,8 @@ std::uint32_t registration_status(Transaction& tx, const std::string& cluster_id
   return is_resource_online(tx, cluster_id, resource_id) ? 0 : 0xFFFF'FFFF;
 }
 
-// Returns the VmState property, in Hyper-V's numbering. An offline virtual machine that has ever changed state is
-// Saved, unless its OfflineAction says otherwise. Source: Microsoft, "VmState" and "OfflineAction".
+// Returns the VmState property, in Hyper-V's numbering. An offline virtual machine is Saved, or Off if it was never
+// started or its OfflineAction does not save. Source: Microsoft, "VmState" and "OfflineAction".
 std::uint32_t virtual_machine_state(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
   constexpr std::uint32_t kRunning = 2, kOff = 3, kSaved = 32'769, kSave = 1;
   const Record row = tx.read(keys::run_resource(cluster_id, resource_id)).value_or(Record{});

@@ -9,7 +9,7 @@ struct Unsimulated {
   ObjectKind kind{};
   const char* name{};
   const char* why{};
-  bool is_zero_true = false;  // the value 0 matches the simulated behaviour, and so needs no advisory
+  bool is_zero_true = false;  // the value 0 matches the simulated behaviour, and so needs no warning
 };
 
 constexpr char kNoSites[] = "sites decide neither votes nor owners";

@@ -6,8 +6,8 @@
 
 namespace clus::model {
 
-// Records an advisory for each unsimulated property that has changed to a value that would have an effect on Windows.
-// `before` and `after` are the object's registry key.
+// Warns about each changed property that would take effect on Windows, but that the simulation ignores. `before` and
+// `after` are the object's registry key.
 void advise_of_unsimulated(const StrictMode& strict, ObjectKind kind, const Record& before, const Record& after);
 
 }  // namespace clus::model

@@ -19,9 +19,9 @@ enum class Backup : std::uint32_t { None = 0, Announced = 1, Running = 2 };
 bool write_backup(Transaction& tx, const std::string& cluster_id, const std::string& disk_id, Backup backup,
                   std::int64_t until_ms);
 
-// Ends a volume's backup mode if the mode has expired, or the disk has moved or is not online. Call it after `group`
-// was re-evaluated, while `group_row` still has the previous owner; the caller writes that row. Returns when the group
-// must next be re-evaluated for any reason, or 0 for never.
+// Ends a Cluster Shared Volume's backup mode if the mode has expired, or the disk has moved or is not online. Returns
+// the time of the group's next timer, including the expiry, or 0 for none. `group_row` must still have the previous
+// owner, and the caller writes it.
 std::int64_t follow_backup(Transaction& tx, const std::string& cluster_id, Record& group_row,
                            const failover::Group& group, std::int64_t now_ms);
 

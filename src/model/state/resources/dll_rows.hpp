@@ -13,19 +13,19 @@
 
 namespace clus::model {
 
-// The executor name of resources that a resource DLL runs in a simulated cluster. Real clusters use kMachineRunner
-// instead.
+// Marks a resource of a simulated cluster as run by a resource DLL. Real clusters use kMachineRunner instead.
 inline constexpr char kDllRunner[] = "dll";
 
 // Lists the resource types that resource DLLs implement. Stored in the cluster's row, which every call reads anyway.
 inline constexpr char kDllTypes[] = "DllTypes";
 // Value in a cluster's row, holding the id of the supervisor, the process that manages the resource DLL hosts.
 inline constexpr char kSupervisor[] = "Supervisor";
-// Value in a cluster's row, listing the types that were registered automatically for a DLL, and not yet by any program.
+// Value in a cluster's row: the resource types that were created automatically for a hosted DLL, and that no program
+// has registered explicitly yet.
 inline constexpr char kUnclaimedTypes[] = "UnclaimedTypes";
 
-// Key of the global row that lists the types whose DLLs are being hosted, and their supervisor process. A cluster that
-// registers one of these types later takes the DLL from this row.
+// Store key of the row that lists the resource types whose DLLs are being hosted, and the process that manages the
+// hosts. A cluster that registers one of these types later uses the hosted DLL.
 inline constexpr char kOfferedDlls[] = "dlls";
 
 inline constexpr Error kNoDll = from_win32(5079);  // ERROR_CLUSTER_RESTYPE_NOT_SUPPORTED

@@ -11,12 +11,13 @@ namespace {
 
 struct IdentityValue {
   const char* property;
-  const char* copy;  // name of the value in the run-time row
+  const char* copy;  // run-time row value that keeps the property as of the last start
 };
 constexpr IdentityValue kIdentity[] = {
     {"Address", "StartedAddress"}, {"DnsName", "StartedDnsName"}, {"Name", "StartedName"}};
 
-// Repeats the row's StateSince. An older version restarts a resource without renewing the copy, and then the two differ.
+// Value in a resource's row: when its name and address were recorded. If it differs from StateSince, an older library
+// version has restarted the resource, and the recorded values are stale.
 constexpr char kStartedAt[] = "StartedAt";
 
 }  // namespace

@@ -8,11 +8,12 @@
 
 namespace clus::model {
 
-// Records the identity of a resource that has just come online. The run-time row must already be saved. Returns whether
-// the identity differs from that of the previous start. Does nothing for resources of other types.
+// Records the name and address with which a name or IP address resource has just come online. Returns whether they
+// differ from those of the previous start. The run-time row must already be saved.
 bool record_identity(Transaction& tx, const std::string& cluster_id, const failover::Resource& resource);
 
-// Returns the private properties of a resource. If the resource is online, its identity is that of its start.
+// Returns a resource's private properties. For an online resource, Name, DnsName and Address are those with which it
+// was started.
 Record running_parameters(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
 
 }  // namespace clus::model

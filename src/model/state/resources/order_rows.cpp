@@ -48,8 +48,8 @@ Errand read_order(failover::Resource& resource, const Record& row) {
                               row.number(kOrderNode), time_in(row, kDeadline)};
   resource.order = {order.number};
   const bool has_failed = resource.state == ResourceState::Failed;
-  // Ignore the Stuck flag if the state changed after the failure: an older library version has then restarted the
-  // resource.
+  // A failed resource is stuck (could not be stopped) only if its state has not changed since the failure. Older
+  // library versions restart resources without clearing the Stuck flag.
   resource.is_stuck =
       has_failed && row.number(kStuck) != 0 && time_in(row, value::kStateSince) <= resource.last_failure.at_ms;
   const bool is_timely = !errand.runner.empty() || resource.due_ms == end_of(order, errand.pledge);

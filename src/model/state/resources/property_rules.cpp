@@ -19,8 +19,7 @@ namespace {
 
 constexpr char kCodeIsOurs[] = " (Windows' own code is unpublished.)";
 
-// Returns whether `path` is "." or an absolute folder path, on Windows without environment variables. POSIX paths are
-// accepted for real clusters and programs on Linux.
+// Returns whether `path` is ".", an absolute Windows path without environment variables, or an absolute POSIX path.
 bool is_folder_path(const std::string& path) {
   const bool has_drive = path.size() > 2 && path[1] == ':' && (path[2] == '\\' || path[2] == '/');
   const bool has_variable = std::ranges::count(path, '%') > 1;
@@ -106,8 +105,8 @@ struct RequiredProperties {
     return "Set " + names + (type.is_checked_as_set ? " in one call" : "") + " for each " + type.name + " resource.";
   }
 
-  // Returns a violation if a required property or Network Name dependency is missing. No source documents Windows'
-  // error for a missing property, so this uses the code that resutils returns to a resource DLL in that case.
+  // Returns a violation if a required property or Network Name dependency is missing. Windows' error code for a missing
+  // property is undocumented, so this uses the code that resutils returns in that case.
   std::optional<Violation> violation(const char* call) const {
     for (const AnyOf& names : type.required) {
       if (std::ranges::any_of(names, [&](const char* name) { return has(name); })) continue;

@@ -9,7 +9,7 @@
 
 namespace clus::model {
 
-// Names the call in strict mode messages, after the words "Windows would fail".
+// The name of the operation in strict mode's message "Windows would fail <operation>".
 inline constexpr char kSettingPrivateProperties[] = "a change of private properties";
 
 // Returns why Windows would refuse a change of a resource's private properties, if it would. `resource` is the

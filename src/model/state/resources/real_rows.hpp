@@ -11,23 +11,23 @@
 
 namespace clus::model {
 
-// The executor name of resources that really run on a machine. A resource of a built-in type keeps it from creation to
-// deletion.
+// Marks a resource as really run by a machine rather than simulated. A resource of a built-in type keeps this mark from
+// creation to deletion.
 inline constexpr char kMachineRunner[] = "machine";
 
 // Returns whether a real cluster actually runs resources of this built-in type, rather than simulating them.
 bool is_real_type(std::string_view type);
 bool is_real_resource(const Record& row);
 
-// Flags in the rows of new resources, so that resources created before version 0.4.0 keep their timeouts.
-// kLacksTimeouts marks an OCF agent whose timeouts have not yet been read from its metadata. kLimitsFirstCheck limits
-// how long a service or application may take to pass its first health check (Assignment::first_check_ms).
+// Flags in the row of a real resource. kLacksTimeouts: the OCF agent's timeouts have not yet been read from its
+// metadata. kLimitsFirstCheck: the service or application must pass its first health check within a time limit.
+// Resources created before version 0.4.0 have neither flag, and so keep their timeouts.
 inline constexpr char kLacksTimeouts[] = "LacksTimeouts", kLimitsFirstCheck[] = "LimitsFirstCheck";
 // Flags a new OCF agent resource until its first successful start.
 inline constexpr char kNeverStarted[] = "NeverStarted";
 
-// Returns why the resource's pending start is waiting, or an empty string if it is not. A waiting start has no
-// deadline.
+// Returns the message that explains why a real resource's start is being delayed, or an empty string if it is not. A
+// delayed start has no deadline.
 std::string wait_in(const Record& row);
 void put_wait(Record& row, const std::string& why);
 
@@ -45,8 +45,8 @@ inline constexpr char kStatusDns[] = "StatusDNS";
 std::uint32_t dns_status_in(const Record& row);
 void put_dns_status(Record& row, std::uint32_t status);
 
-// Clears the wait reason, the DNS status and the address or name in use from a resource's row, once they no longer
-// apply to its state or operation.
+// Removes obsolete values from a real resource's row: the reason for a delayed start once the delay is over, the DNS
+// status unless online, and the recorded address or name after a failed start or requested stop.
 void forget_what_has_ended(Record& row, const failover::Resource& resource);
 
 }  // namespace clus::model

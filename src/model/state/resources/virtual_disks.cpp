@@ -189,8 +189,6 @@ void end_maintenance(Transaction& tx, const std::string& cluster_id, const std::
   tx.write(key, *parameters);
 }
 
-// ---- shared volumes -------------------------------------------------------------------------------------------------
-
 bool is_shared_volume(const Record& resource) { return !resource.text(kSharedVolume).empty(); }
 
 bool is_shared_volume(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {

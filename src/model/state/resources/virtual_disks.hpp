@@ -39,7 +39,7 @@ std::string volume_guid(const DiskId& id);
 Error objection_to_disk_space(const Record& resource, const Record& before, const Record& after);
 
 struct VirtualDisk {
-  std::string resource_id, name;  // id and name of the disk's resource
+  std::string resource_id, name;
   std::optional<DiskId> id;
   std::uint32_t number = 0;  // disk number, counted from 1 in the order in which the disk resources were created
   bool online = false;
@@ -89,8 +89,6 @@ void begin_maintenance(Transaction& tx, const std::string& cluster_id, const std
 // Clears MaintenanceMode when a disk leaves its group, so that the mode does not resume if the disk returns. Does
 // nothing for other resource types.
 void end_maintenance(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
-
-// ---- shared volumes -------------------------------------------------------------------------------------------------
 
 // Values in the registry key of a disk that is a Cluster Shared Volume (CSV): its folder name below C:\ClusterStorage,
 // which marks the disk as a CSV, and its volume GUID. The modes of a CSV are in the resource's run-time row. Each CSV
