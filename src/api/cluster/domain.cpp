@@ -24,7 +24,8 @@ Status check_resolves(engine::Engine& engine, const model::ClusterView& view, co
   if (!own) return own.error();
   if (view.domain.empty() || view.of_machines || name.empty() || parse_ip(name)) return {};
   const bool is_whole = model::name_key(name) == model::name_key(view.name);
-  // A node may be in another domain than its cluster, so a node's domain is checked only if CLUSAPI_DOMAIN is set.
+  // Skip the domain check if CLUSAPI_DOMAIN is not set, unless `name` is the cluster's name with a domain. A node may
+  // be in another domain than its cluster.
   if (own->empty() && (!is_whole || model::domain_of(name).empty())) return {};
   const std::string asked = model::qualified_name(name, *own);
   const bool is_shortened = !is_whole && model::name_key(name) == model::netbios_name(view.name);

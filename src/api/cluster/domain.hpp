@@ -10,11 +10,11 @@ namespace clus::api {
 // Returns CLUSAPI_DOMAIN, or an empty string. Fails with BadConfiguration if the value is not a DNS name.
 Result<std::string> domain_of_caller();
 
-// Finds the cluster or computer that `name` denotes, with CLUSAPI_DOMAIN as the default domain. Only check_resolves()
-// validates that variable.
+// Finds the cluster or computer that `name` denotes, with CLUSAPI_DOMAIN as the default domain.
 engine::NameMatch match_for_caller(engine::Engine& engine, const std::string& name);
 
-// Fails with RpcServerUnavailable if DNS would not resolve `name`, which has matched the cluster by its first label.
+// Simulates the DNS lookup of `name`, whose host part has matched the cluster. Fails with RpcServerUnavailable if the
+// lookup would fail, as for a wrong domain.
 Status check_resolves(engine::Engine& engine, const model::ClusterView& view, const std::string& name);
 
 }  // namespace clus::api

@@ -1,6 +1,7 @@
 #pragma once
-// Records an advisory for each member of a setup structure that the caller has set but that has no effect. The
-// structure must be valid. Its strings are not read, because older library versions accept any pointer there.
+// Warns the user of members of a setup structure, such as CREATE_CLUSTER_CONFIG, that are set but have no effect. The
+// structure must be valid. String members are only tested for null, because older library versions accept any pointer
+// there.
 #include "base/strict.hpp"
 #include "clusapi.h"
 #include "model/state/objects/plan.hpp"

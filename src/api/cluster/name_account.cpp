@@ -29,7 +29,7 @@ namespace {
 
 struct AccountRequest {
   std::string name, domain;
-  model::ManagementPoint kind = model::ManagementPoint::Cno;  // also used if the caller passes NONE (zero)
+  model::ManagementPoint kind = model::ManagementPoint::Cno;  // the default, if the caller passes type NONE (zero)
   std::uint32_t resource = CLUSTER_MGMT_POINT_RESTYPE_AUTO;
 };
 
@@ -115,7 +115,7 @@ Status create_account(HCLUSTER hCluster, const CREATE_CLUSTER_NAME_ACCOUNT* conf
   const model::AccessPoint wanted{request->name, request->kind,
                                   setup::choose_name_resource(request->resource, engine.config().cloud),
                                   request->domain};
-  engine.recover();  // a crashed CreateCluster may still hold the name or its account
+  engine.recover();  // clean up after a crashed CreateCluster, which may still hold the name or its account
   AccountPhases phases(progress, engine.config().scenario.pace_ms);
   phases.start(Phase::QueryClusterNameAccount, request->name);
   const auto account = model::has_account(request->kind)

@@ -27,7 +27,7 @@ Result<model::Record> credentials_in(const Request& request, std::initializer_li
 Bytes check_cloud_credentials(const Request& request) {
   const auto list = credentials_in(request, {"PrimaryToken", "AccountName"});
   if (!list) return list.error();
-  // May be empty, for the public cloud.
+  // EndpointInfo must be present, but may be empty, which selects the public cloud.
   return list->find("EndpointInfo") ? Bytes(std::string()) : Error::InvalidParameter;
 }
 

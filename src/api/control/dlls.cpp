@@ -12,8 +12,7 @@
 namespace clus::api {
 namespace {
 
-// Returns whether a caller's control code is never forwarded to a resource DLL: the cluster owns the data, or the code
-// is internal.
+// Returns whether a control code is kept from resource DLLs, because the cluster owns the data or the code is internal.
 bool stays_in_cluster(DWORD code) {
   switch (function_of(code)) {
     case CLCTL_GET_NAME:
@@ -75,7 +74,7 @@ std::optional<model::DllCall> call_for(const ControlTarget& target, const model:
   const DWORD addressed = code >> CLUSCTL_OBJECT_SHIFT;
   if (object.kind == model::ObjectKind::Resource && addressed == CLUS_OBJECT_RESOURCE) {
     const auto has_dll = model::is_run_by_dll(target.cluster.engine->model(), view.id, object.id);
-    if (has_dll && !*has_dll) return std::nullopt;  // if the lookup failed, sending the call reports the error
+    if (has_dll && !*has_dll) return std::nullopt;  // if the lookup failed, try the DLL: that call reports the error
     return model::DllCall{.resource_id = object.id, .code = code};
   }
   if (object.kind != model::ObjectKind::ResourceType || addressed != CLUS_OBJECT_RESOURCE_TYPE ||
@@ -142,7 +141,7 @@ Status delete_with_dlls(const ClusterObject& cluster, const std::string& group_i
     if (const Status allowed = check_nodes_for_deletion(cluster, *view, doomed->front()); !allowed) return allowed;
   if (!doomed->empty() && !group_id.empty())
     if (const Status ended = model::terminate_group(context, cluster.id(), group_id); !ended) return ended;
-  // Ignore the replies: a DLL cannot refuse a deletion, and an unreachable DLL does not block one.
+  // Notify each DLL of the deletion. Ignore the replies: neither a refusal nor an unreachable DLL blocks a deletion.
   for (const std::string& id : *doomed)
     engine::call_dll(*cluster.engine, *cluster.views, {.resource_id = id, .code = CLUSCTL_RESOURCE_DELETE});
   return change(context);

@@ -1,9 +1,9 @@
 #pragma once
 // Tracks which exported function a thread is executing, so that faults injected for that function can trigger.
 //
-// Each export's wrapper (trace/entry.hpp) declares a Call; a nested Call keeps the outer name. The name is cleared when
-// the call first accesses a cluster (call_faults.hpp). So faults trigger once per call, and API calls made by a
-// callback get their own names.
+// Each export's wrapper (trace/entry.hpp) declares a Call, which sets the thread's current function; a nested Call
+// keeps the outer function. The first access to a cluster clears the current function (call_faults.hpp), so faults
+// trigger only once per call.
 #include "engine/export_call.hpp"
 
 namespace clus::api {
@@ -23,7 +23,7 @@ class NameOfThread {
 
 #else
 
-// Accesses this thread's current API call. Each instance looks up the thread_local variable only once.
+// Gets and sets this thread's current API call. Caches the address of the thread_local variable, for speed.
 class NameOfThread {
  public:
   const engine::ExportCall* get() const noexcept { return *name_; }
@@ -66,7 +66,8 @@ class Call {
   engine::ExportCall call_;
 };
 
-// Hides the current API call while a user callback runs, so that the callback's API calls get their own names.
+// Hides the current API call while a user callback runs, so that API calls made by the callback trigger their own
+// injected faults.
 class NameAside {
  public:
   NameAside() = default;

@@ -45,7 +45,7 @@ bool is_name_parameter(const trace::Parameter& parameter) {
 }  // namespace
 
 void read_call_arguments(const engine::ExportCall& call, faults::FunctionCall& facts) {
-  const cause::Interlude interlude;  // an unreadable name must not set the call's error cause here
+  const cause::Interlude interlude;  // keeps failures in this scope from changing the API call's error text
   const trace::Prototype prototype = trace::read_prototype(call.prototype);
   for (std::size_t i = 0; i < call.arguments.size(); ++i) {
     const trace::Parameter& parameter = prototype.parameters[i];

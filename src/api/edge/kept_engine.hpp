@@ -1,16 +1,14 @@
 #pragma once
-// Under Wine, keeps the engine (the open state folder) of a polling program after its last handle is closed.
+// Works around a descriptor leak in Wine by caching the engine (the open state folder) after a program has closed its
+// last handle. wineserver cannot close a file that another process has locked, so a program that keeps reopening the
+// folder would exhaust the server's descriptors.
 //
-// wineserver cannot close a file while another process has a lock on it. So each open and close of a state folder that
-// is in use leaks descriptors, until the server runs out.
+// An open folder cannot be deleted, so only a folder inherited from `clusctl` or a test fixture is cached; these delete
+// it after the process ends. Caching starts after 100 opens, or at once for a program that runs as a node, since
+// clusctl then always has the folder open.
 //
-// An open folder cannot be deleted, so a folder is kept only if it was inherited from `clusctl` or a fixture, which
-// delete it after the process ends. A program that runs as a node keeps the folder at once, because clusctl always has
-// it open then. Other programs must first open it 100 times.
-//
-// The engine is dropped if a variable, the configuration file or the folder has changed, so the configuration still
-// appears to be reread. A process that keeps an engine has preloaded the library, and never unloads it.
-// Threads: the caller holds the mutex of the Process.
+// A change of the environment, the configuration file or the folder drops the cached engine. A process that caches has
+// preloaded the library, and never unloads it. Callers hold the mutex of the Process.
 #include <memory>
 
 #include "engine/engine.hpp"

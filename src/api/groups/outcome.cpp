@@ -26,7 +26,7 @@ struct AskedAbout {
   model::GroupOrResource object;
 };
 
-// Resolves a group or resource handle, and applies its cluster's due state changes.
+// Resolves a group or resource handle, and brings the cluster's state up to date by applying expired timers.
 Result<AskedAbout> asked_about(HANDLE hObject) {
   AskedAbout asked;
   if (const auto group = object_of<GroupObject>(hObject))

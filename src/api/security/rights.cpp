@@ -13,7 +13,7 @@ namespace clus::api {
 namespace {
 
 struct FoundAccount {
-  std::string sid;   // in binary form
+  std::string sid;   // the account's SID, in binary form
   std::string name;  // set only for a domain account that was given by name
 };
 
@@ -70,7 +70,7 @@ Status set_account_entry(model::Security& security, const std::string& account, 
 }
 
 Status remove_account_entries(model::Security& security, const std::string& account) {
-  // Try the stored account names first, because they remain after the cluster moves to another domain.
+  // Prefer an account name that is stored with the ACL: that name still resolves after the cluster has changed domain.
   const auto is_it = [&](const std::string& name) { return same_folded(name, account); };
   const bool is_listed = std::any_of(security.accounts.begin(), security.accounts.end(), is_it);
   const auto found = find_account(security, is_listed ? sid_of_account(account) : account);

@@ -18,9 +18,9 @@ void __cdecl on_abort_signal(int) {
   if (const auto note = abort_note.load()) note();
 }
 
-// Receives the reports of _ASSERT and the debug heap. Source: Microsoft, "_CrtSetReportHook2".
+// Report hook of the debug C runtime (_CrtSetReportHook2): treats a failed _ASSERT or a heap error as an abort.
 int __cdecl on_debug_report(int type, char*, int*) {
-  if (type != 0) on_abort_signal(SIGABRT);  // 0 is _CRT_WARN
+  if (type != 0) on_abort_signal(SIGABRT);  // ignore mere warnings (_CRT_WARN is 0)
   return FALSE;
 }
 

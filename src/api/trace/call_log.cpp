@@ -9,8 +9,9 @@
 namespace clus::api::trace {
 namespace {
 
-constexpr std::size_t kMostLoggedBytes = 64 << 20;  // a program that spins must not fill the disk
-constexpr char kRestartsSuffix[] = ".restarts";     // this file grows by one byte each time a full log is emptied
+constexpr std::size_t kMostLoggedBytes = 64 << 20;  // caps the log, so that a looping program cannot fill the disk
+// Suffix of the file whose size counts how often a full log was emptied.
+constexpr char kRestartsSuffix[] = ".restarts";
 
 }  // namespace
 

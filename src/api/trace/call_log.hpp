@@ -1,7 +1,6 @@
 #pragma once
-// A log of API calls for tests to verify. Every process that finds the file when opening the state folder appends its
-// trace records. A mark is a position in the log.
-// Threads: any. A CallLog holds only the path, and opens the file for each operation.
+// A log file of API calls, which tests read to verify what a program has called. A process appends its calls if the
+// file exists when the process opens the state folder. A mark is a position in the log. Thread-safe.
 #include <filesystem>
 #include <functional>
 #include <string>

@@ -19,7 +19,7 @@ using StackFrames = std::array<void*, 62>;
 
 struct CodeModule {
   std::uintptr_t base = 0;
-  std::string file{};  // empty if no module contains the address
+  std::string file{};  // the module's path; empty if no module contains the address
 };
 
 #if defined(_WIN32)
@@ -75,7 +75,7 @@ Json native_caller() {
   StackFrames frames{};
   capture_stack(frames);
   const std::uintptr_t own = module_at(&kInThisLibrary).base;
-  bool has_entered = false;  // skips frames above this library, which a sanitizer adds
+  bool has_entered = false;  // set at this library's first frame; earlier frames, which a sanitizer adds, are skipped
   for (const void* const frame : frames) {
     const CodeModule code = frame != nullptr ? module_at(frame) : CodeModule{};
     has_entered = has_entered || code.base == own;

@@ -1,5 +1,5 @@
 #pragma once
-// Finds the code that has called the library.
+// Walks the stack to find the call site of an API call in the calling program.
 #include "api/trace/record.hpp"
 
 namespace clus::api::trace {

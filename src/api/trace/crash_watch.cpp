@@ -21,7 +21,7 @@
 namespace clus::api::trace {
 namespace {
 
-// The journal's path, in a static buffer because a crashing process can neither allocate nor lock.
+// Path of the file that records a crash. A static buffer, because a crashing process can neither allocate nor lock.
 constinit std::filesystem::path::value_type crash_journal[4'096]{};
 constinit unsigned long watched_process = 0;
 

@@ -51,7 +51,7 @@ std::string as_utf8(std::u16string_view text) {
   return utf8;
 }
 
-// Reads a UTF-16 string up to its terminator, but at most `length` characters.
+// Reads a UTF-16 string up to its terminator, but at most `length` code units.
 std::u16string units_at(const void* address, std::size_t length) {
   std::u16string text;
   for (const auto* at = static_cast<const char*>(address); text.size() < length; at += sizeof(char16_t)) {
@@ -94,7 +94,8 @@ Json with_constant(std::int64_t value, std::string_view constant) {
   return constant.empty() ? Json{{"value", value}} : Json{{"value", value}, {"constant", constant}};
 }
 
-// Formats an array argument. More than kShownItems items are not read, because such a count may exceed the array.
+// Formats an array argument for the trace. Skips an array of more than kShownItems items, because so large a count may
+// be wrong, and reading could overrun the array.
 template <class Item>
 Json shown_items(const void* items, Word count, const Item& item) {
   if (!items || count > kShownItems) return not_shown(reinterpret_cast<std::uintptr_t>(items));
@@ -167,7 +168,8 @@ Json DescribedCall::list(std::size_t index) {
   });
 }
 
-// Lists the property names in a control code's input, and remembers secret values. The next parameter is the size.
+// Formats a control code's input buffer as its property names, and remembers secret values so that they can be
+// redacted. The parameter after `index` is the buffer's size.
 Json DescribedCall::input_buffer(std::size_t index) {
   const Word bytes = words_[index + 1];
   if (bytes == 0 || bytes > kReadBytes) return Json::object();
@@ -229,7 +231,7 @@ Json DescribedCall::shown_result(Word result) {
 }
 
 std::string DescribedCall::without_secrets(std::string text) const {
-  constexpr std::size_t kQuotedPrefix = 4;  // an error cause may quote only the first characters of a secret
+  constexpr std::size_t kQuotedPrefix = 4;  // match secrets by prefix: an error text may quote just their start
   for (const std::string& secret : secrets_)
     if (secret.size() >= kQuotedPrefix && has_part(text, std::string_view(secret).substr(0, kQuotedPrefix)))
       return "The cause is omitted, because it may contain a secret.";
@@ -248,7 +250,7 @@ Json DescribedCall::finish(Word result, std::uint32_t last_error, std::string_vi
     Json shown = output(i, error == 0);
     if (!shown.is_null()) outputs[std::string(prototype_.parameters[i].name)] = std::move(shown);
   }
-  // ClusapiGetErrorCause sets no cause of its own, and its output is already in the failed call's record.
+  // ClusapiGetErrorCause returns an earlier call's error text. Omit that text, which the trace already has.
   const bool returns_cause = prototype_.name == "ClusapiGetErrorCause";
   if (returns_cause) outputs.erase("lpszCause");
   if (!outputs.empty()) record_["outputs"] = std::move(outputs);

@@ -35,7 +35,7 @@ class DescribedCall {
   SeenHandles& handles_;
   Json record_ = new_record(), place_;
   std::vector<std::uint32_t> capacities_;  // size of each output string buffer, by parameter index
-  std::vector<std::string> secrets_;       // secret input values, which an error cause must not quote
+  std::vector<std::string> secrets_;       // passwords and other secret inputs, to keep out of traced error texts
 };
 
 }  // namespace clus::api::trace

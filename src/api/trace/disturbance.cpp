@@ -36,9 +36,8 @@ bool starts_with_any(std::string_view name, std::initializer_list<std::string_vi
   return std::any_of(beginnings.begin(), beginnings.end(), [&](auto each) { return name.starts_with(each); });
 }
 
-// ---- which disturbances apply to a call -----------------------------------------------------------------------------
-
-// Returns the call's output buffer if the value can grow between calls. Object enumerations (snapshots) and IDs cannot.
+// Returns the call's output buffer if the value could grow between a size query and the read. Returns nothing for IDs
+// and object enumerations, which are fixed.
 std::optional<GrowingBuffer> growing_buffer_of(const PlannedCall& call) {
   const bool reads_properties =
       call.control_code.find("_GET_") != std::string::npos && call.control_code.ends_with("_PROPERTIES");
@@ -69,7 +68,8 @@ bool asks_cluster(std::string_view function) {
 
 // Returns the documented errors that even a correct call of `function` can return.
 std::vector<std::uint32_t> errors_of(std::string_view function) {
-  // Inject no error here: a port reports a lost connection as an event, and even a failing close call frees its batch.
+  // These functions get no error: a notification port reports a lost connection as an event, and a failing
+  // ClusterRegClose* would still have to free its handle.
   if (starts_with_any(function, {"GetClusterNotify", "ClusterRegGetBatchNotification", "ClusterRegClose"})) return {};
   std::vector<std::uint32_t> errors{RPC_S_SERVER_UNAVAILABLE};
   if (function == "OpenCluster" || function == "OpenClusterEx") errors.push_back(ERROR_ACCESS_DENIED);
@@ -80,7 +80,7 @@ std::vector<std::uint32_t> errors_of(std::string_view function) {
   return errors;
 }
 
-// Returns the name that stored faults use for a create, add, evict or destroy function; empty for other functions.
+// Maps a setup function, such as CreateCluster, to its call name in injected faults. Empty for other functions.
 std::string_view setup_call_of(std::string_view function) {
   if (function == "CreateCluster" || function == "CreateClusterCNOless") return faults::kCreate;
   if (function.starts_with("AddClusterNode")) return faults::kAdd;
@@ -88,10 +88,8 @@ std::string_view setup_call_of(std::string_view function) {
   return function == "DestroyCluster" ? std::string_view(faults::kDestroy) : std::string_view();
 }
 
-// ---- injecting a disturbance ----------------------------------------------------------------------------------------
-
-// Changes a cluster as another program would. Its API calls bypass the export wrappers, so are neither traced nor
-// counted.
+// Changes the cluster behind the back of the program under test, as another program would. These changes do not appear
+// in the trace, and do not count as the program's API calls.
 class OtherProgram {
  public:
   OtherProgram(std::shared_ptr<engine::Engine> engine, const PlannedCall& call)
@@ -120,7 +118,7 @@ class OtherProgram {
     record["cut_off"] = !shown.is_null() && (shown.at("quorum") == false || ran_before.contains(serving_node()));
   }
 
-  // This method and the disturbances below return whether they were applied.
+  // Takes down the node that serves the program's connection. Returns whether that worked, as do the methods below.
   bool lose_own_node() const { return !request("node down", {{"node", serving_node()}}).is_null(); }
 
   // Makes a drain fail by locking a resource, which keeps its group on the node.
@@ -222,7 +220,7 @@ class OtherProgram {
     return shown.is_null() ? Json::array() : shown.at(list);
   }
 
-  // Returns the "cluster show" entry of the group or resource that the call targets, or an empty object.
+  // Returns the JSON description of the group or resource that the API call targets, or an empty object.
   Json subject() const {
     if (call_.kind != "group" && call_.kind != "resource") return Json::object();
     for (const Json& each : listed(call_.kind + "s"))
@@ -243,8 +241,8 @@ class OtherProgram {
     return !added.is_null();
   }
 
-  // Adds `fault` to the first resource whose online state matches `is_online`. The candidates are the call's resource,
-  // the resources of its group, or those of the drained node's roles.
+  // Injects `fault` into a resource that the API call affects: the target, or one in the target group or in a role of
+  // the drained node. Picks the first that is online if `is_online`, otherwise the first that is not.
   bool add_resource_fault(bool is_online, Json fault) const {
     const Json about = subject();
     if (about.empty() && !call_.drains) return false;
@@ -269,8 +267,8 @@ class OtherProgram {
     return process().handles.find<ClusterObject>(first);
   }
 
-  // Returns the node that serves the program's connection, or an empty string. A call on a port or key is attributed to
-  // any open connection of the process.
+  // Returns the name of the node through which the call reaches the cluster, or an empty string. For a call on a
+  // notification port or registry key, uses any open cluster handle of the process.
   std::string serving_node() const {
     if (call_.opens_local_cluster) return engine_->played_computers().of_this_thread().value_or(engine_->own_name());
     if (const auto cluster = cluster_of_handle()) return cluster->connection.server.name;
@@ -325,7 +323,7 @@ class OtherProgram {
   const PlannedCall& call_;
   HCLUSTEST session_ = nullptr;
   std::string cluster_;
-  mutable Json faults_ = Json::array();  // numbers of the faults added so far
+  mutable Json faults_ = Json::array();  // IDs of the faults that this object has injected
 };
 
 bool is_reboot_accident(std::string_view name) { return std::ranges::count(config::kRebootAccidents, name) != 0; }
@@ -344,7 +342,7 @@ bool change_cluster(const OtherProgram& other, const std::string& name) {
   return name == "moved" ? other.move() : other.erase();
 }
 
-// Returns whether `name` looks like a GUID. IDs differ between runs, so they cannot identify a call.
+// Returns whether `name` looks like a GUID. GUIDs differ between runs, so they cannot select the call to disturb.
 bool looks_like_id(std::string_view name) {
   return name.size() >= 36 && name.find_first_not_of("0123456789abcdefABCDEF-{}") == std::string_view::npos;
 }
@@ -422,7 +420,7 @@ std::optional<Interference> disturb(const PlannedCall& call, const std::string& 
   if (!engine || !contains(disturbances_of(call), name)) return std::nullopt;
   const auto& config = (*engine)->config();
   if (config.engine != config::Engine::Embedded) return std::nullopt;
-  std::error_code unknown;  // compare by identity too: Wine spells a Linux clusctl's path differently
+  std::error_code unknown;  // equivalent() is needed because Wine and a Linux clusctl spell one path differently
   const bool is_of_run =
       config.state_dir == state_folder || equivalent(native_path(config.state_dir), native_path(state_folder), unknown);
   if (!is_of_run && !file_exists(config.state_dir + kFixtureMark)) return std::nullopt;

@@ -12,7 +12,8 @@
 
 namespace clus::api::trace {
 
-// An output buffer for a value that another program can lengthen at any time. Sizes are in the API function's own unit.
+// An API call's output buffer for a value that may grow between the size query and the read. Sizes are in bytes or
+// characters, as the API function counts them.
 struct GrowingBuffer {
   std::uint32_t capacity;  // 0 if the call only queries the size
   std::uint32_t* size;     // where the call stores the required size
@@ -20,15 +21,15 @@ struct GrowingBuffer {
 
 // Describes an API call that the program is about to make.
 struct PlannedCall {
-  // `arguments` is the "arguments" object of the call's trace record.
+  // Extracts the call's target from its prototype and arguments, given both raw (`its_words`) and as traced JSON.
   PlannedCall(std::string_view its_prototype, std::span<const Word> its_words, const Json& arguments);
 
   Prototype prototype;
   std::span<const Word> words;
   std::string kind, object;   // the target: "node", "group" or "resource", and its name; else empty
-  std::string control_code;   // name of the control code, if any
-  std::string last_new_node;  // last node in CreateCluster's configuration
-  std::string computer;       // target of a shutdown or service command
+  std::string control_code;   // name of the call's control code, if any
+  std::string last_new_node;  // for CreateCluster, the name of the last node in the request
+  std::string computer;       // the computer that a shutdown or service control call targets
   std::optional<GrowingBuffer> buffer;
   bool changes_cluster = false, drains = false, opens_local_cluster = false;
 };
@@ -36,20 +37,20 @@ struct PlannedCall {
 // Returns whether the call fails while the connection to the cluster is lost.
 bool needs_connection(const PlannedCall& call);
 
-// Marks a fixture's state folder as one in which every process of the explore run may inject disturbances.
+// Marks a test fixture's state folder, so that `clusctl explore` may inject failures into the clusters there.
 void allow_disturbances(const std::string& state_folder);
 
-// Returns the names of the disturbances that are possible at this call.
+// Returns the names of the failures, such as "node-down", that `clusctl explore` can inject at this API call.
 std::vector<std::string> disturbances_of(const PlannedCall& call);
 
-// How a disturbance changes the result of the disturbed API call.
+// How an injected failure changes the result of an API call.
 struct Interference {
   std::uint32_t error = 0;  // the error to return; 0 leaves the call unchanged
   bool takes_effect = false;
 };
 
-// Injects the disturbance `name` at this call, and adds to `record` what must be undone later. Returns nothing if the
-// cluster's state rules it out, or if the program uses neither `state_folder` nor a fixture's folder.
+// Injects the failure `name` at this API call, and adds to `record` what clusctl must undo later. Returns nothing if
+// the cluster's state rules the failure out, or if the program uses neither `state_folder` nor a test fixture's folder.
 std::optional<Interference> disturb(const PlannedCall& call, const std::string& name, const std::string& state_folder,
                                     Json& record);
 

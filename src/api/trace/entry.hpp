@@ -16,8 +16,8 @@ template <class T>
 requires std::is_class_v<T> Word word_of(const T& value)
 noexcept { return reinterpret_cast<std::uintptr_t>(&value); }
 
-// Returns the bits of a scalar argument. Takes it by value, because a C caller may pass an enumeration value that is
-// invalid to load from memory.
+// Returns the bits of a scalar argument, for the trace. Passing by value avoids loading an out-of-range enum value from
+// a C caller through a reference, which is undefined.
 template <class T>
 requires std::is_scalar_v<T> Word word_of(T value)
 noexcept {

@@ -11,8 +11,8 @@
 namespace clus::api::trace {
 namespace {
 
-// Returns this call's number among the matching calls of all processes, using a file with one byte per call. Returns 0
-// after the chosen call, or if counting fails.
+// Counts this call of the function chosen for failure injection, and returns the count over all processes, which a
+// shared file holds. Returns 0 once the chosen count is past, or on error.
 std::size_t count_call(const config::ExplorationSetting& setting) {
   constexpr int kTries = 20'000, kPause_us = 500;
   const std::string path = setting.folder + "/explore.count";
@@ -63,7 +63,8 @@ ExploredCall::ExploredCall(ExploredProcess& explored, std::string_view prototype
   explored.note_entry(seen_);
 }
 
-// Makes a call that opens the local cluster run as the local node, as it would on Windows.
+// If this call opens the local cluster, makes the thread connect as one of the nodes. On Windows, such a caller always
+// runs on a node.
 void ExploredCall::run_on_local_node() {
   if (!call_.opens_local_cluster) return;
   const cause::Interlude interlude;
@@ -82,14 +83,14 @@ void ExploredCall::check_handles(const Json& record, std::uint32_t error) const 
   if (call_.words.empty()) return;
   const auto has = [&](const char* part) { return seen_.function.find(part) != std::string::npos; };
   const bool is_null = call_.words[0] == 0 || call_.words[0] == UINTPTR_MAX;
-  // Closing a port is the documented way to end the thread that reads it.
+  // A closed notification port is no misuse: closing the port is the documented way to end its reader thread.
   const bool is_port = arguments.front().contains("kind") && arguments.front().at("kind") == "port";
   if (is_port && (has("GetClusterNotify") || has("GetBatchNotification"))) return;
   const bool may_be_injected = !is_null && record.contains("cause");
   bool is_invalid =
       (error == ERROR_INVALID_HANDLE && !may_be_injected) || (is_null && (has("Close") || has("EnumCount")));
   for (const Json& each : arguments) {
-    if (each.contains("by_fixture")) return;  // fixture cleanup closed the handle before a finalizer used it
+    if (each.contains("by_fixture")) return;  // no misuse: a test fixture closed the handle, not the program
     if (each.contains("closed"))
       return explored_.write_once({{"used_after_close", seen_.function}, {"place", place()}});
     is_invalid = is_invalid || (each.contains("kind") && each.at("kind") == "invalid");

@@ -1,5 +1,6 @@
 #pragma once
-// One API call of a program under `clusctl explore`. config/exploration.hpp describes the protocol with clusctl.
+// Wraps one API call of a program under `clusctl explore`: injects the chosen failure, and reports the call to clusctl
+// (see config/exploration.hpp).
 #include <memory>
 #include <optional>
 #include <string_view>
@@ -12,18 +13,19 @@ namespace clus::api::trace {
 
 class ExploredCall {
  public:
-  // Injects the run's disturbance if this is the chosen call. `explored`, `prototype` and `words` must outlive this
-  // object.
+  // Starts an API call, and injects this run's failure if the call is the chosen one. `explored`, `prototype` and
+  // `words` must outlive this object.
   ExploredCall(ExploredProcess& explored, std::string_view prototype, std::span<const Word> words,
                const Json& arguments);
 
-  // Returns an injected failure that replaces the call, and sets the last error. Returns nothing if the call must run.
+  // Returns the injected error result to use instead of running the API call, and sets the last error. Returns nothing
+  // if the call must run.
   std::optional<Word> answer() const noexcept;
 
-  // Returns the result that the program sees: `result`, or an error if the disturbance loses the reply.
+  // Returns the result that the program sees: `result`, or an error if a lost reply is being simulated.
   Word deliver(Word result, Watch& watch) noexcept;
 
-  // Checks the call's finished trace record for misused handles, and reports the outcome to the journal.
+  // Reports the finished API call, and any misuse of handles in it, to `clusctl explore`. `record` is its trace record.
   void end(Json record) const;
 
   const Json& place() const { return seen_.place; }

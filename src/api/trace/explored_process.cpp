@@ -88,7 +88,7 @@ void ExploredProcess::note_entry(const Call& call) {
 void ExploredProcess::note_disturbance(const Call& call) {
   const std::lock_guard lock(mutex_);
   disturbed_ = call.function + ':' + call.object + call.request;
-  entries_.clear();  // loops before the disturbance must not be blamed for a hang
+  entries_.clear();  // restart the call counts, so that a hang is blamed only on loops after the injected failure
 }
 
 void ExploredProcess::note_result(const Call& call, std::uint32_t error) {

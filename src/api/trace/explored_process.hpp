@@ -31,11 +31,12 @@ class ExploredProcess {
   // Writes a record to the journal, unless this process has already written an equal record.
   void write_once(const Json& record);
 
-  // Writes the record of a call in the undisturbed run to the journal, for at most kMostLearnedCalls calls.
+  // Reports an API call to `clusctl explore`, which learns from a first, failure-free run where to inject failures.
+  // Stops after kMostLearnedCalls calls.
   void learn(const Json& record);
 
-  // Sets the source location of this thread's next calls, as an interpreter reports it. With null, the native stack is
-  // used.
+  // Sets the script location, such as a file and line, to report for this thread's next API calls. With null, the call
+  // site is taken from the native stack.
   void set_place(Json place);
   Json place();
 
@@ -61,7 +62,7 @@ class ExploredProcess {
   std::map<unsigned long, Thread> threads_;
   std::map<std::string, std::size_t> entries_, spins_;
   std::set<std::string> written_;
-  std::string disturbed_;  // function, object and arguments of the disturbed call
+  std::string disturbed_;  // identifies the call that got the injected failure, to recognize a retry
   std::size_t learned_ = 0;
 };
 

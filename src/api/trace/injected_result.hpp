@@ -14,8 +14,8 @@ Word failed_result(std::string_view prototype, std::uint32_t error, std::string_
 // Closes the handles that a call has returned, when an injected fault withholds its reply from the program.
 void discard_reply(std::string_view prototype, std::span<const Word> arguments, Word result) noexcept;
 
-// Simulates a lost reply: closes the handles that the call returned, and returns the fault's error. `watch` may be
-// null.
+// Simulates a lost reply for an API call that has run: closes the handles that the call returned, and returns the
+// injected error. `watch` may be null.
 Word lose_reply(const engine::ExportCall& call, Word result, Watch* watch) noexcept;
 
 // Returns whether a call with this result has done its work, or begun it.

@@ -8,8 +8,8 @@
 namespace clus::api::trace {
 namespace {
 
-// Returns the name of `wanted`. `names` has one space-terminated name per value, because a table of pointers would need
-// relocations at load time.
+// Returns the name of the value `wanted`. `names` is one string with a space-terminated name for each of `values`,
+// because a table of pointers would need relocations at load time.
 std::string_view name_among(std::span<const std::uint32_t> values, std::string_view names, std::uint32_t wanted) {
   for (const std::uint32_t value : values) {
     const std::size_t blank = names.find(' ');

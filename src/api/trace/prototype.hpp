@@ -6,7 +6,7 @@
 namespace clus::api::trace {
 
 struct Parameter {
-  std::string_view type;  // without the `*` of a pointer
+  std::string_view type;  // the parameter's type, without the `*` of a pointer
   std::string_view name;
   bool is_pointer = false;  // declared with `*` or `[]`
 };

@@ -20,7 +20,7 @@ Json with_name(const char* kind, const Object& object) {
   return {{"kind", kind}, {"name", static_cast<const T&>(object).name}};
 }
 
-// Returns a view from which to read the cluster's name, without applying due changes or triggering faults.
+// Returns a snapshot of the cluster, to read its name for the trace. Neither applies timers nor triggers faults.
 std::shared_ptr<const model::ClusterView> view_for_name(const ClusterObject& cluster) {
   if (auto view = cluster.views->last()) return view;
   const cause::Interlude interlude;
@@ -75,7 +75,7 @@ Json SeenHandles::describe(Word handle, std::string_view function, const Json& p
   // Return the cached description, unless a closed handle's value has been reused for a new object.
   if (seen != seen_.end() && !(object && seen->second.described.contains("closed"))) return seen->second.described;
   if (!object) return {{"kind", "invalid"}};
-  lock.unlock();  // naming a cluster may read the store
+  lock.unlock();  // do not hold the lock while looking up a cluster's name, which may read the store
   Json described = kind_and_name(*object);
   lock.lock();
   described["handle"] = ++count_;

@@ -1,5 +1,5 @@
 #pragma once
-// The handles that the trace has seen, each with a small number and the name of its object. Threads: any.
+// Tracks API handles for the trace: gives each a short number and its object's name, and finds leaks. Thread-safe.
 #include <deque>
 #include <map>
 #include <string>
@@ -16,7 +16,7 @@ class SeenHandles {
   // Returns the handle's kind, name and trace number. A handle seen for the first time counts as opened by `function`.
   Json describe(Word handle, std::string_view function, const Json& place = {});
 
-  // Returns an open handle in words, such as: group "Web" from OpenClusterGroup.
+  // Returns a description of a handle for messages, such as: group "Web" from OpenClusterGroup.
   std::string in_words(Word handle);
 
   // Marks the handle as closed if it no longer exists. Call after any API call that may have closed it.

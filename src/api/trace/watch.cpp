@@ -25,11 +25,11 @@ constinit std::atomic<bool> watching{true};
 struct Outputs {
   std::optional<std::string> variable;  // the value of CLUSAPI_TRACE
   config::TraceSetting setting;
-  bool is_in_refused_folder = false;  // the trace file is in a state folder that the library refuses
+  bool is_in_refused_folder = false;  // the trace file is in a state folder that the library must not write to
   std::optional<CallLog> calls;
 };
 
-// The trace of one process. The child of a fork has its own, as it has its own handles.
+// The tracing state of one process. A forked child gets a new Trace, because it has its own handles.
 struct Trace {
   std::optional<ExploredProcess> explored;
   unsigned long process = log::system::process_id();
@@ -70,7 +70,7 @@ Trace& trace_of_process() {
     if (const std::unique_lock lock(known->mutex, std::try_to_lock); lock) made->outputs = known->outputs;
   }
   made->of_parent = known;
-  process();  // creates the Process, whose exit handler distinguishes exit from unloading
+  process();  // construct the Process singleton now: its exit handler tells process exit from library unload
   has_old_settings = true;
   if (!the_trace.compare_exchange_strong(known, made.get())) return *known;
   Trace& trace = *made.release();
@@ -78,9 +78,9 @@ Trace& trace_of_process() {
   return trace;
 }
 
-// Returns the trace's destinations, rereading stale settings. Without an open engine they stay stale, because the
-// environment may change before any call. A test setup call may precede the choice of its state folder, so must not
-// read the configuration file beside the library.
+// Returns where trace records go. Rereads the settings after a change, and at every call while no state folder is open.
+// `sets_test_up` marks a ClusapiTest* call, which may be about to choose another state folder, and so must not load the
+// configuration file.
 Outputs outputs_of(Trace& trace, bool sets_test_up) {
   const std::lock_guard lock(trace.mutex);
   Outputs& outputs = trace.outputs;
@@ -97,7 +97,7 @@ Outputs outputs_of(Trace& trace, bool sets_test_up) {
     const bool is_wanted = !is_trace_off && (engine || !sets_test_up);
     if (is_wanted) configured = process().configured_trace();
     outputs.setting = configured.setting;
-    trace.has_complained = true;  // suppresses the stderr warning: the log reports a bad configured file
+    trace.has_complained = true;  // no warning on stderr: the cluster log already reports an unwritable trace file
   }
   const std::string& file = outputs.setting.file;
   outputs.is_in_refused_folder = !file.empty() && engine::is_in_refused_folder(file, configured.state_dir);
@@ -108,8 +108,8 @@ Outputs outputs_of(Trace& trace, bool sets_test_up) {
   return outputs;
 }
 
-// Returns whether a call may be recorded and disturbed. Excludes callers that bypass faults, such as test setup, and
-// the Clusapi* extensions.
+// Returns whether an API call comes from the program under test. False for test tools, which bypass injected faults,
+// and for the Clusapi* extension functions.
 bool is_under_test(const char* prototype) {
   return !engine::bypasses_function_faults() && !name_in(prototype).starts_with("Clusapi");
 }
@@ -123,8 +123,8 @@ std::string refresh_clock_and_name_computer() {
   return played.empty() ? opened->own_name() : played;
 }
 
-// Turns `watching` off if there is no trace, call log or observer. Checks again afterwards, so as not to miss another
-// thread's request.
+// Switches API calls to the untraced fast path if there is no trace, call log or observer. Rechecks after the switch,
+// in case another thread has just enabled one.
 void stop_watching_if_nobody_does(Trace& trace) noexcept {
   const std::lock_guard lock(trace.mutex);
   if (trace.outputs.setting.is_on || trace.outputs.calls || the_observer.load() || has_old_settings) return;
@@ -181,7 +181,7 @@ Watch::Watch(const char* prototype, std::span<const Word> arguments) noexcept {
       begun_ = std::make_unique<Begun>(trace, std::move(outputs), prototype, arguments);
     else
       stop_watching_if_nobody_does(trace);
-  } catch (...) {  // a trace is no reason for a call to fail
+  } catch (...) {  // a failure to trace must not fail the API call
   }
 }
 
@@ -195,12 +195,12 @@ Word Watch::end(Word result) noexcept {
   if (!begun_) return result;
   if (begun_->explored) result = begun_->explored->deliver(result, *this);
   const KeptLastError kept;
-  const DWORD error = last_error();  // read first: on Windows, looking up the cause clears the last error
+  const DWORD error = last_error();  // save the last error first: on Windows, reading the error text clears it
   const auto took = std::chrono::steady_clock::now() - begun_->start;
   try {
     Json record = begun_->call.finish(result, error, cause::of_last_failure(),
                                       begun_->explored ? begun_->explored->place() : Json());
-    record["time"] = time_in_record(begun_->began_at);  // again: the call may have loaded the clock offset
+    record["time"] = time_in_record(begun_->began_at);  // reformat: the call may have loaded the clock's offset
     record["computer"] = begun_->computer;
     if (has_lost_success_) record["took_effect"] = true;
     record["microseconds"] = std::chrono::duration_cast<std::chrono::microseconds>(took).count();

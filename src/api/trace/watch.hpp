@@ -1,6 +1,6 @@
 #pragma once
-// Passes each API call to the trace, the call observer and `clusctl explore`. Only an injected disturbance changes the
-// call's last error or error cause.
+// Reports each API call to the trace, the observer set by ClusapiObserveCalls, and `clusctl explore`. Leaves the call's
+// last error and error text unchanged, unless `clusctl explore` injects a failure.
 #include <atomic>
 #include <cstdint>
 #include <memory>
@@ -18,13 +18,14 @@ inline bool may_be_watched() noexcept { return watching.load(std::memory_order_r
 
 class Watch {
  public:
-  // `prototype` is the declaration from the public header, without WINAPI. Both arguments must stay valid until end().
+  // Begins tracing an API call. `prototype` is the function's declaration, without WINAPI. Both arguments must stay
+  // valid until end().
   Watch(const char* prototype, std::span<const Word> arguments) noexcept;
   ~Watch();
   Watch(const Watch&) = delete;
   Watch& operator=(const Watch&) = delete;
 
-  // Returns the failure that a disturbance substitutes for the call, or nothing if the call must run.
+  // Returns the error result that `clusctl explore` injects in place of the API call, or nothing if the call must run.
   std::optional<Word> answer() const noexcept;
 
   // Traces the finished call, and returns the result that the program sees.
@@ -39,10 +40,10 @@ class Watch {
   bool has_lost_success_ = false;
 };
 
-// Makes the next API call reread CLUSAPI_TRACE, and check whether the state folder records calls.
+// Makes the next API call reread the trace settings, and check whether the state folder has a call log.
 void read_settings_again() noexcept;
 
-// This process ignores CLUSAPI_TRACE from now on.
+// Disables the API call trace for this process, whatever CLUSAPI_TRACE or the configuration says.
 void turn_trace_off() noexcept;
 
 class ExploredProcess;
