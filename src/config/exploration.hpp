@@ -35,7 +35,7 @@
 namespace clus::config {
 
 inline constexpr const char* kJournal = "/explore.jsonl";
-// The library simulates a lost connection while this file exists.
+// File in the state folder. While it exists, the library simulates a lost connection to the cluster.
 inline constexpr const char* kOutageFile = "/explore.outage";
 inline constexpr std::size_t kMostLearnedCalls = 100'000;
 

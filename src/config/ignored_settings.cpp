@@ -38,7 +38,7 @@ std::vector<std::string> folders_in_variable(const char* name, char separator) {
   return folders;
 }
 
-// Returns the folders from which the program could load the library without `clusctl run`.
+// Returns the folders on the library search path, where the program may have its own copy of the library.
 std::vector<std::string> folders_of_copies() {
   std::vector<std::string> folders{program_folder()};
 #if defined(_WIN32)

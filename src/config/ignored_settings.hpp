@@ -19,16 +19,15 @@ struct Ignored {
   std::string sentence() const { return what + " has no effect, because " + why + '.'; }
 };
 
-// Loads the configuration like load() in config.hpp. Also lists in `replaced` each configured path that is not used
-// because another path takes its place.
+// Loads the configuration, and lists in `replaced` each configured path that another path overrides, for a warning.
 Result<Config> load(const Environment& environment, Problem& problem, std::vector<Ignored>& replaced) noexcept;
 
-// Returns each clusapi.json that was not read. Searches the library's folder, and the folders where the program may
-// have its own copy of the library, which `clusctl run` overrides.
+// Returns each clusapi.json that exists but was not read, with the reason. Searches the library's folder, and the
+// folders where the program may have its own copy of the library.
 std::vector<Ignored> ignored_files(const Config& config, const std::string& library_folder);
 
-// Returns the name of the setting that error messages recommend for choosing the state folder, as a string literal. If
-// a configuration file is in use, that is its key "state_dir", because setting CLUSAPI_STATE_DIR would disable
+// Returns the setting that error messages should recommend for changing the state folder, as a string literal. This is
+// the key "state_dir" if a configuration file decides the folder, and otherwise CLUSAPI_STATE_DIR, which would disable
 // clusapi.json.
 const char* setting_of_state_folder(const Environment& environment, const Config& config);
 

@@ -15,7 +15,7 @@ struct Lookalikes {
   const char* remedy;
 };
 
-// first_typographic_quote() relies on the double quotes being the first row.
+// Unicode characters that look like ASCII. The double quotes must stay the first row, for first_typographic_quote().
 constexpr Lookalikes kLookalikes[] = {
     {u"\u201C\u201D\u201E\u201F\u00AB\u00BB\u2033\uFF02", "a typographic quote", "write \" instead"},
     {u"\u2018\u2019\u201A\u201B\u2039\u203A\u2032\u00B4", "a typographic single quote", "write \" instead"},

@@ -50,7 +50,7 @@ std::string utf8_as_saved(std::string_view bytes) {
   std::string text(bytes);
   if (const auto order = utf16_order(bytes)) {
     auto decoded = to_utf8(units_of(bytes, *order));
-    // Malformed UTF-16 becomes the byte 0xFF, which is invalid in UTF-8, too.
+    // Turn malformed UTF-16 into invalid UTF-8 (0xFF), so that the caller's UTF-8 check rejects the file.
     text = decoded && bytes.size() % 2 == 0 ? std::move(*decoded) : std::string("\xFF");
   }
   if (text.starts_with(kMark)) text.erase(0, kMark.size());

@@ -5,9 +5,9 @@
 
 namespace clus::config {
 
-// Converts a file's contents to UTF-8 without a byte order mark, and each lone carriage return to a line feed. UTF-16,
-// which Windows PowerShell writes for ">", is detected by its mark, or by the zero byte in its first character (ASCII
-// in JSON). Invalid input yields invalid UTF-8.
+// Converts a configuration file from UTF-8 or UTF-16 to UTF-8 without a byte order mark, and turns lone carriage
+// returns into line feeds. UTF-16, which Windows PowerShell writes, is detected by its mark or by a zero byte in the
+// first character. Invalid input yields invalid UTF-8.
 std::string utf8_as_saved(std::string_view bytes);
 
 // Returns the text without the carriage returns and line feeds at its end.

@@ -15,7 +15,7 @@ namespace {
 
 constexpr auto kValidateNodeState = static_cast<std::uint32_t>(Phase::ValidateNodeState);
 
-// The phases that an entry of scenario.nodes may name.
+// The setup phases into which the configuration key scenario.nodes can inject a fault.
 constexpr std::array kNodePhases{Phase::ValidateNodeState, Phase::ValidateNetft,   Phase::ValidateClusDisk,
                                  Phase::ConfigureClusSvc,  Phase::StartingClusSvc, Phase::GettingCurrentMembership,
                                  Phase::AddNodeToCluster,  Phase::NodeUp,          Phase::CleanupNode};
@@ -132,8 +132,8 @@ std::vector<Phase> phases_of_all_calls() {
   return {all.begin(), all.end()};
 }
 
-// Returns the setup calls to which an entry of scenario.phases applies: the call that it names, or else every call that
-// has its phase. A delay after the return applies only to CreateCluster.
+// Returns the setup calls, such as CreateCluster, to which a fault of scenario.phases applies: the call that the fault
+// names, or else every call with the fault's phase. A Step::Return fault applies only to CreateCluster.
 std::vector<std::string_view> calls_of_entry(const faults::Fault& entry) {
   if (!entry.name.empty()) return {entry.name};
   if (entry.step == faults::Step::Return) return {faults::kCreate};

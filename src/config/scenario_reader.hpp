@@ -6,8 +6,8 @@
 
 namespace clus::config {
 
-// Parses the JSON object at `at` into `scenario`. The cursor records the first error. The locations in
-// `scenario.mentions` do not yet include the file name.
+// Parses the configuration's "scenario" object (injected faults) at `at` into `scenario`. The cursor records the first
+// error. The caller must add the file name to the locations in `scenario.mentions`.
 void read_scenario(const JsonCursor& at, Scenario& scenario);
 
 }  // namespace clus::config

@@ -2,8 +2,8 @@
 
 namespace clus::config {
 
-// The prefix of log warnings about node or resource names in the configured scenario that match no object. `clusctl
-// run` recognizes these warnings by it, and prints its own instead.
+// Prefix of the log warnings about configured faults that name an unknown node or resource. `clusctl run` uses the
+// prefix to filter these warnings out, and prints its own.
 inline constexpr char kScenarioLogTag[] = "[scenario] ";
 
 }  // namespace clus::config

@@ -1,6 +1,5 @@
 #pragma once
-// The paths and ports by which a program reaches the clusnode daemons of a multi-machine site. The daemon uses them,
-// too.
+// The paths and ports by which programs reach the clusnode daemons of a site (a set of real machines).
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -11,13 +10,13 @@ namespace clus::config {
 
 inline constexpr std::uint16_t kDaemonPort = 3343;
 
-// Paths relative to the machine's root folder.
+// The daemon's configuration file and runtime folder, relative to the machine's root folder.
 inline constexpr char kMachineConfiguration[] = "etc/clusapi/clusapi.json";
 inline constexpr char kDaemonFolder[] = "run/clusapi";
 
 // File names in the daemon's folder. The certificate lets programs under Wine, which has no Unix sockets, use TCP.
 inline constexpr char kDaemonSocket[] = "socket", kCopyFolder[] = "state", kLocalCertificate[] = "local.pem";
-// Files in the daemon's folder that hold the machine's name, and the site's ClockSetting.
+// Files in the daemon's folder that hold the machine's name, and the offset of the clock that all machines share.
 inline constexpr char kNameFile[] = "name", kClockFile[] = "clock";
 
 struct Endpoint {

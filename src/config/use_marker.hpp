@@ -1,6 +1,6 @@
 #pragma once
-// Lets `clusctl run` find out whether its command opened the state folder. clusctl creates an empty marker folder
-// there, and the library removes the marker on opening. A marker file could be held open by virus scanners.
+// Lets `clusctl run` find out whether its command opened the state folder. clusctl creates a marker there, which the
+// library removes on opening. The marker is a folder, because a virus scanner could hold a file open.
 #include <string>
 
 namespace clus::config {

@@ -45,7 +45,8 @@ bool looks_like_variable(const std::string& path, std::size_t begin, std::size_t
   if (name.find_first_of("\\/") != std::string::npos) return false;
   if ((begin == 0 || is_separator_at(path, begin - 1)) && (rest.empty() || is_separator_at(rest, 0))) return true;
   const bool is_plain = begins_name(name) && name.find_first_not_of(std::string(kNameLetters) + "()") == name.npos;
-  // If letters or digits follow, a short name is probably a date or URL code, as in %Y%m.
+  // If a letter or digit follows, as in %Y%m, assume a date format or URL escape unless the name has 3 or more
+  // characters.
   if (!name_at_start(rest).empty()) return is_plain && name.size() >= 3;
   const auto is_of_name = [](char letter) { return is_word_letter(letter) || letter == '.' || letter == '-'; };
   return is_plain || (name.size() >= 3 && is_word_letter(name[0]) && std::ranges::all_of(name, is_of_name));
@@ -94,8 +95,8 @@ std::optional<PathVariable> variable_at(const std::string& path, std::size_t at)
   return path[at] == '$' && !is_letter ? dollar_variable(path.substr(at)) : std::nullopt;
 }
 
-// Returns the variable's value, or throws RefusedPath. The error message suggests creating the path `literal` if no
-// variable was meant.
+// Returns the value of an environment variable in a path. Throws RefusedPath if the variable is unset or has another
+// system's syntax; the message then suggests creating `literal`, the unexpanded path.
 std::string value_of(const PathVariable& variable, const std::string& literal, const std::string& base) {
   std::string value = variable.is_of_this_system ? variable_called(variable.name) : std::string();
   if (!value.empty()) return value;
@@ -118,8 +119,8 @@ bool begins_with_home(const std::string& path) {
   return path.starts_with('~') && (path.size() == 1 || path.find_first_of(kSeparators) == 1);
 }
 
-// Expands the variables in a path, except in the name of an existing folder such as C:\$Recycle.Bin. A variable at the
-// very start is always expanded, because older versions created folders literally named %ProgramData%.
+// Expands the environment variables in a path, but keeps the name of an existing folder such as C:\$Recycle.Bin. A
+// leading variable is expanded regardless, because older versions wrongly created folders named %ProgramData%.
 std::string with_variables_expanded(const std::string& path, const std::string& base) {
   std::string expanded;
   for (std::size_t at = 0; at < path.size();) {

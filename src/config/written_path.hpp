@@ -8,8 +8,8 @@
 
 namespace clus::config {
 
-// Thrown for an unusable path. what() gives the reason and the remedy, worded to follow the path: "is relative,
-// and...".
+// Thrown for an unusable path. what() gives the reason and the remedy, as the rest of a sentence that begins with the
+// path.
 struct RefusedPath : std::runtime_error {
   explicit RefusedPath(const std::string& why, Error its_error = Error::BadConfiguration)
       : std::runtime_error(why), error(its_error) {}
@@ -18,8 +18,8 @@ struct RefusedPath : std::runtime_error {
 };
 
 // Expands a leading ~ and environment variables in a path: %NAME% on Windows, $NAME and ${NAME} elsewhere. A path that
-// exists as written is not expanded. A relative path starts at `base`, or else at the working directory. Throws
-// RefusedPath for a variable that is not set, or has the syntax of another system.
+// exists as written, relative to `base` or else the working directory, is returned unchanged. Throws RefusedPath for a
+// variable that is not set, or has the syntax of another system.
 std::string expanded_path(const std::string& written, const Environment& environment, const std::string& base = {});
 
 // Expands a path as expanded_path() does, and makes it absolute. Throws RefusedPath if either step fails.
@@ -28,8 +28,8 @@ std::string configured_path(const std::string& written, const Environment& envir
 // Makes a path absolute without expanding anything in it. Throws RefusedPath if the path is unusable.
 std::string resolved_path(const std::string& path, const std::string& base = {});
 
-// Versions up to 0.6.0 misread the state folder \\server\share\state as C:\server\share\state, on the drive of `base`
-// or else the current drive. Returns that local folder if it has a cluster database and the share has none.
+// Returns the local folder where an older version left the database of a UNC state folder, if the share itself has
+// none. Versions up to 0.6.0 misread \\server\share as C:\server\share, on the drive of `base` or the current drive.
 std::optional<std::string> former_state_folder(const std::string& folder, const std::string& base);
 
 // Returns the first reference in the path, such as "$HOME", to a variable that is set. Empty if there is none.
