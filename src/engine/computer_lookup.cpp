@@ -18,8 +18,8 @@ std::string name_of_caller(Engine& engine) {
   return engine.played_computers().of_this_thread().value_or(engine.own_name());
 }
 
-// Returns whether a split or a lost link separates the caller from node `number`. A caller that is not a node reaches
-// both sides of a split, as in connections.cpp.
+// Returns whether a network partition or a failed link separates the caller from node `number`. A caller that is not a
+// node reaches both sides of a partition.
 bool is_cut_off(Engine& engine, model::Transaction& tx, const model::ClusterView& view, std::uint32_t number) {
   if (std::ranges::all_of(view.nodes, &model::NodeView::runs)) return false;
   model::MembershipRows rows(tx, view.id);
@@ -29,8 +29,8 @@ bool is_cut_off(Engine& engine, model::Transaction& tx, const model::ClusterView
   return to != nullptr && (from != nullptr ? !membership::are_connected(*from, *to) : !to->has_link);
 }
 
-// Returns whether a fault on the address's network separates the caller from the node that has this address. A fault at
-// either end suffices, even if other networks work.
+// Returns whether the caller cannot reach `address` because of an injected fault on that address's network, at the
+// caller's node or at the node that has the address. Other networks do not help.
 bool is_address_cut_off(Engine& engine, model::Transaction& tx, const model::ClusterView& view,
                         const IpAddress& address) {
   const model::NetworkFaults faults(model::StoredFaults(tx, view.id).all());
@@ -53,8 +53,8 @@ bool is_address_cut_off(Engine& engine, model::Transaction& tx, const model::Clu
   });
 }
 
-// Fills `found` for the name or address of a cluster or role. Returns the node that owns the resource's group, or the
-// requested name if there is no owner.
+// Describes in `found` the cluster or role whose name or IP address has matched. Returns the name of the node that owns
+// its group, or the requested name if there is no owner.
 Result<std::string> describe_access_point(Engine& engine, const NameMatch& match, NamedComputer& found) {
   const model::AccessName& named = *match.access_point;
   settled_view(engine, *match.views);
@@ -104,7 +104,7 @@ Result<NamedComputer> find_computer(Engine& engine, const std::string& name, con
   NamedComputer found;
   found.is_simulated = match.is_stored || (match.is_own && has_chosen_computer_name());
   Result<std::string> computer = match.computer.empty() ? match.name : match.computer;
-  // A role is often called www or mail, so its name must not hide a host of that name in another domain.
+  // Ignore a role that matches in another DNS domain: a role called www must not hide the real host www.example.com.
   if (match.access_point && (match.access_point->is_core || !match.is_in_other_domain))
     computer = describe_access_point(engine, match, found);
   const Status read =

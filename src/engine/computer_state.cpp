@@ -19,15 +19,15 @@ Result<ComputerState> state_in(Engine& engine, const std::string& cluster_id, co
                                const Choose& choose) {
   const auto views = engine.views(cluster_id);
   (void)engine.look(*views);
-  const auto view = views->get(engine.model());  // unlike look(), get() succeeds without quorum
+  const auto view = views->get(engine.model());  // reread with get(), which succeeds even without quorum
   if (!view) return view.error();
   if (!(*view)->exists) return ComputerState::NotConfigured;
   if (const Status told = reached ? reached(**view) : Status(); !told) return told.error();
   return (*view)->quorum ? state_of(choose(**view)) : ComputerState::NotRunning;
 }
 
-// Returns the state of a running node, for a query by the name or address of a cluster or role. In strict mode, a name
-// that OpenCluster would refuse yields NotConfigured, like an unknown name.
+// Answers GetNodeClusterState for the name or address of a cluster or role, with the state of a running node. In strict
+// mode, a name that OpenCluster would refuse yields NotConfigured.
 Result<ComputerState> state_behind_access_point(Engine& engine, const NameMatch& match, const ReachedCluster& reached) {
   return state_in(engine, *match.cluster, reached, [&](const model::ClusterView& view) {
     const bool is_judged =
@@ -37,7 +37,7 @@ Result<ComputerState> state_behind_access_point(Engine& engine, const NameMatch&
   });
 }
 
-// Returns the status of a computer that a test has described, or nullopt for any other name. Fails with
+// Returns the status of a simulated computer that a test has defined, or nullopt for any other name. Fails with
 // RpcServerUnavailable if the computer is off, unless it is the caller's own (`is_here`).
 Result<std::optional<model::ComputerStatus>> ask_described(Engine& engine, const std::string& name, bool is_here) {
   std::optional<model::ComputerStatus> status;

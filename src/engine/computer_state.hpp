@@ -9,14 +9,14 @@ namespace clus::engine {
 
 enum class ComputerState { NotInstalled, NotConfigured, NotRunning, Running };
 
-// Called with the cluster that answers a query, if there is one. An error from this callback fails the query.
+// Callback that receives the cluster of the queried computer, if there is one. An error from it fails the query.
 using ReachedCluster = std::function<Status(const model::ClusterView&)>;
-// Returns the state of the computer with the matched name or address. For the name or address of a cluster, returns the
-// state of the node that answers.
+// Returns the GetNodeClusterState result for the computer that `match` has found. For a cluster's name or address,
+// returns the state of a running node.
 Result<ComputerState> computer_state(Engine& engine, const NameMatch& match, const ReachedCluster& reached = {});
 
-// Returns the error of OpenCluster for a simulated computer that a test has described, but that is not a node:
-// RpcServerUnavailable if the computer is off, otherwise EndpointNotRegistered. Succeeds for any other name.
+// Makes OpenCluster fail for a simulated computer that is not a node: with RpcServerUnavailable if the computer is off,
+// otherwise with EndpointNotRegistered. Succeeds for any other name.
 Status check_described_computer(Engine& engine, const NameMatch& match);
 
 }  // namespace clus::engine

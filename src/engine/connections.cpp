@@ -16,8 +16,8 @@ Connection::Node end_at(const NodeView* node) {
   return node != nullptr ? Connection::Node{node->number, node->serial, node->name} : Connection::Node{};
 }
 
-// Returns the node on which the calling thread runs, with number 0 if its computer is not a node. Returns nullopt if
-// the thread is set to connect through no node at all.
+// Returns the node on which the calling thread runs, with number 0 if its computer is not a node. Returns nullopt for a
+// tool that accesses the cluster directly, through no node.
 std::optional<Connection::Node> host_in(Engine& engine, const ClusterView& view) {
   const auto played = engine.played_computers().of_this_thread();
   if (!played) return end_at(view.find(engine.own_name()));
@@ -26,8 +26,8 @@ std::optional<Connection::Node> host_in(Engine& engine, const ClusterView& view)
   return end_at(node != nullptr ? node : view.find_by_netbios_name(*played));
 }
 
-// Returns the connection that results from opening the cluster by `name`. If the caller's computer is not a node, its
-// connection to the local cluster depends on no node.
+// Returns the caller's node and the serving node for opening the cluster by `name`. With an empty name, both are the
+// caller's node, or unset if the caller is not a node.
 Connection connection_by(Engine& engine, const ClusterView& view, const std::string& name) {
   const auto host = host_in(engine, view);
   if (!host) return {};

@@ -14,12 +14,13 @@ struct Connected {
   model::Connection connection;
 };
 
-// Connects to the cluster through `name`, by which the caller found it; an empty name means the local cluster.
-// EndpointNotRegistered: the computer answers, but its cluster service does not run.
-// RpcServerUnavailable: no computer answers.
+// Connects to the cluster as OpenCluster(`name`) does; an empty name means the local cluster. Fails with
+// EndpointNotRegistered if the computer answers but its cluster service does not run, and with RpcServerUnavailable if
+// no computer answers.
 Result<Connected> connect_to(Engine& engine, const std::string& cluster_id, const std::string& name);
 
-// Returns the connection for the handle that CreateCluster returns. It depends at most on the caller's own node.
+// Returns the connection for the handle that CreateCluster returns. That connection has no serving node, so only the
+// isolation of the caller's own node can break it.
 model::Connection connection_of_creator(Engine& engine, const std::string& cluster_id);
 
 // For API calls without a cluster handle: fails with EndpointNotRegistered if the caller's computer is a node that is

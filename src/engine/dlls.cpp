@@ -62,7 +62,7 @@ model::DllReply call_dll(Engine& engine, model::ViewCache& views, model::DllCall
 bool bury_dead_supervisor(Engine& engine, const model::ClusterView& view) {
   const auto lives = engine.setup().owners.held(view.supervisor);
   const bool is_buried = lives && !*lives && model::supervisor_has_left(engine.model(), view.id, view.supervisor);
-  // Ignore errors: a process with read-only access leaves the cleanup to other processes.
+  // Discard the error text of a failed check or cleanup: a read-only process leaves the cleanup to other processes.
   if (!lives || !*lives) cause::forget();
   return is_buried;
 }

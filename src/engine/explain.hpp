@@ -1,6 +1,6 @@
 #pragma once
-// Explains why a cluster cannot be opened, based on what the store contains. Each function that returns an Error also
-// records the explanation as that error's cause.
+// Builds the error texts for a cluster that cannot be opened. Each function that returns an Error also sets its text as
+// the thread's error cause (see ClusapiGetErrorCause).
 #include <string>
 
 #include "base/error.hpp"

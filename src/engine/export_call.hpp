@@ -9,8 +9,8 @@ struct FunctionCall;
 
 namespace clus::engine {
 
-// Every API call creates an ExportCall. To keep that cheap, the arguments are decoded only if the function has an
-// injected fault.
+// An API call in progress: its function and raw arguments. To keep calls cheap, the arguments are decoded only if the
+// function has an injected fault.
 struct ExportCall {
   const char* function = nullptr;
   const char* prototype = nullptr;
@@ -23,12 +23,12 @@ struct ExportCall {
   mutable std::uint32_t losing_fault = 0, lost_reply_code = 0;
 };
 
-// Selects which calls neither trigger nor consume the faults injected into their function.
+// Which API calls ignore injected faults, without using them up: none, read-only calls, or all.
 enum class Bypass { None, Reads, All };
 void bypass_function_faults(Bypass calls);
 
-// Returns whether any calls of the calling thread bypass injected faults. If so, the caller is a test tool, and not the
-// program under test.
+// Returns whether this thread's API calls, or its read-only ones, ignore injected faults. If so, the caller is a test
+// tool, not the program under test.
 bool bypasses_function_faults();
 
 }  // namespace clus::engine

@@ -30,8 +30,8 @@ const ExportedFunction* find_exported(std::string_view name) {
   return nullptr;
 }
 
-// Returns why the function accepts no fault, as a sentence without its subject, or an empty string if it contacts a
-// cluster. Decides by the API's naming conventions. A test calls every function that is accepted here.
+// Returns why no fault can be injected into the function, as a phrase such as "is not implemented.", or an empty string
+// if one can. Decides by the API's naming conventions, which a test verifies for each accepted function.
 std::string_view why_no_fault(const ExportedFunction& function) {
   std::string_view name = function.name;
   if (name.ends_with("Ex")) name.remove_suffix(2);

@@ -7,12 +7,11 @@
 
 namespace clus::engine {
 
-// Returns the exact spelling of a function name, which is matched case-insensitively against the exports and
-// faults::kSystemFunctions. Returns an empty string for an unknown name.
+// Returns the canonical spelling of an exported or simulated system function, given its name in any case. Returns an
+// empty string for an unknown name.
 std::string_view exported_name(std::string_view name);
 
-// Returns why no call could trigger a fault of the named function, in whole sentences. Returns an empty string if the
-// function accepts faults.
+// Returns an error message if the fault's function is unknown or accepts no injected faults, otherwise an empty string.
 std::string objection_to_function(const faults::Fault& fault);
 
 }  // namespace clus::engine

@@ -8,11 +8,11 @@
 namespace clus::engine {
 
 // Logs the library version, the program and the configuration, and warns of settings that have no effect. `config` is
-// null if the configuration is invalid. Repeats are suppressed by log::is_news().
+// null if the configuration is invalid. Skips an introduction that this process has recently logged.
 void log_introduction(const config::Config* config, const std::vector<config::Ignored>& replaced) noexcept;
 
-// Records an advisory in the state folder for each ignored clusapi.json and each replaced path. Logging would not do:
-// `clusctl run` and the fixtures delete the log, but show advisories.
+// Stores a warning in the state folder for each ignored clusapi.json and each overridden path. `clusctl run` and test
+// fixtures show these warnings to the user, whereas they delete the log.
 void advise_of_ignored(const config::Config& config, const std::vector<config::Ignored>& replaced) noexcept;
 
 // Returns whether this program's startup and failed opens should be logged. False for tools such as clusctl, which

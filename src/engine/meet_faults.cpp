@@ -20,7 +20,7 @@ namespace clus::engine {
 namespace {
 
 constinit std::atomic<Bypass> bypassed_calls{Bypass::None}, bypassed_calls_of_thread{Bypass::None};
-// Not thread_local, because with MinGW such a variable would outlive the library.
+// The one thread that bypasses injected faults. Not a thread_local flag, which MinGW leaks when the library unloads.
 std::atomic<std::thread::id> bypassing_thread;
 
 Bypass bypass_of_caller() {
@@ -28,15 +28,16 @@ Bypass bypass_of_caller() {
   return of_thread > of_process && bypassing_thread.load() == std::this_thread::get_id() ? of_thread : of_process;
 }
 
-// Returns whether the cluster has an injected fault for the called function or a variant of it, such as its Ex form.
-// Variants count so that their calls are recorded as near misses.
+// Returns whether the cluster has an injected fault for the called function or a variant, such as its Ex form. Variants
+// count so that the user can be told why a fault did not trigger.
 bool has_fault_of(const model::ClusterView& view, const ExportCall* call) {
   return call && std::ranges::any_of(view.faulty_functions, [&](const std::string& each) {
            return faults::family_of(each) == faults::family_of(call->function);
          });
 }
 
-// Returns the description of the call against which faults are matched, or nullopt if the call bypasses faults.
+// Collects what fault conditions can test about an API call: function, program, node and arguments. Returns nullopt if
+// the call bypasses injected faults.
 std::optional<faults::FunctionCall> facts_of_call(const ExportCall& call, const std::string& node) {
   const Bypass bypass = bypass_of_caller();
   if (bypass == Bypass::All) return std::nullopt;
@@ -47,7 +48,7 @@ std::optional<faults::FunctionCall> facts_of_call(const ExportCall& call, const 
 }
 
 // Returns the node on which the caller runs, or null. In a simulated cluster, a program that has not chosen a computer
-// name counts as running on the local node.
+// name runs on the node with the host's name, or else on the first node.
 const model::NodeView* node_of_caller(Engine& engine, const model::ClusterView& view, std::string_view played) {
   const std::string name =
       played.empty() ? engine.played_computers().of_this_thread().value_or("") : std::string(played);
@@ -97,13 +98,13 @@ Status Engine::meet_faults_of_create(const std::string& cluster_name, const Expo
   return apply_fault_effect(model::meet_function_faults_of_create(model(), cluster_name, *facts), *call);
 }
 
-// Applies the cluster's due timers, triggers the call's injected faults, and returns the resulting view.
+// Applies the cluster's expired timers, triggers the API call's injected faults, and returns the cluster's new state.
 Engine::Viewed Engine::settle_and_meet_faults(model::ViewCache& views, Viewed view, const ExportCall* call,
                                               std::string_view played) {
   view = settle_and_view(views, std::move(view));
   if (!view || !has_fault_of(**view, call)) return view;
   const Status met = meet_faults(**view, call, played);
-  // Read the view again, because a fault may have delayed the call.
+  // Reread the cluster's state, because a fault may have delayed the call.
   return met ? look(views) : met.error();
 }
 

@@ -48,8 +48,8 @@ class NameMatcher {
   }
 
  private:
-  // Returns whether a read succeeded. An error is only recorded, so that one unreadable cluster does not prevent a
-  // match in the others.
+  // Returns whether `read` succeeded. On failure, records the error in the match and lets the search go on, since
+  // another cluster may have the name.
   template <class Read>
   bool was_read(const Read& read) {
     if (!read) match_.unreadable = read.error();
@@ -64,7 +64,7 @@ class NameMatcher {
       match_.name = *named;
   }
 
-  // If Engine::find() has found a cluster, determines what has the name: a node, an address or the cluster itself.
+  // If the name has led to a cluster, records what it denotes there: a node, an IP address or the cluster itself.
   // Returns whether anything matched.
   bool by_index() {
     if (!match_.cluster) return false;
@@ -102,8 +102,8 @@ class NameMatcher {
     return true;
   }
 
-  // Searches all clusters for an online role with the name. A name resource that is offline is kept in the match as a
-  // fallback.
+  // Searches all clusters for a role whose network name matches and is online, and returns whether there is one. An
+  // offline match is recorded as a fallback.
   bool by_online_role() {
     const std::string key = model::name_key(match_.name);
     if (key.empty() || parse_ip(match_.name)) return false;
@@ -119,8 +119,8 @@ class NameMatcher {
     return false;
   }
 
-  // Records a network name resource as the match. Returns true, ending the search, if it is an online role in the right
-  // domain. A core name that gets here is ambiguous or not yet in effect, and opens no cluster.
+  // Records a matching network name resource. Returns true, which ends the search, only for an online role in the
+  // requested domain. A cluster's own name gets here only if it is ambiguous or not yet in effect, so opens nothing.
   bool take_role(const std::string& cluster_id, const model::AccessName& named) {
     auto views = engine_.views(cluster_id);
     const auto view = settled_view(engine_, *views);
@@ -132,7 +132,7 @@ class NameMatcher {
     match_.is_in_other_domain = is_foreign;
     match_.views = std::move(views);
     if (named.is_core) return false;
-    if (!engine_.played_computers().is_direct()) {  // the project's own tools never open a cluster by a role's name
+    if (!engine_.played_computers().is_direct()) {  // tools such as clusctl never open by a role's name
       match_.cluster = state->is_online ? Result<std::string>(cluster_id) : Error::RpcServerUnavailable;
       if (view->quorum)
         match_.cause =
@@ -155,8 +155,8 @@ class NameMatcher {
     return true;
   }
 
-  // Discards the fallback access point, unless it opens a cluster. So an online role in another domain stays beside the
-  // matched computer: the API opens that role, while the front ends use the computer.
+  // Forgets a previously matched network name, unless OpenCluster can connect through it. So a name can denote both a
+  // computer (for WMI and other front ends) and an online role in another domain (for the API).
   void drop_silent_access_point() {
     if (!match_.cluster) match_.access_point.reset();
   }
@@ -184,7 +184,7 @@ Status check_access_point(Engine& engine, const NameMatch& match, const std::str
   if (!match.access_point) return {};
   const StrictMode strict = engine.config().strict_mode();
   const auto view = match.views->last();
-  if (match.is_in_other_domain && view && !view->domain.empty()) {  // a cluster without a domain accepts any
+  if (match.is_in_other_domain && view && !view->domain.empty()) {  // a cluster without a domain matches any domain
     const Status refused =
         strict.refuse({Leniency{"name-in-other-domain"}, Error::RpcServerUnavailable, call,
                        printable(match.name) + " is not in the domain of its cluster.",

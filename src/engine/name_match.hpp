@@ -21,15 +21,15 @@ namespace clus::engine {
 struct NameMatch {
   std::string name;             // the requested name, or the simulated name behind a loopback address
   Result<std::string> cluster;  // the ID of the cluster that the name opens, or the error of Engine::find()
-  std::string cause{};          // the explanation of the error in `cluster`
+  std::string cause{};          // the error text, if `cluster` holds an error
 
-  std::string computer{};  // the matched computer's name: a stored one, or the caller's own
+  std::string computer{};  // the name of the matched computer, simulated or the caller's own; empty if none
   bool is_own = false, is_stored = false;
   std::optional<model::AccessName> access_point{};  // set if the name or address is a cluster's or role's
   bool is_in_other_domain = false;                  // the name matches the access point, but its DNS domain does not
-  std::shared_ptr<model::ViewCache> views{};        // views of the access point's cluster, or else of `cluster`
+  std::shared_ptr<model::ViewCache> views{};        // cached state of the access point's cluster, or else of `cluster`
 
-  Error unreadable = Error::None;  // set if part of the state could not be read, so the name may exist
+  Error unreadable = Error::None;  // the error of a failed read of the store; if set, the name may exist unmatched
 };
 
 // Resolves a name or address to a cluster, role or computer. `default_domain` applies to clusters without a domain.
@@ -45,7 +45,7 @@ Result<std::vector<std::string>> simulated_names(Engine& engine);
 // Returns the address in 127/8 to which a simulated name resolves, so that no packet for it leaves the host.
 std::string loopback_address_of(const std::string& host_name);
 
-// Applies the cluster's due timers, and returns its view, even without quorum. Returns null if no view could be read.
+// Applies the cluster's expired timers, and returns its state, even without quorum. Null if the state is unreadable.
 std::shared_ptr<const model::ClusterView> settled_view(Engine& engine, model::ViewCache& views);
 
 }  // namespace clus::engine

@@ -17,8 +17,8 @@ class PlayedComputers {
   };
 
  public:
-  // While a Role exists, the thread that created it connects as `computer`. With an empty name, the thread connects
-  // through no node. With nullopt, it keeps its computer. Both of these make is_direct() true.
+  // Scope guard that makes the creating thread connect as if it ran on `computer`. An empty name means direct access,
+  // through no node; nullopt keeps the thread's computer. Either marks the thread as a tool (see is_direct()).
   class Role {
    public:
     Role(PlayedComputers& all, std::optional<std::string> computer);
@@ -31,16 +31,16 @@ class PlayedComputers {
     std::list<Entry>::iterator entry_;
   };
 
-  // Returns the computer that this thread pretends to run on, from its newest Role that sets one, or nullopt.
+  // Returns the computer that this thread currently pretends to run on, or nullopt.
   std::optional<std::string> of_this_thread();
 
-  // Returns whether this thread has a Role without a computer name, which marks it as one of the project's tools. Tools
-  // address clusters by their stored names, and may open, extend or destroy them even in strict mode.
+  // Returns whether this thread acts for a tool such as clusctl, rather than for a program under test. Tools address
+  // clusters by their stored names, and are exempt from some checks of strict mode.
   bool is_direct();
 
  private:
   Mutex mutex_;
-  std::list<Entry> entries_;  // the active Roles of all threads, newest first
+  std::list<Entry> entries_;  // the active computer overrides of all threads, newest first
 };
 
 }  // namespace clus::engine

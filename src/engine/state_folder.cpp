@@ -15,7 +15,7 @@
 namespace clus::engine {
 namespace {
 
-// Keeps logging to standard error enabled while the state folder is checked and the log file is opened.
+// Scope guard that keeps logging to standard error enabled, so that errors in opening the log file are visible.
 class Console {
  public:
   explicit Console(log::Level level) {
@@ -33,13 +33,12 @@ class Console {
 Status add_log_file(log::Settings settings, std::string file) {
   settings.file = std::move(file);
   const Status opened = log::open(settings);
-  log::close();  // balances the open(), which is counted even if it fails
+  log::close();  // the log counts opens, even failed ones; undo this extra open
   return opened;
 }
 
 // Returns whether the log may fall back to the default state folder. A program configured by environment variables must
-// not create that folder: it often runs under another account, as a service or under "sudo -E", which would then own
-// the folder.
+// not create that folder: it often runs as a service or under sudo, and would leave the folder with the wrong owner.
 bool may_log_in_default_folder(const config::Environment& environment) {
   const std::string& folder = environment.default_state_dir;
   if (folder.empty() || !is_logged_program()) return false;
@@ -48,8 +47,8 @@ bool may_log_in_default_folder(const config::Environment& environment) {
   return (may_create || kind_of_file(folder) == FileKind::Folder) && !is_refused_folder(folder);
 }
 
-// Creates the state folder, and opens the first writable log: the configured file, the one in the state folder, or the
-// one in the default folder. If the state folder is refused, the reason must be logged elsewhere.
+// Creates the state folder, and opens the first writable log file: the configured one, or cluster.log in the state
+// folder or in the default folder. Returns an error if the state folder is unusable.
 Status open_log(const config::Environment& environment, const std::string& folder, const log::Settings& settings) {
   const Console console(settings.console);
   const bool inside = lies_below(folder, settings.file);
@@ -95,7 +94,7 @@ Status open_folder_and_log(const config::Environment& environment, config::Confi
   store::folder_setting = config::setting_of_state_folder(environment, config);
   const Status usable = open_log(environment, config.state_dir, config.log);
   if (!usable && lies_below(config.state_dir, config.trace.file)) config.trace = {};
-  // A site works without the folder. Clear the path, so that no warnings are written into the refused folder.
+  // With clusnode daemons, the state folder is optional. Clear an unusable one, so that no warnings are written there.
   if (!usable && config.engine == config::Engine::Clusnode) config.state_dir.clear();
   log_introduction(&config, replaced);
   if (usable && environment.state_dir) advise_of_ignored(config, replaced);
@@ -129,7 +128,7 @@ bool is_in_refused_folder(const std::string& file, const std::string& its_folder
   config::Problem problem;
   const auto config = config::load(environment, problem);
   const std::string folder = config ? config->state_dir : folder_without_file(environment);
-  // Check `its_folder` only if it still exists, because the check would recreate the folder of a test that has ended.
+  // Skip `its_folder` if it no longer exists: is_refused() would recreate the folder of a test that has ended.
   return is_refused(folder) ||
          (its_folder != folder && kind_of_file(its_folder) == FileKind::Folder && is_refused(its_folder));
 }

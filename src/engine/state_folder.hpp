@@ -9,12 +9,13 @@
 
 namespace clus::engine {
 
-// Creates the state folder if it is missing. If the folder is refused, the error's cause names the setting to change.
+// Creates the state folder if it is missing. If the folder is unsafe or unusable, the error text names the setting to
+// change.
 Status make_state_folder(const config::Environment& environment, const config::Config& config);
 
-// Creates the state folder, opens the log, and logs the program's startup lines. If the folder is refused, clears the
-// settings in `config` that would write into it. `replaced` comes from config::load(). Call log::close() afterwards,
-// even after a failure.
+// Creates the state folder, opens the log, and logs the program's startup lines, with warnings for the overridden paths
+// in `replaced`. If the folder is unusable, clears the settings in `config` that would write there. Call log::close()
+// afterwards, even after a failure.
 Status open_folder_and_log(const config::Environment& environment, config::Config& config,
                            const std::vector<config::Ignored>& replaced);
 
@@ -22,12 +23,12 @@ Status open_folder_and_log(const config::Environment& environment, config::Confi
 // problem as the error's cause.
 void log_invalid_configuration(const config::Environment& environment, Error error, const config::Problem& problem);
 
-// Returns whether the store refuses `folder` as a state folder, for code that writes there before the engine is open.
-// Creates the folder if it is missing. Leaves the thread's error cause unchanged.
+// Returns whether `folder` is unusable as a state folder, for example because other users can write to it. Creates the
+// folder if it is missing. Leaves the thread's error cause unchanged.
 bool is_refused_folder(const std::string& folder);
 
-// Returns whether `file` lies in a state folder that the store refuses. Checks the currently configured folder,
-// creating it if necessary, and `its_folder`, the one that was configured when the file was chosen.
+// Returns whether `file` lies in an unsafe or unusable state folder, and so must not be written. Checks the configured
+// folder, which it may create, and `its_folder`, the state folder at the time when the file was chosen.
 bool is_in_refused_folder(const std::string& file, const std::string& its_folder);
 
 }  // namespace clus::engine

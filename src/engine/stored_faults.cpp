@@ -11,8 +11,8 @@
 namespace clus::engine {
 namespace {
 
-// Resolves the cluster whose faults are addressed. Applies its due timers first, even without quorum, so that a new
-// fault does not affect earlier events. Unless `must_exist`, also accepts a cluster that is yet to be created.
+// Finds the cluster for a fault operation; unless `must_exist`, a cluster that is yet to be created will do. Applies
+// expired timers first, so that a new fault cannot affect earlier events.
 Result<model::FaultTarget> find_target(Engine& engine, const std::string& cluster, bool must_exist) {
   const auto id = engine.find(cluster);
   if (id.error() == Error::EndpointNotRegistered && !must_exist) {

@@ -1,6 +1,9 @@
 #pragma once
 // Adds, lists and clears the injected faults that are stored with a cluster and affect all programs. See
 // docs/guides/fault-injection.md.
+//
+// `cluster` is a name as for OpenCluster; an empty name means the local cluster. The cluster need not exist yet, except
+// for lock, storage path and network faults.
 #include <memory>
 #include <string>
 #include <vector>
@@ -10,10 +13,6 @@
 
 namespace clus::engine {
 
-// In these functions, `cluster` is a name as for OpenCluster; an empty name means the local cluster. The cluster need
-// not exist yet, except for lock and network faults. Errors come from Engine::open, Engine::find and
-// model/faults/faults.hpp, each with a cause.
-
 // Stores a fault, and returns its number. Fails with InvalidParameter if the fault is invalid.
 Result<std::uint32_t> add_fault(Engine& engine, const std::string& cluster, const faults::Fault& fault);
 
@@ -22,10 +21,10 @@ Result<std::uint32_t> add_fault(Engine& engine, const std::string& cluster, cons
 Result<std::vector<faults::Fault>> list_faults(Engine& engine, const std::string& cluster);
 Status clear_faults(Engine& engine, const std::string& cluster, const std::vector<std::uint32_t>& numbers);
 
-// Ends the pending start or stop of a simulated resource with `status`. Here the cluster must exist.
+// Completes the pending start or stop of a simulated resource with `status`. The cluster must exist.
 Status release_operation(Engine& engine, const std::string& cluster, const std::string& resource, Error status);
 
-// These overloads open an engine for the duration of the call.
+// These overloads open the state folder of `environment` for just this call.
 Result<std::uint32_t> add_fault(const config::Environment& environment, const std::string& cluster,
                                 const faults::Fault& fault);
 Result<std::vector<faults::Fault>> list_faults(const config::Environment& environment, const std::string& cluster);
