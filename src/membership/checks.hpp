@@ -1,6 +1,6 @@
 #pragma once
-// Lets the caller of a setup state machine delay or fail the cluster-wide phases, which otherwise pass at once. For the
-// selected phases, the machine emits AskNode with kNoNode, and does the phase's work only after the answer.
+// Lets faults delay or fail the cluster-wide phases of a setup call, which otherwise pass at once. Before each selected
+// phase, the setup state machine sends its driver a request (AskNode with kNoNode), and waits for the answer.
 #include <cstdint>
 #include <optional>
 #include <set>
@@ -17,8 +17,8 @@ class Checks {
   bool has(Phase phase) const { return phases_.contains(phase); }
   bool is_open() const { return open_.has_value(); }
 
-  // Emits an AskNode effect if the phase is one of the selected phases, and returns whether it did. Only one such
-  // request is outstanding at a time.
+  // If `phase` is one of the phases that need approval, appends the request (AskNode) to `out` and returns true. Only
+  // one request is outstanding at a time.
   bool put(Effects& out, Phase phase) {
     if (!has(phase)) return false;
     open_ = phase;

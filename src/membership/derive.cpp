@@ -113,15 +113,14 @@ class Derivation {
     cluster_.witness_votes = votes.witness;
   }
 
-  // Reassigns the votes with `how`, which is count() or recount(). Returns whether the members have quorum.
+  // Recomputes the dynamic quorum votes with `how`, count() or recount(). Returns whether the members have quorum.
   bool renew_votes(decltype(&count) how, const VoteRules& rules) {
     if (are_votes_counted(cluster_))
       take_votes(how(electorate_of(cluster_), attendance_of(cluster_), cluster_.witness, rules).votes);
     return members_decide(cluster_);
   }
 
-  // Ends forced quorum if the members have a majority of all node weights. Otherwise gives the votes to the members
-  // alone.
+  // Ends forced quorum once the members hold a majority of the configured node weights. Until then, only members vote.
   void conclude_force() {
     cluster_.is_forced = !has_majority_of_weights();
     if (cluster_.is_forced)
@@ -149,7 +148,7 @@ class Derivation {
   }
 
   void admit_newcomers() {
-    if (chosen_ == nullptr) chosen_ = choose_partition(Among::Started);  // an empty cluster gets its first node
+    if (chosen_ == nullptr) chosen_ = choose_partition(Among::Started);  // no members yet: pick among all started nodes
     bool has_any_come = false;
     for (NodeFacts& node : cluster_.nodes)
       if (!node.is_member && is_in_chosen(node) && !is_quarantined(node)) has_any_come = node.is_member = true;
@@ -214,7 +213,7 @@ class Derivation {
   ClusterFacts& cluster_ = result_.cluster;
   const Occasion occasion_;
   std::vector<bool> was_member_;
-  const NodeFacts* chosen_ = nullptr;  // any node of the partition whose nodes are the members
+  const NodeFacts* chosen_ = nullptr;  // a representative node of the network partition that runs the cluster
 };
 
 }  // namespace

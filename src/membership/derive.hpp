@@ -28,7 +28,7 @@ struct Occasion {
   enum class Kind : std::uint8_t {
     Nodes,     // a node's power, service or connectivity changed, or time passed
     Witness,   // the witness failed, or may be working again
-    Decision,  // the cluster agreed to a change, so a majority of the new votes is enough
+    Decision,  // the cluster itself decided on a change, so quorum is judged by the votes after the change
     Force      // an administrator forces quorum without a majority
   };
   Kind kind = Kind::Nodes;
@@ -46,14 +46,14 @@ struct Derived {
 
 Derived derive(ClusterFacts facts, Occasion occasion = {});
 
-// Returns whether the members have quorum: a majority of the present votes, or one member while quorum is forced.
+// Returns whether the members have quorum: a majority of the current votes, or any member while quorum is forced.
 bool members_decide(const ClusterFacts& cluster);
 
 // Returns whether the current votes depend on the order in which nodes joined and left, and so cannot be recomputed
 // from the current members.
 bool votes_depend_on_history(const ClusterFacts& cluster);
 
-// Returns whether the cluster would keep its quorum, and its last vote, if derive() were applied to these facts.
+// Returns whether the cluster would keep quorum, and at least one voter, after the change that `facts` describe.
 bool survives(const ClusterFacts& facts, Occasion occasion);
 
 }  // namespace clus::membership

@@ -1,5 +1,5 @@
 #pragma once
-// The inputs and the last results of computing a cluster's membership. derive.hpp has the rules.
+// The node and cluster state from which derive.hpp computes membership and quorum, together with the last results.
 #include <cstdint>
 #include <vector>
 
@@ -20,14 +20,15 @@ enum class Service : std::uint8_t {
 struct NodeFacts {
   std::uint32_t number = 0;
   Service service = Service::Started;
-  bool is_cleared = false;    // the computer has lost its cluster configuration, so the node cannot start
-  bool has_link = true;       // at least one of the node's networks for cluster traffic works
-  bool is_split_off = false;  // the node's side of a network split; after derive(), false on the members' side
+  bool is_cleared = false;  // the computer has lost its cluster configuration, so the node cannot start
+  bool has_link = true;     // at least one of the node's networks for cluster traffic works
+  // Which side of a network partition the node is on; derive() makes the members' side false.
+  bool is_split_off = false;
   std::uint32_t weight = 1;
   Millis quarantined_until_ms = 0, isolated_until_ms = 0;
   std::vector<Millis> losses_ms{};  // when the node failed since its last quarantine, oldest first
 
-  // This field and the following ones are outputs of derive().
+  // Whether the node is an active cluster member. derive() computes this field and the following ones.
   bool is_member = true;
   bool awaits_network = false;  // the node's service is started, but cannot reach the members
   std::uint32_t vote = 1;
@@ -48,15 +49,15 @@ struct QuarantineRules {
 struct ClusterFacts {
   std::vector<NodeFacts> nodes{};  // sorted by node number
   Witness witness{};
-  // The witness resource is Online. `witness.up` is weaker: it can also hold while the resource is starting.
+  // Whether the witness resource is Online. By contrast, `witness.up` can also be true while the resource is starting.
   bool is_witness_online = false;
   std::uint32_t witness_owner = 0;
   VoteRules rules{};
-  bool has_site_votes = false;  // etcd decides quorum, so derive() keeps the given votes, and one member is enough
+  bool has_site_votes = false;  // on real machines: etcd decides quorum, so votes are not recomputed
   QuarantineRules quarantine{};
   Millis now_ms = 0;
 
-  // These fields are outputs of derive().
+  // Computed by derive(): whether the cluster has quorum, the witness has a vote, and quorum is forced.
   bool has_quorum = true, witness_votes = false, is_forced = false;
 };
 
