@@ -10,8 +10,8 @@ namespace {
 
 using membership::NodeIndex;
 
-// Adds the computers' networks and adapters to the plan. A computer without described adapters copies the adapters, but
-// not the addresses, of the first accepted computer that has any.
+// Adds the simulated computers' networks and adapters to the cluster plan. A computer with no adapters defined gets
+// those of the first valid computer that has any, without their addresses.
 void plan_networks(const model::Validation& found, model::Plan& plan) {
   for (const model::FoundNetwork& each : found.networks) {
     const model::Subnet& subnet = each.subnet;
@@ -92,8 +92,8 @@ bool names_described_computer(model::Transaction& tx, const model::Plan& plan) {
 
 using Violations = std::map<Refusals::key_type, Violation>;
 
-// Returns the node names and cluster addresses of the request that conflict with the described computers. Addresses are
-// checked only in strict mode; otherwise their resources warn when they start.
+// Returns the node names and cluster IP addresses in a CreateCluster request that conflict with the simulated
+// computers. Addresses are checked only in strict mode; otherwise their resources warn when they start.
 Violations contradictions_in(model::Transaction& tx, const CreateRequest& request, const model::Plan& plan) {
   Violations found;
   for (const auto& [node, violation] : model::violations_of_node_names(tx, request.nodes))

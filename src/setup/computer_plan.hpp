@@ -1,5 +1,5 @@
 #pragma once
-// Validates the simulated computers that a test has described, and adds their facts to the plan of a CreateCluster.
+// Validates the simulated computers that are to become nodes, and adds their properties to the plan of a new cluster.
 #include <map>
 #include <utility>
 
@@ -11,19 +11,20 @@
 
 namespace clus::setup {
 
-// The setup phases that are going to fail, with the reasons. The key has the index of the node or address, or kNoNode.
+// The setup phases that validation has found will fail, with the reasons. Keyed by phase and by the index of the node
+// or IP address (kNoNode for a cluster-wide phase).
 using Refusals = std::map<std::pair<Phase, membership::NodeIndex>, model::Defect>;
 
 struct Findings {
   Refusals refusals{};
   bool has_account = false;        // the domain already has a computer account with the cluster's name
-  bool is_domain_assumed = false;  // the cluster's domain comes only from a distinguished name in the request
+  bool is_domain_assumed = false;  // the cluster's domain was only inferred from a distinguished name in the request
 };
 
 std::vector<model::DiskId> configured_disks(const config::Config& config);
 
-// Adds the domain, Windows release, networks and disks of the described computers to the plan, and returns the phases
-// that are going to fail. The computers' domain can override the request's default domain.
+// Adds the domain, Windows release, networks and disks of the simulated computers to the cluster plan. Returns the
+// setup phases that will fail validation. The computers' domain can override the request's default domain.
 Result<Findings> plan_with_computers(model::Context context, const config::Config& config, const CreateRequest& request,
                                      model::Plan& plan);
 

@@ -13,7 +13,7 @@ namespace {
 struct CoreFaults {
   std::vector<faults::Fault> of_starts;  // faults that fail only the first start of a core resource
 
-  // Why resources are not created, by address index. The index after the last address stands for the name resource.
+  // The error for each core resource whose creation fails, by IP address index. The name resource has the next index.
   std::map<std::size_t, Error> omitted;
 };
 
@@ -25,7 +25,7 @@ Result<CoreFaults> trigger_core_faults(model::Context context, PhaseFaults& inje
   for (const auto& [phase, address, steps] :
        membership::closing_phases(static_cast<std::uint32_t>(plan.addresses.size()), has_name)) {
     const bool is_of_resource = membership::is_phase_of_resource(phase), is_of_address = address != membership::kNoNode;
-    // A fault will fail the call in this phase, so the faults of later phases must not be consumed.
+    // Stop at a phase in which a fault will fail CreateCluster, so that the faults of later phases are not used up.
     if (!is_of_resource && injected.predict(phase).has_outcome()) break;
     if (!is_of_resource || (!is_of_address && !has_name)) continue;
     const std::string& id = is_of_address ? plan.address_ids[address] : plan.name_resource_id;
@@ -53,7 +53,7 @@ void omit_resources(model::Plan& plan, std::map<std::size_t, Error>& omitted) {
   plan.declines_name = true;
 }
 
-// Lets scenario faults that use an older version's name for a cluster address resource apply to its current name.
+// Makes configured faults that name a cluster IP address resource as older versions did apply under its current name.
 faults::Simulation with_present_names(faults::Simulation simulation, const model::Plan& plan) {
   const std::vector<faults::Fault> scenario = simulation.scenario;
   const auto is_named = [&](const std::string& name) {
@@ -78,7 +78,7 @@ Result<std::vector<Error>> complete_with_core_resources(const Environment& envir
                                                         const std::vector<model::PlannedMember>& members,
                                                         std::vector<faults::Fault>& consumed) {
   model::Context context = environment.model();
-  // Injected faults do not affect real resources. In a real cluster, they only fail the reported phase.
+  // Trigger the core resources' faults only in a simulated cluster. In a real one, they just fail the reported phase.
   Result<CoreFaults> core = plan.is_real ? CoreFaults() : trigger_core_faults(context, injected, plan);
   if (!core) return core.error();
   omit_resources(plan, core->omitted);

@@ -1,6 +1,6 @@
 #pragma once
-// The last commit of CreateCluster, which creates and starts the cluster's IP address and name resources. Their setup
-// phases are reported only after that commit, so the injected faults of these phases are triggered here, in advance.
+// Creates and starts the cluster's IP address and name resources, in the last store commit of CreateCluster. Their
+// setup phases are reported after that commit, so faults injected into these phases are triggered here, in advance.
 #include <vector>
 
 #include "model/cluster/attempt.hpp"
@@ -9,9 +9,9 @@
 
 namespace clus::setup {
 
-// Makes the last commit of CreateCluster, and returns the start status of each address and then of the name. For a real
-// cluster the list is empty, because its resources start asynchronously. Marks the resources in `plan` whose creation a
-// fault prevents. `consumed` receives the faults that the starts consumed, for a rollback.
+// Creates and starts the core resources, which completes the cluster. Returns the start status of each IP address and
+// then of the name; empty for real resources, which start asynchronously. Marks in `plan` the resources that a fault
+// keeps from being created. `consumed` receives the faults that the starts used up, for a rollback.
 Result<std::vector<Error>> complete_with_core_resources(const Environment& environment, PhaseFaults& injected,
                                                         model::Plan& plan,
                                                         const std::vector<model::PlannedMember>& members,

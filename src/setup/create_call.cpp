@@ -17,7 +17,7 @@ namespace {
 using membership::Change;
 using membership::Committed;
 
-// Returns the creation time to store if the call completes now, backdated by the plan's age.
+// Returns the creation time to store: now, or earlier if the cluster is backdated to allow AddClusterNode at once.
 Millis creation_time(const Environment& environment, const model::Plan& plan) {
   return environment.clock.now() - plan.age_ms;
 }
@@ -86,10 +86,8 @@ std::optional<Error> CreateCall::known_answer(const membership::AskNode& ask) co
   return Error::NodeAlreadyMember;
 }
 
-// ---- Commits to the store -------------------------------------------------------------------------------------------
-
-// Makes the commit that the state machine requests; model/cluster/attempt.hpp describes each. Condemn and Undo are the
-// rollback, and Condemn is needed only after Complete.
+// Writes one step of the cluster's creation or rollback to the store, as the state machine requests. The steps are
+// described in model/cluster/attempt.hpp.
 Committed CreateCall::commit(const membership::Commit& commit) {
   const auto model = environment_.model();
   switch (commit.change) {
@@ -132,8 +130,7 @@ Committed CreateCall::complete(const membership::Commit& commit) {
 void CreateCall::store_end_time() const {
   constexpr Millis kNegligible_ms = 100;
   const Millis created_ms = creation_time(environment_, plan_);
-  // The last commit already stored a creation time. Make another commit only if the later phases and callbacks were
-  // slow.
+  // Skip the write if the stored creation time is still nearly right.
   if (created_ms - plan_.created_ms < kNegligible_ms) return;
   if (const Status stored = model::set_creation_time(environment_.model(), plan_.cluster_id, created_ms); !stored)
     log::warning("the creation time of cluster " + plan_.name +
@@ -147,8 +144,7 @@ void CreateCall::start_late_nodes() const {
                  " will come up later than their fault says: " + error_in_words(started.error()));
 }
 
-// Returns the node states to store with a commit. A node that is not up gets the time at which it joins, or next tries
-// to.
+// Returns the node states to store with a commit, with the time at which each node that is not up joins or retries.
 std::vector<model::PlannedMember> CreateCall::planned(const membership::Commit& commit) const {
   const Millis now_ms = environment_.clock.now(), rejoin_ms = environment_.config.timeouts.rejoin_ms;
   std::vector<model::PlannedMember> members;
@@ -162,8 +158,6 @@ std::vector<model::PlannedMember> CreateCall::planned(const membership::Commit& 
   }
   return members;
 }
-
-// ---- Texts for progress reports and errors --------------------------------------------------------------------------
 
 std::string CreateCall::object_of(const membership::Report& report) const {
   switch (report.phase) {

@@ -14,17 +14,17 @@ namespace clus::setup {
 
 class CreateCall final : public Call {
  public:
-  // Takes the plan from prepare(), and generates the IDs of its objects.
+  // Prepares to create the cluster that the validated `plan` describes, and generates the IDs of its objects.
   CreateCall(const Environment& environment, NodeLink& link, model::Plan plan, Progress progress,
              PhaseFaults injected = {}, const Findings& findings = {});
 
   const model::Plan& plan() const { return plan_; }
 
-  // After a successful creation, sets the cluster's creation time to now. The wait before AddClusterNode counts from
-  // it.
+  // Updates the cluster's creation time when CreateCluster succeeds. The 30 seconds in which strict mode refuses
+  // AddClusterNode count from that time.
   void store_end_time() const;
 
-  // After a successful creation, starts the delays of the nodes that an injected fault makes join late.
+  // After a successful creation, starts the join timers of the nodes that an injected fault delays past CreateCluster.
   void start_late_nodes() const;
 
   // After a failed creation, sets the error text for the caller, unless a lower layer has a better one.
@@ -49,8 +49,9 @@ class CreateCall final : public Call {
   model::Plan plan_;
   Refusals refusals_;
   bool is_domain_assumed_;
-  std::set<std::size_t> taken_;          // indexes of nodes that another cluster or setup call already has
-  std::vector<faults::Fault> consumed_;  // faults that the first resource starts consumed; a rollback restores them
+  std::set<std::size_t> taken_;  // indexes of nodes that another cluster or setup call already has
+  // Injected faults that starting the core resources used up; a rollback restores them.
+  std::vector<faults::Fault> consumed_;
   bool is_reserved_ = false, has_late_nodes_ = false;
   membership::Form machine_;
 };

@@ -14,10 +14,11 @@ struct Environment {
   const Clock& clock;
   const config::Config& config;
   const faults::Simulation* simulation = nullptr;  // timing and faults of simulated resources; may be null
-  model::Transaction* whole = nullptr;             // if not null, the enclosing transaction that the call's writes join
-  bool of_machines = false;                        // the nodes are real machines, not simulated computers
-  bool is_real = false;                            // the cluster runs real resources; set by the setup call itself
-  bool is_administrator = true;                    // the caller is an administrator of the nodes to be joined
+  // If not null, an enclosing transaction that takes all of the setup call's writes.
+  model::Transaction* whole = nullptr;
+  bool of_machines = false;      // the nodes are real machines, not simulated computers
+  bool is_real = false;          // the cluster runs real resources; set by the setup call itself
+  bool is_administrator = true;  // the caller is an administrator of the nodes to be joined
 
   model::Context model() const {
     return {.store = store,

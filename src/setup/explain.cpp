@@ -18,8 +18,8 @@ std::string cluster_of(model::Context context, const std::string& node) {
   return view ? view->name : std::string();
 }
 
-// Explains a failure by the machine's state: unknown, unreachable, or running an incompatible version. Empty if that
-// state does not explain it.
+// Returns an error text if the node's machine caused the failure by being unknown, unreachable or of an incompatible
+// version. Otherwise returns an empty string.
 std::string describe_machine(model::Context context, const Failure& failure) {
   if (failure.status == Error::RpcServerUnavailable)
     return "The site did not say whether " + failure.node + " is there. See \"clusnode status\".";

@@ -10,8 +10,8 @@ void Failures::record(const membership::Report& report, const std::string& objec
   const std::string node = has_index && report.phase != Phase::CreateIPAddressResources ? object : std::string();
   const Failure failure{node, report.phase, report.status, faults_.last_injection(report.phase, node)};
 
-  // A failing call ends the phases of its other nodes with Aborted or Timeout. These must not hide the original
-  // failure.
+  // Remember the last failure for each status. Skip the Aborted and Timeout that other nodes get as a mere consequence,
+  // since these would hide the original failure.
   if (failure.is_injected()) {
     if (report.mark == Mark::End) last_.insert_or_assign(report.status, failure);
   } else if (report.status == Error::Aborted && report.severity == Severity::Warning) {
@@ -20,7 +20,8 @@ void Failures::record(const membership::Report& report, const std::string& objec
     last_.insert_or_assign(report.status, Failure{object, report.phase, report.status, failure.injection});
   }
 
-  // If a cluster-wide phase fails only because an earlier phase did, log the injected fault of that earlier phase.
+  // Name the responsible injected fault in the log. A cluster-wide phase inherits that of an earlier failure with the
+  // same status.
   std::string origin = origin_in_log(failure);
   if (const Failure* const earlier = last_with(report.status); origin.empty() && !has_index && earlier)
     origin = origin_in_log(*earlier);

@@ -10,7 +10,7 @@ namespace {
 
 using model::PlannedMember;
 
-// Returns how many of the nodes that are up can be delayed without losing the majority.
+// Returns how many of the up nodes can be made to join late while the others still form a majority.
 std::size_t spare_nodes(const model::Plan& plan, const std::vector<PlannedMember>& members) {
   const auto up = static_cast<std::size_t>(std::ranges::count(members, NodeState::Up, &PlannedMember::state));
   const std::size_t needed = membership::majority_of(static_cast<std::uint32_t>(plan.nodes.size()));
@@ -62,7 +62,7 @@ bool hold_back_late_nodes(const Environment& environment, PhaseFaults& injected,
     ++late;
     member.state = NodeState::Down;
     member.joins_for_ms = (delay_ms + 1) / 2;
-    // A fallback, in case the caller dies in the remaining phases. Otherwise start_late_nodes() replaces this time.
+    // Set a late join time as a fallback, in case this process dies. Normally start_late_nodes() sets the exact time.
     member.due_ms = environment.clock.now() + remaining_time(config, injected, plan) + member.joins_for_ms;
   }
   return late != 0;

@@ -12,13 +12,13 @@
 
 namespace clus::setup {
 
-// Marks the nodes that an injected fault will delay as Down for the commit that forms the cluster, so that no other
-// program sees them up. Consumes no fault.
+// Marks as Down the nodes that an injected fault will make join late, so that other programs never see them up while
+// the cluster forms. Does not use up the faults.
 void predict_late_nodes(const Environment& environment, const PhaseFaults& injected, const model::Plan& plan,
                         std::vector<model::PlannedMember>& members);
 
-// Triggers the faults that delay nodes beyond CreateCluster's return, and marks these nodes for the last commit. Warns
-// of a fault that cannot apply. Returns whether any node is delayed; if so, the call must end with
+// Triggers the injected faults that make nodes join only after CreateCluster returns, and marks these nodes Down. Warns
+// of a fault that cannot apply. If the result is true, a node is delayed, and the caller must finally call
 // model::start_late_nodes().
 bool hold_back_late_nodes(const Environment& environment, PhaseFaults& injected, const model::Plan& plan,
                           std::vector<model::PlannedMember>& members);

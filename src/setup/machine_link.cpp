@@ -26,8 +26,8 @@ class MachineLink final : public WaitingLink {
     membership::Event event = timers_->next();
     auto* const answer = std::get_if<membership::NodeAnswered>(&event);
     const auto asked = answer != nullptr && answer->status == Error::None ? asked_.find(answer->node) : asked_.end();
-    // Check the machine only for the node's latest request, not for stale answers or those that the call itself
-    // supplied.
+    // If the event answers the node's latest request, replace its status with the real machine's. Leave stale answers,
+    // and those that the setup call itself supplied.
     if (asked != asked_.end() && asked->second.ask == answer->ask) {
       const Question& question = asked->second;
       answer->status = machine_answer(context_, question.node, question.step);

@@ -1,6 +1,6 @@
 #pragma once
-// Answers the setup phases of nodes that are real machines. A phase that no injected fault fails is decided by the
-// machine's heartbeat key in the store. In a real cluster, real_cluster.hpp then makes further checks.
+// Decides whether a setup phase succeeds on a node that is a real machine, by the machine's heartbeat key in the store.
+// Injected faults take precedence. real_cluster.hpp makes further checks if the cluster runs real resources.
 #include <memory>
 
 #include "setup/environment.hpp"
@@ -8,9 +8,9 @@
 
 namespace clus::setup {
 
-// Returns the result of a setup step on a machine, judged by its heartbeat key: NodeUnreachable without the key,
-// IncompatibleVersions for another site format, or RpcServerUnavailable if the store cannot be read. Membership in
-// another cluster is not checked here; reserving the node detects it.
+// Returns the result of a setup step on a real machine: NodeUnreachable if it has no heartbeat in the store,
+// IncompatibleVersions if its daemon uses another data format, or RpcServerUnavailable if the store is unreadable. Does
+// not check for membership in another cluster.
 Error machine_answer(model::Context context, const std::string& machine, Phase step);
 
 // Returns the link through which a setup call queries its nodes: real machines or simulated nodes, as `environment`

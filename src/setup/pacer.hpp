@@ -1,6 +1,6 @@
 #pragma once
-// Slows a setup call down so that it takes scenario.pace_ms from 0 to 100 percent. Each pause also postpones the call's
-// timers and injected delays, so it causes no timeout.
+// Slows a setup call down, so that its progress from 0 to 100 percent takes the configured scenario.pace_ms. The pauses
+// do not count toward the call's timeouts or injected delays.
 #include <cstdint>
 
 #include "setup/node_link.hpp"
@@ -15,8 +15,8 @@ class Pacer {
  public:
   Pacer(Millis pace_ms, NodeLink& link, PhaseFaults& faults) : pace_ms_(pace_ms), link_(link), faults_(faults) {}
 
-  // Sleeps for the share of the total time between the previous percentage and `percent`. Calls `report_progress` every
-  // kProgressInterval_ms meanwhile.
+  // Sleeps for the part of the configured duration that lies between the previous progress percentage and `percent`.
+  // Calls `report_progress` every kProgressInterval_ms meanwhile.
   template <class ReportProgress>
   void advance_to(std::uint32_t percent, const ReportProgress& report_progress) {
     Millis left_ms = pace_ms_ * percent / 100 - pace_ms_ * percent_ / 100;

@@ -33,7 +33,7 @@ faults::Applies node_entries_at(Phase phase) {
   };
 }
 
-// Returns whether a scenario.nodes fault applies to any phase that a successful call of this kind goes through.
+// Returns whether a node fault from the configuration can trigger in any regular phase of the setup call `call`.
 bool is_node_entry_of(std::string_view call, const Fault& entry) {
   return std::ranges::any_of(faults::phases_of(call), [&](const faults::CallPhase& each) {
     return each.is_of_node && each.phase != Phase::FailureCleanup && node_entries_at(each.phase)(entry);
@@ -49,8 +49,6 @@ bool is_lasting(const Fault& entry) { return entry.times == faults::kAlways; }
 Error status_of(const faults::Effect& effect) { return effect.hangs ? Error::NodeUnreachable : effect.status; }
 
 }  // namespace
-
-// ---- Loading faults from the configuration and the store ------------------------------------------------------------
 
 PhaseFaults::PhaseFaults(std::string_view call, const config::Scenario& scenario)
     : call_(call), scenario_(&scenario), has_faults_(scenario.has_setup_faults()) {
@@ -99,8 +97,6 @@ PhaseFaults::Entries& PhaseFaults::NodeEntries::for_phase(Phase phase) {
 faults::Applies PhaseFaults::at(Phase phase, const std::string& node) const {
   return [call = call_, phase, node](const Fault& fault) { return faults::is_at_phase(fault, call, phase, node); };
 }
-
-// ---- Injecting faults into phases -----------------------------------------------------------------------------------
 
 Injection PhaseFaults::trigger(model::Context context, Phase phase, const std::string& node) {
   if (!has_faults_) return {};
@@ -168,8 +164,6 @@ void PhaseFaults::trigger_entries(Entries& entries, const faults::Applies& appli
   faults::use_up(entries.left, applies);
 }
 
-// ---- Predicting the effect of faults without consuming them ---------------------------------------------------------
-
 std::set<Phase> PhaseFaults::phases() const {
   std::set<Phase> all;
   for (const auto* list : {&stored_, &of_phases_.left})
@@ -204,8 +198,8 @@ Millis PhaseFaults::time_to_join(const std::string& node, Phase phase, Millis no
   const Millis running_ms = std::max<Millis>(last.due_ms + paused_ms_ - now_ms, 0);
   const Millis running_of_node_ms = std::min(running_ms, last.node_delay_ms);
 
-  // The result is the rest of the running delay, plus the delays of the later phases. If scenario.nodes still has an
-  // error for the node, that key contributes at least `rejoin_ms`, or exactly `rejoin_ms` if the error is permanent.
+  // Add up the rest of the current injected delay and the delays of the later phases. The faults of scenario.nodes are
+  // added below: a pending error there costs at least one retry interval (`rejoin_ms`), a permanent error exactly one.
   Millis time_ms = running_ms - running_of_node_ms;
   for (const Phase later : rest.subspan(1)) time_ms += predict(later, node).delay_ms.value_or(0);
 
@@ -236,8 +230,6 @@ faults::Effect PhaseFaults::NodeEntries::predict(std::span<const Phase> phases) 
   }
   return sum;
 }
-
-// ---- Reporting which faults were injected ---------------------------------------------------------------------------
 
 Injection PhaseFaults::last_injection(Phase phase, const std::string& node) const {
   const auto found = last_.find({phase, node});

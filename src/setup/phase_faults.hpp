@@ -28,7 +28,7 @@ namespace clus::setup {
 
 // The error and delay injected into one setup phase of a node or of the cluster.
 struct Injection {
-  faults::Effect effect{};  // if `effect.hangs` is set, the status is NodeUnreachable
+  faults::Effect effect{};  // the injected status and delay; a hanging node has the status NodeUnreachable
 
   // The last configuration key that contributed a fault, such as "scenario.nodes.N2". Empty if none did.
   std::string key{};
@@ -40,32 +40,32 @@ class PhaseFaults {
  public:
   PhaseFaults() = default;  // injects nothing
 
-  // Uses only the faults of the configured scenario, which must outlive this object. `call` names the setup call, such
-  // as faults::kCreate.
+  // Loads the faults of the setup call `call`, such as faults::kCreate, from the configuration only. `scenario` must
+  // outlive this object.
   PhaseFaults(std::string_view call, const config::Scenario& scenario);
 
-  // Loads a call's faults from both the scenario and the store. `cluster` is the cluster's name for CreateCluster, and
-  // otherwise its ID.
+  // Loads a setup call's injected faults from both the configuration and the store. `cluster` is the cluster's name for
+  // CreateCluster, and otherwise its ID.
   static Result<PhaseFaults> read(model::Context context, std::string_view call, const std::string& cluster,
                                   const config::Scenario& scenario);
 
-  // Returns whether the store has no phase faults for creating a cluster of this name. `tx` must guard keys::kSeq.
+  // Returns whether the store has no injected phase faults for a CreateCluster of this name. `tx` must guard the global
+  // sequence key, keys::kSeq.
   static bool has_none_for_create(model::Transaction& tx, const std::string& name);
 
-  // Returns the error with which the scenario fails a node's attempts to join after CreateCluster has returned, or
-  // None. Only entries that trigger always are considered.
+  // Returns the error of a permanent configured fault that keeps `node` from joining even after CreateCluster has
+  // returned, or None.
   static Error lasting_error(const config::Scenario& scenario, const std::string& node);
 
-  // Triggers the faults of a node's phase, or of a cluster-wide phase if `node` is empty. Consuming a stored fault
-  // takes a separate commit. If that commit fails, the store's error becomes the status, without a fault number.
+  // Triggers the faults injected into a node's phase, or into a cluster-wide phase if `node` is empty, and returns
+  // their error and delay. If the use of a stored fault cannot be committed, returns the store's error instead.
   Injection trigger(model::Context context, Phase phase, const std::string& node = {});
 
-  // Triggers the faults of a cluster-wide phase in advance, because its work is done before it is reported. The next
-  // trigger() for the phase returns the same injection.
+  // Triggers the faults of a cluster-wide phase early, for a phase whose work is done before its progress report. The
+  // next trigger() for the phase returns this result again.
   Injection trigger_ahead(model::Context context, Phase phase);
 
-  // Consumes the node's Step::Return faults. Returns how long after CreateCluster's return the node comes up; 0 for no
-  // delay.
+  // Triggers the faults that make `node` join late. Returns the delay from the end of CreateCluster, or 0.
   Millis trigger_return(model::Context context, const std::string& node);
 
   // Extends all running injected delays by the time for which the call pauses.
@@ -74,14 +74,14 @@ class PhaseFaults {
   // Returns the phases for which the store or scenario.phases has a fault.
   std::set<Phase> phases() const;
 
-  // Returns what the stored faults and scenario.phases would inject into a phase. Consumes no fault, and does not
-  // reread the store.
+  // Returns the error and delay that the stored faults and scenario.phases would inject into a phase, without using up
+  // a fault or rereading the store.
   faults::Effect predict(Phase phase, const std::string& node = {}) const;
 
-  // Returns the delay that trigger_return() would yield. Consumes no fault, and does not reread the store.
+  // Returns by how long injected faults would make `node` join late, without using them up or rereading the store.
   Millis predict_return(const std::string& node) const;
 
-  // Returns how much longer injected faults keep a node from joining, if CreateCluster leaves it in `phase`.
+  // Returns how much longer injected faults keep a node from joining, if CreateCluster returns while it is in `phase`.
   Millis time_to_join(const std::string& node, Phase phase, Millis now_ms, Millis rejoin_ms) const;
 
   // Returns what the last trigger() for this phase and node injected.
@@ -95,13 +95,14 @@ class PhaseFaults {
   void warn_of_unreached() const;
 
  private:
-  // The faults of one configuration key, such as scenario.phases, that are not yet consumed.
+  // The injected faults from one configuration key, such as scenario.phases, that are not yet used up.
   struct Entries {
     std::string key;
     std::vector<faults::Fault> left;
   };
 
-  // One node's private copy of its scenario.nodes faults and of those for "*", so that each node has its own counts.
+  // The configured faults for one node: its own, and those for all nodes ("*"). Copied per node, so that each node uses
+  // them up separately.
   struct NodeEntries {
     NodeEntries(const config::Scenario& scenario, const std::string& node);
     Entries& for_phase(Phase phase);
@@ -114,7 +115,7 @@ class PhaseFaults {
   struct Triggered {
     Injection injection{};
     Millis due_ms = 0;         // when the injected delay ends, not counting the call's pauses
-    Millis node_delay_ms = 0;  // the final part of the injected delay, which scenario.nodes added
+    Millis node_delay_ms = 0;  // the part of the injected delay that comes from scenario.nodes; it elapses last
   };
 
   faults::Applies at(Phase phase, const std::string& node) const;
@@ -125,11 +126,11 @@ class PhaseFaults {
   std::string_view call_;
   std::string cluster_;
   const config::Scenario* scenario_ = nullptr;
-  bool has_faults_ = false;  // any fault existed when the call began
+  bool has_faults_ = false;  // whether the setup call has any injected fault; if not, phases skip all checks
 
   std::vector<faults::Fault> stored_;
   Entries of_phases_;
-  std::map<std::string, NodeEntries> of_nodes_;  // by node name; added at a node's first phase
+  std::map<std::string, NodeEntries> of_nodes_;  // each node's remaining configured faults, by node name
 
   std::map<Phase, std::deque<Triggered>> ahead_;
   std::map<std::pair<Phase, std::string>, Triggered> last_;

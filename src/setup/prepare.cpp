@@ -40,8 +40,8 @@ Result<Prepared> prepare(const Environment& environment, const CreateRequest& re
   if (const Status recovered = recover(environment); !recovered) return recovered.error();
   if (const Status freed = free_if_cleaned(environment, plan->nodes); !freed) return freed.error();
 
-  // 4. Validate the simulated computers, their networks and their domain (computer_plan.cpp).
-  // CreateCall::known_answer() reports any rejection later, in its setup phase.
+  // 4. Validate the simulated computers, their networks and their domain (computer_plan.cpp). A rejection is not an
+  // error here: it fails the corresponding setup phase later.
   Result<Findings> findings = environment.of_machines
                                   ? Findings()
                                   : plan_with_computers(environment.model(), environment.config, request, *plan);
@@ -51,7 +51,7 @@ Result<Prepared> prepare(const Environment& environment, const CreateRequest& re
   findings->is_domain_assumed = !has_domain && !plan->domain.empty();
   plan->is_refused = refuses_address(*findings);
 
-  // Whether another cluster has the name or a node is not checked here, but by the call's first commit.
+  // Conflicts with other clusters, over the name or a node, are detected later, when CreateCall reserves them.
   return Prepared{std::move(*plan), std::move(*findings)};
 }
 

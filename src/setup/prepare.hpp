@@ -14,9 +14,9 @@ struct Prepared {
   Findings findings;
 };
 
-// Validates a CreateCluster request, and returns its plan. An error ends the call before any progress report. A
-// rejected computer, address or account is returned in `findings` instead: as on Windows, the callback must see its
-// phase fail.
+// Validates a CreateCluster request, and returns its plan. A malformed request fails here, before any progress report.
+// A rejected computer, address or account is returned in `findings` instead, so that the progress callback sees its
+// phase fail, as on Windows.
 Result<Prepared> prepare(const Environment& environment, const CreateRequest& request);
 
 }  // namespace clus::setup

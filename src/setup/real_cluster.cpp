@@ -30,8 +30,6 @@ Result<Environment> for_cluster(Environment environment, const std::string& clus
   return environment;
 }
 
-// ---- Checking phase results on the real machines --------------------------------------------------------------------
-
 void RealCluster::expect(const membership::AskNode& ask, const std::string& node) {
   expected_.insert_or_assign(ask.node, Expected{ask, node});
 }
@@ -68,8 +66,8 @@ std::optional<Error> RealCluster::answer_of_core_resource(Phase phase) {
   return start.outcome;
 }
 
-// Polls the core resources, and returns whether their starts have ended or timed out. The results are read together,
-// after all restarts and failovers, so that they still hold when they are reported.
+// Polls the cluster's IP address and name resources. Returns true, with the results in `starts_`, once all have
+// finished starting, including restarts and failovers, or the deadline has passed.
 bool RealCluster::poll_starts() {
   if (!starts_.empty()) return true;
   auto starts = model::look_at_starts(environment_.model(), plan_->cluster_id, plan_->core_group_id);
@@ -91,8 +89,6 @@ bool RealCluster::poll_starts() {
             std::string(model::kNameResource) + " stays offline until one of its addresses is online."};
   return true;
 }
-
-// ---- Additional messages for the progress callback ------------------------------------------------------------------
 
 std::vector<RealCluster::Remark> RealCluster::remarks_before(const membership::Report& report,
                                                              const Failures& failures) const {

@@ -33,17 +33,19 @@ class RealCluster {
 
   RealCluster(const Environment& environment, NodeLink& link) : environment_(environment), link_(link) {}
 
-  // Sets the CreateCluster whose core resources confirm() waits for. Both arguments must outlive the last confirm().
+  // Makes confirm() wait for the core resources of the cluster being created. Both arguments must outlive the last
+  // confirm().
   void follow_creation(const model::Plan& plan, const membership::Form& form) {
     plan_ = &plan;
     form_ = &form;
   }
 
-  // Records the latest request to a node, or to the cluster if `node` is empty, so that confirm() can match its answer.
+  // Records that a setup phase has begun on `node` (empty for the whole cluster), for confirm() to match its answer.
   void expect(const membership::AskNode& ask, const std::string& node);
 
-  // Passes an event through, but replaces the status of a successful answer with the result on the real machines.
-  // Returns nothing while that result is pending; the link then delivers the event again after a delay.
+  // Checks a setup phase's reported success against the real machines, and returns the event with the true status.
+  // Other events pass unchanged. Returns nothing while the result is pending, and schedules the event to be delivered
+  // again.
   std::optional<membership::Event> confirm(const membership::Event& event);
 
   // Returns the messages to send to the progress callback before `report`: why its phase ends with a warning, or, at
@@ -65,7 +67,7 @@ class RealCluster {
   const Environment& environment_;
   NodeLink& link_;
   std::map<membership::NodeIndex, Expected> expected_;
-  Millis poll_interval_ms_ = 0;  // grows with each poll
+  Millis poll_interval_ms_ = 0;  // delay before the machines are polled again; grows with each poll
 
   // The setup call's deadline has passed.
   bool is_late_ = false;

@@ -63,7 +63,7 @@ class SeenNames {
   }
 
  private:
-  // The address resources that CreateCluster made, from which the names that older versions gave them are derived.
+  // A cluster's core IP address resources, collected to derive the names that older versions gave them.
   struct CoreAddresses {
     std::set<std::string> ids;
     model::Plan plan;
@@ -79,7 +79,7 @@ class SeenNames {
       former_names_.insert(fold_case(former));
   }
 
-  std::map<std::string, CoreAddresses> clusters_;         // by the key prefix of the cluster's resources
+  std::map<std::string, CoreAddresses> clusters_;  // core IP addresses of each cluster, by its resources' key prefix
   std::map<std::string, std::string> nodes_, resources_;  // case-folded name -> original spelling
   std::set<std::string> former_names_;
   bool has_cluster_ = false;

@@ -1,7 +1,6 @@
 #pragma once
-// Finds node and resource names in the configured fault scenario that match no object, and so are probably typos.
-// Objects come and go after the file is read, so the names are checked at the end, against the store and its change
-// log. A scenario without names costs nothing.
+// Finds node and resource names in the configured faults ("scenario") that match no object, and so are probably typos.
+// Objects come and go while a program runs, so the names are checked at its end, against the store and its change log.
 #include <string>
 #include <vector>
 
@@ -12,16 +11,16 @@ namespace clus::setup {
 
 inline constexpr store::Revision kEmptyStore = 1;
 
-// Returns a warning for each name in the scenario that no node or resource has had since revision `since`. Node names
-// are not checked until a node has existed, nor resource names until a cluster has. Returns no warnings if the store
-// cannot be read.
+// Returns a warning for each name in the configured faults that no node or resource has had since revision `since`.
+// Skips node names if no node has existed, and resource names if no cluster has. Empty if the store is unreadable.
 std::vector<std::string> unmatched_names(const config::Scenario& scenario, store::Store& store, store::Revision since);
 
-// Records in the store's change log which of the scenario's nodes a failed setup call was given, so that their names do
-// not count as unmatched. The call itself may have written nothing about them.
+// Records in the store's change log the node names of a failed setup call, so that configured faults for these nodes
+// are not reported as typos.
 void note_nodes_asked_for(const config::Scenario& scenario, store::Store& store, const std::vector<std::string>& nodes);
 
-// Tracks the period in which a program has the store open, to warn of scenario names that matched no object during it.
+// Warns of node and resource names in the configured faults that matched no object while the program had the store
+// open.
 class ScenarioNames {
  public:
   ScenarioNames(const config::Scenario& scenario, store::Store& store);
@@ -29,8 +28,8 @@ class ScenarioNames {
   // Logs a warning for each scenario name that has matched no node or resource since this object was constructed.
   void warn_of_unmatched() noexcept;
 
-  // Disables warn_of_unmatched(), so that the caller can warn instead. Returns the store's revision at construction, or
-  // 0 if there is nothing to check.
+  // Makes the caller responsible for warning of unmatched names, and disables warn_of_unmatched(). Returns the store
+  // revision to search from, or 0 if there is nothing to check.
   store::Revision hand_over();
 
  private:
