@@ -43,10 +43,8 @@ void ClusterSupervisor::follow(const model::DllResources& changed) {
   for (const auto& [id, dll_resource] : changed.dll_resources) follow_dll_resource(id, dll_resource);
 }
 
-// ---- nodes and types ------------------------------------------------------------------------------------------------
-
-// Applies a change of the cluster's nodes or DLL types. The resource hosts of a simulated node that is down are killed.
-// On a real machine they keep running, because the runner needs them to stop the resources.
+// Applies a change of the cluster's nodes or resource types. Kills the resource host processes of a simulated node that
+// is down. A real machine keeps its hosts, which are needed to stop the resources.
 void ClusterSupervisor::follow_setting(model::Setting setting) {
   const model::Setting before = std::exchange(setting_, std::move(setting));
   for (const auto& [number, node] : before.nodes) {
@@ -64,8 +62,8 @@ void ClusterSupervisor::follow_setting(model::Setting setting) {
   start_types();
 }
 
-// Sends the startup controls to each type and hosted node that has not had them. Returns whether there was any. Needs
-// repeated calls, because root may allow a DLL long after its type was registered, without any change in the store.
+// Sends STARTING_PHASE1 and 2 to each resource type on each supervised node that has not had them. Returns whether any
+// were sent. Must be called repeatedly, since an administrator can allow a DLL without any change in the store.
 bool ClusterSupervisor::start_types() {
   const std::size_t before = started_.size();
   for (const auto& [number, node] : setting_.nodes)
@@ -105,8 +103,6 @@ void ClusterSupervisor::ask_type(NodeNumber node, const std::string& type, const
   (*process)->host->type_control(type, control, done);
 }
 
-// ---- resources ------------------------------------------------------------------------------------------------------
-
 void ClusterSupervisor::follow_dll_resource(const std::string& id,
                                             const std::optional<model::DllResource>& dll_resource) {
   if (!dll_resource && !proxies_.contains(id)) return;
@@ -115,7 +111,7 @@ void ClusterSupervisor::follow_dll_resource(const std::string& id,
                        (!entry.proxy || entry.proxy->dll_resource().node != dll_resource->node);
   if (arrives) start_types();
   if (!entry.proxy) {
-    if (!dll_resource) return;  // the entry is left from a proxy constructor that threw
+    if (!dll_resource) return;  // an empty entry, left behind when the proxy's constructor threw
     entry.proxy = std::make_shared<ResourceProxy>(dispatcher_, hosts_, id, *dll_resource, [this, id] {
       dispatcher_.write([context = dispatcher_.context, cluster = cluster_id_, id] {
         return note_initialized(context, cluster, id);
@@ -134,8 +130,8 @@ void ClusterSupervisor::follow_dll_resource(const std::string& id,
   proxy.tend();
 }
 
-// Passes the resource's pending operation to its proxy, or corrects a mismatch between the proxy and the stored state.
-// Compares states instead of events, so both converge even if changes were missed.
+// Makes the resource's DLL follow the stored state: passes on a pending operation, terminates a resource that must not
+// run, or reports an online resource that no longer runs. Compares states, so missed events do no harm.
 void ClusterSupervisor::carry_out(const std::string& id, Entry& entry) {
   ResourceProxy& proxy = *entry.proxy;
   const model::DllResource& dll_resource = proxy.dll_resource();

@@ -17,7 +17,7 @@ class ClusterSupervisor : public std::enable_shared_from_this<ClusterSupervisor>
   ClusterSupervisor(Dispatcher& dispatcher, std::string cluster_id);
 
   void follow(const model::DllResources& changed);
-  // Passes a program's control code to the DLL, and stores the reply. Ignores a call that is already in progress.
+  // Passes a program's control code to the DLL, and stores the reply under `key`. Ignores a duplicate request.
   void take_call(const std::string& key, const model::DllCall& call);
   void order(const std::string& resource_id, failover::Task task, const ResourceProxy::Told& done,
              const ResourceProxy::Told& fails);
@@ -33,8 +33,8 @@ class ClusterSupervisor : public std::enable_shared_from_this<ClusterSupervisor>
  private:
   struct Entry {
     std::shared_ptr<ResourceProxy> proxy;
-    std::uint32_t taken = 0;          // number of the last operation passed to the proxy
-    std::uint32_t reported_lost = 0;  // number of the last start that was reported as no longer running
+    std::uint32_t taken = 0;          // sequence number of the last operation passed to the proxy, to pass each once
+    std::uint32_t reported_lost = 0;  // sequence number of the operation after which the resource was reported lost
     Millis prolonged_from = 0;        // the last operation deadline for which an extension was requested
   };
 
@@ -42,7 +42,7 @@ class ClusterSupervisor : public std::enable_shared_from_this<ClusterSupervisor>
   ResourceProxy::Place place_of(const model::DllResource& dll_resource) const;
 
   void follow_setting(model::Setting setting);
-  bool start_types();  // sends STARTING_PHASE1 and 2 where still due; returns whether it sent any
+  bool start_types();  // sends CLUSCTL_RESOURCE_TYPE_STARTING_PHASE1 and 2 to new types; true if it sent any
   void start_type(failover::NodeNumber node, const std::string& type);
   void ask_type(failover::NodeNumber node, const std::string& type, const host::Control& control,
                 const ResourceProxy::Replied& replied);
@@ -59,7 +59,7 @@ class ClusterSupervisor : public std::enable_shared_from_this<ClusterSupervisor>
   std::map<std::string, Entry> proxies_;
   // The nodes and resource types for which the STARTING_PHASE controls have been sent.
   std::set<std::pair<failover::NodeNumber, std::string>> started_;
-  std::multiset<failover::NodeNumber> starting_;  // has a node once for each unanswered STARTING_PHASE control
+  std::multiset<failover::NodeNumber> starting_;  // the node of each unanswered STARTING_PHASE control code
   std::set<std::string> calls_;                   // store keys of control calls whose replies are not stored yet
 };
 

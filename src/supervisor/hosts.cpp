@@ -19,9 +19,8 @@ Result<std::shared_ptr<Process>> Hosts::find(failover::NodeNumber node, const st
   return process;
 }
 
-// Returns callbacks that log a host's output and forward its events to the supervisor's thread. They hold only a weak
-// pointer, because a host's thread must not destroy its own Process. Capturing `this` is safe, because no Process
-// outlives this object.
+// Returns callbacks that log a resource host's output, and forward its failures and exit to the supervisor's thread.
+// They hold the Process weakly, so that it is never destroyed by its own thread. No Process outlives `this`.
 host::Listener Hosts::listener_of(const std::weak_ptr<Process>& weak, const std::string& node_name) {
   const auto failed = [this, weak](const std::string& id, const host::Answer& answer) {
     dispatcher_.post([this, weak, id, answer] {

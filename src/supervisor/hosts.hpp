@@ -22,8 +22,8 @@ struct Process {
   bool is_killed = false;
   std::unique_ptr<host::Host> host{};
 
-  // Returns why the process has ended, or nullopt while it runs. Asks the Host directly, because failed answers arrive
-  // before the listener is notified of the end.
+  // Returns why the process has ended, or nullopt while it runs. Already accurate when calls to the dead process fail,
+  // which is before the `ended` callback runs.
   std::optional<std::string> end() const { return is_killed ? "Its node went down." : host->end(); }
 };
 
@@ -51,7 +51,7 @@ class Hosts {
   bool end_unused(const std::string& file);
 
   void kill(failover::NodeNumber node);
-  void let_go(failover::NodeNumber node);  // keeps find() from reusing the node's host processes
+  void let_go(failover::NodeNumber node);  // stops sharing the node's host processes; each ends with its last user
 
   std::vector<std::shared_ptr<Process>> all();
 

@@ -110,7 +110,8 @@ model::DllReply reply_of(const host::Control& control, const host::Answer& answe
     if (control.room < sizeof(DWORD)) return {true, Error::MoreData, {}, {}, sizeof(DWORD)};
     return {true, Error::None, {}, bytes_of(DWORD{CLUS_CHAR_QUORUM}), sizeof(DWORD)};
   }
-  // `why` is empty if the status is the DLL's own. The call also counts as having reached the DLL if the host died.
+  // The first field says whether the control code reached the DLL: yes if the host has no error text (`why`) of its
+  // own, or if the host died.
   return {answer.why.empty() || answer.status == host::kHostEnded,
           answer.status,
           answer.why,

@@ -25,9 +25,8 @@ host::Hints hints_of_stop(const model::DllResource& dll_resource, const std::str
 
 bool tells_of_deletion(const host::Control& control);
 
-// Returns whether a control code from the store may be passed to the DLL. DLLs trust internal codes and their input,
-// but any writer of the store can post a call. So the only internal code allowed is DELETE, for a resource that is
-// stopped or being terminated. `dll_resource` is null for a type control.
+// Returns whether a program's control code may be passed to the DLL. DLLs trust internal codes, so programs may send
+// only one: DELETE, for a resource that is stopped or being terminated. `dll_resource` is null for a resource type.
 bool may_be_posted(const host::Control& control, const model::DllResource* dll_resource);
 
 host::Control question_of_characteristics(Addressee addressee);

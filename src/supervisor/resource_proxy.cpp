@@ -36,8 +36,8 @@ void ResourceProxy::control(host::Control control, Replied replied) {
   controls_.push_back({std::move(control), std::move(replied)});
 }
 
-// Returns a completion callback for one host call. The callback runs `told`, and then tend(), in the supervisor's
-// thread.
+// Wraps `told` as the completion callback of a call to the resource host. The wrapper runs `told` in the supervisor's
+// thread, and then resumes the queued requests.
 host::Host::Done ResourceProxy::then(Told told) {
   ++calls_in_host_;
   return [&dispatcher = dispatcher_, weak = weak_from_this(), told = std::move(told)](const host::Answer& answer) {
@@ -82,8 +82,6 @@ void ResourceProxy::tend() {
   if (order_) pass_order();
 }
 
-// ---- opening and closing --------------------------------------------------------------------------------------------
-
 void ResourceProxy::tend_closed() {
   if (order_ && order_->task != Task::Start) std::exchange(order_, {})->done({});
   if (!is_due_to_open_ && !order_ && controls_.empty()) return;
@@ -105,9 +103,9 @@ void ResourceProxy::open() {
                        }));
 }
 
-// Handles a failed Open: schedules a retry, or fails the waiting requests. Simulated nodes share one computer, so the
-// hosts of other nodes can keep a dead host's objects alive, such as a named semaphore. In that case, ends the DLL's
-// idle hosts and retries once.
+// Handles a failed Open call of the DLL: schedules a retry, or fails the waiting requests. If a simulated node's host
+// died without Close, first ends the DLL's idle hosts and retries once: they share the computer, and may keep the dead
+// host's named objects alive.
 void ResourceProxy::fail_to_open(const std::string& name, const host::Answer& answer) {
   is_busy_ = false;
   const std::string file = process_->file;
@@ -154,10 +152,8 @@ void ResourceProxy::close() {
                         }));
 }
 
-// ---- while it is open -----------------------------------------------------------------------------------------------
-
-// Sends the queued control codes to the host, but holds back DELETE until the resource is terminated. On a real
-// machine, the terminate operation goes through the runner, so DELETE can arrive first.
+// Sends the queued control codes to the resource host. Holds back CLUSCTL_RESOURCE_DELETE until a pending Terminate is
+// done: on a real machine, the two take different routes, so DELETE can arrive first.
 void ResourceProxy::pass_controls() {
   const bool is_ending =
       (runs_ || has_order()) && dll_resource_.order.task == Task::Terminate && !dll_resource_.is_held_back;

@@ -25,7 +25,7 @@ class ResourceProxy : public std::enable_shared_from_this<ResourceProxy> {
   using Told = std::function<void(const host::Answer&)>;
   using Replied = std::function<void(const model::DllReply&)>;
 
-  // The node on which the resource should be open. Node 0 means none of the nodes that this supervisor hosts.
+  // The node on which the resource should be open. `node` is 0 if the owner is down, or another supervisor runs it.
   struct Place {
     failover::NodeNumber node = 0;
     std::string node_name{};
@@ -33,11 +33,12 @@ class ResourceProxy : public std::enable_shared_from_this<ResourceProxy> {
     bool is_starting = false;   // the node's DLLs have not yet answered the STARTING_PHASE controls
   };
 
-  // `initialized` is called after CLUSCTL_RESOURCE_INITIALIZE has been sent to the DLL and answered.
+  // Creates the proxy of resource `id`. Calls `initialized` once the DLL has answered CLUSCTL_RESOURCE_INITIALIZE.
   ResourceProxy(Dispatcher& dispatcher, Hosts& hosts, std::string id, model::DllResource dll_resource,
                 std::function<void()> initialized);
 
-  // follow(), leave(), order() and control() record a request, which the next tend() carries out.
+  // Updates the resource's stored state and owner node. Like leave(), order() and control(), takes effect at the next
+  // tend().
   void follow(model::DllResource dll_resource, Place place);
   void leave();  // marks the resource as deleted, or as no longer run by a DLL
   void order(failover::Task task, Told done, Told fails);
@@ -84,7 +85,7 @@ class ResourceProxy : public std::enable_shared_from_this<ResourceProxy> {
   const std::string id_;
   model::DllResource dll_resource_;
   Place place_;
-  std::function<void()> initialized_;  // reset to null once it has been called
+  std::function<void()> initialized_;  // called once the DLL has answered CLUSCTL_RESOURCE_INITIALIZE, then null
 
   std::optional<Order> order_;     // the operation that is waiting to be sent to the host
   std::deque<Question> controls_;  // control codes that are waiting to be sent to the host
@@ -94,7 +95,8 @@ class ResourceProxy : public std::enable_shared_from_this<ResourceProxy> {
   int calls_in_host_ = 0, orders_in_host_ = 0;
   bool is_busy_ = false;  // the resource is being opened, terminated or closed, so other requests wait
   bool runs_ = false;
-  // Open even without a request. Cleared by the attempt, so a DLL that crashes in Open does not loop.
+  // Whether to open the resource even though no request waits. Each attempt clears it, so a DLL that crashes in Open is
+  // not restarted forever.
   bool is_due_to_open_ = false;
   bool missed_close_ = false;  // the resource's last host, on a simulated node, ended without calling Close
   bool asks_for_reasons_ = false;

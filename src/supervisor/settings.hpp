@@ -10,18 +10,17 @@
 namespace clus::supervisor {
 
 struct Settings {
-  // Returns how to launch a host for the type's DLL, with cluster and node left empty. Fails if the user has configured
-  // no DLL for the type.
+  // Returns the launch parameters of a resource host for the type's DLL, with cluster and node left empty. Fails if the
+  // user has configured no DLL for the type.
   std::function<Result<host::Launch>(const std::string& type)> launch;
 
-  // The types that this supervisor hosts in a state folder. There it runs the hosts of all nodes, and executes the
-  // stored operations itself.
+  // The supervisor's ID, and the resource types whose DLLs it runs for all nodes of simulated clusters.
   model::DllOffer offer{};
-  // Applies a cluster's due timers, and returns the time of the next one, or 0.
+  // Applies a cluster's expired timers, and returns when the next timer is due, or 0.
   std::function<Millis(const std::string& cluster_id)> settle{};
 
-  // The name of the real machine, or empty for a state folder. If set, the supervisor runs only that node's hosts, and
-  // gets its operations through Supervisor::order().
+  // The name of the real machine, whose resource hosts alone the supervisor runs, as Supervisor::order() directs. If
+  // empty, the supervisor runs the hosts of all simulated nodes, and reads its operations from the store.
   std::string machine{};
 
   // Receives messages for the DLL's author: failures, and violations of the resource API. They are also logged.

@@ -19,7 +19,7 @@ using Steady = std::chrono::steady_clock;
 
 constexpr Millis kRound_ms = 250;  // longest wait between two rounds of the supervisor's loop
 constexpr std::chrono::seconds kLastWords{2};
-constexpr int kMostBehind = 10'000;  // after this many revisions in a row, reread the whole state instead
+constexpr int kMostBehind = 10'000;  // a backlog of this many store revisions is dropped for a full reread
 
 // Returns the ID of the cluster that a store key belongs to, or an empty string for other keys.
 std::string cluster_at(const std::string& key) {
@@ -77,8 +77,6 @@ class Supervisor::Loop {
     if (!cluster_supervisor) cluster_supervisor = std::make_shared<ClusterSupervisor>(dispatcher_, cluster_id);
     return *cluster_supervisor;
   }
-
-  // ---- reading ----
 
   model::Context context_of(PastStore& past) const {
     return {past, dispatcher_.context.random, dispatcher_.context.clock};
@@ -151,10 +149,8 @@ class Supervisor::Loop {
     if (call && clusters_.contains(cluster_id)) supervisor_of(cluster_id).take_call(kv.key, *call);
   }
 
-  // ---- writing ----
-
-  // Assigns the cluster's resource types to this supervisor if it hosts their DLLs. Older library versions register a
-  // type without checking for a supervisor.
+  // Takes over the cluster's resource types whose DLLs this supervisor runs. Needed because older library versions
+  // register a type without assigning it to a supervisor.
   void adopt(const std::string& cluster_id) {
     if (!dispatcher_.settings.plays_all_nodes()) return;
     dispatcher_.write([this, cluster_id] {
@@ -180,7 +176,8 @@ class Supervisor::Loop {
     return wait_ms;
   }
 
-  // Fails the resources of simulated clusters, and ends all hosts in parallel, because each may take a while to exit.
+  // Shuts down: marks the DLL resources of simulated clusters as failed, and ends all resource hosts, in parallel
+  // because each may be slow to exit.
   void leave() {
     std::vector<std::shared_ptr<Process>> processes;
     for (const auto& [id, cluster_supervisor] : clusters_) {
@@ -195,7 +192,7 @@ class Supervisor::Loop {
   }
 
   Dispatcher dispatcher_;
-  // By cluster ID. Has only the clusters that use resource DLLs.
+  // The supervisor of each cluster that uses resource DLLs, by cluster ID.
   std::map<std::string, std::shared_ptr<ClusterSupervisor>> clusters_;
   Steady::time_point next_tidy_{};
   std::optional<Steady::time_point> end_{};

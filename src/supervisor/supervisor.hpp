@@ -21,12 +21,13 @@ class Supervisor {
 
   Supervisor(model::Context context, Settings settings);
 
-  // Waits up to two seconds for pending notifications to reach the DLLs. Then marks the resources of a state folder as
-  // failed, and lets the hosts terminate and close their resources.
+  // Waits up to two seconds for pending notifications to reach the DLLs. Then marks the DLL resources of simulated
+  // clusters as failed, and lets the hosts terminate and close their resources.
   ~Supervisor();
 
-  // Starts, stops or terminates a resource, for the runner on a real machine. Thread-safe. A new operation replaces the
-  // previous one, whose `done` may never be called. `fails` is called if the resource fails after a successful start.
+  // Starts, stops or terminates a resource on a real machine, and calls `done` with the result. A new operation
+  // replaces the previous one, whose `done` may never be called. `fails` is called if the resource fails after a
+  // successful start. Thread-safe.
   void order(const std::string& cluster_id, const std::string& resource_id, failover::Task task, Told done, Told fails);
 
  private:
