@@ -12,7 +12,7 @@
 #define ERROR_PROC_NOT_FOUND 127L
 #endif
 
-/* Failure codes of real resources. No API function returns them, so the public header omits them. */
+/* Errors with which real resources fail. */
 #ifndef ERROR_BAD_EXE_FORMAT
 #define ERROR_BAD_EXE_FORMAT 193L
 #endif
@@ -77,7 +77,7 @@
 #define DNS_ERROR_INVALID_NAME_CHAR 9560L
 #endif
 
-/* An error of a disk control code, which the public header does not define. */
+/* The error of CLCTL_STORAGE_IS_CLUSTERABLE for an unknown disk. */
 #ifndef ERROR_WRONG_DISK
 #define ERROR_WRONG_DISK 34L
 #endif
