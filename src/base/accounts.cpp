@@ -88,7 +88,8 @@ std::vector<std::string> sids_of_user(const std::vector<std::string>& user_and_g
   for (const std::string& written : user_and_groups) {
     const auto name = account_name(written, domain);
     if (looks_like_sid(written)) sids.push_back(fold_case(written));
-    // Accounts of other domains have no `name` and get no SID, because no access can be granted to them.
+    // Add the account's SID. An account of another domain has no canonical `name` and is skipped, because the cluster
+    // cannot grant it access.
     if (name) sids.push_back(sid_of_account(*name));
     if (name && !find_well_known(*name)) sids.push_back(sid_of_account(*account_name("Domain Users", domain)));
     const bool administers = (name || domain.empty()) && administers_domain(parts_of_account(written).user);

@@ -25,7 +25,7 @@ std::vector<std::string> sids_of_user(const std::vector<std::string>& user_and_g
 
 inline constexpr char kAdministratorsSid[] = "S-1-5-32-544";
 
-// An entry of the ACL that a cluster's security descriptor has by default.
+// One account in a cluster's default ACL, with full or read-only access.
 struct DefaultAccess {
   const char* sid;
   bool may_change;

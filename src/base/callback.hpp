@@ -12,8 +12,8 @@ namespace clus {
 bool call_with_seh_frame(void (*function)(const void*), const void* context);
 #endif
 
-// Runs `call`, and returns false if it threw a structured exception. Exceptions of g++ pass through.
-// `call` must only invoke the application's callback: it must neither throw itself nor own an object with a destructor.
+// Runs `call`, and returns false if it threw a Windows structured exception. Exceptions of g++ pass through. Unwinding
+// skips destructors, so `call` must do nothing but invoke the application's callback.
 template <class Call>
 [[nodiscard]] bool try_callback(const Call& call) {
 #if defined(_WIN32)

@@ -17,7 +17,8 @@ bool is_dotnet_loaded() {
 bool is_language_exception(DWORD code) {
   constexpr DWORD kApplicationError = 0xE0000000;  // severity "error" and the customer bit
   if ((code & kApplicationError) == kApplicationError) return true;
-  // In .NET, NullReferenceException, DivideByZeroException and OverflowException keep the hardware fault's code.
+  // .NET throws NullReferenceException, DivideByZeroException and OverflowException with these hardware fault codes, so
+  // accept the codes if .NET is loaded.
   return (code == EXCEPTION_ACCESS_VIOLATION || code == EXCEPTION_INT_DIVIDE_BY_ZERO ||
           code == EXCEPTION_INT_OVERFLOW) &&
          is_dotnet_loaded();
@@ -54,10 +55,11 @@ void destroy_thrown_object(const EXCEPTION_RECORD& record, const void* frame) {
   const ULONG_PTR object = record.ExceptionInformation[1];
   const auto* const type = reinterpret_cast<const ThrowInfo*>(record.ExceptionInformation[2]);
   if (!object || !type || !type->destructor) return;
-  // The object was rethrown: a catch block further up the stack still owns it.
+  // Do not destroy an exception object that lies further up the stack: it was rethrown, and a catch block there owns
+  // it.
   if (object > reinterpret_cast<ULONG_PTR>(frame)) return;
   const ULONG_PTR base = record.NumberParameters > 3 ? record.ExceptionInformation[3] : 0;
-  // fastcall passes its first argument in the register in which a member function expects `this`.
+  // Call the object's destructor. fastcall passes the first argument in the register that holds `this`.
   reinterpret_cast<void(__fastcall*)(ULONG_PTR)>(base + type->destructor)(object);
 }
 

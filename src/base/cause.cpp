@@ -20,8 +20,8 @@ void copy(const Cause& from, Cause& to) {
   std::memcpy(to.text, from.text, from.size);
 }
 
-// Stores `text` in `cause`. A text that is too long loses its middle, because the beginning names the subject and the
-// end has the remedy.
+// Copies an error message into the fixed buffer of `cause`. A message that is too long loses its middle, because the
+// beginning names the subject and the end has the remedy.
 void write(Cause& cause, std::string_view text) {
   constexpr std::string_view kGap = "...";
   constexpr std::size_t kEnd = 600, kBegin = kMost - kEnd - kGap.size();
@@ -49,7 +49,7 @@ Error keep(Error error, std::string_view text) noexcept {
     write(causes->told, printable(text));
     causes->told.error = error;
     any_told.store(true, std::memory_order_relaxed);
-  } catch (...) {  // out of memory: the caller gets the error without a cause
+  } catch (...) {  // out of memory: return the error code without a message
   }
   return error;
 }

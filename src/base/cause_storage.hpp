@@ -6,11 +6,11 @@
 namespace clus::cause {
 
 struct Causes {
-  Cause told;   // the pending cause, recorded during the current API call
-  Cause known;  // the cause of the last failing API call
+  Cause told;   // the error message recorded during the current API call
+  Cause known;  // the error message of the last failing API call
 };
 
-// Returns this thread's storage. May return null if the thread has never recorded a cause.
+// Returns this thread's storage for error messages. May return null if the thread has never recorded a message.
 Causes* causes_of_thread() noexcept;
 
 // Returns this thread's storage, allocating it if necessary. Returns null if out of memory.
@@ -18,7 +18,7 @@ Causes* make_causes_of_thread() noexcept;
 
 // Frees the calling thread's storage. The library's entry point calls this when a thread exits.
 void end_thread() noexcept;
-// Frees the storage of all threads. Call it only while the library is unloaded, when no thread uses it any more.
+// Frees the error messages of all threads. Call it only during the unloading of the library.
 void end_all() noexcept;
 
 }  // namespace clus::cause

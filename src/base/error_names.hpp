@@ -1,5 +1,5 @@
 #pragma once
-// The names of Win32 error codes and setup phases, for messages and for the arguments of faults.
+// The names of Win32 error codes and cluster setup phases, for messages and for fault injection.
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -10,7 +10,7 @@
 
 namespace clus {
 
-// Return the symbolic name of an error code or setup phase, or an empty string if the number has no name.
+// Returns the symbolic name of an error code, such as "ERROR_TIMEOUT", or an empty string if the code has no name.
 std::string_view name_of_error(std::uint32_t code);
 std::string_view phase_name(Phase phase);
 

@@ -14,7 +14,7 @@ class FileRetry {
   // the error is permanent, or after two seconds of pauses. Preserves the last error.
   bool pause(const std::wstring& path) noexcept;
 
-  // Pauses after a failure that the caller knows to be transient. Returns false if waiting has taken two seconds.
+  // Sleeps briefly before a retry, and returns true. Returns false without sleeping once the pauses total two seconds.
   bool pause() noexcept;
 
   bool has_timed_out() const noexcept;
@@ -26,8 +26,8 @@ class FileRetry {
   bool was_missing_ = false;
 };
 
-// Runs an operation on a file under the account of the process, and repeats it while another program is in the way.
-// `attempt` returns whether it has succeeded. After a failure, the last error is that of the last attempt.
+// Runs the file operation `attempt` without impersonation, and retries for up to two seconds while another process
+// blocks the file. Returns whether an attempt returned true. On failure, GetLastError() has the last attempt's error.
 template <class Attempt>
 bool access_file(const std::wstring& path, const Attempt& attempt) {
   const ProcessIdentity identity;

@@ -18,7 +18,8 @@ class FolderSecurity {
   ~FolderSecurity() { LocalFree(descriptor_); }
 
   DWORD open_error() const { return open_error_; }
-  // Returns null after an error, or if the folder has no owner. FAT reports Everyone.
+  // Returns the SID of the folder's owner, or null if there is none or it could not be read. On FAT, the owner is
+  // Everyone.
   PSID owner() const { return owner_; }
 
   // Returns whether the ACL admits only the owner, SYSTEM and Administrators.

@@ -12,8 +12,8 @@ namespace {
 
 constexpr Millis kAskEvery_ms = 1'000;
 
-// An answer can be this old on arrival. Smaller differences are ignored, so that the clock does not jitter, and agrees
-// exactly with a synchronized system clock.
+// Tolerance for the followed clock's time, which is slightly stale when it arrives. Smaller deviations are ignored, so
+// that our clock does not jitter, and agrees exactly with a synchronized system clock.
 constexpr Millis kPrecision_ms = 20;
 
 }  // namespace
@@ -44,7 +44,8 @@ bool FollowingClock::follow() const {
   const bool is_first = ask_at_ms_ == 0;
   const Millis believed = is_first ? SystemClock().now() - steady_ms() : ahead_ms_.load();
   Millis ahead = time_by_answer(setting->ahead_of_steady_ms, setting->age_ms, believed);
-  // If the system clock is clearly ahead of the answer, it is not synchronized, so use the answer as it is.
+  // On the first query: a system clock that is clearly ahead of the followed clock is not synchronized, so adopt the
+  // reported time unadjusted.
   if (is_first && ahead + kPrecision_ms < believed) ahead = setting->ahead_of_steady_ms;
   if (std::abs(ahead - ahead_ms_) > kPrecision_ms) ahead_ms_ = ahead;
   utc_offset_ms_ = setting->utc_offset_ms;

@@ -17,17 +17,17 @@ bool is_full_path(std::string_view path);
 // On Windows, paths on drives and shares lose the prefixes \\?\ and \\.\, and other devices get the latter. So a name
 // can be appended with either separator.
 //
-// PathNotFound: the current folder is needed, but was deleted. InvalidName: Windows rejects the path, or could reach
-// the file only without normalization, which neither SQLite nor the C runtime can skip.
+// Fails with PathNotFound if the current folder is needed but was deleted. Fails with InvalidName if Windows rejects
+// the path, or if normalizing would change which file it names, as with a trailing dot.
 Result<std::string> full_path(const std::string& path, const std::string& base = {});
 
-// The arguments of parent_folder() and lies_below() must be normalized by full_path().
+// Returns the folder that contains `path`. This function and lies_below() take only results of full_path().
 std::string parent_folder(const std::string& path);
 bool lies_below(const std::string& folder, const std::string& path);
 
 enum class FileKind { Missing, File, Folder, Device, Denied };  // a pipe counts as a Device
 
-// Returns what exists at the path, without opening it. Follows symbolic links.
+// Returns what exists at the path, without opening it. On Linux, follows symbolic links.
 FileKind kind_of_file(const std::string& path);
 
 }  // namespace clus

@@ -17,7 +17,7 @@ struct IpAddress {
 
 // Parses an IPv4 or IPv6 address. Returns nullopt for any other text, including a host name.
 std::optional<IpAddress> parse_ip(const std::string& text);
-std::string ip_text(const IpAddress& address);  // formats the address with inet_ntop()
+std::string ip_text(const IpAddress& address);
 
 // Returns the network address: `address` with all bits after the prefix cleared.
 IpAddress network_of(IpAddress address, std::uint32_t prefix);

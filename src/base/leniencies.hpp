@@ -1,10 +1,10 @@
 #pragma once
-// A "leniency" is a case in which the default mode is more permissive than Windows, because users' existing tests rely
-// on it. This is the table of all leniencies.
+// The table of "leniencies": cases in which this library by default behaves differently from Windows, usually more
+// permissively, because users' existing tests rely on that. Strict mode selects Windows' behavior for every case, and a
+// Circumstance does so for some.
 //
-// Code never tests the mode directly. It names a row, and asks StrictMode (base/strict.hpp) whether Windows' behavior
-// applies. Front ends ask through the test interface's operation "strict check". Strict mode selects Windows' behavior
-// for every row. For compatibility with older versions, a Circumstance also selects it for some rows.
+// Do not test the mode directly: pass a row's name to StrictMode (base/strict.hpp). Front ends use the test interface's
+// operation "strict check".
 //
 // To add a row, extend leniencies.inc, and run tools/write-leniencies for the manual. tests/docs/leniencies_test.py
 // checks that every name in the sources has a row, and the reverse.
@@ -19,17 +19,21 @@ struct Leniency {
 
 enum class Circumstance {
   None,
-  DescribedComputer,  // a test has set properties of the simulated computer in question
-  ChosenResiliency,   // The cluster was created with a Windows release, or has a quarantine or isolation property set.
+  DescribedComputer,  // A test has set properties of the simulated computer, which opts in to Windows' behavior.
+  // The cluster was created for a specific Windows release, or has a quarantine or isolation property set, which opts
+  // in to Windows' handling of node failures.
+  ChosenResiliency,
   RealCluster
 };
 
-// One difference between the default mode and Windows. The texts are Markdown, from which the manual is generated.
+// One case in which the library by default behaves differently from Windows. The manual is generated from these
+// Markdown texts.
 struct LeniencyRow {
   std::string_view name, situation, on_windows, by_default;
   Circumstance also_selected_by = Circumstance::None;
 };
 
-const LeniencyRow* find_row(Leniency leniency);  // returns null if the table has no row of that name
+// Looks up a known deviation from Windows by its name. Returns null if the table lacks the name.
+const LeniencyRow* find_row(Leniency leniency);
 
 }  // namespace clus

@@ -1,8 +1,8 @@
 #pragma once
 // Stamps log lines with the test's simulated time, and with the simulated computer on which the process runs.
 //
-// The log cannot ask the store for the time, because the store itself logs. Instead, code that reads the test clock
-// calls set_clock_offset(), and each line uses the last offset that its process has seen. Thread-safe.
+// The log cannot ask the cluster database for the time, because the database code itself logs. Instead, code that reads
+// the test clock calls set_clock_offset(), and each line uses the last offset that its process has seen. Thread-safe.
 #include <cstdint>
 #include <string>
 

@@ -71,7 +71,7 @@ std::string program_folder() {
 std::string library_folder() {
   Dl_info own{};
   if (dladdr(&kInThisModule, &own) == 0) return "";
-  if (own.dli_fname[0] != '/') {  // a relative path or argv[0], and the current folder may have changed
+  if (own.dli_fname[0] != '/') {  // the name is relative, so ask the kernel: the current folder may have changed
     const std::string file = mapped_file(own.dli_fbase);
     return folder_of_file(file.empty() ? own.dli_fname : file);
   }

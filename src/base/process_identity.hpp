@@ -1,11 +1,11 @@
 #pragma once
-// The library's files and kernel objects belong to the account of the process, even if the calling thread impersonates
-// a client: all threads share them, and the client may have no right to open anything.
+// Lets the library open its files and kernel objects under the process's account, even if the calling thread
+// impersonates a client. All threads share these objects, and the client may have no right to open them.
 
 namespace clus {
 
-// Suspends the thread's impersonation for a scope. Scopes may nest, and must not run a callback of the program.
-// Preserves the last error. Does nothing on other systems than Windows.
+// Suspends the thread's impersonation while this object lives. Instances may nest. Do not run an application's callback
+// meanwhile. Preserves the last error. Does nothing outside Windows.
 class [[maybe_unused]] ProcessIdentity {
 #if defined(_WIN32)
  public:

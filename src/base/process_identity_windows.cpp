@@ -8,8 +8,8 @@ namespace clus {
 
 ProcessIdentity::ProcessIdentity() noexcept {
   const DWORD error = GetLastError();
-  // The impersonation token's ACL may admit only the process or only the client, so try to open it as each. A token
-  // that neither can open could not be restored, so the thread then keeps impersonating.
+  // Save the impersonation token, to restore it later. The token's ACL may admit only the process or only the client,
+  // so try both identities. If both fail, the thread keeps impersonating.
   HANDLE token = nullptr;
   if (OpenThreadToken(GetCurrentThread(), TOKEN_IMPERSONATE, /*OpenAsSelf=*/TRUE, &token) ||
       (GetLastError() != ERROR_NO_TOKEN && OpenThreadToken(GetCurrentThread(), TOKEN_IMPERSONATE, FALSE, &token))) {
@@ -22,7 +22,7 @@ ProcessIdentity::ProcessIdentity() noexcept {
 ProcessIdentity::~ProcessIdentity() {
   if (client_token_ == nullptr) return;
   const DWORD error = GetLastError();
-  // Returning without the token would run the client's request with the rights of the service.
+  // Resume the impersonation, or abort: otherwise the client's request would run with the rights of the process.
   if (!SetThreadToken(nullptr, client_token_)) std::abort();
   CloseHandle(client_token_);
   SetLastError(error);

@@ -1,6 +1,6 @@
 #pragma once
-// Recognizes the names of properties and options that hold secrets, whose values traces and exported cluster files
-// omit.
+// Recognizes property and option names that suggest a secret, such as a password. Traces and exported cluster files
+// omit those values.
 #include <string>
 #include <string_view>
 

@@ -22,7 +22,7 @@ struct SpawnOptions {
   bool inherits_files = false;  // the child also inherits other descriptors without FD_CLOEXEC
   Leads leads = Leads::Nothing;
   bool ends_with_thread = false;  // the kernel kills the child when the calling thread exits
-  int control_group = -1;         // descriptor of the cgroup.procs file that the child joins
+  int control_group = -1;         // open cgroup.procs file of the cgroup that the child joins; -1 for none
 
   // The child's signal mask. If it is set, signals that this process ignores stay ignored. Otherwise the child has no
   // signal blocked or ignored.
@@ -32,14 +32,14 @@ struct SpawnOptions {
   // a positive number for SpawnFailure::step.
   std::function<int()> prepare{};
 
-  // The write end of a pipe. If it is set, spawn_program() returns without waiting for the exec. The child writes a
-  // SpawnFailure to the pipe and exits, or a successful exec closes the pipe.
+  // Optional write end of a pipe for reporting a failed start. If set, spawn_program() does not wait for the exec.
+  // Instead, the child writes a SpawnFailure to the pipe on failure, and a successful exec closes the pipe.
   int report = -1;
 };
 
 struct SpawnFailure {
   static constexpr int kProcess = -1, kControlGroup = -2, kProgram = -3;
-  int step = 0;  // kProcess, kControlGroup, kProgram, or the result of SpawnOptions::prepare
+  int step = 0;  // the step that failed: one of the constants above, or the result of SpawnOptions::prepare
   int code = 0;  // errno of the failed step
 };
 
@@ -48,9 +48,9 @@ struct Spawned {
   SpawnFailure failure{};
 };
 
-// Starts the program `arguments[0]`. A library must not fork its host process or run that process's fork handlers. This
-// call avoids both if `inherits_files` is set, and the only other options are `environment`, `streams`, `leads` and
-// `signal_mask`.
+// Starts the program `arguments[0]` as a child process. Uses posix_spawn() if `inherits_files` is set and the only
+// other options are `environment`, `streams`, `leads` and `signal_mask`; otherwise uses fork(). Library code must keep
+// to those options, so that the application's fork handlers do not run.
 Spawned spawn_program(const std::vector<std::string>& arguments, const SpawnOptions& options);
 
 }  // namespace clus

@@ -36,7 +36,7 @@ std::vector<char*> pointers_to(const std::vector<std::string>& texts) {
 
 Spawned no_process() { return {0, {SpawnFailure::kProcess, errno}}; }
 
-// Duplicates `file`, or /dev/null for kNullDevice, to a number above the descriptors that the child overwrites.
+// Duplicates `file`, or opens /dev/null for kNullDevice, as a descriptor above 3, because the child overwrites 0 to 3.
 Descriptor set_aside(int file) {
   const Descriptor null(file == SpawnOptions::kNullDevice ? ::open("/dev/null", O_RDWR | O_CLOEXEC) : -1);
   return Descriptor(::fcntl(null ? *null : file, F_DUPFD_CLOEXEC, kReportFile + 1));
@@ -69,8 +69,8 @@ Spawned spawn_without_fork(const Launch& launch) {
 }
 
 void set_signals(const std::optional<sigset_t>& mask) {
-  // A zeroed kernel sigaction means SIG_DFL. The raw system call is needed, because sigaction() refuses the signals
-  // that the C library reserves.
+  // Reset all signals to SIG_DFL (a zeroed kernel sigaction), unless a mask is given. Use the raw system call, because
+  // sigaction() refuses the signals that the C library reserves.
   const std::array<std::uint64_t, 8> by_default{};
   for (int number = 1; !mask && number < NSIG; ++number)
     ::syscall(SYS_rt_sigaction, number, by_default.data(), nullptr, NSIG / 8);

@@ -23,8 +23,8 @@ namespace {
 
 constexpr std::size_t kMostWarningBytes = std::size_t{256} << 10;
 
-// Returns the file for this kind of warning. Advisories have their own, because older library versions fail a test for
-// every line in "warnings".
+// Returns the path of the file that stores warnings of this kind. Advisories, which must not fail a test, have a
+// separate file, because older library versions fail a test for every line in "warnings".
 std::string warnings_path(std::string_view state_dir, WarningKind kind) {
   return std::string(state_dir) + (kind == WarningKind::Advisory ? "/advisories" : "/warnings");
 }
@@ -50,7 +50,8 @@ std::string key_of_rule(const Violation& violation) {
 }
 
 std::string text_of_warning(const Violation& violation) {
-  if (violation.call.empty()) return printable(violation.remedy);  // advise_of_no_effect() passes only a text
+  // An "option has no effect" notice has its whole text in `remedy`.
+  if (violation.call.empty()) return printable(violation.remedy);
   const std::string verdict = violation.kind == WarningKind::Advisory
                                   ? "Windows may fail " + violation.call
                                   : "Windows would fail " + violation.call + " with " + error_in_words(violation.error);

@@ -17,8 +17,8 @@ namespace clus {
 
 enum class WarningKind { Warning, Advisory };
 
-// Describes a call that Windows would refuse. `error`, `call` and `remedy` identify the broken rule, so only `reason`
-// may contain object names.
+// Describes an API call that Windows would refuse. Duplicates are detected by `error`, `call` and `remedy`, so put
+// object names only in `reason`.
 struct Violation {
   Leniency leniency{""};
   Error error = Error::None;
@@ -32,22 +32,23 @@ struct StrictMode {
   bool is_on = false;
   std::string_view state_dir{};  // the folder that stores warnings; if empty, they are only logged
 
-  // Returns whether Windows' behavior applies to this case: in strict mode, or if the caller's circumstance `given`
-  // selects it in the table of leniencies.
+  // Returns whether to behave like Windows in the case that `leniency` names. True in strict mode, or if the table of
+  // leniencies lists the circumstance `given` for that case.
   bool selects(Leniency leniency, Circumstance given = Circumstance::None) const;
 
-  // In strict mode, returns the violation's error and records its explanation. Otherwise warns, and returns `lenient`.
+  // Handles a call that Windows would refuse. In strict mode, returns Windows' error and records a message. Otherwise
+  // records a warning and returns `lenient`.
   Error refuse(const Violation& violation, Error lenient = Error::None) const;
 
-  // Logs the violation, and records it in the state folder. Repeats of a rule are dropped, so a retried transaction may
-  // call this. I/O errors are ignored.
+  // Logs a call that Windows would refuse, and stores the warning for the test's report. Duplicates are dropped, so a
+  // retried transaction may call this again. I/O errors are ignored.
   void warn(const Violation& violation) const;
 
-  // Records an advisory, a warning that fails no test, for a call that Windows is only suspected to refuse. Does so in
-  // strict mode, too.
+  // Records a warning that never fails a test (an advisory), even in strict mode. Use it for a call that Windows is
+  // only suspected to refuse.
   void advise(const std::string& call, const std::string& reason, const std::string& remedy) const;
 
-  // Records the advisory "<setting> has no effect, because <why>.", whether or not strict mode is on.
+  // Warns, without ever failing a test, that "<setting> has no effect, because <why>."
   void advise_of_no_effect(const std::string& setting, const std::string& why) const;
 };
 
@@ -56,8 +57,9 @@ struct StrictWarning {
   std::string text{};
 };
 
-// Returns the warnings recorded in the state folder by all processes: one for each broken rule, oldest first.
+// Returns the warnings about calls that Windows would refuse, from all processes that use `state_dir`: oldest first,
+// without duplicates.
 std::vector<StrictWarning> read_strict_warnings(std::string_view state_dir, WarningKind kind = WarningKind::Warning);
-Status clear_strict_warnings(std::string_view state_dir);  // deletes both warnings and advisories
+Status clear_strict_warnings(std::string_view state_dir);
 
 }  // namespace clus

@@ -11,7 +11,7 @@
 
 namespace clus {
 
-// Reads an error code or a disk signature: decimal, or hexadecimal after 0x.
+// Parses a 32-bit number, such as an error code: decimal, or hexadecimal after 0x.
 inline std::optional<std::uint32_t> read_dword(std::string_view text) {
   const bool is_hex = text.starts_with("0x") || text.starts_with("0X");
   const char* const end = text.data() + text.size();

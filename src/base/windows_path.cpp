@@ -28,7 +28,7 @@ std::wstring long_path(const std::string& utf8) {
 }
 
 bool is_link(std::uint32_t attributes, std::uint32_t reparse_tag) noexcept {
-  // A "name surrogate" is a reparse point that stands for another file or folder:
+  // Links are the reparse points that are "name surrogates", which stand for another file or folder:
   // https://learn.microsoft.com/windows/win32/api/winnt/nf-winnt-isreparsetagnamesurrogate
   return (attributes & FILE_ATTRIBUTE_REPARSE_POINT) != 0 && IsReparseTagNameSurrogate(reparse_tag) != 0;
 }

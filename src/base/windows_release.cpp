@@ -39,8 +39,8 @@ const WindowsRelease& release_of(const OsVersion& version) {
 }
 
 const WindowsRelease& release_of_cluster_version(std::uint32_t version) {
-  // Windows updates raise the upgrade version. So a version below the first known one of its functional level still
-  // counts as that level's release.
+  // Find the first known cluster version of this functional level, and round `version` up to it. An unpatched node has
+  // a lower upgrade version, but belongs to the same release.
   const std::uint32_t first = first_version_at(functional_level_of(version));
   return newest_release_that(
       [&](const WindowsRelease& each) { return each.highest_version <= std::max(version, first); });

@@ -31,8 +31,8 @@ struct WindowsRelease {
   std::string_view new_properties;
 };
 
-// The known releases, oldest first. `lowest_version` is the previous release's highest, unless a listing from a real
-// node shows another value.
+// The known releases of Windows Server, oldest first. A release's `lowest_version` is assumed to be its predecessor's
+// `highest_version`, unless output from a real node showed another value.
 inline constexpr WindowsRelease kWindowsReleases[] = {
     {"2012", false, {6, 2, 9200}, 0x0007'23F0, 0x0007'23F0, ""},
     {"2012 R2", false, {6, 3, 9600}, 0x0008'2580, 0x0007'23F0, ""},
@@ -64,15 +64,15 @@ const WindowsRelease* find_release(std::string_view name);
 // Lists the releases that users can select, for messages: "2016, 2019, 2022 or 2025".
 std::string offered_releases();
 
-// Return the newest known release that is not newer than `version`. If all are newer, return the oldest.
+// Returns the newest known release that is not newer than `version`, or the oldest release if all are newer.
 const WindowsRelease& release_of(const OsVersion& version);
 const WindowsRelease& release_of_cluster_version(std::uint32_t version);
 
-// Returns the cluster version of the oldest release that has at least this functional level, or else that of the newest
-// release.
+// Returns the cluster version of the oldest Windows release with at least this functional level. Falls back to the
+// newest release.
 std::uint32_t first_version_at(std::uint32_t level);
 
-// Returns the release that introduced a common property, or null if all releases have the property.
+// Returns the release that introduced a common property, or null if no release lists the property as new.
 const WindowsRelease* release_that_introduced(std::string_view property);
 
 }  // namespace clus
