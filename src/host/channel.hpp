@@ -20,8 +20,8 @@ class Channel {
   ~Channel();
   std::intptr_t handle() const { return handle_; }
 
-  // Sends all bytes, blocking while the buffer is full. Returns false if the other end is closed, or after
-  // stop_sending().
+  // Sends all bytes, blocking while the buffer is full. Returns false if the other end is closed, or if stop_sending()
+  // interrupts.
   bool send(std::string_view bytes);
   void stop_sending();  // makes a blocked send() fail; any thread may call this
 

@@ -9,7 +9,8 @@
 
 namespace clus::host {
 
-// The pipe and its overlapped I/O state. On a synchronous handle, a blocked read would block every write.
+// The pipe and its I/O state. The I/O is overlapped, because on a synchronous handle a blocked read would block every
+// write.
 struct Channel::System {
   HANDLE pipe = nullptr;
   HANDLE stop = nullptr;

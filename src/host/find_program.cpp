@@ -80,7 +80,8 @@ Result<std::string> folder_for(const std::string& shown, const std::string& head
 #endif
 }
 
-// Returns the path in the variable CLUSAPI_HOST, or an empty string if the variable is not set.
+// Returns the path of clushost from the environment variable CLUSAPI_HOST, or an empty string if the variable is not
+// set.
 Result<std::string> named_program() {
   const std::string written = config::variable_called("CLUSAPI_HOST");
   try {

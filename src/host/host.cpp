@@ -15,7 +15,9 @@
 namespace clus::host {
 namespace {
 
-constexpr int kProcessPollMs = 200;    // poll for the host's exit: a child process may keep its channel open
+// Interval for polling whether the host process has exited. EOF is unreliable, because the host's children may keep the
+// channel open.
+constexpr int kProcessPollMs = 200;
 constexpr Millis kDyingMs = 2'000;     // how long a host may take to exit after its channel closes
 constexpr std::size_t kMostNamed = 3;  // maximum number of DLL calls that an error message lists
 
@@ -51,7 +53,8 @@ struct Host::Parts {
   std::uint64_t last_number = 0;
   std::optional<std::string> end;  // why the host process ended; nullopt while it runs
 
-  // DLL calls in progress, by number; only the reader thread uses these three members
+  // Descriptions of the DLL calls in progress, by call number, for crash messages. Only the reader thread uses this
+  // member and the next two.
   std::map<std::uint64_t, std::string> calls;
   std::string given_up;
   Error on_windows = Error::None;
@@ -67,8 +70,8 @@ void Host::Parts::ask(Request request, Done done) {
     if (done) done(answer);
     return;
   }
-  // Truncate oversized input to one byte over the limit. The host then rejects the request, which keeps the answers in
-  // order.
+  // Cut oversized input to one byte over the limit, so that the host process rejects the request. Rejecting it here
+  // would answer requests out of order.
   for (std::string* input : {&request.control.input, &request.hints.input})
     input->resize(std::min(input->size(), kMostControlBytes + 1));
   if (done) unanswered.emplace(request.number = ++last_number, std::move(done));
@@ -95,7 +98,8 @@ void Host::Parts::read() {
   const std::string what = listen();
   kill();
   channel->stop_sending();
-  const bool was_wanted = is_end_wanted;  // read now: a `Done` callback below may trigger the Host's destructor
+  // Read the flag before running the callbacks below, which may cause another thread to destroy the Host and set it.
+  const bool was_wanted = is_end_wanted;
   const std::string why = name + (was_wanted ? " was ended." : what);
   std::map<std::uint64_t, Done> left;
   {
@@ -109,8 +113,8 @@ void Host::Parts::read() {
   if (!was_wanted && listener.ended) listener.ended(why);
 }
 
-// Dispatches the host's notices until the host exits or must be killed. Returns the reason as the rest of a sentence,
-// such as " has ended with status 3 ...".
+// Receives and dispatches the host process's messages until the process exits or must be killed. Returns the reason for
+// an error message, such as " has ended with status 3 ...".
 std::string Host::Parts::listen() {
   Frames frames;
   Millis heard = clock.now();
@@ -119,7 +123,7 @@ std::string Host::Parts::listen() {
     const auto bytes = channel->receive(has_ended ? 0 : kProcessPollMs);
     if (!bytes || (bytes->empty() && has_ended)) return await_ending();
     if (bytes->empty()) {
-      has_ended = ending().has_value();  // after an exit, loop again to read the remaining notices
+      has_ended = ending().has_value();  // after an exit, loop again to read the remaining messages
       if (!has_ended && asked - heard > silence_ms)
         return " did not respond for " + in_ms(silence_ms) + calls_in_words() + ", and was killed.";
       continue;
@@ -212,8 +216,8 @@ Result<std::unique_ptr<Host>> Host::start(const Launch& launch, Listener listene
   parts->process = std::move(*process);
   Greeting greeting{kWireVersion, launch.file, launch.cluster, launch.environment, launch.deadlock_ms};
   if (!launch.node.empty()) greeting.environment.push_back("CLUSAPI_COMPUTER_NAME=" + launch.node);
-  greeting.environment.insert(greeting.environment.end(),
-                              {"CLUSAPI_ACCOUNT=", "CLUSAPI_DOMAIN="});  // run as the cluster service
+  // Clear any simulated user account, so that the DLL runs as the cluster service.
+  greeting.environment.insert(greeting.environment.end(), {"CLUSAPI_ACCOUNT=", "CLUSAPI_DOMAIN="});
   parts->unsent.push_back(encode(greeting));
   return std::unique_ptr<Host>(new Host(std::move(parts)));
 }

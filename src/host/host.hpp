@@ -49,10 +49,10 @@ namespace clus::host {
 Result<std::string> find_program(const std::string& file);
 
 struct Launch {
-  std::string program;  // path of clushost, from find_program()
-  std::string file;     // path of the resource DLL; may be relative to the current folder; never searched for
-  std::string cluster;  // cluster name; empty for the local cluster
-  std::string node;     // node name; empty for this computer
+  std::string program;                     // path of clushost, from find_program()
+  std::string file;                        // path of the resource DLL, absolute or relative to the current folder
+  std::string cluster;                     // cluster name; empty for the local cluster
+  std::string node;                        // node name; empty for this computer
   std::vector<std::string> environment{};  // additional environment variables, as NAME=value
   std::int64_t deadlock_ms = 300'000;      // timeout for loading the DLL, Startup and resource type controls
   std::int64_t silence_ms = 300'000;       // a host that misses its heartbeats (one per second) this long is killed
@@ -63,8 +63,8 @@ struct Launch {
 struct Listener {
   // Called when an online resource fails: by a health check, its event handle, SignalFailure or a status report.
   std::function<void(const std::string& id, const Answer&)> failed;
-  // Called for a LogEvent line or a warning that the DLL broke a rule. The text is printable, and names the resource
-  // and its type if there is one.
+  // Called when the DLL logs a line with LogEvent, or when the host warns that the DLL broke a rule. The text names the
+  // resource concerned, if any.
   std::function<void(const Line&)> logged;
   // Called last, when the host process has exited and its resources are lost. Not called if kill() or the destructor
   // ended the process.
@@ -90,9 +90,9 @@ class Host {
   // Terminates the resource unless it is offline, and calls Close.
   void close(const std::string& id, Done done);
 
-  // Bring a resource online or offline. `done` is called when the final state is reached, or without calling the DLL if
-  // the resource is already in that state. Fails with Error::Timeout after PendingTimeout, and with kCancelled if
-  // terminate() or close() interrupts.
+  // online() and offline() bring a resource to that state, and then call `done`. The DLL is not called if the resource
+  // is already in that state. They fail with Error::Timeout after PendingTimeout, and with kCancelled if terminate() or
+  // close() interrupts.
   void online(const std::string& id, Done done, const Hints& hints = {});
   void offline(const std::string& id, Done done, const Hints& hints = {});
   // Cancels earlier online() and offline() requests, and calls Terminate unless Offline or Terminate has already
@@ -103,11 +103,11 @@ class Host {
   // is reported only to `done`, not to the listener.
   void check(const std::string& id, Check check, Done done);
 
-  // Sends a control code to a resource, and passes on the DLL's status. After ERROR_INVALID_FUNCTION the caller must do
-  // the default handling, which for GET_CHARACTERISTICS depends on Answer::can_arbitrate. ERROR_MORE_DATA comes with
-  // Answer::needed.
+  // Sends a control code to a resource, and passes the DLL's status to `done`. After ERROR_INVALID_FUNCTION, the caller
+  // must do the default handling. After ERROR_MORE_DATA, Answer::needed has the required size.
   void control(const std::string& id, const Control& control, Done done);
-  void type_control(const std::string& type, const Control& control, Done done);  // calls Startup if needed
+  // Sends a control code to a resource type, calling the DLL's Startup first if necessary.
+  void type_control(const std::string& type, const Control& control, Done done);
 
   // Call the Arbitrate and Release entry points of a quorum resource, or fail with Error::NotQuorumCapable if the DLL
   // lacks them. If the DLL later reports the loss of the quorum resource, the resource fails.
@@ -117,7 +117,7 @@ class Host {
   // Kills the host process, as if its node had died, and waits until the process is gone. Outstanding requests fail
   // with kHostEnded. Any thread may call this, including from a listener callback.
   void kill();
-  // Returns why the host process ended, or nullopt while it runs. The reason is set before any `Done` gets kHostEnded.
+  // Returns why the host process ended, or nullopt while it runs. Already set when a request fails with kHostEnded.
   std::optional<std::string> end() const;
   std::int64_t process_id() const;
 

@@ -19,17 +19,17 @@ class Process {
   // Returns how the process ended, such as "with status 3", or nullopt while it runs.
   virtual std::optional<std::string> ending() = 0;
 
-  // Kills the process and its descendants, and waits until the process is gone. Safe to call after the process has
-  // exited.
+  // Kills the process with its process group or job object, and waits until the process is gone. Safe to call after the
+  // process has exited.
   virtual void kill() = 0;
 };
 
-// A function that runs `PROGRAM --channel N`, where N is the child's descriptor (possibly 0) or Windows handle for
-// `channel`. The caller keeps ownership of `channel`. A failure comes with an error message (cause::keep).
+// A function that starts a resource host as `PROGRAM --channel N`. N is the descriptor (possibly 0) or Windows handle
+// under which the child inherits `channel`; the caller keeps its own. A failure records an error message (cause::keep).
 using Starter = std::function<Result<std::unique_ptr<Process>>(const std::string& program, std::intptr_t channel)>;
 
-// The default Starter. The child has no standard input, prints to this process's standard error, and does not receive
-// Ctrl+C.
+// Starts the resource host `program` as a child process that inherits `channel`. The child has no standard input,
+// prints to this process's standard error, and does not receive Ctrl+C.
 Result<std::unique_ptr<Process>> start_process(const std::string& program, std::intptr_t channel);
 
 }  // namespace clus::host

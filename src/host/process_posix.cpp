@@ -24,7 +24,7 @@ class ChildProcess final : public Process {
     if (is_reaped_) return "by a kill";
     siginfo_t how{};
     if (waitid(P_PID, static_cast<id_t>(id_), &how, WEXITED | WNOHANG | WNOWAIT) != 0) {
-      is_reaped_ = true;  // the kernel reaps children itself if SIGCHLD is ignored
+      is_reaped_ = true;  // no such child: the kernel has reaped it, because SIGCHLD is ignored
       return "in an unknown way";
     }
     if (how.si_pid == 0) return std::nullopt;
@@ -35,7 +35,7 @@ class ChildProcess final : public Process {
   void kill() override {
     if (is_reaped_) return;
     ::kill(-id_, SIGKILL);
-    ::kill(id_, SIGKILL);  // the DLL may have moved the host to another process group
+    ::kill(id_, SIGKILL);  // also kill the process itself, in case the DLL moved it to another process group
     while (waitpid(id_, nullptr, 0) < 0 && errno == EINTR) continue;
     is_reaped_ = true;
   }
@@ -48,8 +48,8 @@ class ChildProcess final : public Process {
 }  // namespace
 
 Result<std::unique_ptr<Process>> start_process(const std::string& program, std::intptr_t channel) {
-  // Pass on standard error only if descriptor 2 is open and inheritable. With FD_CLOEXEC, the descriptor is a private
-  // file of this process.
+  // Send the child's output to our standard error, or else to /dev/null. If descriptor 2 has FD_CLOEXEC, the
+  // application has reused it for a private file.
   const int output = fcntl(STDERR_FILENO, F_GETFD) == 0 ? STDERR_FILENO : SpawnOptions::kNullDevice;
   const auto [id, failure] =
       spawn_program({program, "--channel", "0"}, {.streams = {static_cast<int>(channel), output, output},

@@ -17,7 +17,7 @@ inline constexpr Error kCallTimedOut = from_win32(5910);  // ERROR_RESOURCE_CALL
 inline constexpr Error kCallCrashed = from_win32(5930);   // ERROR_EXCEPTION_IN_RESOURCE_CALL
 
 inline constexpr std::int64_t kGraceMs = 5'000;
-inline constexpr std::size_t kMostControlBytes = 16u << 20;  // larger input is rejected; output buffers are capped
+inline constexpr std::size_t kMostControlBytes = 16u << 20;  // size limit of a control code's input and output
 
 struct Resource {
   std::string name;
@@ -48,11 +48,11 @@ struct Control {
 
 struct Answer {
   Error status = Error::None;
-  std::string why{};           // error message; empty if the status is the DLL's result for a control code
-  std::string output{};        // output data of a control code
+  std::string why{};     // error message; empty on success, or if `status` is the DLL's own result for a control code
+  std::string output{};  // output data of a control code
   std::uint32_t needed = 0;    // BytesReturned, as the DLL set it for a control code
   bool can_arbitrate = false;  // whether the type has Arbitrate and Release; set for open() and controls
-  Error on_windows{};          // error that Windows would return if a DLL call hung or crashed the host
+  Error on_windows{};          // if a DLL call hung or crashed the host: the error that Windows would report
   bool operator==(const Answer&) const = default;
 };
 

@@ -38,7 +38,7 @@ enum class Verb {
 
 struct Request {
   Verb verb = Verb::Quit;
-  std::uint64_t number = 0;  // matches the answer to this request; 0 if no answer is wanted
+  std::uint64_t number = 0;  // identifies the request in the host's response; 0 if no response is wanted
   std::string id{};          // resource ID, or the resource type name for TypeControl
   Resource resource{};
   Control control{};
@@ -50,7 +50,7 @@ enum class News {
   Answered,    // a request has completed; `number` identifies the request, `answer` is the result
   Failed,      // an online resource has failed; `text` is the resource ID, `answer` the error
   Progressed,  // a pending resource has a new checkpoint; `text` is the resource ID
-  Logged,      // `line` is a log line
+  Logged,      // a line for the cluster log, in `line`
   Entered,     // DLL call `number` has begun; `text` describes the call, for crash messages
   Left,        // DLL call `number` has returned
   Beat,

@@ -38,7 +38,7 @@ inline std::string name_of(Entry entry) {
 
 struct Call {
   Entry entry = Entry::Load;
-  std::uint64_t request = 0;  // number of the request that gets this call's result directly; 0 for none
+  std::uint64_t request = 0;  // number of the parent's request to answer with this call's result; 0 for none
   Control control{};
   Hints hints{};
   Handle handle = 0;
@@ -48,7 +48,7 @@ struct Call {
 };
 
 struct Outcome {
-  Answer answer{};  // a health check that returns FALSE gives Error::ResourceFailed
+  Answer answer{};  // the entry point's result; Error::ResourceFailed if LooksAlive or IsAlive returned FALSE
   Event event = 0;  // the event handle that Online returned
 };
 

@@ -41,8 +41,6 @@ void Life::call(Call call) {
   outside_.call(std::move(call));
 }
 
-// ---- requests -------------------------------------------------------------------------------------------------------
-
 void Life::ask(Request request) {
   const bool is_settled = state_ != State::Closed && running_ != Entry::Close;
   if (request.verb == Verb::Terminate) cancel_queued(queue_.size());
@@ -166,9 +164,7 @@ void Life::returned(Entry entry, const Outcome& outcome, Millis now) {
   }
 }
 
-// ---- pending --------------------------------------------------------------------------------------------------------
-
-// Returns when PendingTimeout expires. While Online or Offline has not returned, only DeadlockTimeout applies.
+// Returns the time at which PendingTimeout expires, or kNever while the Online or Offline entry point has not returned.
 Millis Life::pending_due() const {
   return running_ == Entry::Online || running_ == Entry::Offline ? kNever : progressed_ + resource_.pending_ms;
 }
@@ -190,7 +186,8 @@ void Life::transition_returned(Entry entry, const Outcome& outcome, Millis now) 
 }
 
 bool Life::report(const Report& report, Millis now) {
-  if (state_ == State::Terminating) return false;  // make the worker exit, because Terminate waits for it
+  // Tell the DLL's worker thread to exit, because Terminate waits for it.
+  if (state_ == State::Terminating) return false;
   if (!is_pending()) {
     const bool is_online = state_ == State::Online;
     outside_.warn(handle_, Rule::LateReport,
@@ -239,8 +236,6 @@ void Life::arrive(Millis now) {
   answer(std::exchange(asked_, 0), {});
 }
 
-// ---- health ---------------------------------------------------------------------------------------------------------
-
 Millis Life::looks_alive_due() const {
   return event_ != 0 || resource_.looks_alive_ms <= 0 ? kNever : last_check_ + resource_.looks_alive_ms;
 }
@@ -276,16 +271,14 @@ void Life::signal_failure(const std::string& why) {
   if (state_ == State::Online || is_pending()) fail(Error::ResourceFailed, about("The DLL") + " " + why + ".");
 }
 
-// ---- failure and termination ----------------------------------------------------------------------------------------
-
 void Life::fail(Error status, const std::string& why) {
   if (state_ == State::Online && asked_ == 0)
     deferred_notices_.push_back({.news = News::Failed, .text = id_, .answer = {status, why}});
   terminate({status, why});
 }
 
-// Begins terminating the resource. The waiting request, if any, is answered with `verdict` after Terminate has
-// returned.
+// Begins terminating the resource. A request in progress, such as Online, gets the result `verdict` after the DLL's
+// Terminate has returned.
 void Life::terminate(const Answer& verdict) {
   if (asked_ != 0)
     deferred_notices_.push_back({.news = News::Answered, .number = std::exchange(asked_, 0), .answer = verdict});

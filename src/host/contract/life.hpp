@@ -2,15 +2,16 @@
 // Life is the state machine of one resource in its host. It decides which entry point to call next, and interprets the
 // results. It has no thread and no clock.
 //
-//            Open              Online             0, or a report
+//            Open              Online               success
 //   Closed -------> Offline ----------> Starting ----------------> Online <-- LooksAlive, IsAlive, the event
 //      ^-------------' ^ ^                 |                        | |
 //            Close     | '--- Stopping <---+------------------------' |
-//                      | 0, or a  |        |        Offline           |
-//                      |  report  v        v                          |
+//                      | success  |        |        Offline           |
+//                      |          v        v                          |
 //                      '-------- Terminating <------------------------'
 //                       Terminate      a failure, PendingTimeout, or a request to terminate or to close
 //
+// Success is a return value of 0, or a later status report.
 // Only one call per resource is in the DLL at a time, except that Terminate can overlap any call but Open and Close.
 #include <deque>
 #include <optional>
@@ -23,11 +24,13 @@
 namespace clus::host {
 
 inline constexpr Millis kEventPollMs = 100;
-inline constexpr Millis kFalseAlarmMs = 1'000;  // interval of IsAlive calls while the DLL's event stays signalled
+// Interval of IsAlive calls while the DLL's failure event stays signalled.
+inline constexpr Millis kFalseAlarmMs = 1'000;
 
 class Life {
  public:
-  // The interface through which the state machine acts. Implementations must not call back into Life before returning.
+  // The actions that the state machine needs from its host: calling the DLL, and sending messages and warnings.
+  // Implementations must not call back into Life before returning.
   class Outside {
    public:
     virtual ~Outside() = default;
@@ -39,13 +42,16 @@ class Life {
 
   Life(Outside& outside, Handle handle, std::string id) : outside_(outside), handle_(handle), id_(std::move(id)) {}
 
-  // The inputs of the state machine. Call advance() after each input.
+  // ask() submits a request, such as Online or a control code, for this resource. Call advance() after each of these
+  // four inputs.
   void ask(Request request);
   void returned(Entry entry, const Outcome& outcome, Millis now);
-  bool report(const Report& report, Millis now);  // returns whether the DLL's worker should continue
+  // Handles a SetResourceStatus call. Returns whether the DLL's worker thread should continue.
+  bool report(const Report& report, Millis now);
   void signal_failure(const std::string& why);
 
-  // Performs the work that is due. Returns the time at which advance() must be called again if no input arrives.
+  // Starts the entry point calls that are due, and enforces PendingTimeout. Returns the time at which to call advance()
+  // again.
   Millis advance(Millis now);
 
   bool is_over() const { return state_ == State::Closed && !running_ && queue_.empty(); }
@@ -86,23 +92,26 @@ class Life {
   Resource resource_;
 
   State state_ = State::Closed;
-  bool has_ended_ = false;  // stopped by Offline or Terminate; a just opened resource may still run after a host crash
+  // Whether Offline or Terminate has stopped the resource, so that Terminate is unnecessary. False after Open, because
+  // the resource may have survived a crash of its previous host.
+  bool has_ended_ = false;
   std::deque<Request> queue_;
   std::optional<Entry> running_;  // the entry point in progress, other than Terminate
-  std::uint64_t asked_ = 0;       // number of the request that waits for Open, Close, a final state or a check
+  std::uint64_t asked_ = 0;       // number of the request in progress, which is still to be answered; 0 for none
 
-  // State of a pending Online or Offline: the time of the last progress, and the last checkpoint.
+  // The time from which PendingTimeout counts: the return of Online or Offline, or the last new checkpoint.
   Millis progressed_ = 0;
   std::optional<std::uint32_t> checkpoint_;
-  std::optional<Report> early_report_;  // a final state that the worker reported before Online or Offline returned
+  std::optional<Report> early_report_;  // a final state that the DLL reported before its Online or Offline returned
 
-  // State of the health checks while the resource is online.
+  // The event handle by which the online resource signals a failure, instead of LooksAlive polls; 0 for none.
   Event event_ = 0;
   Millis last_check_ = 0, last_is_alive_ = 0, event_due_ = 0;
   bool is_suspect_ = false;
 
-  // State of a termination in progress. The deferred notices are sent after Terminate has returned.
+  // Whether the DLL's Terminate is still to be called, and whether that call is in progress.
   bool needs_terminate_ = false, is_in_terminate_ = false;
+  // Messages for the parent process, held back until Terminate has returned.
   std::vector<Notice> deferred_notices_;
 };
 

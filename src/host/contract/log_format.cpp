@@ -15,7 +15,7 @@ constexpr int kFromArgument = -2;  // marks a width or precision given as "*"
 
 // A parsed FormatMessage insert, such as %2!-8.3ws!.
 struct Insert {
-  std::size_t argument = 0;  // zero-based argument index; "*" arguments precede the value
+  std::size_t argument = 0;  // zero-based index of the insert's first argument: a "*" width or precision, or the value
   std::string flags{};
   int width = 0;
   int precision = -1;
@@ -180,7 +180,7 @@ Formatted format_event(std::u16string_view format, const NextArgument& next) {
       if (piece.insert && text.size() < kMostLogCharacters) text += filled(*piece.insert, arguments);
     }
   } else {
-    text = format;  // log the raw format, because the argument types are unknown
+    text = format;  // the format is invalid and the argument types are unknown, so log it verbatim
   }
   text.resize(std::min(text.find_last_not_of(u"\r\n") + 1, kMostLogCharacters));
   replace_lone_surrogates(text);

@@ -33,8 +33,6 @@ void Monitor::answer(std::uint64_t request, const Answer& answer) {
   if (request != 0) send({.news = News::Answered, .number = request, .answer = answer});
 }
 
-// ---- requests -------------------------------------------------------------------------------------------------------
-
 void Monitor::ask(Request request) {
   if (end_due_ != kNever) return;
   if (request.verb == Verb::Quit) return quit();
@@ -65,8 +63,6 @@ void Monitor::quit() {
     advance_life(each.second);
   }
 }
-
-// ---- types ----------------------------------------------------------------------------------------------------------
 
 Monitor::Type& Monitor::type_of(const std::string& name) { return types_[fold_case(name)]; }
 
@@ -106,8 +102,6 @@ void Monitor::started(const std::string& name, const Answer& outcome) {
   for (const Call& control : std::exchange(type.controls, {})) answer(control.request, outcome);
   for (const Call& open : opens) free_lane(open, {outcome});
 }
-
-// ---- calls ----------------------------------------------------------------------------------------------------------
 
 void Monitor::call(Call call) {
   Type& type = type_of(call.type);
@@ -169,8 +163,6 @@ bool Monitor::extend(std::uint64_t call, Millis timeout_ms) {
   return true;
 }
 
-// ---- callbacks ------------------------------------------------------------------------------------------------------
-
 Life* Monitor::life_of(Handle handle, const char* callback) {
   const auto found = hosted_.find(handle);
   if (found != hosted_.end()) return &found->second.life;
@@ -220,8 +212,6 @@ void Monitor::note_duration(const Call& call, Millis took_ms) {
     warn(call.handle, Rule::SlowCall, call.handle != 0 ? entry_in_words(call) : call_in_words(call),
          " took " + in_ms(took_ms));
 }
-
-// ---- time -----------------------------------------------------------------------------------------------------------
 
 void Monitor::advance_life(Handle handle) {
   Hosted& hosted = hosted_.at(handle);

@@ -13,7 +13,8 @@ inline constexpr Millis kBeatMs = 1'000;
 
 class Monitor : private Life::Outside {
  public:
-  // The interface through which the monitor acts. Implementations must not call back into the monitor before returning.
+  // The actions that the monitor needs from its process: calling the DLL, sending messages and exiting. Implementations
+  // must not call back into the monitor before returning.
   class World {
    public:
     virtual ~World() = default;
@@ -28,24 +29,25 @@ class Monitor : private Life::Outside {
 
   void ask(Request request);
 
-  // Marks a control call as continuing asynchronously after its entry point has returned. Other calls can then start.
-  // returned() completes the control call.
+  // Notes that a control entry point has returned, but the DLL will finish the work later with EndControlCall. Further
+  // calls into the DLL can then start. Pass the final result to returned().
   void continues(std::uint64_t call);
   void returned(std::uint64_t call, const Outcome& outcome);
 
-  // Handlers for the DLL's callbacks. report() returns whether the DLL's worker should continue.
+  // Handles the DLL's SetResourceStatus callback. Returns whether the DLL's worker thread should continue.
   bool report(Handle handle, const Report& report);
   void signal_failure(Handle handle, const std::string& why);
   bool extend(std::uint64_t call, Millis timeout_ms);
   void log(Handle handle, log::Level level, const std::string& text);
 
-  // Logs that the DLL broke a rule, once per resource and `deed` (what the DLL did). `detail` is appended, and does not
-  // count when detecting repeats.
+  // Logs a warning that the DLL broke a rule of the Resource API. `deed` says what the DLL did, and each deed is logged
+  // once per resource. `detail` is appended to the message.
   void warn(Handle handle, Rule rule, const std::string& deed, const std::string& detail);
   void warn(Handle handle, Rule rule, const std::string& deed) override { warn(handle, rule, deed, ""); }
   void note_duration(const Call& call, Millis took_ms);
 
-  // Performs the work that is due. Call advance() again at next_due(), which any other method can make earlier.
+  // Runs the timers that are due: health checks, timeouts and the heartbeat. Call this again at next_due(), which any
+  // other method can make earlier.
   void advance();
   Millis next_due() const;
 
@@ -62,7 +64,7 @@ class Monitor : private Life::Outside {
     Millis due = kNever;
   };
   struct Running {
-    Call call;  // input buffers are cleared to save memory
+    Call call;  // the call in progress, without its input buffers, to save memory
     Millis limit_ms;
     Millis due;
     bool continues = false;

@@ -6,7 +6,6 @@
 namespace clus::host {
 namespace {
 
-// Returns whether the function name has one of the prefixes. A prefix also covers the ...Ex and ...AsUser variants.
 bool begins_with_any(std::string_view function, std::initializer_list<std::string_view> beginnings) {
   return std::any_of(beginnings.begin(), beginnings.end(), [&](auto each) { return function.starts_with(each); });
 }

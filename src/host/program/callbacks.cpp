@@ -16,11 +16,13 @@ thread_local const Call* current_call = nullptr;
 
 Mutex controls_mutex;
 Condition control_ended;
-std::map<std::uint64_t, std::optional<DWORD>> open_controls;  // by call number: the status, once completed
+// Control calls in progress, by call number. The value is the status from EndControlCall, once the DLL has given it.
+std::map<std::uint64_t, std::optional<DWORD>> open_controls;
 
 Handle handle_of(RESOURCE_HANDLE handle) { return reinterpret_cast<Handle>(handle); }
 
-// Runs `use` with the monitor locked. Preserves the last error, which a DLL may set before logging and rely on after.
+// Runs `use` on the host's Monitor under its lock. Preserves the thread's last error, which the calling DLL may still
+// need.
 template <class Use>
 auto with_monitor(Use use) {
   struct LastError {

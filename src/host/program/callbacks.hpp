@@ -35,7 +35,8 @@ class OpenControl {
   OpenControl(const OpenControl&) = delete;
   OpenControl& operator=(const OpenControl&) = delete;
 
-  DWORD await();  // lets other calls start, waits for EndControlCall, and returns its status
+  // Waits until the DLL calls EndControlCall, and returns that status. Other calls into the DLL can start meanwhile.
+  DWORD await();
 
  private:
   const std::uint64_t number_;

@@ -15,10 +15,11 @@ namespace {
 
 constexpr int kMaxFrames = 16;
 constexpr DWORD kReportTimeoutMs = 10'000;
-constexpr ULONG_PTR kMinHandlerStackBytes = 12 * 1024;  // including the last page, which is never usable
+// Least free stack for exception dispatch, including a guard page.
+constexpr ULONG_PTR kMinHandlerStackBytes = 12 * 1024;
 
 struct Crash {
-  HANDLE event = nullptr;  // set when the other members are valid
+  HANDLE event = nullptr;  // signalled on a crash, after the other members are filled in
   std::atomic<EXCEPTION_POINTERS*> exception{nullptr};
   ULONG_PTR stack_low = 0, stack_high = 0;
 };
@@ -115,8 +116,8 @@ DWORD WINAPI report_crash(void*) {
   return TerminateProcess(GetCurrentProcess(), crash.exception.load()->ExceptionRecord->ExceptionCode);
 }
 
-// Wakes the reporting thread, which ends the process. Only the first exception is reported; later exceptions come from
-// other threads, or from walking a corrupt stack.
+// The unhandled exception filter: wakes the thread that prints the crash report and ends the process. Only the first
+// exception is reported; later ones come from other threads, or from walking a corrupt stack.
 LONG WINAPI end_by_exception(EXCEPTION_POINTERS* exception) {
   if (EXCEPTION_POINTERS* none = nullptr; crash.exception.compare_exchange_strong(none, exception)) {
     GetCurrentThreadStackLimits(&crash.stack_low, &crash.stack_high);

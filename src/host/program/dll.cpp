@@ -59,8 +59,8 @@ Answer api_failure(const std::string& what, DWORD error) {
           what + ": " + error_in_words(from_win32(error)) + "." + (cause.empty() ? "" : " " + cause)};
 }
 
-// Opens the cluster without the checks of strict mode, because resources must also open while the cluster name is
-// offline.
+// Opens the cluster even if its network name is offline, which strict mode would otherwise refuse. Resources must be
+// able to open at that time.
 HCLUSTER open_directly(const std::string& cluster_name) {
   HCLUSTEST session = nullptr;
   if (ClusapiTestOpen(1, nullptr, nullptr, &session) == ERROR_SUCCESS)
@@ -75,8 +75,8 @@ Answer open_key(const std::string& cluster_name, const std::string& name, HKEY& 
   const std::string what = "The resource host cannot open the key of " + in_quotes(name);
   const HCLUSTER cluster = open_directly(cluster_name);
   const HRESOURCE resource = cluster ? OpenClusterResource(cluster, Wide(name).get()) : nullptr;
-  // Reopen the resource through GetClusterFromResource. In strict mode, closing a cluster handle from OpenCluster would
-  // invalidate the key.
+  // Get a second cluster handle, through which to open the key. In strict mode, closing a handle from OpenCluster
+  // invalidates keys opened through it, but closing one from GetClusterFromResource does not.
   const HCLUSTER lasting = resource ? GetClusterFromResource(resource) : nullptr;
   const HRESOURCE again = lasting ? OpenClusterResource(lasting, Wide(name).get()) : nullptr;
   if (again) key = GetClusterResourceKey(again, KEY_ALL_ACCESS);
@@ -181,8 +181,8 @@ Answer call_quorum(const Call& call, const CLRES_V1_FUNCTIONS& all, RESID id) {
                                   error_in_words(from_win32(status)) + "."};
 }
 
-// Calls the DLL's resource or type control entry point. `plain` is the entry point as declared before version 3, and
-// `begin` as declared from version 3. `subject` is the resource ID or the type name.
+// Calls the DLL's ResourceControl or ResourceTypeControl. Uses the entry point `plain` before Resource API version 3,
+// and its asynchronous form `begin` from version 3. `subject` is the resource ID or the type name.
 Answer call_control(const Call& call, DWORD version, auto plain, auto begin, auto subject) {
   if (!plain) return {Error::InvalidFunction};
   const DWORD code = call.control.code;
@@ -197,7 +197,8 @@ Answer call_control(const Call& call, DWORD version, auto plain, auto begin, aut
                    static_cast<PRES_CTL_CTX>(call.number), &continues);
   if (continues) status = open.await();
 
-  // A size larger than the buffer is an error, unless the caller passed no buffer to query the size.
+  // Detect a DLL that reports success with more bytes than the buffer holds. Without a buffer, that is a valid size
+  // query.
   const bool claims_too_much = status == ERROR_SUCCESS && output.size() != 0 && size > output.size();
   if (claims_too_much || output.is_overrun())
     callbacks::warn(call.handle, Rule::OutputSize, name_of(call.entry) + " returned more data than its buffer holds");

@@ -26,12 +26,13 @@ class Dll {
   Answer open(const Call& call, const CLRES_FUNCTION_TABLE& table);
 
   const std::string file_, cluster_;
-  PSTARTUP_ROUTINE startup_ = nullptr;  // load() sets these three members before the first Startup call
+  PSTARTUP_ROUTINE startup_ = nullptr;  // the DLL's Startup export; load() sets it and the next two members
   PSTARTUP_EX_ROUTINE startup_ex_ = nullptr;
   Answer loaded_;
 
   Mutex mutex_;
-  std::map<std::string, CLRES_FUNCTION_TABLE> tables_;  // by case-folded type name; entries of later versions are null
+  // The entry points of each resource type, by case-folded type name. Entries beyond a table's version are null.
+  std::map<std::string, CLRES_FUNCTION_TABLE> tables_;
   std::map<Handle, Opened> opened_;
 };
 

@@ -1,6 +1,6 @@
 #pragma once
-// Runs the Monitor of a resource host with threads: one reads requests, one runs the timers, and the others call the
-// DLL.
+// The threads of a resource host process: one reads the parent's requests, one runs the timers, and the others call the
+// DLL. They share one Monitor, which has the logic.
 #include <functional>
 
 #include "base/sync.hpp"

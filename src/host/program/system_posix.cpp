@@ -38,12 +38,13 @@ std::intptr_t prepare(std::intptr_t channel) {
 
 void set_variable(const std::string& name, const std::string& value) { setenv(name.c_str(), value.c_str(), 1); }
 
-// Returns whether the parent process has exited. The channel usually closes sooner, unless a fork of the parent keeps
-// it open.
+// Returns whether the parent process has exited. Waiting for EOF on the socket is not enough, because a fork of the
+// parent can keep it open.
 bool is_orphan() { return getppid() != first_parent; }
 
 Result<void*> load(const std::string& file) {
-  dlopen("libresutils.so.1", RTLD_NOW);  // preload through clushost's search path, which the DLL may lack
+  // Load resutils now, through clushost's library search path. The resource DLL's own search path may not find it.
+  dlopen("libresutils.so.1", RTLD_NOW);
   const std::string path = file.starts_with('/') ? file : "./" + file;
   if (void* const library = dlopen(path.c_str(), RTLD_NOW)) return library;
   return cause::keep(from_win32(126), "The resource DLL cannot be loaded: " + printable(dlerror()) + ".");

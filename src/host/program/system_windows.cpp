@@ -47,7 +47,7 @@ std::intptr_t prepare(std::intptr_t channel) {
 
 void set_variable(const std::string& name, const std::string& value) { _wputenv(to_wide(name + "=" + value).c_str()); }
 
-bool is_orphan() { return false; }  // not needed: the channel always closes when the parent exits
+bool is_orphan() { return false; }  // on Windows, the closed pipe already reveals the parent's exit
 
 Result<void*> load(const std::string& file) {
   // Load the resutils.dll beside this program first. Otherwise the resource DLL's imports would resolve to the system's
