@@ -1,5 +1,5 @@
 #pragma once
-// Gives the child processes of a test fixture the same setup that `clusctl run` gives its command. The fixture owns an
+// Makes the child processes of a test fixture use our cluster libraries, as under `clusctl run`. The fixture owns an
 // Adoption for the duration of one test. Not thread-safe.
 #include "launch/children.hpp"
 
@@ -20,7 +20,7 @@ class Adoption {
  private:
   ChildSetup setup_;
 #if defined(_WIN32)
-  void (*adopt_)(int) = nullptr;  // ClusapiAdoptChildren of clusapi_preload.dll
+  void (*adopt_)(int) = nullptr;  // export of clusapi_preload.dll that turns its injection into children on or off
 #else
   std::string link_folder_;
 #endif

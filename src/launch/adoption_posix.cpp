@@ -7,8 +7,8 @@
 
 namespace clus::launch {
 
-// Creates a temporary folder for the links to our libraries. The links are not in the state folder, because programs
-// that outlive that folder may still need them.
+// Creates a temporary folder with links to our libraries, for child processes to load. The folder is separate from the
+// test's state folder, because the children may outlive the test.
 Adoption::Adoption(const Installation& installation) {
   for (const std::string& parent : {config::variable_called("TMPDIR"), std::string("/tmp")}) {
     std::string folder = parent + "/clusapi-libraries-XXXXXX";

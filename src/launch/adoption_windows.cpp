@@ -6,8 +6,8 @@
 namespace clus::launch {
 namespace {
 
-// Loads the preload DLL so that it hooks only process creation. A variable selects that mode (see
-// management/preload/hooks.cpp). The value is this process's ID, so a child that inherits the variable ignores it.
+// Loads clusapi_preload.dll in the mode in which it only injects itself into child processes. An environment variable
+// selects that mode; its value is this process's ID, so that children ignore it.
 HMODULE load_hooks_for_children(const std::string& file) {
   constexpr wchar_t kVariable[] = L"CLUSCTL_FIXTURE_PROCESS";
   SetEnvironmentVariableW(kVariable, std::to_wstring(GetCurrentProcessId()).c_str());
@@ -23,7 +23,8 @@ Adoption::Adoption(const Installation& installation) : setup_(prepare_children(i
   const std::string of_clusctl = installation.clusctl.substr(0, installation.clusctl.find_last_of("\\/") + 1);
   HMODULE hooks = GetModuleHandleA(file.c_str());
   if (!hooks) hooks = load_hooks_for_children(installation.library_folder + file);
-  if (!hooks) hooks = load_hooks_for_children(of_clusctl + file);  // a build may copy only clusapi.dll to its tests
+  // Fall back to clusctl's folder, because a build may copy only clusapi.dll to its tests.
+  if (!hooks) hooks = load_hooks_for_children(of_clusctl + file);
   const FARPROC found = hooks ? GetProcAddress(hooks, "ClusapiAdoptChildren") : nullptr;
   adopt_ = reinterpret_cast<decltype(adopt_)>(reinterpret_cast<void (*)()>(found));
   if (adopt_)

@@ -24,7 +24,7 @@ Status Agent::start(const std::string& clusctl, const std::string& computer, con
   std::vector<std::string> words{clusctl, "__agent", "--as", computer, "--lifeline", lifeline_, "--"};
   words.insert(words.end(), command.begin(), command.end());
   std::error_code error;
-  std::filesystem::remove(path_from(lifeline_), error);  // a killed test may have left a stale file
+  std::filesystem::remove(path_from(lifeline_), error);  // delete a stale "is running" file of a killed test
   process_ = start_in_background(words, output_, error);
   if (!process_) return cause::keep(Error::InvalidParameter, "Cannot start " + clusctl + ": " + error.message());
   for (bool has_ended = false; !has_ended; sleep_us(kAgentPoll_us)) {
@@ -50,7 +50,8 @@ std::string Agent::output() const {
 }
 
 void Agent::stop() {
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(30);  // clusctl may be suspended
+  // After this deadline, kill the clusctl process that supervises the program, since it may be suspended.
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(30);
   for (std::error_code ignored; !exit_status(); sleep_us(kAgentPoll_us)) {
     std::filesystem::remove(path_from(lifeline_), ignored);
     if (std::chrono::steady_clock::now() > deadline) process_->kill();

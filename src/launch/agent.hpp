@@ -21,7 +21,8 @@ inline constexpr int kKilledStatus = 137;  // exit status of a killed program: 1
 
 class Agent {
  public:
-  // `files` is the UTF-8 path prefix of the agent's files, FILES.runs (the lifeline) and FILES.log (the output).
+  // `files` is the UTF-8 path prefix for two files: FILES.runs, whose deletion stops the program, and FILES.log, which
+  // gets its output.
   explicit Agent(const std::string& files);
   ~Agent();
 

@@ -1,5 +1,5 @@
 #pragma once
-// The operating system process behind an Agent, implemented for POSIX and Windows.
+// Runs a test's background program as a child process, on POSIX and Windows.
 //
 // Not thread-safe. Destroying a BackgroundProcess kills the process only on Windows.
 #include <cstdint>

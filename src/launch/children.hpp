@@ -15,21 +15,21 @@ inline constexpr char kPreloadVariable[] = "CLUSAPI_PRELOAD";
 using Variables = std::map<std::string, std::string>;  // an empty value removes the variable
 
 struct Installation {
-  std::string library_folder;  // ends with a separator
+  std::string library_folder;  // folder of our cluster libraries, with a trailing separator
   std::string clusctl;         // full path of the clusctl program
 };
 
 struct ChildSetup {
   Variables variables;
-  std::vector<std::string> warnings;  // features that the programs will lack; none prevents their start
+  std::vector<std::string> warnings;  // messages about parts of the setup that failed; the programs can still start
 
   // Prepends `entry` to a list variable such as PATH, unless the inherited value already contains the entry.
   void prepend(const std::string& name, const std::string& entry);
 };
 
-// Returns the environment variables that make child programs load our cluster libraries. On Linux, creates
-// `link_folder`, which the caller must not delete while those programs run: another user could recreate the path. On
-// Windows, the caller must also inject the preload DLL (management/preload).
+// Returns the environment variables that make child programs load our cluster libraries. On Linux, fills `link_folder`
+// with links to the libraries; keep it while the programs run, or another user could recreate the path. On Windows, the
+// caller must also inject clusapi_preload.dll.
 ChildSetup prepare_children(const Installation& installation, const std::string& link_folder);
 
 // Returns the environment variables, other than CLUSAPI_COMPUTER_NAME, for a program on a simulated computer.

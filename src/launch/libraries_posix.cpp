@@ -20,9 +20,9 @@ void link_spellings(const std::filesystem::path& library, std::initializer_list<
   }
 }
 
-// Adds the hook library to LD_PRELOAD for all descendants, since any of them may get CLUSAPI_COMPUTER_NAME or run a
-// shutdown program. LD_PRELOAD cannot quote special characters, so a library with those in its path is named without a
-// folder and found through LD_LIBRARY_PATH.
+// Adds our hook library to LD_PRELOAD, so that any descendant process can see a simulated computer name and cannot shut
+// down the real machine. LD_PRELOAD has no quoting, so if the path has special characters, the library is linked into
+// `folder` and found through LD_LIBRARY_PATH.
 void preload_hooks(const std::filesystem::path& library, const std::filesystem::path& folder, ChildSetup& setup) {
   if (!exists(library)) {
     setup.warnings.push_back(library.string() + " is missing, so programs keep the host's name and can shut it down.");
@@ -37,9 +37,9 @@ void preload_hooks(const std::filesystem::path& library, const std::filesystem::
   setup.prepend("ASAN_OPTIONS", "verify_asan_link_order=0");  // lets ASan programs start with a preload
 }
 
-// Puts shell script wrappers for sudo and similar programs, and for Windows programs under WSL, first in PATH. Those
-// programs ignore LD_PRELOAD, so only a hooked parent can intercept "sudo reboot". A fixture's own process and Go
-// programs have no hooks, but the wrapper's shell has.
+// Puts wrapper scripts for sudo and the like, and for Windows programs under WSL, first in PATH. Those programs ignore
+// LD_PRELOAD, so a command such as "sudo reboot" must be intercepted in their parent. The wrapper's shell is a parent
+// with our hooks, which a fixture's own process and Go programs lack.
 void interpose_shell(const std::filesystem::path& folder, ChildSetup& setup) {
   const auto interpose = [&](const std::string& name, const std::string& program) {
     create_directory(folder);

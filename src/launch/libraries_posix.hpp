@@ -1,5 +1,6 @@
 #pragma once
-// The Linux part of prepare_children(). The caller owns and deletes the folder of library links. Thread-safe.
+// Makes child programs on Linux load our cluster libraries, through a folder of links that the caller owns and deletes.
+// Thread-safe.
 #include <filesystem>
 
 #include "launch/children.hpp"

@@ -4,9 +4,9 @@
 
 namespace clus::launch {
 
-// Returns a PSModulePath in which the module that contains the file `hook` precedes Windows' own modules, so that
-// importing FailoverClusters does not load Microsoft's. Earlier entries keep their place. Returns an empty string if
-// `hook` is not in a FailoverClusters module folder.
+// Returns a PSModulePath that lists our FailoverClusters module just before Windows' own modules, so that PowerShell
+// does not import Microsoft's. `hook` is the path of a file in our module. Returns an empty string if that file is not
+// in a FailoverClusters folder.
 std::string module_path_with(const std::string& hook);
 
 }  // namespace clus::launch

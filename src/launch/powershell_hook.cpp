@@ -44,8 +44,8 @@ std::vector<std::filesystem::path> default_module_folders() {
   return folders;
 }
 
-// Returns the subfolder with the module's highest version, which PowerShell would load, or `module` itself if no
-// version subfolder has the startup hook.
+// Returns the PowerShell module's subfolder with the highest version number that contains our startup hook DLL, or else
+// the folder `module` itself.
 std::filesystem::path newest_version_in(const std::filesystem::path& module) {
   std::pair<std::vector<unsigned>, std::filesystem::path> newest{{}, module};
   std::error_code error;
@@ -65,8 +65,8 @@ std::filesystem::path newest_version_in(const std::filesystem::path& module) {
 std::string missing_powershell_hook(const Installation& installation) {
   if (is_hook_set()) return {};
 
-  // Search clusctl's own folder, which may be the module. Search the parent only if clusctl is in an installation's bin
-  // folder, because any other parent folder may be writable by other users.
+  // Look for the PowerShell module in clusctl's own folder first. Look in the parent folder only if clusctl is in an
+  // installation's bin folder, because other users may be able to write to any other parent.
   const std::filesystem::path own = real_path_of(path_from(installation.clusctl)).parent_path();
   std::vector<std::filesystem::path> folders;
   if (!own.empty()) folders.push_back(own);

@@ -7,8 +7,8 @@
 
 namespace clus::launch {
 
-// Returns the IDs of the other processes whose initial environment contains one of the strings in `marks`. A null
-// character precedes and follows each variable, so a mark can match a whole variable.
+// Returns the IDs of the other processes whose /proc/PID/environ contains one of the strings in `marks`. To match a
+// whole variable, enclose the string in null characters.
 std::vector<pid_t> processes_marked_by(const std::vector<std::string>& marks);
 
 }  // namespace clus::launch
