@@ -1,5 +1,6 @@
 #pragma once
-// Fallback addresses, at which hosts can be reached over other networks. They apply to all connections of this process.
+// Alternative IP addresses for reaching a host over other networks if its usual address fails. They apply to all
+// connections of this process.
 #include <map>
 #include <string>
 #include <vector>

@@ -49,8 +49,8 @@ void keep_from_children(Socket& socket) {
 #endif
 }
 
-// Makes the kernel break the connection when data or a single keepalive stays unacknowledged for about two seconds.
-// Waiting for a second keepalive would let a lease expire.
+// Makes the kernel break the connection when data or a single keepalive stays unacknowledged for about two seconds. The
+// daemon can then reconnect over another network before its lease expires.
 void break_when_silent([[maybe_unused]] Socket& socket) {
 #if defined(TCP_USER_TIMEOUT)
   constexpr int kOn = 1, kEverySecond = 1, kSilence_ms = 1'900;
@@ -122,7 +122,7 @@ class HttpConnection::Stream {
     Answer result{parser_->get().result_int(), std::move(parser_->get().body())};
     if (result.status == kProcessing) {
       expect_answer();
-      parse();  // the final response may already be in the buffer
+      parse();  // after "102 Processing", the final response may already be in the buffer
       if (error_) return fail().error();
       return result;
     }
@@ -247,7 +247,8 @@ class HttpConnection::Stream {
 
   void expect_answer() {
     parser_.emplace();
-    parser_->body_limit(std::numeric_limits<std::uint64_t>::max());  // Beast 1.74 treats "no limit" as exceeded
+    // Lift the limit on the body size. Beast 1.74 would reject every body with the "no limit" setting.
+    parser_->body_limit(std::numeric_limits<std::uint64_t>::max());
     parser_->eager(true);
     searched_ = 0;
   }
@@ -312,7 +313,8 @@ class HttpConnection::Stream {
   // Runs one completion handler, waiting until the deadline at most. Returns whether a handler ran.
   bool run_one(Deadline deadline) {
     io_.restart();
-    return io_.run_one_until(deadline) != 0 || io_.poll_one() != 0;  // poll_one() covers an expired deadline
+    // After the deadline, run_one_until() runs nothing, so poll_one() runs a handler that is already due.
+    return io_.run_one_until(deadline) != 0 || io_.poll_one() != 0;
   }
 
   Status give_up() {
@@ -334,7 +336,7 @@ class HttpConnection::Stream {
   std::optional<http::response_parser<http::string_body>> parser_;
   std::size_t searched_ = 0;  // length of the body prefix that is known to contain no line break
   bool connected_ = false, reading_ = false, done_ = true, woken_ = false;
-  error_code error_;  // result of the last operation; count_ is the number of bytes transferred
+  error_code error_;  // result of the last asynchronous operation
   std::size_t count_ = 0;
 };
 

@@ -49,9 +49,9 @@ class HttpConnection {
   // Connects to the server, unless already connected. If the host name has several addresses, the first to accept wins.
   Status connect(Deadline deadline);
 
-  // Sends a POST request with a JSON body over the open connection. Read the response with answer() or line(). After an
-  // error, the server has not received the whole request. If the server responds before reading the whole request, this
-  // succeeds.
+  // Sends a POST request with a JSON body over the open connection. Read the response with answer() or line(). An error
+  // means that the server has not received the whole request. An early response, such as a rejection, counts as
+  // success.
   Status post(std::string_view target, const Headers& headers, const std::string& body, Deadline deadline);
 
   Status get(std::string_view target, Deadline deadline, const std::string& body = {});  // like post(), but sends GET
@@ -62,8 +62,8 @@ class HttpConnection {
   // Fails with WaitTimeout at the deadline or after wake(), and with NoMoreItems when the response has ended.
   Result<std::string> line(Deadline deadline);
 
-  // Makes a blocked answer() or line(), or else the next that would block, return WaitTimeout. Any thread may call
-  // this.
+  // Interrupts a blocked answer() or line(), which then returns WaitTimeout. If none is blocked, interrupts the next.
+  // Any thread may call this.
   void wake();
 
   void close() noexcept;

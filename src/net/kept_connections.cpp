@@ -16,7 +16,8 @@ Result<Answer> KeptConnections::ask(const Address& address, std::string_view tar
     cause::forget();
     answer = ask_over(connection, target, body, deadline);
   }
-  if (answer && connection.connected()) {  // after a timeout, a late response would confuse the next request
+  // Pool the connection only after success. After a timeout, a late response would be taken for the next request's.
+  if (answer && connection.connected()) {
     const std::lock_guard lock(mutex_);
     idle_.push_back(std::move(line));
   }

@@ -10,12 +10,12 @@ namespace clus::net {
 
 class KeptConnections {
  public:
-  // `oldest` is the maximum age of a connection, since its host name may later resolve to another address. Older
-  // connections are closed at the next request to any address.
+  // Creates a pool whose connections are reused only up to the age `oldest`, since a host name may later resolve to
+  // another address. Each request closes the expired connections.
   explicit KeptConnections(Clock::duration oldest = std::chrono::minutes(1)) : oldest_(oldest) {}
 
-  // Sends a POST request over a pooled or new connection, and waits for the response. If the server has closed the
-  // pooled connection, sends the request again over a new connection.
+  // Sends a POST request over a pooled or new connection, and waits for the response. If a pooled connection fails
+  // other than by a timeout, sends the request again over a new connection.
   Result<Answer> ask(const Address& address, std::string_view target, const std::string& body, Deadline deadline);
 
  private:
@@ -27,7 +27,7 @@ class KeptConnections {
   Line take(const Address& address);
 
   const Clock::duration oldest_;
-  std::mutex mutex_;  // guards idle_
+  std::mutex mutex_;
   std::vector<Line> idle_;
 };
 

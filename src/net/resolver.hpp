@@ -1,6 +1,6 @@
 #pragma once
-// Resolves host names with a deadline, which the system's resolver lacks. A machine that is cut off from the network
-// also loses its name server.
+// Resolves host names with a deadline. The system's resolver has none, and can stall when a network failure makes
+// the name server unreachable.
 #include "net/transport.hpp"
 
 #include <boost/asio/ip/address.hpp>

@@ -1,6 +1,7 @@
 #pragma once
-// The interface between the library and the loadable network module. On Windows each has its own C++ runtime, so
-// neither memory ownership nor exceptions may cross. After changing this file, increment the number in kOpenChannel.
+// The interface between the clusapi library and its network module, a separate shared library. On Windows each has its
+// own C++ runtime, so neither memory ownership nor exceptions may cross. After changing the interface, increment the
+// number in kOpenChannel.
 #include <cstddef>
 #include <cstdint>
 

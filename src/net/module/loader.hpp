@@ -1,6 +1,6 @@
 #pragma once
-// Opens connections for the library, which links no network code. The network module is loaded on demand, so a program
-// that uses the embedded engine never loads it.
+// Opens connections to a cluster daemon. The network code is in a separate shared library, the network module, which is
+// loaded on demand. A program that uses only simulated clusters in its own process never loads it.
 #include <memory>
 #include <string>
 

@@ -1,4 +1,4 @@
-// The network module: libclusapi-net.so, clusapi-net.dll.
+// The shared library through which clusapi makes HTTP connections: libclusapi-net.so or clusapi-net.dll.
 #include <optional>
 #include <type_traits>
 
@@ -30,13 +30,13 @@ class HttpChannel final : public Channel {
       return Error::None;
     });
   }
-  // NOLINTNEXTLINE(clang-diagnostic-unnecessary-virtual-specifier): others warn of a destructor that is not virtual
+  // NOLINTNEXTLINE(clang-diagnostic-unnecessary-virtual-specifier): other compilers warn without `virtual`
   virtual ~HttpChannel() = default;
 
   Error send(const char* target, const char* body, std::size_t size, std::int64_t timeout_ms) noexcept override {
     if (!http_) return unusable_;
     return run_guarded([&] {
-      const ProcessIdentity identity;  // creating a socket opens a device, so suspend any impersonation
+      const ProcessIdentity identity;  // suspend impersonation: the client may lack access to the socket device
       const Deadline deadline = in(timeout_ms);
       if (const Status connected = http_->connect(deadline); !connected) return connected.error();
       return http_->post(target, {{"Content-Type", "application/octet-stream"}}, {body, size}, deadline).error();
@@ -62,7 +62,7 @@ class HttpChannel final : public Channel {
   void wake() noexcept override {
     try {
       if (http_) http_->wake();
-    } catch (const std::bad_alloc&) {  // the next heartbeat wakes the waiting thread anyway
+    } catch (const std::bad_alloc&) {  // harmless: the server's next heartbeat wakes the blocked receive()
     }
   }
 

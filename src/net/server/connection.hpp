@@ -1,6 +1,6 @@
 #pragma once
-// The thread-safe handle through which request handlers reach a client's Session. A Connection can outlive its Session,
-// which belongs to the I/O thread.
+// A thread-safe handle to a client's connection, for request handlers. It forwards their calls to the Session, which
+// does the I/O on the server's I/O thread, and it can outlive that Session.
 #include "net/transport.hpp"
 
 #include <boost/asio/thread_pool.hpp>
@@ -46,7 +46,7 @@ class Connection final : public Caller {
   void post(std::function<void(Session&)> message);
 
   mutable std::mutex mutex_;
-  bool gone_ = false;  // once set, thread_ and handlers_ may no longer exist
+  bool gone_ = false;  // the connection has closed; thread_ and handlers_ may then be dangling
   const std::weak_ptr<Session> session_;
   const boost::asio::any_io_executor thread_;
   boost::asio::thread_pool& handlers_;

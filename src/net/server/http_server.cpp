@@ -157,8 +157,8 @@ class HttpServer::Core {
         const auto from = socket.remote_endpoint(gone);
         if (gone) return;
         watch_over(socket);
-        // Look up the socket's owner before the handshake. A successful handshake then proves that the client's port
-        // had not been reused by another process.
+        // Find the local user who owns the client's socket. Do so before the TLS handshake, whose success then proves
+        // that no other process had taken over the client's port.
         const auto owner = owner_of_client(socket.native_handle());
         receive(tls->to_client(Socket(std::move(socket))),
                 {.origin = text_of({from.address().to_string(), from.port()}), .socket_owner = owner});
@@ -247,8 +247,8 @@ class HttpServer::Core {
         });
   }
 
-  // Starts a session for a new connection. If too many sessions await admission, closes the oldest, so that idle
-  // connections cannot block the handshakes of real clients.
+  // Starts a session for a new connection. If too many connections are still in their handshake, closes the oldest, so
+  // that idle connections cannot lock out real clients.
   void receive(std::unique_ptr<Transport> transport, Peer peer) {
     if (unadmitted_.size() >= around_.limits.connections) std::shared_ptr(unadmitted_.front())->close();
     unadmitted_.push_back(
@@ -290,11 +290,11 @@ class HttpServer::Core {
   asio::io_context io_{1};
   asio::executor_work_guard<asio::io_context::executor_type> work_{io_.get_executor()};
 
-  // Only the I/O thread uses the members of this group.
+  // Only the I/O thread uses the members from here to unadmitted_, so they need no lock.
   bool stopping_ = false, is_open_to_all_ = false;
   std::vector<std::function<void()>> acceptor_closers_;  // each function closes one acceptor
   std::vector<std::string> paths_;
-  std::list<std::shared_ptr<Session>> unadmitted_;  // sessions that are not admitted yet, oldest first
+  std::list<std::shared_ptr<Session>> unadmitted_;  // connections in their handshake or being rejected, oldest first
 
   mutable std::mutex mutex_;  // guards callers_; the I/O thread, its only writer, may read without the lock
   std::set<std::shared_ptr<Session>> callers_;

@@ -20,14 +20,14 @@
 
 namespace clus::net {
 
-// The limits and settings of an HttpServer. A client that exceeds a limit is disconnected, after an error response if
-// the limit's comment names an HTTP status.
+// The limits and settings of an HttpServer. A client that exceeds a limit is disconnected, in some cases after an HTTP
+// error response.
 struct Limits {
   // Maximum size of a request body (status 413).
   std::size_t request_bytes = 16u << 20;
 
-  // Maximum number of connected clients (status 503). As many connections again may be in their handshake; beyond that,
-  // the oldest of those is closed.
+  // Maximum number of connected clients; further clients get status 503. Separately limits the connections that are in
+  // their TLS handshake, of which the oldest is then closed.
   std::size_t connections = 500;
 
   // Time allowed for a request to arrive after its first byte (status 408). A client that reads nothing of a response
@@ -49,8 +49,7 @@ struct Limits {
   // Number of handler threads. Further requests wait for a free thread.
   unsigned handlers = 8;
 
-  // Extra header lines for every response, each ending with "\r
-  // ".
+  // Extra header lines for every response, each ending with CRLF.
   std::string headers{};
 };
 
@@ -134,7 +133,7 @@ class HttpServer {
   using Handler = std::function<void(Request request, Reply reply)>;
 
   explicit HttpServer(Handler handler, const Limits& limits = {});
-  ~HttpServer();  // calls stop()
+  ~HttpServer();
   HttpServer(const HttpServer&) = delete;
   HttpServer& operator=(const HttpServer&) = delete;
 

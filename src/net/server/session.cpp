@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::size_t kChunkSize = 16u << 10;
 constexpr std::size_t kReadAheadLimit = 64u << 10;  // reading pauses when this many bytes are unparsed
-constexpr std::size_t kWriteSize = 256u << 10;      // maximum size of one write; the timeout applies per write
+constexpr std::size_t kWriteSize = 256u << 10;      // maximum size of one write; each write has its own timeout
 constexpr milliseconds kCloseTimeout{5'000};        // time for a client to read the last response before the close
 
 }  // namespace
@@ -28,22 +28,20 @@ Session::Session(Surroundings& around, std::unique_ptr<Transport> transport, asi
       input_(kChunkSize),
       timer_(thread_) {}
 
-// ---- connecting and closing ----------------------------------------------------------------------------------------
-
 void Session::start() {
   within(around_.limits.handshake, &Session::close);
   transport_->shake_hands([self = shared_from_this()](error_code error, std::size_t) {
     if (self->state_ == State::Closed) return;
     if (!error) return self->welcome();
-    if (error != asio::error::connection_reset)  // do not log other daemons' probes, which end with a reset
+    if (error != asio::error::connection_reset)  // do not log resets: other daemons' probes end with one
       log::info("A connection from " + self->peer_.origin + " was refused: " + error.message());
     self->transport_->finish_writing();
     self->drain();
   });
 }
 
-// Discards incoming bytes until the client closes. Closing at once could keep the client from reading the TLS alert
-// that explains the rejection.
+// After a failed TLS handshake, discards input until the client closes or the handshake times out. Closing at once
+// could keep the client from reading the alert that explains the failure.
 void Session::drain() {
   transport_->Transport::read_some(asio::buffer(input_), [self = shared_from_this()](error_code error, std::size_t) {
     if (error) return self->close();
@@ -69,8 +67,6 @@ void Session::close() {
   if (connection_) connection_->leave();
   around_.leave(*this);
 }
-
-// ---- requests ------------------------------------------------------------------------------------------------------
 
 void Session::read() {
   if (reading_ || state_ == State::Closed || arrived_.size() >= kReadAheadLimit) return;
@@ -152,8 +148,6 @@ void Session::refuse(unsigned status, std::string_view why) {
   answer(status, "{\"error\":\"" + std::string(why) + "\"}");
   read();
 }
-
-// ---- responses -----------------------------------------------------------------------------------------------------
 
 void Session::head(unsigned status, std::string_view framing, const char* type) {
   waiting_.append("HTTP/1.1 ").append(std::to_string(status)).append(" ");
@@ -241,8 +235,6 @@ void Session::written() {
   }
   read();
 }
-
-// ---- time ----------------------------------------------------------------------------------------------------------
 
 // Sets the session's only timer to call `action` after `time`, replacing the previous setting. A null action cancels
 // the timer.

@@ -5,7 +5,8 @@
 //                    ^                     |
 //                    +---------------------+
 //
-// A read stays pending to detect a disconnect, unless the client has sent too much ahead of its response.
+// The session keeps reading while a request is handled, to detect a disconnect, unless too much input is already
+// buffered.
 #include "net/transport.hpp"
 
 #include <boost/asio/steady_timer.hpp>
@@ -27,7 +28,7 @@ struct Surroundings {
   const HttpServer::Handler handler;
   const Limits limits;
   boost::asio::thread_pool handlers;
-  std::function<bool(Session&)> admit;  // called after the handshake; false if the server is full
+  std::function<bool(Session&)> admit;  // registers a client after its handshake; false if the server is full
   std::function<void(Session&)> leave;  // called when a session has closed
 };
 
@@ -37,7 +38,8 @@ class Session : public std::enable_shared_from_this<Session> {
 
   void start();
   void close();
-  std::shared_ptr<Caller> caller() const { return connection_; }  // thread-safe once the session is admitted
+  // Returns the handle to this connection for request handlers. Any thread may call this after the handshake.
+  std::shared_ptr<Caller> caller() const { return connection_; }
   bool sends_lines() const { return state_ == State::Answering && in_lines_; }
 
   // Sends the complete response to the current request.
@@ -77,7 +79,8 @@ class Session : public std::enable_shared_from_this<Session> {
   std::optional<boost::beast::http::request_parser<boost::beast::http::string_body>> parser_;
   bool is_expect_checked_ = false;  // whether "Expect: 100-continue" was checked for this request
 
-  // Whether a write is pending, and whether the response is streamed, fully queued, and the last on this connection.
+  // writing_: a write is pending. The others describe the current response: it is streamed, it is completely queued,
+  // and the connection closes after it.
   bool writing_ = false, in_lines_ = false, complete_ = false, last_ = false;
   std::string output_, waiting_;  // bytes being written, and bytes queued for the next write
   std::size_t sent_ = 0;          // bytes of output_ already written

@@ -1,5 +1,5 @@
 #pragma once
-// Winsock setup for the HTTP server. A program that runs no server skips this setup.
+// Starts Winsock for the HTTP server, only when a server is created.
 
 namespace clus::net {
 

@@ -26,8 +26,6 @@ namespace asio = boost::asio;
 namespace ssl = asio::ssl;
 using Context = std::shared_ptr<ssl::context>;
 
-// ---- why a connection failed ---------------------------------------------------------------------------------------
-
 Error refused_server(long reason, const std::string& where) {
   switch (reason) {
     case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT:
@@ -68,8 +66,6 @@ bool refuses_certificate(int reason) {
       return false;
   }
 }
-
-// ---- one connection ------------------------------------------------------------------------------------------------
 
 class TlsTransport final : public Transport {
  public:
@@ -139,8 +135,6 @@ class TlsContext final : public Tls {
   const Context context_;
 };
 
-// ---- certificates --------------------------------------------------------------------------------------------------
-
 Error refuse(const std::string& what, const std::string& file, const std::string& why) {
   return cause::keep(Error::BadConfiguration,
                      what + (file.empty() ? "" : " in " + file) + " cannot be used: " + why + ".");
@@ -150,7 +144,7 @@ Result<std::shared_ptr<const Tls>> make_tls(const Identity& identity, const Iden
   const auto context = std::make_shared<ssl::context>(ssl::context::tls);
   SSL_CTX* const handle = context->native_handle();
   SSL_CTX_set_min_proto_version(handle, TLS1_3_VERSION);
-  SSL_CTX_set_cipher_list(handle, "ECDHE+AESGCM:ECDHE+CHACHA20");  // limits TLS 1.2 to TLS 1.3's ciphers
+  SSL_CTX_set_cipher_list(handle, "ECDHE+AESGCM:ECDHE+CHACHA20");  // for TLS 1.2, allow only modern AEAD ciphers
   SSL_CTX_set_options(handle, SSL_OP_NO_RENEGOTIATION);
   SSL_CTX_set_session_cache_mode(handle, SSL_SESS_CACHE_OFF);
   SSL_CTX_set_num_tickets(handle, 0);

@@ -20,7 +20,8 @@ struct Identity {
 // or the key does not match the certificate.
 Result<std::shared_ptr<const Tls>> make_tls(const Identity& identity);
 
-// The paths of the PEM files for load_tls(). All three may name one file, which must have its own certificate first.
+// The paths of the PEM files for one side of a TLS connection. All three may name the same file, in which the holder's
+// certificate must precede the authorities'.
 struct IdentityFiles {
   std::string authorities, certificate, key;
 };

@@ -25,8 +25,8 @@ namespace {
 constexpr const char* kBegin = "19700101000000Z";
 constexpr const char* kNever = "99991231235959Z";
 
-// Never change these strings. The authorities' names and keys are derived from them, so existing certificates would
-// become invalid.
+// The labels from which each certificate authority's name and key are derived. Changing a label would invalidate
+// existing certificates.
 constexpr std::string_view kMachines = "machines", kPrograms = "programs", kReaders = "readers";
 constexpr std::string_view kLocal = "local programs";
 
@@ -48,8 +48,6 @@ T require(T result) {
   if (!result) throw std::runtime_error(std::string("OpenSSL fails: ") + ERR_reason_error_string(ERR_get_error()));
   return result;
 }
-
-// ---- keys ----------------------------------------------------------------------------------------------------------
 
 std::vector<unsigned char> derive(const SiteKey& secret, std::string_view purpose, std::size_t size) {
   const Owned<EVP_KDF, EVP_KDF_free> function(require(EVP_KDF_fetch(nullptr, "HKDF", nullptr)));
@@ -87,8 +85,6 @@ std::string pem(X509* certificate) {
   return {bytes, static_cast<std::size_t>(size)};
 }
 
-// ---- certificates --------------------------------------------------------------------------------------------------
-
 void set_subject(X509* certificate, const std::string& name) {
   const Owned<X509_NAME, X509_NAME_free> subject(require(X509_NAME_new()));
   require(X509_NAME_add_entry_by_NID(subject.get(), NID_commonName, MBSTRING_UTF8,
@@ -125,7 +121,9 @@ Authority authority(const SiteKey& secret, std::string_view purpose) {
   const auto seed = derive(secret, purpose, 32);
   Authority made;
   made.key.reset(require(EVP_PKEY_new_raw_private_key(EVP_PKEY_ED25519, nullptr, seed.data(), seed.size())));
-  std::string name = "clusapi site ";  // the hash below distinguishes sites, and the old and new key of a site
+  // The authority's name includes a hash of the secret, so that authorities derived from different keys have different
+  // names.
+  std::string name = "clusapi site ";
   boost::algorithm::hex_lower(derive(secret, "name", 4), std::back_inserter(name));
   name.append(", ").append(purpose);
   made.certificate = blank(made.key.get(), name);
