@@ -10,7 +10,7 @@ struct PropertyView {
   std::uint32_t format = 0;
   std::string_view data;
 
-  bool is_named(std::string_view ascii) const;  // ignores case
+  bool is_named(std::string_view ascii) const;  // whether the property has this name, ignoring case
 };
 
 // Appends views of a list's properties to `properties`. Returns false if the list is malformed. Empty input is an empty

@@ -39,8 +39,6 @@ struct ListedProperty {
   bool operator==(const ListedProperty&) const = default;
 };
 
-// ---- writing --------------------------------------------------------------------------------------------------------
-
 std::string write_property_list(const std::vector<ListedProperty>& properties);
 
 // Serializes one property with its end mark, without the count that begins a list.
@@ -48,8 +46,6 @@ std::string write_property(const ListedProperty& property);
 
 // Serializes a value list: unnamed values, followed by an end mark.
 std::string write_value_list(const std::vector<ListedValue>& values);
-
-// ---- reading --------------------------------------------------------------------------------------------------------
 
 // Parses and validates a property list that is going to be stored. Ignores bytes after the last property. Errors:
 //   InsufficientBuffer  the list is truncated, or has fewer properties than its count
@@ -65,11 +61,10 @@ Result<std::vector<ListedProperty>> read_any_property_list(std::string_view byte
 // Parses a value list up to an end mark or the end of the input, without validating the data.
 Result<std::vector<ListedValue>> read_value_list(std::string_view bytes);
 
-// Parse one value with its padding, or a value list with its end mark, and advance `bytes` past what was parsed.
+// take_value() parses one value from the front of `bytes`, and take_value_list() all values up to an end mark. Both
+// advance `bytes` past what they parsed.
 Result<ListedValue> take_value(std::string_view& bytes);
 Result<std::vector<ListedValue>> take_value_list(std::string_view& bytes);
-
-// ---- the bytes of a value -------------------------------------------------------------------------------------------
 
 // Returns whether a value's data is valid for its format. Empty data is always valid.
 bool is_well_formed(const ListedValue& value);
@@ -82,8 +77,8 @@ std::string text_bytes(std::string_view utf8);                  // encodes as nu
 std::string texts_bytes(const std::vector<std::string>& utf8);  // encodes as a MULTI_SZ
 std::string number_bytes(std::uint64_t number, std::size_t size = 4);
 
-// Decode a value's data, and accept malformed input. A string ends at its first terminator; a multi-string ends where
-// only terminators follow.
+// These functions decode a value's data as a number, string or multi-string, and tolerate malformed input. A string
+// ends at its first terminator; a multi-string ends where only terminators follow.
 std::uint64_t number_in(std::string_view data);
 std::u16string text_in(std::string_view data);
 std::vector<std::u16string> texts_in(std::string_view data);

@@ -22,8 +22,8 @@ Result<StoredValue> stored_value(const ListedValue& value);
 // terminators. Empty data and other types are returned unchanged.
 std::string terminated_data(std::uint32_t type, std::string data);
 
-// Converts a registry value that no property table describes to a property value. Data that is invalid for its registry
-// type is listed as binary.
+// Converts a registry value to a property value, choosing the format by the registry type. Data that is invalid for its
+// type becomes binary.
 ListedValue listed_as_stored(std::uint32_t type, std::string data);
 
 }  // namespace clus::property_list
