@@ -4,10 +4,11 @@
 
 namespace clus::resutils {
 
-// Returns the bytes of the block member for `item`. A null pointer member gives an empty string.
+// Returns the value of the property `item` in a parameter block, as bytes, following a pointer member. A null pointer
+// gives an empty string.
 std::string member_of(const BYTE* block, const Item& item);
 
-// Returns the pointer in the block member for `item`, or null if the member is a number.
+// Returns the pointer that a parameter block holds for the property `item`, or null if the property is a number.
 void* pointer_of(const BYTE* block, const Item& item);
 
 // Sets a pointer member of the block to null, without freeing the memory.
@@ -19,8 +20,8 @@ class BlockChange {
  public:
   explicit BlockChange(BYTE* block) : block_(block) {}  // with a null block, add() and apply() do nothing
 
-  // Stages new data for a member. A pointer member whose data is unchanged keeps its pointer, which other threads may
-  // be using.
+  // Prepares a new value for the property `item`, which apply() then stores in the parameter block. An unchanged string
+  // or buffer is not reallocated, because other threads may be using it.
   void add(const Item& item, const std::string& data);
   void apply() noexcept;
 

@@ -61,7 +61,8 @@ DWORD call_in_any_convention(DWORD (*function)(Parameters...), Parameters... arg
 
 #endif
 
-// Returns the callback's result, or ERROR_INTERNAL_ERROR if it throws a structured exception.
+// Calls an application's enumeration callback. Returns its result, or ERROR_INTERNAL_ERROR if it throws a Windows
+// structured exception.
 template <class... Parameters>
 DWORD call_back(DWORD (*function)(Parameters...), Parameters... arguments) {
   DWORD result = ERROR_SUCCESS;

@@ -13,8 +13,6 @@
 
 namespace clus::resutils {
 
-// ---- errors ---------------------------------------------------------------------------------------------------------
-
 inline constexpr Error kBadArguments = from_win32(ERROR_BAD_ARGUMENTS);
 
 template <class Code>
@@ -58,8 +56,6 @@ T guard_value(T failure, const Body& body) noexcept {
   return failure;
 }
 
-// ---- texts ----------------------------------------------------------------------------------------------------------
-
 using Text = std::basic_string<WCHAR>;
 using TextView = std::basic_string_view<WCHAR>;
 
@@ -67,13 +63,12 @@ Text wide(std::string_view utf8);
 Result<std::string> narrow(TextView text);  // to UTF-8; InvalidName for an unpaired surrogate
 bool same_name(TextView a, TextView b);     // compares without regard to case
 
-// Convert between a string and the bytes of a null-terminated property or registry value.
+// bytes_of() returns a string's UTF-16 bytes with a terminator, as in a property or registry value. text_of() converts
+// back.
 std::string bytes_of(TextView text);
 Text text_of(std::string_view bytes);
 
 inline std::string_view bytes_at(const void* data, std::size_t size) { return {static_cast<const char*>(data), size}; }
-
-// ---- memory that the caller frees -----------------------------------------------------------------------------------
 
 struct LocalFreer {
   void operator()(void* memory) const { LocalFree(memory); }
@@ -93,14 +88,12 @@ void give_copy(std::string_view bytes, T** out, DWORD* cb = nullptr) {
 
 inline LPWSTR text_copy(TextView text) { return static_cast<LPWSTR>(local_copy(bytes_of(text)).release()); }
 
-// ---- the caller's buffers -------------------------------------------------------------------------------------------
-
 // Copies a string to the caller's buffer. *cch is the capacity on input and the string's size on output, both including
 // the terminator. If the buffer is too small, sets only *cch and fails with MoreData.
 Status put_text(TextView text, LPWSTR buffer, DWORD* cch);
 
-// Returns the first failure of two results. Both arguments are always evaluated, so each output buffer gets its
-// required size even if the other is too small.
+// Returns `first` if it is a failure, or else `second`. Unlike with &&, both operations run, so each output buffer gets
+// its required size even if the other is too small.
 inline Status both(Status first, Status second) { return first ? second : first; }
 
 }  // namespace clus::resutils

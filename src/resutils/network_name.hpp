@@ -14,7 +14,7 @@ Environment without_network_name(Environment environment);
 // DependencyNotFound if there is none.
 Result<Environment> with_network_name(Environment environment, HRESOURCE resource);
 
-// Convert between an Environment and an environment block (a UTF-16 multi-string).
+// block_of() builds a Windows environment block (a UTF-16 multi-string), and environment_in() parses one.
 std::string block_of(const Environment& environment);
 Environment environment_in(std::string_view block);
 

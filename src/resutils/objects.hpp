@@ -75,8 +75,8 @@ Result<bool> has_type(HRESOURCE resource, TextView type);
 // Returns whether the resource has the wanted class and all wanted subclass bits.
 Result<bool> has_class(HRESOURCE resource, const CLUS_RESOURCE_CLASS_INFO& wanted);
 
-// Return the names that an enumeration of the object kinds, or of a type's resources, yields. An unregistered resource
-// type gives an empty list.
+// These functions return the names that ClusterEnum, ClusterResourceEnum or ClusterResourceTypeEnum lists. `kinds` has
+// the CLUSTER_..._ENUM flags. An unregistered resource type gives an empty list.
 Result<std::vector<Text>> names_in(HCLUSTER cluster, DWORD kinds);
 Result<std::vector<Text>> names_in(HRESOURCE resource, DWORD kinds);
 Result<std::vector<Text>> resources_of_type(HCLUSTER cluster, LPCWSTR type);

@@ -13,8 +13,8 @@ using property_list::StoredValue;
 Result<Closing<HKEY>> open_key(HKEY key, LPCWSTR path, REGSAM rights);
 Result<Closing<HKEY>> create_key(HKEY key, LPCWSTR path, REGSAM rights);
 
-// Reads a registry value of `key`, or of `subkey` if that is not empty. Fails with FileNotFound if the value or subkey
-// is missing.
+// Reads a registry value of `key`; the overload reads from a subkey. Fails with FileNotFound if the value or subkey is
+// missing.
 Result<StoredValue> read_value(HKEY key, LPCWSTR name);
 Result<StoredValue> read_value(HKEY key, const Text& subkey, LPCWSTR name);
 

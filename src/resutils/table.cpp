@@ -20,8 +20,8 @@ struct Numbers {
   std::uint64_t fallback = 0, least = 0, most = 0;
 };
 
-// Returns the default, minimum and maximum of a numeric property. For 64-bit formats they are in one of three
-// structures with identical layout.
+// Returns the default, minimum and maximum of a numeric property. For 64-bit formats, lpDefault points to a structure
+// with these three numbers.
 Numbers numbers_of(const Item& item) {
   if (number_size(item.Format) != 8) return {item.Default, item.Minimum, item.Maximum};
   std::uint64_t found[3] = {};

@@ -1,6 +1,6 @@
 #pragma once
-// Property tables: reads, validates and stores the property that each row (Item) describes. A property's "data" is its
-// bytes in property list format. Empty data means that the property has no value.
+// Reads, validates and stores the properties of a property table, an array of RESUTIL_PROPERTY_ITEM. A property's
+// "data" is its value's bytes as in a property list; empty data means no value.
 #include <map>
 #include <span>
 

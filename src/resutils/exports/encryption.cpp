@@ -42,8 +42,8 @@ Result<StoredValue> find_key(HRESOURCE resource, LPCWSTR name, bool may_make) {
   return made ? read_value(of_resource->get(), kKeysOfResource, name) : made.error();
 }
 
-// Returns the registry value name for an encryption key. Escapes backslashes, which a batch condition would read as a
-// path.
+// Returns the name of the registry value that stores the encryption key `name`. Escapes backslashes, which a registry
+// batch would take for a subkey path.
 Text value_name_of_key(LPCWSTR name) {
   Text escaped;
   for (const WCHAR unit : name ? TextView(name) : TextView()) {

@@ -27,7 +27,8 @@ constinit Item fault_table[] = {
 
 BYTE* as_block(CLUSTER_HEALTH_FAULT* fault) { return reinterpret_cast<BYTE*>(fault); }
 
-// Opens the ClusterHealth registry key. With the default `open`, fails with FileNotFound if no fault was ever added.
+// Opens the ClusterHealth registry key, or creates it if `open` is create_key. Opening fails with FileNotFound if no
+// health fault was ever added.
 Result<Closing<HKEY>> open_faults(HCLUSTER cluster, REGSAM rights, decltype(&open_key) open = open_key) {
   const auto root = opened(GetClusterKey(cluster, rights));
   if (!root) return root.error();

@@ -47,7 +47,8 @@ DWORD find_copy(const void* list, DWORD cb, LPCWSTR name, std::initializer_list<
   });
 }
 
-// Validates the value at `at` and passes it to `take`. On success, advances *list and *cb past the property's end mark.
+// Implements the ResUtilGet...Property functions: validates the value at `at` in a property list, and passes it to
+// `take`. On success, advances *list and reduces *cb to skip the property.
 template <class Take>
 DWORD step(const void* at, DWORD format, LPBYTE* list, DWORD* cb, const Take& take) {
   return guard([&]() -> Status {

@@ -95,7 +95,7 @@ Status never_restart(SC_HANDLE service) {
   const auto config = query_service([&](BYTE* buffer, DWORD size, DWORD* needed) {
     return QueryServiceConfig2W(service, SERVICE_CONFIG_FAILURE_ACTIONS, buffer, size, needed);
   });
-  // Wine lacks this query
+  // Treat ERROR_INVALID_LEVEL as success, because Wine cannot query a service's failure actions.
   if (!config) return config.error() == error_of(ERROR_INVALID_LEVEL) ? Error::None : config.error();
   auto* const failures = static_cast<SERVICE_FAILURE_ACTIONSW*>(config->get());
   bool restarts = false;
@@ -141,10 +141,12 @@ Status end_process(DWORD id, bool offline) {
   constexpr DWORD kGraceMs = 3000;
   if (id == 0 || id == GetCurrentProcessId()) return Error::InvalidParameter;
   const std::unique_ptr<void, ServiceCloser> process(OpenProcess(PROCESS_TERMINATE | SYNCHRONIZE, FALSE, id));
-  if (!process) return last_error() == Error::InvalidParameter ? Error::None : last_error();  // already exited
+  // OpenProcess fails with ERROR_INVALID_PARAMETER if the process has already exited, which counts as success.
+  if (!process) return last_error() == Error::InvalidParameter ? Error::None : last_error();
   if (WaitForSingleObject(process.get(), offline ? kGraceMs : 0) == WAIT_OBJECT_0) return {};
   const Error refused =
-      // Also fails if the process is already exiting.
+      // TerminateProcess also fails for a process that is already exiting, so report its error only if the wait below
+      // times out.
       TerminateProcess(process.get(), 1) ? Error::Timeout : last_error();
   return WaitForSingleObject(process.get(), kServicePatienceMs) == WAIT_OBJECT_0 ? Error::None : refused;
 }

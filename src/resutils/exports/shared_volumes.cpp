@@ -12,13 +12,13 @@ namespace {
 // A path prefix that may be the mount point of a Cluster Shared Volume.
 struct Mount {
   Text as_written;  // the prefix as the caller spelled it, with a trailing backslash
-  Text as_known;    // the prefix in the form that the cluster uses
+  Text as_known;    // the prefix as the cluster spells it, such as C:\ClusterStorage\Volume1\ .
 };
 
 Text with_backslash(TextView path) { return path.ends_with('\\') ? Text(path) : Text(path).append(1, '\\'); }
 
-// Returns the prefixes of `path` that could be CSV mount points, judging only by the text. A volume GUID or device name
-// that is followed by ClusterStorage is treated as drive C:.
+// Returns the prefixes of `path` that look like CSV mount points, without querying the cluster. A ClusterStorage folder
+// under a volume GUID or device name is assumed to be on drive C:.
 std::vector<Mount> possible_mounts(TextView path) {
   constexpr TextView kFolder = CLUSAPI_TEXT("ClusterStorage\\"), kVolume = CLUSAPI_TEXT("Volume{");
   constexpr TextView kDevice = CLUSAPI_TEXT("GLOBALROOT\\");
@@ -58,7 +58,8 @@ struct Volume {
 // not on a shared volume.
 Result<Volume> open_volume(const Text& full_path) {
   if (possible_mounts(full_path).empty()) return Error::InvalidParameter;
-  auto cluster = open_local_cluster();  // open first, so that find_mount() reuses the open store
+  // Open the cluster before find_mount(), so that the cluster database is opened only once.
+  auto cluster = open_local_cluster();
   auto mount = find_mount(full_path);
   if (!mount) return mount.error() == Error::NonCsvPath ? Error::InvalidParameter : mount.error();
   const auto id =

@@ -157,8 +157,8 @@ DWORD WINAPI ResUtilAddUnknownProperties(HKEY hkeyClusterKey, PRESUTIL_PROPERTY_
       if (!answered) *pcbBytesReturned = size;  // the buffer still holds the caller's original list
       return answered;
     }
-    // The previous call's list did not fit in the buffer either, so add the unknown properties to the size that call
-    // required.
+    // The caller's own list, from a function such as ResUtilGetProperties, already did not fit, and *pcbRequired has
+    // its size. Add the size of the properties that are not in the table.
     for (const ListedProperty& property : *all)
       *pcbRequired += static_cast<DWORD>(property_list::write_property(property).size());
     return Error::MoreData;

@@ -11,7 +11,7 @@ Result<Properties> read_input(const void* list, DWORD cb, Error if_null = Error:
   return property_list::read_property_list(bytes_at(list, cb));
 }
 
-// Returns whether a property list has another syntax than CLUSPROP_SYNTAX_NAME where a property must begin.
+// Returns whether some property in the list does not begin with CLUSPROP_SYNTAX_NAME.
 bool has_name_of_wrong_syntax(std::string_view list) {
   const auto count = property_list::number_in(list.substr(0, sizeof(DWORD)));
   list.remove_prefix(sizeof(DWORD));
@@ -62,7 +62,8 @@ Status set_from_list(HKEY key, const Item* table, bool allow_unknown, const Resu
   return written;
 }
 
-// Validates the list's properties that are in the table, and appends registry writes for those that are not.
+// Appends registry writes for the properties that the property table does not list. The listed properties are only
+// validated.
 Status add_unknown_writes(std::vector<Write>& writes, const Table& table, const Result<Properties>& properties) {
   const auto settings = properties ? table.settings_of(*properties, true) : properties.error();
   return settings ? add_writes(writes, table.unknown_of(*properties)) : settings.error();
@@ -145,7 +146,7 @@ DWORD WINAPI ResUtilSetPrivatePropertyList(HKEY hkeyClusterKey, PVOID pInPropert
     auto writes = private_writes(read_input(pInPropertyList, cbInPropertyListSize, Error::InsufficientBuffer));
     if (writes.error() == Error::InvalidData &&
         has_name_of_wrong_syntax(bytes_at(pInPropertyList, cbInPropertyListSize)))
-      return Error::InvalidParameter;  // by the page of this function
+      return Error::InvalidParameter;  // unlike its siblings, this function is documented to return this error
     return writes ? write_values(hkeyClusterKey, *std::move(writes), false) : writes.error();
   });
 }

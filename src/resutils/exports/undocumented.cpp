@@ -18,7 +18,7 @@ DWORD WINAPI ResUtilVerifyShutdownSafe(DWORD, DWORD, PDWORD) { return ERROR_CALL
     return result;                                                      \
   }
 
-// The functions that return 0 appear, from their names, to return BOOL or void.
+// A stub returns 0 instead of an error code if the function's name suggests a BOOL or void result.
 CLUS_UNKNOWN(ClusterEnumTasks, ERROR_CALL_NOT_IMPLEMENTED)
 CLUS_UNKNOWN(ClusterFileShareCreate, ERROR_CALL_NOT_IMPLEMENTED)
 CLUS_UNKNOWN(ClusterFileShareDelete, ERROR_CALL_NOT_IMPLEMENTED)

@@ -7,8 +7,8 @@ using namespace clus::resutils;
 
 namespace {
 
-// Opens and visits each named object, except `self` and objects that are deleted meanwhile. Stops at the first error;
-// NoMoreItems stops with success.
+// Opens each cluster object in `names` and passes its handle to `visit`, skipping `self` and objects deleted meanwhile.
+// Stops at the first error, and treats NoMoreItems as success.
 template <class Open, class Visit>
 Status walk(const Result<std::vector<Text>>& names, const Result<Text>& self, const Open& open, const Visit& visit) {
   if (!names || !self) return names ? self.error() : names.error();

@@ -32,7 +32,9 @@ Status wait_for_worker(PCLUS_WORKER worker, bool terminate, DWORD limit_ms) {
   const bool has_ended = os::wait_for_thread(*thread, limit_ms);
   os::close_thread(*thread);
   if (!has_ended) return Error::WaitTimeout;
-  const std::lock_guard lock(handles_mutex);  // another caller may have closed or replaced hThread
+  // Close the worker's thread handle if that thread has ended. Check again under the lock, because another caller may
+  // have closed or replaced hThread.
+  const std::lock_guard lock(handles_mutex);
   if (worker->hThread && os::wait_for_thread(worker->hThread, 0))
     os::close_thread(std::exchange(worker->hThread, nullptr));
   return {};

@@ -76,7 +76,7 @@ Result<Text> mount_point_of(const Text& path) {
   return wide(*folder == "/" ? *folder : *folder + '/');
 }
 
-// Always false: callers pass Windows paths on simulated shared volumes, which name no file on Linux.
+// Always returns false on Linux, because callers ask only about Windows paths on simulated shared volumes.
 bool exists(const Text&) { return false; }
 
 Status make_folder(const Text& path) {
@@ -104,7 +104,7 @@ Result<Text> expand_variables(const Text& text) {
     if (end == Text::npos) break;
     const auto name = narrow(TextView(text).substr(begin + 1, end - begin - 1));
     const char* const value = name ? std::getenv(name->c_str()) : nullptr;
-    if (!value) continue;  // the closing % may open the next variable
+    if (!value) continue;  // undefined variable: keep the text; its closing % may open the next variable
     expanded.append(text, done, begin - done).append(wide(value));
     done = end + 1;
     end = text.find('%', done);

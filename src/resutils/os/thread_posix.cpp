@@ -20,7 +20,7 @@ struct Thread {
   std::atomic<int> handles{2};  // reference count: initially the creator's handle and the thread itself
   std::mutex mutex{};
   std::condition_variable changed{};
-  bool ended = false;  // guarded by mutex
+  bool ended = false;
 };
 
 Thread& thread_of(HANDLE handle) { return *static_cast<Thread*>(handle); }
@@ -35,7 +35,7 @@ void end_thread(Thread* thread) {
 }
 
 void* run_thread(void* handle) {
-  // Also runs on pthread_exit.
+  // Mark the thread as ended when this scope exits, even if the routine calls pthread_exit.
   const std::unique_ptr<Thread, decltype(&end_thread)> thread(&thread_of(handle), end_thread);
   thread->routine(thread->worker, thread->parameter);
   return nullptr;

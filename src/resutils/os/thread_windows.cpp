@@ -20,7 +20,7 @@ Result<HANDLE> start_thread(PWORKER_START_ROUTINE routine, PCLUS_WORKER worker, 
   auto start = std::make_unique<Start>(Start{routine, worker, parameter});
   const HANDLE thread = CreateThread(nullptr, 0, run_thread, start.get(), 0, nullptr);
   if (!thread) return last_error();
-  (void)start.release();  // NOLINT(bugprone-unused-return-value): the thread has it
+  (void)start.release();  // NOLINT(bugprone-unused-return-value): the new thread owns and frees `start`
   return thread;
 }
 
