@@ -60,6 +60,7 @@ struct StrictWarning {
 // Returns the warnings about calls that Windows would refuse, from all processes that use `state_dir`: oldest first,
 // without duplicates.
 std::vector<StrictWarning> read_strict_warnings(std::string_view state_dir, WarningKind kind = WarningKind::Warning);
+// Deletes the stored warnings of both kinds.
 Status clear_strict_warnings(std::string_view state_dir);
 
 }  // namespace clus

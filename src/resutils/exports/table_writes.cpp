@@ -146,7 +146,7 @@ DWORD WINAPI ResUtilSetPrivatePropertyList(HKEY hkeyClusterKey, PVOID pInPropert
     auto writes = private_writes(read_input(pInPropertyList, cbInPropertyListSize, Error::InsufficientBuffer));
     if (writes.error() == Error::InvalidData &&
         has_name_of_wrong_syntax(bytes_at(pInPropertyList, cbInPropertyListSize)))
-      return Error::InvalidParameter;  // unlike its siblings, this function is documented to return this error
+      return Error::InvalidParameter;  // Microsoft documents this error for ResUtilSetPrivatePropertyList
     return writes ? write_values(hkeyClusterKey, *std::move(writes), false) : writes.error();
   });
 }

@@ -20,7 +20,7 @@ struct Thread {
   std::atomic<int> handles{2};  // reference count: initially the creator's handle and the thread itself
   std::mutex mutex{};
   std::condition_variable changed{};
-  bool ended = false;
+  bool ended = false;  // whether the routine has finished; guarded by `mutex`
 };
 
 Thread& thread_of(HANDLE handle) { return *static_cast<Thread*>(handle); }
