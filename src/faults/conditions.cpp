@@ -9,7 +9,9 @@
 namespace clus::faults {
 namespace {
 
-constexpr std::string_view kExact = " exact";  // follows the control code, where released libraries skip it
+// Marks Conditions::is_exact in the encoded conditions. It follows the control code, where older library versions
+// ignore it.
+constexpr std::string_view kExact = " exact";
 
 // Removes the first line from the text, and returns it.
 std::string_view take_line(std::string_view& text) {
@@ -31,7 +33,8 @@ std::string program_key(std::string_view name) {
   return key;
 }
 
-// Describes the call by the first condition that it does not meet; empty: it meets all but `nth`.
+// Returns a phrase, such as "on N2", for the first condition of the fault that the call violates. Returns an empty
+// string if the call satisfies them all. Ignores `nth`.
 std::string unmet_condition(const Fault& fault, const FunctionCall& call) {
   const Conditions wanted = conditions_of(fault);
   const auto is_program = [&](const std::string& each) { return program_key(each) == program_key(wanted.program); };
@@ -49,7 +52,6 @@ std::string unmet_condition(const Fault& fault, const FunctionCall& call) {
 
 }  // namespace
 
-// The object comes last and takes the rest, so objection_to() sees a line break in either name.
 Conditions conditions_of(const Fault& fault) {
   if (fault.kind != Kind::Function || fault.id.empty()) return {};
   std::string_view text = fault.id;
@@ -59,6 +61,8 @@ Conditions conditions_of(const Fault& fault) {
   conditions.is_exact = first.ends_with(kExact);
   conditions.nth = number_in_line(take_line(text));
   conditions.program = take_line(text);
+  // The object name takes all remaining text. A line break in the program or object name therefore ends up here, where
+  // fault validation rejects it.
   conditions.object = text;
   return conditions;
 }
@@ -101,7 +105,7 @@ std::string near_miss(const Fault& fault, const FunctionCall& call) {
 }
 
 bool changes_cluster(std::string_view function) {
-  constexpr std::string_view kAlias = "ForceSync";  // such a function calls the one without that suffix
+  constexpr std::string_view kAlias = "ForceSync";  // a function with this suffix is an alias of the one without it
   constexpr std::string_view kWriting = " "
 #include "writing_functions.inc"
       ;
@@ -111,7 +115,7 @@ bool changes_cluster(std::string_view function) {
 }
 
 bool only_reads(const FunctionCall& call) {
-  constexpr std::uint32_t kModifies = 1U << 22U;  // CLCTL_MODIFY_MASK
+  constexpr std::uint32_t kModifies = 1U << 22U;  // CLCTL_MODIFY_MASK: set in control codes that modify state
   return call.code ? (*call.code & kModifies) == 0 : !changes_cluster(call.function);
 }
 

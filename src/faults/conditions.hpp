@@ -1,8 +1,8 @@
 #pragma once
-// The conditions that restrict a fault of a function to some of its calls. Pure.
+// Conditions that restrict a fault injected into an API function to certain calls, such as those of one program.
 //
-// They stand as text in Fault::id, which a function does not need. Released libraries keep that member when they rewrite
-// the faults of a cluster, and would drop a new one.
+// The conditions are encoded as text in Fault::id, which function faults do not otherwise use. Older library versions
+// preserve that field when they rewrite the stored faults, but would drop a new field.
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -12,13 +12,13 @@
 
 namespace clus::faults {
 
-// An empty member allows every call. Fault::nodes is a condition, too.
+// Restricts which calls trigger a fault that was injected into an API function. An unset member matches every call.
 struct Conditions {
-  std::string program{};   // file name of the executable
-  std::string object{};    // name or id
-  std::uint32_t code = 0;  // a control code
-  std::uint32_t nth = 0;   // the matching call that triggers the fault first, counted from now
-  bool is_exact = false;   // the later forms of the function do not match
+  std::string program{};   // file name of the calling executable
+  std::string object{};    // name or ID of an object that the call must refer to
+  std::uint32_t code = 0;  // control code that the call must pass
+  std::uint32_t nth = 0;   // if set, the fault first triggers at the nth matching call from now
+  bool is_exact = false;   // if set, variants of the function, such as its Ex form, do not match
 
   bool operator==(const Conditions&) const = default;
 };
@@ -26,41 +26,44 @@ struct Conditions {
 Conditions conditions_of(const Fault& fault);
 void set_conditions(Fault& fault, const Conditions& conditions);
 
-// Returns whether it is a fault of a function that not every call of that function triggers.
+// Returns whether this is a function fault that is limited to certain nodes, programs, objects, control codes or calls.
 bool is_conditional(const Fault& fault);
 
-// One call of an exported function, as conditions see it.
+// Describes one call of an API function, for matching it against injected faults.
 struct FunctionCall {
   std::string function{};
-  std::vector<std::string> programs{};  // the names of the executable
-  std::string node{};                   // on which it runs
-  std::vector<std::string> objects{};   // names and ids in its arguments
+  std::vector<std::string> programs{};  // the names under which the calling executable is known
+  std::string node{};                   // the node on which the caller runs
+  std::vector<std::string> objects{};   // names and IDs of the objects in the call's arguments
   std::optional<std::uint32_t> code{};
 };
 
-// Returns whether the call meets all conditions of the fault but `nth`.
+// Returns whether the fault targets the called function, and the call satisfies all its conditions except `nth`.
 bool matches(const Fault& fault, const FunctionCall& call);
 
-// Returns the name without a suffix such as Ex or Ex2, which the forms of one function share.
+// Returns the base name that all variants of an API function share, by removing suffixes such as Ex or Ex2.
 std::string_view family_of(std::string_view function);
 
-// The one rule by which faults and lists of calls match names: a name includes the forms that add suffixes to it.
+// Returns whether `called` is the function `name`, or a variant that adds suffixes to it, such as Ex. Fault matching
+// and the filter for recorded calls share this rule.
 bool includes_function(std::string_view name, std::string_view called);
 
-// Returns a sentence that says why the call narrowly misses the fault; empty: it matches, or is unrelated.
+// Returns a sentence that explains why a call of the fault's function, or of a variant, did not trigger the fault.
+// Returns an empty string if the call matches, or is of an unrelated function.
 std::string near_miss(const Fault& fault, const FunctionCall& call);
 
-// Returns what exports.def says of the function. For a control function that is false, because its code decides.
+// Returns whether an API function modifies the cluster, as marked in exports.def. Returns false for functions such as
+// ClusterControl, where that depends on the control code.
 bool changes_cluster(std::string_view function);
 
-// Returns whether the call only opens, reads or watches.
+// Returns whether the call leaves the cluster unchanged, judging by its control code or else by its function.
 bool only_reads(const FunctionCall& call);
 
-// The functions of Windows that stand for a program's commands to a simulated computer: a shutdown or reboot, and the
-// start and the stop of its cluster service.
+// The Win32 functions that stand for shutting down or rebooting a simulated computer, and for starting and stopping its
+// cluster service. Tests inject faults into those commands under these names.
 inline constexpr char kShutdownFunction[] = "InitiateShutdown", kStartFunction[] = "StartService",
                       kStopFunction[] = "ControlService";
-// No program calls this one. It stands for the start of a node's computer in a reboot.
+// A pseudo-function, for injecting faults into the boot of a node's computer during a reboot.
 inline constexpr char kBootFunction[] = "Boot";
 inline constexpr std::string_view kSystemFunctions[] = {kShutdownFunction, kStartFunction, kStopFunction,
                                                         kBootFunction};

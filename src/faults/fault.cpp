@@ -16,8 +16,8 @@ bool Fault::is_about(std::string_view resource_id, std::string_view type) const 
   return kind == Kind::Type ? same_folded(name, type) : kind == Kind::Resource && id == resource_id;
 }
 
-// Only the type of disks can have such a fault.
 const Fault* fault_of_path(const std::vector<Fault>& all, std::string_view disk_id, std::string_view node) {
+  // A path fault for a resource type matches every disk, because only the type Physical Disk accepts path faults.
   for (const Fault& each : all)
     if (each.step == Step::Path && (each.kind == Kind::Type || each.id == disk_id) && each.is_on(node)) return &each;
   return nullptr;

@@ -1,6 +1,6 @@
 #pragma once
-// A fault that somebody asks for, and what it does to whoever meets it. Pure. The cluster stores faults for all
-// programs; the scenario of a configuration file is a list of them, too. docs/guides/fault-injection.md
+// Injected faults, and the effect of triggering them. Faults are either stored in the cluster, for all programs, or
+// listed under "scenario" in one program's configuration file. See docs/guides/fault-injection.md.
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -13,7 +13,7 @@
 
 namespace clus::faults {
 
-// The numbers of both enums are stored.
+// The kind of target of a fault. The values of Kind and Step are persisted, so they must not change.
 enum class Kind : std::uint32_t { Resource = 1, Type = 2, Interface = 3, Network = 4, Phase = 5, Function = 6 };
 enum class Step : std::uint32_t {
   None = 0,
@@ -23,34 +23,37 @@ enum class Step : std::uint32_t {
   Health = 4,
   Migrate = 5,
   Lock = 6,
-  Create = 7,  // only in the phases in which CreateCluster creates an address or the name
-  Path = 8,    // from a node to a disk
-  Return = 9   // only in the phase NodeUp of CreateCluster: the delay begins when the call returns
+  Create = 7,  // keeps CreateCluster from creating an IP address or network name resource
+  Path = 8,    // cuts the storage path from a node to a disk
+  Return = 9   // delays a node's start until after CreateCluster returns; only with the phase NodeUp
 };
 
 inline constexpr std::uint32_t kAlways = 0;
-inline constexpr std::string_view kEvery = "*";  // in a scenario: the name of whatever has no fault of its own
+// The name of a configured fault that applies to every node or resource that has no fault of its own.
+inline constexpr std::string_view kEvery = "*";
 
-// The names of the setup calls, for faults of their phases.
+// The values of Fault::name that select a setup call: CreateCluster, AddClusterNode, EvictClusterNode, DestroyCluster.
 inline constexpr std::string_view kCreate = "create", kAdd = "add", kEvict = "evict", kDestroy = "destroy";
 
 struct Fault {
-  std::uint32_t number = 0;  // by which it is cleared; 0: it is of a scenario
+  std::uint32_t number = 0;  // identifies a stored fault; 0 for a fault from a configuration file
 
-  // who meets it
   Kind kind = Kind::Resource;
-  std::string name{};                // of the resource, type, interface, network, setup call or function
-  std::string id{};                  // of a resource, interface or network; without one, the name decides
-  Step step = Step::None;            // of a resource or type, or Create or Return
-  std::uint32_t phase = 0;           // of a setup call: CLUSTER_SETUP_PHASE
-  std::vector<std::string> nodes{};  // by name; empty: everywhere
-  std::uint32_t times = kAlways;     // that are left
+  std::string name{};  // name of the target: a resource, type, interface, network, setup call or function
 
-  // what it does
-  std::optional<Millis> delay_ms{};  // in place of the usual time
+  // ID of the target resource, interface or network; if empty, the target is matched by name. Faults of API functions
+  // store their encoded Conditions here instead.
+  std::string id{};
+
+  Step step = Step::None;            // the operation that the fault affects, such as a resource's start
+  std::uint32_t phase = 0;           // the CLUSTER_SETUP_PHASE that a fault of a setup call affects
+  std::vector<std::string> nodes{};  // names of the nodes on which the fault applies; empty means all
+  std::uint32_t times = kAlways;     // how many more times the fault triggers; kAlways means no limit
+
+  std::optional<Millis> delay_ms{};  // injected delay; replaces the usual duration of a start or stop
   Error status = Error::None;
-  bool hangs = false;        // in scenario.nodes: the node is unreachable
-  bool loses_reply = false;  // the call takes effect before it fails
+  bool hangs = false;        // the operation never returns; for a node in a setup call, the node is unreachable
+  bool loses_reply = false;  // the API call takes effect, but then reports the error
 
   bool has_outcome() const { return hangs || status != Error::None; }
   bool is_on(std::string_view node) const;
@@ -58,10 +61,11 @@ struct Fault {
   bool operator==(const Fault&) const = default;
 };
 
-// Returns whether the fault takes something down until it is cleared. Nobody has to meet such a one.
+// Returns whether faults of this kind keep a network or network interface down until they are cleared.
 constexpr bool takes_down(Kind kind) { return kind == Kind::Interface || kind == Kind::Network; }
 
-// Returns whether the fault is a lasting state, so that nothing triggers it.
+// Returns whether the fault is a lasting condition, such as a network that is down, rather than one that an operation
+// triggers.
 inline bool is_state(const Fault& fault) {
   return takes_down(fault.kind) || fault.step == Step::Lock || fault.step == Step::Path;
 }
@@ -69,21 +73,22 @@ inline bool is_state(const Fault& fault) {
 // Returns the fault that cuts a node's path to a disk, or null.
 const Fault* fault_of_path(const std::vector<Fault>& all, std::string_view disk_id, std::string_view node);
 
-// Returns whether a create meets the fault. Such a fault has to be there before its cluster.
+// Returns whether the fault targets CreateCluster or one of its phases, and so must be stored before its cluster
+// exists.
 bool is_of_create(const Fault& fault);
 
-// Returns whether one operation can meet both faults, so that their order matters.
+// Returns whether one operation can trigger both faults, so that their order matters.
 bool can_overlap(const Fault& a, const Fault& b);
 
-// The sum of the faults that somebody meets.
+// The combined effect of all faults that one operation triggers.
 struct Effect {
   std::optional<Millis> delay_ms{};
   Error status = Error::None;
   bool hangs = false;
-  std::uint32_t fault = 0;  // number of the one that has the outcome
+  std::uint32_t fault = 0;  // number of the stored fault that caused the error or hang, or 0
   bool loses_reply = false;
-  bool prevents_creation = false;  // the outcome is that of Step::Create
-  bool is_of_scenario = false;     // an entry of scenario.phases or scenario.nodes has the outcome
+  bool prevents_creation = false;  // the error comes from a Step::Create fault, so the resource is not created
+  bool is_of_scenario = false;     // the error or hang comes from a configuration file, not from a stored fault
 
   bool is_injected() const { return fault != 0 || is_of_scenario; }
   bool has_outcome() const { return hangs || status != Error::None; }
@@ -92,24 +97,24 @@ struct Effect {
 
 using Applies = std::function<bool(const Fault&)>;
 
-// Returns what the faults do that apply, after what `before` has done. They follow each other up to the first one with an
-// outcome, and their delays add up.
+// Adds the effects of the faults for which `applies` is true to `before`, and returns the result. Delays add up, and
+// the first error or hang ends the sequence.
 Effect effect_of(const std::vector<Fault>& faults, const Applies& applies, Effect before = {});
 
-// Counts one use of each fault that effect_of() has met, and removes those that are used up. Returns whether any was
-// counted.
+// Decrements the remaining count of each fault that effect_of() would apply, and removes the faults that reach zero.
+// Returns whether any count changed.
 bool use_up(std::vector<Fault>& faults, const Applies& applies);
 
-// Returns the sentences that tell a person who has asked for the outcome, and how to end that.
+// Returns text for an error message that names the injected fault, or the configuration file, behind the effect.
 std::string origin_of(const Effect& effect);
 
-// How simulated resources behave by the configuration of one program.
+// The settings from one program's configuration that control how simulated resources behave.
 struct Simulation {
   Millis start_ms = 0, stop_ms = 0;
   std::vector<Fault> scenario{};
-  bool is_default = true;   // the program has configured none of it
-  bool is_instant = false;  // RestartDelay and StartupDelay are not waited for
-  bool is_strict = false;   // a resource without its required properties fails to start
+  bool is_default = true;   // true if start and stop times, faults and strict mode all have their defaults
+  bool is_instant = false;  // skips the waits for RestartDelay and StartupDelay
+  bool is_strict = false;   // strict mode: a resource fails to start if, say, a required property is missing
 };
 
 }  // namespace clus::faults

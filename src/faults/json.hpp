@@ -1,6 +1,6 @@
 #pragma once
-// A fault as JSON: the form of the test interface and of `clusctl fault list --json`. Whoever includes this links
-// deps::json.
+// Converts injected faults to and from the JSON of the test interface and of `clusctl fault list --json`. Code that
+// includes this header must link deps::json.
 #include <nlohmann/json.hpp>
 
 #include "faults/conditions.hpp"
@@ -32,7 +32,7 @@ inline nlohmann::ordered_json json_of_fault(const Fault& fault, PhaseNamer name_
   return json;
 }
 
-// Members may be null or missing. Throws if one has another type.
+// Parses a fault from JSON. Null and missing members keep their defaults. Throws if a member has the wrong type.
 inline Fault fault_of_json(const nlohmann::ordered_json& json) {
   const auto has = [&](const char* name) { return json.contains(name) && !json.at(name).is_null(); };
   Fault fault;

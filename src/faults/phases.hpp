@@ -1,5 +1,6 @@
 #pragma once
-// The phases of the setup calls that a fault may name. docs/guides/fault-injection.md
+// Lists the phases into which faults can be injected when a cluster is created or destroyed, or a node is added or
+// evicted. See docs/guides/fault-injection.md.
 #include <string>
 #include <string_view>
 #include <vector>
@@ -11,15 +12,16 @@ namespace clus::faults {
 
 struct CallPhase {
   Phase phase;
-  std::string_view name;  // the SDK's, without ClusterSetupPhase
-  bool is_of_node;        // each node has it; else the cluster as a whole
+  std::string_view name;  // the SDK's name for the phase, without the prefix ClusterSetupPhase
+  bool is_of_node;        // true if the phase runs once for each node, false if once for the cluster
 };
 
-// Returns the phases of a call by their numbers; none for a name that is no call.
+// Returns the phases of the setup call "create", "add", "evict" or "destroy", in numeric order. Returns none for any
+// other name.
 std::vector<CallPhase> phases_of(std::string_view call);
 
-// Returns why no setup call can ever meet a fault of the kind Phase, in whole sentences. Empty: one can, or the fault is of
-// another kind.
+// Validates a fault that targets a setup phase. Returns an error message if the call or phase does not exist, or if a
+// cluster-wide phase is given nodes. Returns an empty string otherwise, and for other kinds of fault.
 std::string objection_to_phase(const Fault& fault);
 
 }  // namespace clus::faults

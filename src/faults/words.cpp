@@ -12,9 +12,7 @@ namespace {
 
 bool is_of_resources(const Fault& fault) { return fault.kind == Kind::Resource || fault.kind == Kind::Type; }
 
-// ---- objections -----------------------------------------------------------------------------------------------------
-
-// Returns null for a kind of a later library.
+// Returns the noun for a fault's target in messages, or null for a kind that only a newer library version knows.
 const char* noun_of(Kind kind) {
   switch (kind) {
     case Kind::Resource:
@@ -135,8 +133,6 @@ std::string objection_to_conditions(const Fault& fault) {
     return fault.name + " changes nothing, so a lost reply equals an error. Inject RPC_S_CALL_FAILED instead.";
   return {};
 }
-
-// ---- descriptions ---------------------------------------------------------------------------------------------------
 
 std::string subject_in_words(const Fault& fault, PhaseNamer name_of_phase) {
   std::string quoted = '"' + fault.name + '"';

@@ -1,5 +1,5 @@
 #pragma once
-// Faults as people ask for them and read them. Pure.
+// Validates the faults that users ask to inject, fills in their defaults, and describes them in English.
 #include <cstddef>
 #include <cstdint>
 #include <string>
@@ -10,13 +10,13 @@ namespace clus::faults {
 
 inline constexpr Millis kLongestDelay_ms = 3'600'000;
 inline constexpr std::size_t kMostNodesOfAFault = 64;
-inline constexpr std::uint32_t kLostReplyCode = 1726;  // RPC_S_CALL_FAILED: the connection broke after the request
+inline constexpr std::uint32_t kLostReplyCode = 1726;  // RPC_S_CALL_FAILED, the default error for a lost reply
 
-// Returns why a cluster should not store the fault, in whole sentences; empty: it makes sense. Whether its names and its
-// phase exist is not known here.
+// Returns an error message if the fault's options are invalid or contradict each other, otherwise an empty string. Does
+// not check that the named objects or the phase exist.
 std::string objection_to(const Fault& fault);
 
-// The words by which options, cluster files and the test interface name kinds and steps.
+// Maps a fault's Kind or Step to its keyword in clusctl options, cluster files and the test interface.
 template <class Value>
 struct Word {
   Value value;
@@ -30,19 +30,21 @@ inline constexpr Word<Step> kStepWords[] = {
     {Step::Health, "health"}, {Step::Migrate, "migrate"}, {Step::Lock, "lock"},
     {Step::Create, "create"}, {Step::Path, "path"},       {Step::Return, "return"}};
 
-// Each returns an empty word, or the value 0, for what it does not know.
+// Returns the keyword for a fault's Kind, or an empty string if the value is unknown. The functions below do so for
+// Step, and parse keywords, returning 0 for an unknown one.
 std::string word_of(Kind kind);
 std::string word_of(Step step);
 Kind kind_called(std::string_view word);
 Step step_called(std::string_view word);
 
-// Fills in what a person has left out: a resource meets its fault at the start, and a fault without an effect fails.
+// Fills in omitted options. For example, a resource fault affects the start, and a fault without an effect gets a
+// generic error.
 void fill_defaults(Fault& fault);
 
-// Returns the name of a setup phase, or null for an unknown one.
+// A function that returns the name of a CLUSTER_SETUP_PHASE, or null for an unknown one.
 using PhaseNamer = const char* (*)(std::uint32_t);
 
-// Returns what the fault does, as one clause: resource "App" hangs at its start, on N1, 2 more times.
+// Describes the fault in one clause, such as: resource "App" hangs at its start, on N1, 2 more times.
 std::string describe(const Fault& fault, PhaseNamer name_of_phase = nullptr);
 
 }  // namespace clus::faults
