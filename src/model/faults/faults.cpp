@@ -53,7 +53,7 @@ Error refuse_missing_cluster(const FaultTarget& target) {
   return cause::keep(Error::RpcServerUnavailable, "There is no cluster " + target.name + ".");
 }
 
-// A node of a create or an add need not be in the cluster yet.
+// Checks only the syntax of the fault's node names, for nodes that may not have joined the cluster yet.
 Status check_future_nodes(const Fault& fault) {
   for (const std::string& name : fault.nodes)
     if (std::string reason; !check_name(name, reason))
@@ -61,7 +61,7 @@ Status check_future_nodes(const Fault& fault) {
   return {};
 }
 
-// Gives the fault the id of its object, and the names as the cluster spells them.
+// Looks up the fault's target and nodes in the cluster. Sets the target's ID, and normalizes the spelling of the names.
 Status resolve_names(Transaction& tx, const FaultTarget& target, Fault& fault) {
   if (target.cluster_id.empty()) return check_future_nodes(fault);
   if (const FaultSubject* const subject = subject_of(fault)) {
@@ -89,7 +89,7 @@ Status resolve_names(Transaction& tx, const FaultTarget& target, Fault& fault) {
   return {};
 }
 
-// What really runs meets no fault, so it gets none that would do nothing.
+// Rejects a fault that targets a real resource, resource type or network, because it would have no effect there.
 Status check_simulated(Transaction& tx, const FaultTarget& target, const Fault& fault) {
   if (target.cluster_id.empty() || !is_real(tx, target.cluster_id)) return {};
   const auto refuse = [](const std::string& what, const std::string& remedy) {
@@ -124,7 +124,8 @@ std::uint32_t take_number(Transaction& tx) {
   return row.number(kLastNumber);
 }
 
-// A fault may get a number back that was issued for a fault of its kind, and that the cluster no longer stores.
+// Checks that a cleared fault may be restored under its old number. The number must have been issued, for the same kind
+// of fault, and must not be in use in the cluster.
 Status check_restorable(Transaction& tx, const FaultTarget& target, const Fault& fault) {
   const auto refuse = [&](const char* why) {
     return cause::keep(Error::InvalidParameter,
@@ -149,7 +150,7 @@ std::vector<std::string> scopes_of(const FaultTarget& target) {
   return {std::string(keys::kSeq), keys::seq(target.cluster_id)};
 }
 
-// Runs a change, and settles what follows from it.
+// Runs `body` in a transaction on the target's faults, and then applies any resulting group changes, such as failovers.
 Status change_faults(Context context, const FaultTarget& target, const std::function<Status(Transaction&)>& body) {
   if (target.cluster_id.empty()) return run(context, scopes_of(target), body);
   const Status changed = run(context, scopes_of(target), [&](Transaction& tx) -> Status {
@@ -169,7 +170,7 @@ Result<std::uint32_t> add_fault(Context context, const FaultTarget& target, cons
   if (faults::is_state(asked) && target.cluster_id.empty()) return refuse_missing_cluster(target);
   Fault fault;
   const Status added = change_faults(context, target, [&](Transaction& tx) -> Status {
-    fault = asked;  // the body may run again, after the object has been renamed
+    fault = asked;  // start afresh, because the transaction may be retried after the target was renamed
     if (const Status resolved = resolve_names(tx, target, fault); !resolved) return resolved;
     if (const Status simulated = check_simulated(tx, target, fault); !simulated) return simulated;
     if (const Status has_path = check_has_path(tx, target, fault); !has_path) return has_path;
@@ -181,7 +182,8 @@ Result<std::uint32_t> add_fault(Context context, const FaultTarget& target, cons
     if (asked.number == 0) {
       fault.number = take_number(tx);
       begin_fault_history(tx, fault);
-      if (faults::is_state(fault)) count_fault_hit(tx, fault.number);  // it takes effect now, and only once
+      // A lasting condition, such as a network that is down, counts as one hit when it is added.
+      if (faults::is_state(fault)) count_fault_hit(tx, fault.number);
     } else if (const Status restorable = check_restorable(tx, target, fault); !restorable) {
       return restorable;
     }

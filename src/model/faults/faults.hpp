@@ -1,9 +1,9 @@
 #pragma once
-// Adds, lists and clears the faults that were asked for. None of it needs a quorum.
+// Adds, lists and clears injected faults. None of these functions needs quorum.
 //
-// A cluster keeps its faults itself. Those of a create have to be there before it, and stand under its name until they are
-// cleared or used up. Others that come before their cluster wait there for it.
-// No two faults of a store ever have the same number.
+// Faults are normally stored with their cluster. Faults that target CreateCluster are stored under the cluster's name
+// instead, until they are cleared or consumed. Other faults that are added before their cluster exists wait under that
+// name, too. Fault numbers are unique across all clusters in a store.
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -13,29 +13,32 @@
 
 namespace clus::model {
 
-// Whose faults are meant.
+// Identifies the cluster whose injected faults are addressed. The cluster need not exist yet.
 struct FaultTarget {
-  std::string cluster_id;  // empty: there is no cluster of the name
+  std::string cluster_id;  // empty if no cluster has this name yet
   std::string name;
 };
 
-// Stores a fault that faults::objection_to() accepts, and returns its number. Its `name` may be an id, too. An error has its
-// cause: the cluster, the object or a node is not found; NoSystemResources: there are kMostFaults already.
-// InvalidName: a node that is to join cannot be called so. InvalidState: the create of the cluster has not ended.
-// InvalidRequest: the resource, the type, the interface or the network is real.
+// Stores an injected fault that faults::objection_to() has accepted, and returns its number. `asked.name` may also be
+// an object's ID. Fails if the cluster, object or node is not found, and with:
+// - NoSystemResources if the cluster already has kMostFaults faults
+// - InvalidName if a node that has yet to join has an invalid name
+// - InvalidState if the cluster is still being created
+// - InvalidRequest if the targeted object is real rather than simulated
 //
-// If `asked` has a number, this restores that cleared fault, with its hits and its place among the others.
-// InvalidParameter: the number is unknown, still stored, or that of another kind of fault.
+// If `asked` has a number, restores that cleared fault, with its hit count and its position in the order of faults.
+// Fails with InvalidParameter if the number is unknown, still in use, or that of another kind of fault.
 Result<std::uint32_t> add_fault(Context context, const FaultTarget& target, const faults::Fault& asked);
 
-// Returns them by their numbers, with the names that their objects have now.
+// Returns the cluster's injected faults, sorted by number, with the current names of the objects that they target.
 Result<std::vector<faults::Fault>> list_faults(Context context, const FaultTarget& target);
 
-// Removes these faults; without numbers, all. NotFound: one of them is not there, and none is removed.
+// Removes the faults with these numbers, or all faults if `numbers` is empty. If a number is unknown, fails with
+// NotFound and removes nothing.
 Status clear_faults(Context context, const FaultTarget& target, const std::vector<std::uint32_t>& numbers);
 
-// Ends the pending start or stop of a simulated resource with `status`, whatever fault holds it.
-// ResourceNotFound; InvalidState: nothing is pending; InvalidRequest: the resource is not simulated.
+// Completes the pending start or stop of a simulated resource with `status`, even if an injected fault delays or hangs
+// it. Fails with ResourceNotFound, with InvalidState if nothing is pending, or with InvalidRequest for a real resource.
 Status release_operation(Context context, const FaultTarget& target, const std::string& resource, Error status);
 
 }  // namespace clus::model

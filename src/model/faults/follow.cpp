@@ -11,8 +11,8 @@
 namespace clus::model {
 namespace {
 
-// The runner checks a resource only while a fault waits for that, so it has to look at the groups. A move may wait
-// for a lock.
+// Schedules a re-evaluation of the groups affected by changed health, lock or disk path faults. Simulated health checks
+// run only while a fault needs them, and a move may be waiting for a lock to be cleared.
 void follow_resource_faults(Transaction& tx, Context context, const std::string& cluster_id,
                             const std::vector<faults::Fault>& changed) {
   const auto needs_look = [](const faults::Fault& fault) {

@@ -1,5 +1,5 @@
 #pragma once
-// What follows at once when faults come or go. All other faults wait until somebody meets them.
+// Applies the immediate consequences of adding or clearing injected faults, such as a network going down.
 #include <string>
 #include <vector>
 
@@ -8,7 +8,8 @@
 
 namespace clus::model {
 
-// Belongs in the transaction that has added or removed these faults.
+// Updates network states, and schedules the groups that the `changed` faults affect. Call this in the transaction that
+// added or removed those faults.
 void follow_faults(Transaction& tx, Context context, const std::string& cluster_id,
                    const std::vector<faults::Fault>& changed);
 

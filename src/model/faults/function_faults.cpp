@@ -21,7 +21,8 @@ Result<faults::Effect> meet_in_scope(Context context, const std::string& scope, 
     });
   };
   Status met = meet(true);
-  if (met.error() == Error::AccessDenied || met.error() == Error::DiskFull) {  // a reader still gets its fault
+  // If the store is read-only or full, retry without recording hits, so that the fault still triggers.
+  if (met.error() == Error::AccessDenied || met.error() == Error::DiskFull) {
     cause::forget();
     met = meet(false);
   }
@@ -37,9 +38,9 @@ Result<faults::Effect> meet_function_faults(Context context, const std::string& 
                        [&](Transaction& tx) { return StoredFaults(tx, cluster_id); });
 }
 
-// One plain read spares a create without faults the transaction, which on a site asks other machines.
 Result<faults::Effect> meet_function_faults_of_create(Context context, const std::string& cluster_name,
                                                       const faults::FunctionCall& call) {
+  // Check for faults with a plain read first, because a transaction may need a round trip to other machines.
   const auto found = context.store.range({keys::faults_of_create(cluster_name), "", 1, true});
   if (!found) cause::forget();
   if (!found || found->kvs.empty()) return faults::Effect{};

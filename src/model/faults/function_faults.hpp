@@ -1,5 +1,5 @@
 #pragma once
-// What the faults of an exported function do to one call of it.
+// Triggers the faults that were injected into an API function, for one call of that function.
 #include <string>
 
 #include "faults/conditions.hpp"
@@ -7,11 +7,13 @@
 
 namespace clus::model {
 
-// Returns what the faults do, and counts the call in the same transaction. So no two calls meet the same use of a fault.
+// Triggers the cluster's faults that match `call`, and returns their combined effect. Consumes them in the same
+// transaction, so concurrent calls cannot exceed a fault's count.
 Result<faults::Effect> meet_function_faults(Context context, const std::string& cluster_id,
                                             const faults::FunctionCall& call);
 
-// The same for a function that creates a cluster of this name. A store that cannot be read has no faults.
+// Triggers the faults that match a call which creates the cluster `cluster_name`, and returns their combined effect.
+// Triggers none if the initial read of the store fails.
 Result<faults::Effect> meet_function_faults_of_create(Context context, const std::string& cluster_name,
                                                       const faults::FunctionCall& call);
 
