@@ -1,6 +1,6 @@
 #pragma once
-// What became of the faults that were added. An entry outlives its fault and its cluster, so a test can ask at its end.
-// Releases up to 0.2.0 neither add entries nor count hits.
+// Records how often each injected fault has triggered. An entry outlives its fault and its cluster, so a test can check
+// it at the end. Library versions up to 0.2.0 neither add entries nor count hits.
 #include <optional>
 #include <string>
 #include <vector>
@@ -13,19 +13,20 @@ namespace clus::model {
 inline constexpr std::uint32_t kRememberedFaults = 10'000;
 
 struct FaultHistory {
-  faults::Fault fault;  // as it was added
+  faults::Fault fault;  // the fault as it was originally added
   std::uint64_t hits = 0;
-  std::string near_miss{};  // the first one
+  std::string near_miss{};  // explains the first call that almost matched the fault, if any
 };
 
-// Each belongs in a transaction over the scope of the fault.
+// Creates the history entry of a new fault. Like all history updates, it needs a transaction that guards the stored
+// fault.
 void begin_fault_history(Transaction& tx, const faults::Fault& fault);
 void count_fault_hit(Transaction& tx, std::uint32_t number);
 std::optional<faults::Fault> fault_as_added(Transaction& tx, std::uint32_t number);
 bool awaits_first_hit(Transaction& tx, std::uint32_t number);
 void note_near_miss(Transaction& tx, std::uint32_t number, const std::string& text);
 
-// Returns the entries of all clusters, by their numbers.
+// Returns the history entries of the faults of all clusters, sorted by fault number.
 Result<std::vector<FaultHistory>> read_fault_history(store::Store& store);
 
 }  // namespace clus::model

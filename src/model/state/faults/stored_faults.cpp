@@ -15,7 +15,8 @@ namespace {
 
 constexpr char kFaultCount[] = "Faults", kFaultyFunctions[] = "FaultyFunctions";
 
-// A library that does not know one of these suffixes keeps the fault of such a function, and no call triggers it.
+// Suffixes for the stored function name of a fault that has conditions, or loses its reply. An older library version
+// without those features preserves such a fault, but never triggers it, because the name matches no function.
 constexpr std::string_view kConditional = " (conditional)", kLostReply = " (lost reply)";
 
 std::string stored_name_of(const faults::Fault& fault) {
@@ -42,7 +43,7 @@ void put_faulty_functions(Record& cluster, const std::vector<faults::Fault>& all
     cluster.set_list(kFaultyFunctions, names);
 }
 
-// Counts the call for the faults that wait for a later one.
+// Counts a call toward the faults that trigger only at the nth matching call, by decrementing their `nth`.
 void count_early_call(StoredFaults& stored, const faults::FunctionCall& call) {
   std::vector<faults::Fault> all = stored.all();
   for (faults::Fault& fault : all) {
@@ -204,9 +205,9 @@ std::vector<faults::Fault> consumed_faults(Transaction& tx, const std::string& c
   return before;
 }
 
-// A fault that is a state of an object, such as a network that is down, cannot exist without its cluster.
 void give_back_faults(Transaction& tx, const std::string& cluster_id, const std::string& cluster_name,
                       const std::vector<faults::Fault>& consumed) {
+  // Leave out lasting conditions, such as a network that is down, because they cannot exist without the cluster.
   const std::vector<faults::Fault> of_cluster = StoredFaults(tx, cluster_id).remove(std::not_fn(faults::is_state));
   if (of_cluster.empty() && consumed.empty()) return;
   StoredFaults early = StoredFaults::of_create(tx, cluster_name);
@@ -215,7 +216,7 @@ void give_back_faults(Transaction& tx, const std::string& cluster_id, const std:
     for (const faults::Fault& fault : *list) by_number[fault.number] = fault;
   std::vector<faults::Fault> all;
   for (auto& [number, fault] : by_number) {
-    fault.id.clear();  // the next cluster has other ids, so the name decides
+    fault.id.clear();  // the next cluster will have different object IDs, so match the target by name
     all.push_back(std::move(fault));
   }
   early.replace(std::move(all));

@@ -1,6 +1,6 @@
 #pragma once
-// The faults that a cluster keeps for all programs. They stand in one record. The row of the cluster counts them, so that
-// a cluster without faults is asked for nothing more.
+// Stores a cluster's injected faults, which apply to all programs, in a single record. The cluster's own row holds
+// their count, so a cluster without faults needs no extra read.
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,42 +11,46 @@
 
 namespace clus::model {
 
-inline constexpr std::size_t kMostFaults = 1'000;  // of one cluster
+inline constexpr std::size_t kMostFaults = 1'000;  // limit on the injected faults of one cluster
 
 Record record_of_fault(const faults::Fault& fault);
 faults::Fault one_fault_in(const Record& record);
 
-// Faults as the values of a record, in their order, and back.
+// Convert a list of faults to a record with one value per fault, and back. Both preserve the order.
 Record record_of(const std::vector<faults::Fault>& all);
 std::vector<faults::Fault> faults_in(const Record& record);
 
-// Returns whether the cluster of this row in clusters/ has a fault.
+// Returns whether a cluster has any injected faults, given its row below clusters/.
 bool has_faults(const Record& cluster);
-void assume_faults(Record& cluster);  // for a copy of that row that is not kept up to date
+// Marks a cached copy of a cluster's row as having faults, so that a stale count cannot hide any.
+void assume_faults(Record& cluster);
 
-// Returns the exported functions that have a fault in it. Calls of all others need not read the faults.
+// Returns the API functions that have injected faults, given the cluster's row. Calls of unrelated functions can skip
+// reading the faults.
 std::vector<std::string> faulty_functions(const Record& cluster);
 
-// The faults of one cluster within a transaction over its scope. It reads them once, so one transaction must not change
-// them through two of these.
+// Reads and updates one cluster's injected faults within a transaction that guards the cluster. Each instance caches
+// the faults, so a transaction must not modify them through two instances.
 class StoredFaults {
  public:
   StoredFaults(Transaction& tx, std::string cluster_id);
 
-  // Returns those of a create of this name instead, within a transaction over keys::kSeq.
+  // Opens the faults that are stored under a cluster's name, for a cluster that need not exist yet. The transaction
+  // must guard the global key keys::kSeq.
   static StoredFaults of_create(Transaction& tx, const std::string& cluster_name);
 
-  const std::vector<faults::Fault>& all();  // by their numbers
+  const std::vector<faults::Fault>& all();  // returns the faults, sorted by number
   void replace(std::vector<faults::Fault> all);
 
-  // Returns what the faults do that apply, uses them up, and counts their hits.
+  // Triggers the faults that `applies` selects: records their hits, lowers their counts, and returns their effect.
   faults::Effect meet(const faults::Applies& applies);
   faults::Effect meet_uncounted(const faults::Applies& applies);
 
-  // The same for a call of a function, which also counts for the faults that wait for a later call.
+  // Triggers the faults that match a call of an API function, and returns their effect. Also counts the call for faults
+  // that wait for the nth call. Records hits and near misses only if `keeps_history`.
   faults::Effect meet_call(const faults::FunctionCall& call, bool keeps_history = true);
 
-  // Removes those that apply, and returns them.
+  // Removes the faults that `applies` selects, and returns them.
   std::vector<faults::Fault> remove(const faults::Applies& applies);
 
  private:
@@ -54,25 +58,26 @@ class StoredFaults {
   void save();
 
   Transaction& tx_;
-  const std::string cluster_id_;  // empty: they are of a create
+  const std::string cluster_id_;  // empty if the faults are stored under a cluster name instead
   std::string key_;
   std::optional<std::vector<faults::Fault>> all_;
 };
 
-// Gives a new cluster the faults that were added under its name, and returns them.
+// Moves the faults that were added before the cluster existed into the new cluster, and returns them. Faults that
+// target CreateCluster itself stay under the cluster's name.
 std::vector<faults::Fault> adopt_early_faults(Transaction& tx, const std::string& cluster_id,
                                               const std::string& cluster_name);
 
-// Returns those of `before` that the cluster no longer has, or has with a lower count.
+// Returns the faults in `before` that have since been consumed, fully or in part.
 std::vector<faults::Fault> consumed_faults(Transaction& tx, const std::string& cluster_id,
                                            std::vector<faults::Fault> before);
 
-// Stores the faults of a cluster under its name again, for the next creation. `consumed` get their former counts back.
-// Needs the scope of the cluster and keys::kSeq.
+// Rolls back adopt_early_faults() after a failed creation: stores the cluster's faults under its name again, for the
+// next attempt. Faults in `consumed` regain their counts. The transaction must guard the cluster and keys::kSeq.
 void give_back_faults(Transaction& tx, const std::string& cluster_id, const std::string& cluster_name,
                       const std::vector<faults::Fault>& consumed = {});
 
-// Returns whether one of the faults locks the resource.
+// Returns whether `all` has a lock fault for this resource, or for its resource type.
 bool is_locked_by(const std::vector<faults::Fault>& all, const std::string& resource_id, const std::string& type);
 
 }  // namespace clus::model
