@@ -25,13 +25,14 @@ std::string resource_behind(Transaction& tx, const std::string& cluster_id, cons
                                    : named.resource_id;
 }
 
-// A cluster that was to have an access point but got no addresses stands for one whose name works.
+// Returns whether an access point's resource is online. Without a name resource, the cluster's name still counts as
+// reachable, unless the cluster was explicitly created without an access point.
 bool answers_clients(Transaction& tx, const std::string& cluster_id, const std::optional<Record>& resource) {
   return resource ? static_cast<ResourceState>(resource->number(value::kState)) == ResourceState::Online
                   : row_or_empty(tx, keys::cluster(cluster_id)).number(kDeclinedName) == 0;
 }
 
-// Returns whether an online resource gets this name or address only at its next start.
+// Returns whether this name or address is configured, but takes effect only when its online resource restarts.
 bool awaits_restart(Transaction& tx, const std::string& cluster_id, const AccessName& named) {
   if (named.resource_id.empty()) return false;
   const Record parameters = running_parameters(tx, cluster_id, named.resource_id);
@@ -88,7 +89,6 @@ Result<AccessPointState> access_point_state(Context context, const std::string& 
   });
 }
 
-// Refusing during the milliseconds of a simulated failover would make tests fail by chance.
 Result<std::string> why_silent(Context context, const std::string& cluster_id, const AccessName& named) {
   return look<std::string>(context, cluster_id, [&](Transaction& tx) -> Result<std::string> {
     const std::string id = resource_behind(tx, cluster_id, named);
@@ -101,6 +101,7 @@ Result<std::string> why_silent(Context context, const std::string& cluster_id, c
       return awaits_restart(tx, cluster_id, named) ? of_resource(" only after its next start.") : std::string();
     if (!row) return "Cluster " + named.name + " has no administrative access point, so its name is not in DNS.";
     const auto group = tx.read(keys::reg_group(cluster_id, row->text(value::kGroup)));
+    // Accept a group that is pending, or tests would fail by chance during the milliseconds of a simulated failover.
     if (group && group_state(tx, cluster_id, *group) == GroupState::Pending) return std::string();
     return of_resource(", which is not online.");
   });

@@ -1,6 +1,6 @@
 #pragma once
-// The names and addresses of a cluster that are not those of a node. Each leads to the owner of its group. These
-// functions read within a transaction over the cluster's scope, and need no quorum.
+// Reads the network names and IP addresses of a cluster and its roles. Each of these access points leads clients to the
+// node that owns its group. None of the functions needs quorum.
 #include <string>
 #include <vector>
 
@@ -9,7 +9,8 @@
 
 namespace clus::model {
 
-// The two names of a Network Name or Distributed Network Name. Either property serves for both if the other is empty.
+// The NetBIOS and DNS names of a Network Name or Distributed Network Name resource. An empty property defaults to the
+// other one.
 struct NamesOfResource {
   std::string network{}, dns{};
   bool operator==(const NamesOfResource&) const = default;
@@ -17,30 +18,32 @@ struct NamesOfResource {
 NamesOfResource names_in_parameters(const Record& parameters);
 
 struct AccessName {
-  std::string name{}, netbios_name{};  // of an address: the address, and nothing
-  std::string resource_id{};           // empty: the cluster's own name, with its resource if it has one
+  std::string name{}, netbios_name{};  // for an IP address, `name` is the address and `netbios_name` is empty
+  std::string resource_id{};           // ID of the name or address resource; if empty, the cluster's own name is meant
   bool is_core = false;
-  std::string resource{};  // its name
+  std::string resource{};  // name of the resource that provides this network name
 };
 
-// Returns the cluster's own name first, and then those of its name resources. An online resource whose name was changed
-// is listed twice: with the name that it runs with, and with the new one.
+// Returns the cluster's own name, followed by the names of all its network name resources. A resource whose name was
+// changed while online is listed twice: with its active name, and with the new one.
 std::vector<AccessName> access_names(Transaction& tx, const std::string& cluster_id);
 
 struct AccessPointState {
-  std::string owner{};  // empty: the cluster has no node for it
+  std::string owner{};  // name of the node that owns the access point's group; empty if there is none
   bool is_online = false, is_in_core_group = false;
-  std::vector<std::string> addresses{};  // of the address resources in its group
+  std::vector<std::string> addresses{};  // the IP addresses of the address resources in the access point's group
 };
 Result<AccessPointState> access_point_state(Context context, const std::string& cluster_id, const AccessName& named);
 
-// Returns why it does not answer clients. Empty: it does, or its group is still pending.
+// Returns why clients cannot connect to this name or address. Returns an empty string if they can, or if its group is
+// in a pending state.
 Result<std::string> why_silent(Context context, const std::string& cluster_id, const AccessName& named);
 
-// The service of a Generic Service resource is installed on every node, and runs on the owner.
+// The Windows service of a Generic Service resource. It counts as installed on every node, and runs on the group's
+// owner.
 struct RoleService {
   std::string name, resource;
-  ResourceState state;  // on this node
+  ResourceState state;  // the resource's state if the queried node owns it, otherwise Offline
 };
 std::vector<RoleService> role_services(Transaction& tx, const std::string& cluster_id, std::uint32_t node);
 

@@ -1,6 +1,6 @@
 #pragma once
-// A domain that a cluster has only from a distinguished name or from a later account is assumed. Outside strict mode,
-// a computer of another domain can join such a cluster.
+// Records that a cluster's domain is only assumed: it came from a distinguished name, or from a computer account that
+// was added later. Outside strict mode, a computer from another domain may join such a cluster.
 #include <string>
 
 #include "model/keys.hpp"
@@ -8,7 +8,8 @@
 
 namespace clus::model {
 
-inline constexpr char kAssumedDomain[] = "AssumedDomain";  // in the cluster's row
+// Name of the value in the cluster's row that holds the domain.
+inline constexpr char kAssumedDomain[] = "AssumedDomain";
 
 inline void note_assumed_domain(Transaction& tx, const std::string& cluster_id, const std::string& domain) {
   auto cluster = tx.read(keys::cluster(cluster_id));

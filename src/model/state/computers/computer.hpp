@@ -1,9 +1,9 @@
 #pragma once
-// A simulated computer as a test has described it, and leftover computer accounts. Their rows belong to the scope
-// keys::kSeq and outlive clusters. Released libraries ignore them.
+// Stores the settings that tests describe for simulated computers: domain, Windows release, adapters, disks and power.
+// These rows outlive clusters, so the global key keys::kSeq guards them. Older library versions ignore them.
 //
-// The row in hosts/ is the computer's belief about its cluster. While that cluster has it as a node, the node's rows
-// hold its power, release and adapters: read such a computer through inventory.hpp.
+// A separate row below hosts/ names the cluster that a computer is configured for. While the computer is a node, the
+// node's rows hold its power, release and adapters, so read it through inventory.hpp.
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -21,53 +21,57 @@ inline constexpr std::string_view kComputerRows = "computers/", kAccountRows = "
 inline constexpr std::size_t kMostAdapters = 64, kMostDisksOfComputer = 256, kMostFeatures = 512;
 inline constexpr char kClusteringFeature[] = "Failover-Clustering";
 
-// A value in hosts/: the computer missed its cleanup, and keeps its configuration until it is cleared.
+// Flag in a computer's row below hosts/: it was unreachable when it left its cluster, so it keeps that cluster's
+// configuration until Clear-ClusterNode.
 inline constexpr char kNeedsClearing[] = "NeedsClearing";
 
 struct Adapter {
   std::string name;
   Subnet subnet;
-  std::string address{};  // empty: any free one
-  std::string gateway{};  // empty: none
+  std::string address{};  // if empty, a free address in the subnet is assigned
+  std::string gateway{};  // address of the default gateway; empty if there is none
   bool dhcp = false;
 
   bool operator==(const Adapter&) const = default;
 };
 
-// A domain, release or list of adapters that is not set fits every cluster.
+// A simulated computer. If its domain, release or adapters are not set, it gets them from the configuration or from its
+// cluster.
 struct Computer {
   std::string name;
-  bool is_described = false;            // it has a row
-  std::optional<std::string> domain{};  // empty: a workgroup
+  bool is_described = false;  // true if a test has stored settings for this computer; otherwise it has the defaults
+  std::optional<std::string> domain{};  // DNS domain; an empty string means a workgroup
   const WindowsRelease* release = nullptr;
-  std::vector<Adapter> adapters{};             // in distinct subnets
-  std::optional<std::vector<DiskId>> disks{};  // not set: those of the configuration
+  std::vector<Adapter> adapters{};             // network adapters, at most one per subnet
+  std::optional<std::vector<DiskId>> disks{};  // disks that the computer sees; if unset, those in the configuration
   bool has_feature = true;
   bool is_off = false;
-  Millis off_until_ms = 0;                      // not 0: it is off only because it reboots
-  std::uint32_t processors = 0, memory_mb = 0;  // 0: the usual
-  std::vector<std::string> features{};          // other than clustering; they have no effect
-  Millis booted_ms = 0;                         // 0: not known yet
+  Millis off_until_ms = 0;                      // if not 0, the computer is rebooting, and is off until this time
+  std::uint32_t processors = 0, memory_mb = 0;  // 0 selects the default hardware size
+  std::vector<std::string> features{};          // installed Windows features besides clustering; only recorded
+  Millis booted_ms = 0;                         // time of the last boot; 0 if unknown
 
   const Adapter* adapter_on(const Subnet& subnet) const;
   bool operator==(const Computer&) const = default;
 };
 
-// A computer that was never rebooted has started so long before it was first described, or its cluster was created.
+// The initial uptime of a simulated computer, when its settings are first stored or its cluster is created.
 inline constexpr Millis kFirstUptime_ms = 3'600'000;
 
-// Returns a healthy computer for a name without a row.
+// Returns the stored description of a computer, or a healthy default computer if there is none.
 Computer read_computer(Transaction& tx, const std::string& name);
 void write_computer(Transaction& tx, const Computer& computer);
 
-// Keeps the name of a node that leaves its cluster simulated. That does not describe the computer.
+// Records the name and boot time of a node that leaves its cluster, so that the name still refers to a simulated
+// computer. Stores no description of the computer.
 void remember_former_node(Transaction& tx, const std::string& name, Millis booted_ms);
 
-// Returns the node, described computer or former node that has this name or NetBIOS name, or the described one that has
-// this address. Empty: there is none.
+// Resolves a name, NetBIOS name or IP address to the stored name of a node, a former node, or a computer that a test
+// has defined. Only the last kind is found by address. Returns an empty string if nothing matches.
 std::string stored_computer_name(Transaction& tx, const std::string& name);
 
-// A reboot is too short to be seen by polling, so shutdowns are counted. A node's count ends with the node.
+// Counts a computer's shutdowns, so that a poller can detect a reboot too short to observe. `of_node` is stored with
+// the cluster node, and is lost when the node is removed.
 struct Shutdowns {
   std::uint32_t of_computer = 0, of_node = 0;
   bool last_was_graceful = false, last_of_node_was_graceful = false;
@@ -75,22 +79,22 @@ struct Shutdowns {
 Shutdowns read_shutdowns(Transaction& tx, const std::string& name, const std::string& cluster_id, std::uint32_t node);
 void count_shutdown(Transaction& tx, const std::string& name, bool is_graceful);
 
-// These need no transaction, so that those who describe nothing pay one read.
+// Returns whether a test has stored a description of this computer. Costs one read, and needs no transaction.
 Result<bool> is_described(Context context, const std::string& name);
 Result<bool> has_computers(Context context);
 
-// Returns the cause for a call that needs the computer to run.
+// Returns the error message for a call that fails because the computer is off or restarting.
 std::string why_off(const Computer& computer);
 
-// Keeps the book from giving away the fixed addresses of computers, and those of their gateways.
 class AddressBook;
+// Reserves the static addresses and gateways of all simulated computers, so that `book` does not assign them to others.
 void reserve_described_addresses(Transaction& tx, AddressBook& book);
 
-// A disk is named by its signature, in decimal or after 0x, or by its GUID.
+// Parses a disk ID: a GUID, or a signature in decimal or in hexadecimal with 0x. Returns nullopt if it is invalid.
 std::optional<DiskId> parse_disk_id(std::string_view text);
 std::string disk_id_text(const DiskId& id);
 
-// Returns why a resource cannot start on a node that does not see its disk. Empty: it can.
+// Returns an error message if the node's computer does not see the disk of this resource, otherwise an empty string.
 std::string why_disk_is_missing(Transaction& tx, const std::string& cluster_id, const std::string& resource_id,
                                 const std::string& node);
 

@@ -12,10 +12,12 @@
 namespace clus::model {
 namespace {
 
-// Switching a computer off describes it, too, but says nothing about which computers exist.
+// Returns whether a test has given the computer a domain or adapters, and so clearly intends it to exist. A stored row
+// alone does not show that, because switching off any name also stores one.
 bool has_place_in_network(const Computer& computer) { return computer.domain || !computer.adapters.empty(); }
 
-// Returns a computer that the test has described in vain, if `nodes` has just one that it has not described.
+// Returns the computer that a mistyped node name probably meant: one with a domain or adapters that is neither in
+// `nodes` nor in a cluster. Returns an empty string unless exactly one of several `nodes` has no domain or adapters.
 std::string spare_computer(Transaction& tx, const std::vector<std::string>& nodes) {
   std::set<std::string> placed;
   for (const std::string& node : nodes)

@@ -1,9 +1,9 @@
 #pragma once
-// Names and addresses that contradict the simulated computers. Released versions accept them, so callers apply the
-// rule of base/strict.hpp to each violation. Microsoft does not publish its codes for these cases.
-// docs/reference/computers.md#names-and-addresses
+// Detects names and addresses that conflict with the simulated computers, such as an IP address that a computer already
+// uses. Older library versions accept these, so callers refuse them only in strict mode (base/strict.hpp). Microsoft
+// does not publish its error codes for these cases. See docs/reference/computers.md#names-and-addresses.
 //
-// These functions only read. `call` is the Violation's.
+// No function here writes to the store. `call` names the API call in the message.
 #include <map>
 #include <optional>
 #include <string>
@@ -14,21 +14,23 @@
 
 namespace clus::model {
 
-// Judges a static address for a resource: no gateway and no described computer that is on may have it. The addresses
-// of nodes are in the AddressBook, which applies in every mode.
+// Returns a strict mode violation if a resource's static address belongs to a gateway, or to a simulated computer that
+// is on. Addresses of cluster nodes are checked by AddressBook instead, in every mode.
 std::optional<Violation> violation_of_address(Transaction& tx, const std::string& address, const char* call);
 
-// Judges the name of a cluster or a role: no node and no described computer may have it.
+// Returns a strict mode violation if a cluster's or role's name is that of a node, or of a computer that a test has
+// defined.
 std::optional<Violation> violation_of_network_name(Transaction& tx, const std::string& name, const char* call);
 
-// Judges the names of a new cluster's nodes as the caller has spelled them, and returns the violations by position. A
-// name must not have another domain than its computer.
+// Checks the node names passed to CreateCluster, and returns a violation, keyed by index, for each name whose DNS
+// suffix differs from its computer's domain.
 //
-// An undescribed name is normally a healthy computer. It counts as mistyped if the test describes the domain or the
-// adapters of all other nodes, and of a computer that is left over. That is a guess, so it only leaves an advisory.
+// Also warns of a likely typo: a node that the test has not defined, although it has given a domain or adapters to all
+// other nodes, and to a computer that is left unused.
 std::map<std::size_t, Violation> violations_of_node_names(Transaction& tx, const std::vector<std::string>& names);
 
-// The same for a node that is to be added to a cluster.
+// Returns a violation if the DNS suffix of a name passed to AddClusterNode differs from its computer's domain. Also
+// warns if the name looks mistyped.
 std::optional<Violation> violation_of_added_name(Transaction& tx, const std::string& cluster_id,
                                                  const std::string& name);
 

@@ -17,12 +17,14 @@ namespace {
 
 constexpr char kDisabledAccountRows[] = "directory/disabled/", kCreationDeniedRow[] = "directory/denied";
 constexpr char kAccountGuid[] = "AccountGuid";
-constexpr char kRetiredAccount[] = "RetiredAccount";  // accompanies the GUID of an account that a cluster has given up
-constexpr char kAccountOfNewName[] = "AccountOfNewName";  // the account is that of the name which is not yet in effect
+// Flag on an account that a cluster has given up, as opposed to one that was prestaged.
+constexpr char kRetiredAccount[] = "RetiredAccount";
+// Flag on a cluster whose account is named after the cluster's new name, which has not taken effect yet.
+constexpr char kAccountOfNewName[] = "AccountOfNewName";
 
 constexpr char kDomainRemedy[] = "Put the nodes and the name into one domain.";
 
-// The directory knows an account by its NetBIOS name.
+// Returns the store key of an enabled or disabled account. Accounts are identified by their NetBIOS names.
 std::string account_key(std::string_view name, AccountState state) {
   return std::string(state == AccountState::Enabled ? kAccountRows : kDisabledAccountRows) + netbios_name(name);
 }
@@ -67,7 +69,7 @@ std::vector<NameHolders::Cluster> clusters_with_account(Transaction& tx, const s
   return found;
 }
 
-// Prefers the computer that has the whole name.
+// Returns a computer whose NetBIOS name equals that of `name`, preferring an exact match, or an empty string.
 std::string computer_with_account(Transaction& tx, const std::string& name) {
   if (is_name_of_computer(tx, name)) return name;
   const std::string account = netbios_name(name);
@@ -77,7 +79,8 @@ std::string computer_with_account(Transaction& tx, const std::string& name) {
   return {};
 }
 
-// No source shows what Windows does with such a name outside setup.
+// Warns if the claimed name needs the account of a computer or another cluster. Never fails, even in strict mode,
+// because no source shows what Windows does outside cluster setup.
 void advise_of_claim(Transaction& tx, const NameHolders& holders, const NameClaim& claim) {
   if (const auto violation = violation_of_claim(holders, claim)) tx.context().strict.warn(*violation);
 }
@@ -113,7 +116,6 @@ void add_future_nodes(NameHolders& holders, const std::string& name, const std::
   if (const auto node = std::ranges::find(nodes, account, netbios_name); node != nodes.end()) holders.computer = *node;
 }
 
-// A cluster with the very same name has an error of its own.
 std::optional<Violation> violation_of_claim(const NameHolders& holders, const NameClaim& claim) {
   const auto violation = [&](const std::string& reason, const char* remedy) {
     return Violation{Leniency{"account-in-use"}, refusal::kAccountExists, claim.call, reason, remedy,
@@ -129,6 +131,7 @@ std::optional<Violation> violation_of_claim(const NameHolders& holders, const Na
   if (!holders.computer.empty()) return shared_with("computer " + holders.computer);
   for (const NameHolders::Cluster& each : holders.clusters) {
     const bool is_elsewhere = !each.domain.empty() && !claim.domain.empty() && !same_folded(each.domain, claim.domain);
+    // Skip the claiming cluster, clusters in other domains, and exact duplicates, which fail with a different error.
     if (each.id == claim.cluster_id || is_elsewhere || name_key(each.name) == name_key(claim.name)) continue;
     return shared_with("cluster " + each.name);
   }
@@ -145,8 +148,8 @@ void advise_of_node_names(Transaction& tx, const std::vector<std::string>& nodes
   if (nodes.empty()) return;
   std::set<std::string> wanted;
   for (const std::string& node : nodes) wanted.insert(keys::name(netbios_name(node)));
-  for (auto next = wanted.begin();
-       next != wanted.end();) {  // usually one read, however many nodes and clusters there are
+  // Find a cluster name among the nodes' names by stepping through both sorted sets. This usually takes a single read.
+  for (auto next = wanted.begin(); next != wanted.end();) {
     const auto found = tx.first_keys(*next, store::prefix_end(*wanted.rbegin()), 1);
     if (found.empty()) return;
     const std::string cluster = found.front().substr(keys::kNames.size()), account = netbios_name(cluster);
@@ -159,7 +162,6 @@ void advise_of_node_names(Transaction& tx, const std::vector<std::string>& nodes
   }
 }
 
-// Source of the last refusal: github.com/halvantic/hyperv-control-plane, docs/agent-least-privilege-ad.md.
 AccountSearch search_account(Transaction& tx, const std::string& name, const std::string& cluster_id) {
   const std::string account = netbios_name(name), command = "\"clusctl computer account " + name;
   const NameHolders holders = holders_of_name(tx, name);
@@ -174,6 +176,8 @@ AccountSearch search_account(Transaction& tx, const std::string& name, const std
             holders};
   const bool is_found = holders.account == AccountState::Disabled ||
                         std::ranges::count(holders.clusters, cluster_id, &NameHolders::Cluster::id) != 0;
+  // A missing account needs the right to create one, or setup fails with AccessDenied. Source:
+  // github.com/halvantic/hyperv-control-plane, docs/agent-least-privilege-ad.md.
   if (is_found || may_create_accounts(tx)) return {.is_found = is_found, .holders = holders};
   return {
       false, Error::AccessDenied,
@@ -192,7 +196,8 @@ void take_disabled_account(Transaction& tx, const std::string& name, Record& clu
 
 void take_account_later(Transaction& tx, const std::string& cluster_id, const std::string& name) {
   Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
-  give_back_account(tx, cluster);  // a creation that could not create the name may have taken one
+  // Release any account that CreateCluster took before it failed to create the name resource.
+  give_back_account(tx, cluster);
   take_disabled_account(tx, name, cluster);
   const bool has_name = access_point_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{})) != ManagementPoint::None;
   if (has_name && netbios_name(name) != netbios_name(cluster.text(value::kName)))
@@ -237,8 +242,9 @@ void replace_account(Transaction& tx, const std::string& cluster_id, const std::
   }
 }
 
-// Source: Microsoft, "Prestage cluster computer objects in Active Directory Domain Services", step 3.
 void advise_of_role_account(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
+  // A role's name needs a prestaged account only if the cluster has an account, and may not create others. Source:
+  // Microsoft, "Prestage cluster computer objects in Active Directory Domain Services", step 3.
   if (may_create_accounts(tx) || account_guid(tx, cluster_id).empty()) return;
   const std::string name =
       names_in_parameters(tx.read(keys::reg_parameters(cluster_id, resource_id)).value_or(Record{})).network;
@@ -270,12 +276,12 @@ void abandon_account(Transaction& tx, const std::string& cluster_id) {
     write_account(tx, name, AccountState::Enabled, guid);
 }
 
-// An account that setup has created goes by the id of the name resource. Machines are in no simulated domain.
 std::string account_guid(Transaction& tx, const std::string& cluster_id) {
   const Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
   if (cluster.find(kAccountGuid) || cluster.number(value::kOfMachines) != 0) return cluster.text(kAccountGuid);
   const Record root = tx.read(keys::reg(cluster_id, "")).value_or(Record{});
   if (!has_account(access_point_in(root)) || root.text(kDnsDomain).empty()) return {};
+  // An account that CreateCluster created has no stored GUID, and uses the ID of the Cluster Name resource.
   return digits_of_guid(root.text("ClusterNameResource"));
 }
 

@@ -1,18 +1,18 @@
 #pragma once
-// The computer accounts of the simulated domain, as far as the names of clusters use them.
+// Simulates the Active Directory computer accounts that cluster names need. An account has these states:
 //
-//               create                          all its computers forget it
-//   missing  <---------->  a cluster's account  --------------------------->  enabled, and in the way
+//               create                          all its computers are wiped
+//   missing  <---------->  a cluster's account  --------------------------->  enabled, blocks the name
 //            destroy with        ^    |
 //            deletion     create |    | destroy without deletion, or a rollback
 //                                |    v
 //                               disabled
 //
-// An account in use has no row. Its cluster stands for it, so it follows a new name or domain, also in released
-// libraries. A cluster that has taken a disabled account, or is to leave one, has its GUID in its own row.
-// Disabled accounts have their own prefix, because released libraries take every row of accounts/ for an enabled one.
+// An account that a cluster uses has no row. It is derived from the cluster, so it follows a new name or domain even if
+// an older library version makes the change. If the account was or will be a disabled one, the cluster's row holds its
+// GUID. Disabled accounts have their own key prefix, because older versions treat all of accounts/ as enabled.
 //
-// All that write need the scope keys::kSeq.
+// Functions that write need a transaction that guards the global key keys::kSeq.
 // Source: Microsoft, "Prestage cluster computer objects in Active Directory Domain Services".
 #include <optional>
 #include <string>
@@ -32,91 +32,102 @@ inline bool gets_account(const Plan& plan) {
   return plan.name_resource != NameResource::None && has_account(plan.management_point);
 }
 ManagementPoint access_point_in(const Record& root);
-std::string domain_of_cluster(Transaction& tx, const std::string& cluster_id);  // empty: it has none
+// Returns the cluster's DNS domain, or an empty string if it has none.
+std::string domain_of_cluster(Transaction& tx, const std::string& cluster_id);
 
-// Everyone who has a name, or the account that it needs. There can be several, because the default mode permits that.
+// The computers, clusters and accounts that already use a NetBIOS name. Outside strict mode, there can be several.
 struct NameHolders {
-  std::string computer{};           // a node or a described computer with the same NetBIOS name; empty: none
-  bool is_domain_computer = false;  // it has the very same name, and is described with a domain
+  std::string computer{};           // a node or test-defined computer with this NetBIOS name; empty if there is none
+  bool is_domain_computer = false;  // `computer` matches the full name, and a test has put it in a domain
   struct Cluster {
     std::string id, name, domain;
   };
-  std::vector<Cluster> clusters{};               // that use the account
-  AccountState account = AccountState::Missing;  // one that no cluster uses
+  std::vector<Cluster> clusters{};               // the clusters that use the computer account of this name
+  AccountState account = AccountState::Missing;  // state of an account of this name that no cluster uses
 };
 NameHolders holders_of_name(Transaction& tx, const std::string& name);
 
-// Adds the nodes of a new cluster, which the store does not have yet, to the holders of that cluster's name.
+// Checks the nodes of a new cluster, which are not stored yet, for one whose first 15 characters equal those of the
+// cluster name `name`. Records such a node in `holders`, as a user of the same NetBIOS name.
 void add_future_nodes(NameHolders& holders, const std::string& name, const std::vector<std::string>& nodes);
 
-// Returns whether a node or a described computer has the whole name.
+// Returns whether a node, or a computer that a test has defined, has this whole host name, not just its NetBIOS form.
 bool is_name_of_computer(Transaction& tx, const std::string& name);
 
-// Who wants a name.
+// A request by the API function `call` to give a cluster a name, and the computer account of that name.
 struct NameClaim {
   const char* call;
   std::string name, domain;
-  std::string cluster_id{};  // empty: it is being created
+  std::string cluster_id{};  // empty if the cluster is still being created
 };
 
-// Returns what strict mode refuses in addition to search_account(): the account is that of a node or of another cluster.
+// Returns a strict mode violation if the requested name needs the account of a computer or of another cluster.
+// search_account() finds the errors that apply in every mode.
 std::optional<Violation> violation_of_claim(const NameHolders& holders, const NameClaim& claim);
 
-// Returns the violation of an account that is to be in another domain than its cluster. An empty `own` is a workgroup.
+// Returns the strict mode violation for creating an account in domain `wanted`, although the cluster is in domain
+// `own`. An empty `own` means a workgroup.
 Violation violation_of_domain(const char* call, const std::string& wanted, const std::string& own);
 
-// Advises of new nodes that have the NetBIOS name of a cluster.
+// Records a warning if one of the new nodes has the same NetBIOS name as an existing cluster.
 void advise_of_node_names(Transaction& tx, const std::vector<std::string>& nodes, const char* call);
 
-// What setup finds for a new name. It validates an account that it has found, and otherwise creates one.
+// The result of looking up the computer account for a new cluster name. Setup validates the account if it was found,
+// and otherwise creates one.
 struct AccountSearch {
   bool is_found = false;
-  Error refusal = Error::None;  // of that step
+  Error refusal = Error::None;  // the error with which validating or creating the account fails
   std::string why{};
   NameHolders holders{};
 };
 AccountSearch search_account(Transaction& tx, const std::string& name, const std::string& cluster_id = {});
 
-// Gives the disabled account of this name, if there is one, to a cluster. The caller writes the cluster's row.
+// Assigns the disabled (prestaged) account of this name, if any, to a cluster. The caller must write `cluster` back.
 void take_disabled_account(Transaction& tx, const std::string& name, Record& cluster);
 
-// Does the same for a cluster that gets its account after its creation, and possibly a new name with it.
+// Assigns the disabled account of this name, if any, to an existing cluster that had no account. `name` may be a new
+// name for the cluster, which has not taken effect yet.
 void take_account_later(Transaction& tx, const std::string& cluster_id, const std::string& name);
 
-// For a cluster that gets its name without setup: takes a disabled account, and only advises of what setup refuses.
-// A cluster file does not tell how its cluster came by an account, or whether its access point is DNS-only.
+// Assigns a disabled account, if any, to a cluster whose name resource is added from an imported cluster definition.
+// Problems that would fail CreateCluster only cause a warning, because the definition does not say how the cluster got
+// its account, or whether its access point is DNS-only.
 void adopt_account(Transaction& tx, const std::string& cluster_id);
 
-// A cluster's account replaces the one that has its new name. The first function advises of that when the name is
-// stored. The second does it when the name takes effect, and needs no keys::kSeq. Its caller writes the cluster's row.
+// Warns if the new name of a cluster already has a computer account, which the rename will replace.
 void advise_of_replaced_account(Transaction& tx, const std::string& cluster_id, const std::string& name);
+// Removes any leftover account with a cluster's new name, when the rename takes effect. A cluster without an account
+// takes over a disabled one instead. Needs no global guard. The caller must write `cluster` back.
 void replace_account(Transaction& tx, const std::string& cluster_id, const std::string& name, Record& cluster);
 
-// For the name of a role that has come online: advises of a missing right to create its account. It stores nothing.
+// Warns if a role's network name has come online without a prestaged computer account, although creating accounts is
+// denied. Does not write to the store.
 void advise_of_role_account(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
 
-// Decides whether give_back_account() leaves the account disabled. The caller writes the cluster's row.
+// Marks the cluster's account to be left disabled by give_back_account() or, with `deletes`, to be deleted. The caller
+// must write `cluster` back.
 void retire_account(Transaction& tx, const std::string& cluster_id, Record& cluster, bool deletes);
 
-// For a cluster that is erased, or gives up its account: disables the account that it has taken or retired.
+// Returns a cluster's prestaged or retired account to the directory, as a disabled account, and removes it from the row
+// `cluster`. Call this when a cluster is erased, or gives up its account.
 void give_back_account(Transaction& tx, Record& cluster);
 
-// Leaves the account of a cluster enabled, because nobody has destroyed that cluster.
+// Leaves a cluster's account behind as enabled, for a cluster that vanishes without having been destroyed.
 void abandon_account(Transaction& tx, const std::string& cluster_id);
 
-// Returns the 32 hexadecimal digits of a cluster's account. Empty: it has none.
+// Returns the GUID of a cluster's computer account as 32 hexadecimal digits, or an empty string if it has no account.
 std::string account_guid(Transaction& tx, const std::string& cluster_id);
 
 struct ListedAccount {
   std::string name;
   bool is_enabled = true;
-  std::string cluster{};        // that uses it
-  bool was_of_cluster = false;  // it is disabled, and not merely prestaged
+  std::string cluster{};        // name of the cluster that uses the account, if any
+  bool was_of_cluster = false;  // a cluster left the account disabled, as opposed to it being prestaged
 };
 std::vector<ListedAccount> list_accounts(Transaction& tx);
 
-// What the domain's administrator does. InvalidState: the account of a cluster is to be disabled.
-// Deleting that account has no effect but an advisory, because released tests may do so as they clean up.
+// Creates, enables, disables or deletes a computer account, as a domain administrator would. If a cluster uses the
+// account, disabling fails with InvalidState. Deleting it only warns, because existing tests may do so during cleanup.
 Status set_account(Transaction& tx, const std::string& name, AccountState state);
 
 bool may_create_accounts(Transaction& tx);

@@ -71,7 +71,8 @@ ComputerStatus Inventory::read(const std::string& name, bool is_full) {
   return status;
 }
 
-// The described adapters come first, in their order.
+// Returns a node's adapters, built from its network interfaces. Adapters that the test has specified come first, in
+// order.
 std::vector<Adapter> Inventory::adapters_of(const ComputerStatus& status, bool is_full) {
   const auto [of_cluster, is_new] = interfaces_.try_emplace(status.cluster_id);
   if (is_new) {
@@ -133,7 +134,8 @@ SeenDisks disks_seen_by(const std::vector<Computer>& computers, const std::vecto
     }
   for (const DiskId& id : disks.known) {
     const std::size_t count = viewers[disk_id_text(id)];
-    // Source: Microsoft, "Known issues with Storage Replica", on adding disks to an asymmetric cluster.
+    // A disk counts as shared even if only two nodes see it, as in an asymmetric cluster. Source: Microsoft, "Known
+    // issues with Storage Replica".
     if (count >= std::min<std::size_t>(2, computers.size())) disks.shared.push_back(id);
     if (count != 0) disks.visible.push_back(id);
   }
@@ -152,7 +154,7 @@ Result<SeenDisks> disks_of_nodes(Context context, const std::string& cluster_id,
       all.push_back(read_computer(tx, node.value_or(Record{}).text("NodeName")));
       if (state_of(row) == NodeState::Up) up.push_back(all.back());
     }
-    // The numbers of disks must not change when a node goes down.
+    // List the disks of all nodes in `known`, so that disk numbers do not change when a node goes down.
     SeenDisks seen = disks_seen_by(up, configured);
     seen.known = disks_seen_by(all, configured).known;
     return seen;

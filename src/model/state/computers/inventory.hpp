@@ -1,6 +1,6 @@
 #pragma once
-// Computers as they are now: the description of each, completed by the rows of its node.
-// An Inventory borrows its transaction, and lives within one run of its body.
+// Reports the current state of simulated computers, by combining each stored description with the state of its cluster
+// node. An Inventory borrows a transaction, and must not be reused when that transaction is retried.
 #include <cstdint>
 #include <map>
 #include <string>
@@ -10,40 +10,43 @@
 
 namespace clus::model {
 
-// Windows installs the service with the feature, and disables it outside a cluster.
+// State of a computer's cluster service. It is Missing without the clustering feature, and Disabled outside a cluster.
 enum class ClusterService { Missing, Disabled, Stopped, Running };
 
 enum class ShutdownKind { None, Graceful, PowerLoss };
 
 struct ComputerStatus {
   Computer computer;
-  std::string cluster_id{}, cluster_name{};  // that it believes to be in; a destroyed cluster has no name
-  std::uint32_t node = 0;                    // 0: that cluster has no such node
-  bool is_evicted = false;                   // and not cleaned up
+  // The cluster that the computer is configured for. The name is empty if that cluster was destroyed.
+  std::string cluster_id{}, cluster_name{};
+  std::uint32_t node = 0;   // the computer's node number in its cluster; 0 if it is not a node
+  bool is_evicted = false;  // the computer has left its cluster, but still has its configuration
   ClusterService service = ClusterService::Disabled;
-  bool is_starting = false;       // its service is Running, and has not finished its start
-  bool is_shutting_down = false;  // its node drains
-  Shutdowns shutdowns{};          // not in a full status
+  bool is_starting = false;       // the cluster service counts as Running, but is still starting
+  bool is_shutting_down = false;  // the node is draining its roles before a shutdown
+  Shutdowns shutdowns{};          // shutdown counters; set by Inventory::status(), but not by full_status()
 
-  // Returns how it went down after it had these counts.
+  // Returns whether and how the computer has gone down since its shutdown counters had the values `before`.
   ShutdownKind shutdown_since(const Shutdowns& before) const;
 };
 
-// Reads the nodes and the interfaces of each cluster once. It does not notice later changes to them.
+// Looks up the status of simulated computers. Caches each cluster's nodes and network interfaces on first use, and so
+// misses later changes to them.
 class Inventory {
  public:
   explicit Inventory(Transaction& tx) : tx_(tx) {}
 
-  // What the description leaves open stays open.
+  // Returns a computer's status. Its domain, release and adapters stay unset unless a test has specified them.
   ComputerStatus status(const std::string& name);
 
-  // Also fills in the domain, release, adapters and addresses that the computer has as a node.
+  // Returns a computer's status, including the domain, release, adapters and addresses that it has as a cluster node.
   ComputerStatus full_status(const std::string& name);
 
-  // Returns the described computers and those of simulated clusters, sorted.
+  // Returns the sorted names of the computers that tests have defined and, unless `only_described`, of all nodes of
+  // simulated clusters.
   std::vector<std::string> names(bool only_described);
 
-  // Returns the number of a cluster's node, whatever its computer believes. 0: there is none.
+  // Returns the number of the cluster's node with this name, or 0. Finds a node even if its computer has been wiped.
   std::uint32_t node_named(const std::string& cluster_id, const std::string& name);
 
  private:
@@ -51,18 +54,20 @@ class Inventory {
   std::vector<Adapter> adapters_of(const ComputerStatus& status, bool is_full);
 
   Transaction& tx_;
-  std::map<std::string, std::map<std::string, std::uint32_t>> numbers_;           // by cluster and folded name
-  std::map<std::string, std::map<std::string, std::vector<Record>>> interfaces_;  // by cluster and node id
+  // Cached node numbers, by cluster ID and case-folded node name.
+  std::map<std::string, std::map<std::string, std::uint32_t>> numbers_;
+  // Cached registry keys of network interfaces, by cluster ID and node ID.
+  std::map<std::string, std::map<std::string, std::vector<Record>>> interfaces_;
 };
 
 struct SeenDisks {
-  std::vector<DiskId> known;      // the configured ones, then the others that some computer sees
-  std::vector<DiskId> shared;     // those of them that two computers see, or the only one
-  std::vector<DiskId> visible{};  // those of them that some computer sees
+  std::vector<DiskId> known;      // all disks: the configured ones first, then any others that a computer sees
+  std::vector<DiskId> shared;     // disks that at least two computers see, or the sole computer if there is only one
+  std::vector<DiskId> visible{};  // disks that at least one computer sees
 };
 SeenDisks disks_seen_by(const std::vector<Computer>& computers, const std::vector<DiskId>& configured);
 
-// The same for the nodes of a cluster that are up.
+// Returns which disks the cluster's running nodes see. The list `known` also covers the nodes that are down.
 Result<SeenDisks> disks_of_nodes(Context context, const std::string& cluster_id, const std::vector<DiskId>& configured);
 
 }  // namespace clus::model

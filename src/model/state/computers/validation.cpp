@@ -18,7 +18,7 @@
 namespace clus::model {
 namespace {
 
-// Returns the position of the first of the most frequent texts, in any case.
+// Returns the index of the most frequent string, ignoring case. In a tie, the earliest wins.
 std::size_t most_frequent(const std::vector<std::string>& texts) {
   std::map<std::string, std::size_t> counts;
   for (const std::string& text : texts) ++counts[fold_case(text)];
@@ -30,7 +30,8 @@ std::size_t most_frequent(const std::vector<std::string>& texts) {
 
 std::string domain_in_words(const std::string& domain) { return domain.empty() ? "a workgroup" : "domain " + domain; }
 
-// Returns whether a node can join a cluster that operates at this version.
+// Returns whether a node with this Windows release can join a cluster at `version`: it needs the same functional level,
+// or the next one.
 bool can_join(const WindowsRelease& release, std::uint32_t version) {
   const std::uint32_t level = functional_level_of(version), own = functional_level_of(release.highest_version);
   return own == level || own == level + 1;
@@ -180,7 +181,8 @@ class ComputerValidator {
     }
   }
 
-  // A computer without a gateway reaches only its own subnets. Those without adapters are beside the first that has any.
+  // Flags each computer that cannot reach the others, because it has no gateway and shares no subnet with them.
+  // Computers that specify no adapters pass, because they get the subnets of another node.
   void check_routes() {
     std::map<Subnet, std::size_t> users;
     for (const auto& [key, network] : cluster_id_.empty() ? Rows() : networks_with_nodes(tx_, cluster_id_))
@@ -200,7 +202,8 @@ class ComputerValidator {
     }
   }
 
-  // In a lab of Vagrant or QEMU, all NAT adapters have one address, and Windows creates the cluster.
+  // Flags duplicate IP addresses. Setup only warns, because Windows does create clusters in Vagrant or QEMU labs, where
+  // all NAT adapters have the same address.
   void check_addresses() {
     AddressBook book(tx_);
     for (std::size_t i = 0; i < size(); ++i) {
@@ -234,7 +237,7 @@ class ComputerValidator {
   }
 
   Transaction& tx_;
-  const std::string cluster_id_;  // empty: a new cluster
+  const std::string cluster_id_;  // empty when validating for a new cluster
   Expectations expected_;
   Inventory inventory_;
   Validation found_;
@@ -269,10 +272,11 @@ Validation validate_for_account(Transaction& tx, const std::string& cluster_id, 
   return ComputerValidator(tx, cluster_id, {.domain = domain, .is_domain_fixed = !domain.empty()}).run_for_account();
 }
 
-// A computer without a description can only have the wrong release, which takes no look at the other nodes.
 Status check_newcomer(Transaction& tx, const std::string& cluster_id, const std::string& name,
                       const WindowsRelease* configured) {
   const Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
+  // Run the full validation only for a computer with settings from a test. Any other can only be in a cluster already,
+  // or have an incompatible default release.
   if (cluster.number(value::kOfMachines) == 0 && read_computer(tx, name).is_described) {
     const Validation found = validate_for_cluster(tx, cluster_id, {name}, {.release = configured});
     if (const Defect* const refusal = found.refusal_of(0)) return cause::keep(refusal->status, refusal->with_remedy());

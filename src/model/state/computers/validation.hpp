@@ -1,9 +1,9 @@
 #pragma once
-// Decides which computers can be nodes of one cluster, and what that cluster gets from them. CreateCluster,
-// AddClusterNode and Test-Cluster all ask here.
+// Checks whether simulated computers can be nodes of one cluster, and derives that cluster's domain, Windows release,
+// networks and disks. Used by CreateCluster, AddClusterNode and Test-Cluster.
 //
-// Validation reports every defect. Setup refuses one only if a source shows Windows doing so, and otherwise advises of it.
-// docs/reference/setup-refusals.md has each rule with its source.
+// Validation reports every defect. Setup fails for a defect only if a source shows that Windows does, and otherwise
+// warns. docs/reference/setup-refusals.md lists each rule with its source.
 #include <string>
 #include <vector>
 
@@ -12,62 +12,66 @@
 namespace clus::model {
 
 struct Defect {
-  const char* subject;  // power, feature, membership, release, domain or network
+  const char* subject;  // category: "power", "feature", "membership", "release", "domain" or "network"
   Error status;
   std::string why;
-  const char* advice = nullptr;  // not null: setup goes on, and gives this remedy
-  const char* remedy = nullptr;  // of a refusal. Released tests compare `why` in the reports of CreateCluster
+  const char* advice = nullptr;  // if set, setup tolerates the defect, and only warns with this advice
+
+  // How to fix a defect that fails setup. Separate from `why`, because existing tests expect exactly `why` in
+  // CreateCluster's progress reports.
+  const char* remedy = nullptr;
 
   std::string with_remedy() const { return remedy ? why + " " + remedy : why; }
 };
 
 inline constexpr char kDuplicateAddressAdvice[] = "Give each node its own address, unless the adapter is behind NAT.";
 
-// What the caller's request and configuration say.
+// Defaults and constraints for validating computers, from the caller's request and the configuration.
 struct Expectations {
-  std::string domain{};          // of computers that name none; empty: not known
-  bool is_domain_fixed = false;  // the computers cannot outvote it
+  std::string domain{};          // default for computers that specify no domain; empty if unknown
+  bool is_domain_fixed = false;  // the cluster gets `domain` even if most computers are in another one
   bool needs_one_domain = true;
-  bool has_account = true;                  // the name of the cluster
-  const WindowsRelease* release = nullptr;  // of computers that name none
-  std::vector<DiskId> disks{};              // the same
+  bool has_account = true;                  // the cluster's name has, or will get, a computer account
+  const WindowsRelease* release = nullptr;  // default for computers that specify no Windows release
+  std::vector<DiskId> disks{};              // default for computers that specify no disks
 };
 
 struct FoundNetwork {
   Subnet subnet;
-  bool is_for_clients = false;  // some adapter on it has a gateway
+  bool is_for_clients = false;  // clients can use the network, because an adapter on it has a gateway
   bool dhcp = false;
 };
 
 struct Validation {
   std::vector<Computer> computers;
-  std::vector<std::vector<Defect>> defects;  // of each computer
+  std::vector<std::vector<Defect>> defects;  // the defects of each computer, in the order of `computers`
 
-  // The rest is about the computers that setup does not refuse.
-  std::optional<std::string> domain{};  // empty: a workgroup
+  // The cluster's DNS domain; an empty string means a workgroup. Computers that setup rejects contribute neither to
+  // this member nor to the following ones.
+  std::optional<std::string> domain{};
   const WindowsRelease* release = nullptr;
-  std::vector<FoundNetwork> networks{};  // none: no adapter is described
+  std::vector<FoundNetwork> networks{};  // the computers' subnets; empty if no computer specifies adapters
   SeenDisks disks{};
 
-  // Returns the first defect for which setup refuses a computer. Null: there is none.
+  // Returns the first defect that makes setup reject the computer with this index, or null if there is none.
   const Defect* refusal_of(std::size_t computer) const;
   void advise(const StrictMode& strict, const char* call) const;
 };
 
-// A new cluster has the release and the domain of most of its computers, or in a tie those that come first. If
-// some have the previous release, it has that one, as during a rolling upgrade.
+// Validates the computers for a new cluster. The cluster gets the most common Windows release and domain, or in a tie
+// the first. If some computers have the preceding release, it gets that one, as during a rolling upgrade.
 Validation validate_for_new_cluster(Transaction& tx, const std::vector<std::string>& names,
                                     const Expectations& expected);
 
-// Validates computers that are nodes of the cluster, or are to be added.
+// Validates computers against an existing cluster. They may be its nodes, or candidates for being added.
 Validation validate_for_cluster(Transaction& tx, const std::string& cluster_id, const std::vector<std::string>& names,
                                 const Expectations& expected);
 
-// Validates only the domains of a cluster's nodes, for an account that the cluster is to get. Without a `domain`, the
-// computers choose one, as for a new cluster.
+// Checks that all nodes of a cluster are in `domain`, before the cluster gets a computer account there. If `domain` is
+// empty, uses the most common domain of the nodes.
 Validation validate_for_account(Transaction& tx, const std::string& cluster_id, const std::string& domain);
 
-// Returns the refusal of a computer that is to be added, with its cause, and advises of its other defects.
+// Validates a computer for AddClusterNode. Fails for the first fatal defect, and otherwise warns of any minor ones.
 Status check_newcomer(Transaction& tx, const std::string& cluster_id, const std::string& name,
                       const WindowsRelease* configured);
 
