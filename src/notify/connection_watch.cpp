@@ -24,7 +24,7 @@ std::optional<model::Record> row_after(const store::Event& event) {
 
 bool is_row_up(const std::optional<model::Record>& row) { return row && model::state_of(*row) == NodeState::Up; }
 
-// Returns 0 if the store cannot tell.
+// Returns the number of the node that owned the core group at `revision`, or 0 if that cannot be read.
 std::uint32_t core_owner_at(model::Context context, const std::string& cluster_id, store::Revision revision) {
   std::string id;
   (void)model::inspect(context, {model::keys::seq(cluster_id)}, [&](model::Transaction& tx) {

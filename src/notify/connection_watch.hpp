@@ -1,5 +1,5 @@
 #pragma once
-// Follows what becomes of one connection, batch by batch. Ports of both kinds use it.
+// Detects when the connection behind a notification port breaks or recovers, because a node goes down or comes back.
 #include <optional>
 #include <string>
 #include <utility>
@@ -9,22 +9,24 @@
 
 namespace clus::notify {
 
-// Not shared between threads.
+// Tracks the nodes on which one client connection depends, through the store's committed changes. Not thread-safe.
 class ConnectionWatch {
  public:
   ConnectionWatch(model::Context context, std::string cluster_id, model::Connection connection)
       : context_(context), cluster_id_(std::move(cluster_id)), connection_(std::move(connection)) {}
 
-  // Reads the state at this revision; 0: the present one.
+  // Loads the initial state of quorum and of the connection's nodes, at `revision` or, if that is 0, at the newest.
   Status begin(store::Revision revision);
 
   struct News {
-    bool is_missed = false;  // the connection was refused before the batch or after it
+    // The connection was broken before or after this transaction, so the client misses its events.
+    bool is_missed = false;
     bool is_lost = false, is_reconnected = false;
   };
   News follow(const store::Batch& batch);
 
-  // Returns whether a node keeps the program from the cluster. The lack of a quorum does not count.
+  // Returns whether the connection is broken, because its server node is down or the client's node is cut off. A lost
+  // quorum alone does not count.
   bool is_refused() const;
 
  private:

@@ -31,7 +31,8 @@ std::vector<model::Value> derived_values_of(Mirror& mirror, const model::Target&
   });
 }
 
-// What is on an isolated node is unmonitored until that returns, or until it leaves.
+// Adds to `ids` the objects whose Unmonitored status `row` may change. Groups and resources on an isolated node are
+// unmonitored until the node returns, or the group moves away.
 void add_unmonitored(const RowChange& row, Mirror& mirror, std::set<Id>& ids) {
   if (row.kind == RowChange::Kind::Resource) return;
   const bool is_node = row.kind == RowChange::Kind::Node;
@@ -53,7 +54,8 @@ void add_unmonitored(const RowChange& row, Mirror& mirror, std::set<Id>& ids) {
   if (const Object* group = mirror.find(ObjectType::Group, fold_case(row.id))) add(fold_case(row.id), *group);
 }
 
-// A group goes by its resources, and a drained node by the groups that were sent away from it.
+// Adds to `ids` the objects whose computed properties may depend on this changed row: its own object, a resource's
+// group, and the node from which a group was drained.
 void add_concerned(const RowChange& row, Mirror& mirror, std::set<Id>& ids) {
   const Id id{type_of(row.kind), fold_case(row.id)};
   ids.insert(id);
@@ -68,7 +70,8 @@ void add_concerned(const RowChange& row, Mirror& mirror, std::set<Id>& ids) {
     ids.insert({ObjectType::Node, std::to_string(node)});
 }
 
-// A lock fault shows in the status of a resource and of its group.
+// Adds to `ids` each resource that a change of injected faults locks or unlocks, and its group. Both report the lock in
+// their status.
 void add_concerned_by_faults(const model::Record& stored, Mirror& mirror, std::set<Id>& ids) {
   const auto locks_among = [](std::vector<faults::Fault> all) {
     std::erase_if(all, [](const faults::Fault& each) { return each.step != faults::Step::Lock; });
@@ -87,14 +90,16 @@ void add_concerned_by_faults(const model::Record& stored, Mirror& mirror, std::s
   }
 }
 
-// The row of the quorum has the backlog, in which a drain may end.
+// Adds to `ids` the cluster and its paused nodes, after the quorum row has changed. That row also holds deferred group
+// updates, which can complete a node's drain.
 void add_concerned_by_quorum(Mirror& mirror, std::set<Id>& ids) {
   ids.insert({ObjectType::Cluster, {}});
   for (const auto& [id, node] : mirror.all(ObjectType::Node))
     if (node.state == static_cast<std::uint32_t>(NodeState::Paused)) ids.insert({ObjectType::Node, id});
 }
 
-// An interface tells the name of its network.
+// Adds to `ids` the objects whose computed properties may depend on this changed registry key. A change to a network
+// affects the interfaces, because they report its name.
 void add_concerned(const KeyChange& key, Mirror& mirror, std::set<Id>& ids) {
   if (key.values.empty()) return;
   if (key.path.empty() || key.path == kQuorumKey) ids.insert({ObjectType::Cluster, {}});
@@ -116,7 +121,8 @@ std::optional<model::Target> target_of(Mirror& mirror, const Id& id) {
   return model::Target{kind_of(id.first)->stored_as, object->id};
 }
 
-// Until all groups of a drain have arrived, any other group, rule or fault can change the result.
+// Adds to `ids` the nodes whose drain has no final result yet. Until all drained groups have settled elsewhere, a
+// change to any group, affinity rule or injected fault can alter the drain status.
 void DerivedValues::add_drains_with_open_result(Mirror& mirror, std::set<Id>& ids) {
   const auto has_arrived = [](const auto& group) {
     return model::read_place(group.second).memory().has_survived_drain;
@@ -144,7 +150,8 @@ void DerivedValues::expect(const Changes& changes, Mirror& mirror) {
   if (changes.faults) add_concerned_by_faults(*changes.faults, mirror, concerned);
   add_drains_with_open_result(mirror, concerned);
 
-  // Time alone ends the wait of a group. Asked at a later time, it would seem never to have waited.
+  // Compute the previous properties of uncached objects as of when tracking began. A group's wait to start can expire
+  // by time alone, so at the current time the group would seem never to have waited, and its event would be lost.
   Picture& picture = mirror.picture();
   const Millis now_ms = picture.time();
   if (!since_ms_) since_ms_ = now_ms;
@@ -159,8 +166,9 @@ void DerivedValues::expect(const Changes& changes, Mirror& mirror) {
   picture.set_time(now_ms);
 }
 
-// A group may begin to wait because of its provider alone. When a wait ends, its own row changes. So one that is not
-// known yet counts as not having waited.
+// Marks for comparison the groups that depend on a group which has just left Online, because they may start waiting for
+// it without any write to their own rows. The end of a wait does cause a write, so a dependent that is not cached yet
+// counts as not having waited.
 void DerivedValues::expect_dependents(const Transition& transition) {
   Mirror& mirror = transition.mirror();
   constexpr auto kOnline = static_cast<std::uint32_t>(GroupState::Online);

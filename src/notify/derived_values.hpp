@@ -1,6 +1,6 @@
 #pragma once
-// Finds changes of the common properties that nobody sets, such as StatusInformation. No row holds them: the model
-// derives them, here from the picture before and after a transaction.
+// Detects changes of computed common properties, such as StatusInformation, for notification ports. These properties
+// are not stored, so they are computed before and after each transaction, and compared.
 #include <map>
 #include <optional>
 #include <set>
@@ -12,27 +12,31 @@
 
 namespace clus::notify {
 
-using DerivedChanges = std::map<Id, std::vector<std::string>>;  // names of properties; the cluster has an empty id
+// The names of the computed properties that have changed, by object. The cluster itself has an empty ID.
+using DerivedChanges = std::map<Id, std::vector<std::string>>;
 
 class DerivedValues {
  public:
-  // To be called while the mirror is still as it was before these changes.
+  // Records the current computed properties of the objects that `changes` may affect. Call this before applying
+  // `changes` to `mirror`.
   void expect(const Changes& changes, Mirror& mirror);
 
-  // To be called afterwards.
+  // Returns the computed properties that have changed since expect(). Call this after the transaction has been applied.
   DerivedChanges find(const Transition& transition);
 
  private:
   void add_drains_with_open_result(Mirror& mirror, std::set<Id>& ids);
   void expect_dependents(const Transition& transition);
 
-  std::set<std::string> with_final_drain_;         // the nodes whose drained groups are known to have arrived
-  std::map<Id, std::vector<model::Value>> known_;  // of the objects that a change has concerned so far
+  // IDs of the nodes whose drained groups have all settled elsewhere, so that the drain's result is final.
+  std::set<std::string> with_final_drain_;
+  std::map<Id, std::vector<model::Value>> known_;  // the last computed properties of each object affected so far
   std::set<Id> expected_;
-  std::optional<Millis> since_ms_;  // all other objects have the values of this time
+  // Time of the first expect(). Objects that are not yet in `known_` are evaluated as of this time.
+  std::optional<Millis> since_ms_;
 };
 
-// Returns what the model calls an object; nothing if the mirror has no such object.
+// Converts an object's ID to the model::Target that property functions take. Returns nullopt for an unknown object.
 std::optional<model::Target> target_of(Mirror& mirror, const Id& id);
 
 }  // namespace clus::notify

@@ -1,22 +1,24 @@
 #pragma once
-// What a port has to load and to work out for its registrations.
+// Summarizes a notification port's registrations, to decide how much cluster state to load and which events to compute.
 
 namespace clus::notify {
 
-// How much of a cluster is kept in memory. Each has all of the one before.
+// How much of a cluster a notification port keeps in memory. Each level includes the previous one.
 enum class Detail {
-  ChangedNodes,  // the cluster itself, and each node from its first change on
-  Nodes,         // all nodes, networks, interfaces and resource types
-  Drains,        // the run-time rows of groups, from which properties of nodes are derived
-  Groups,        // all objects
+  ChangedNodes,  // only the cluster itself, and each node once it has changed
+  Nodes,         // adds all nodes, networks, interfaces and resource types
+  Drains,        // adds the run-time state of groups, which is needed to compute a node's drain status
+  Groups,        // adds groups, resources and group sets, and so has all objects
 };
 
-// Events that are many, or costly to find, are left out unless somebody has registered for them.
+// The categories of events that a notification port has registered for. Other categories are skipped where they are
+// numerous, or costly to compute.
 struct Interest {
-  bool groups = false;    // groups, resources and sets. Without them a node still tells which groups it gains and loses
-  bool registry = false;  // keys of the registry
-  bool derived = false;   // properties and possible owners that change although nobody sets them
-  bool cluster = false;   // the cluster's own events, networks, interfaces and resource types
+  // Events of groups, resources and group sets; not needed for a node's GROUP_GAINED or GROUP_LOST.
+  bool groups = false;
+  bool registry = false;  // events of cluster registry keys
+  bool derived = false;   // changes of computed properties, and implicit changes of possible owners
+  bool cluster = false;   // events of the cluster itself, networks, interfaces and resource types
 
   Detail detail() const {
     if (groups) return Detail::Groups;

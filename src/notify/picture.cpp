@@ -15,7 +15,7 @@ namespace {
 std::vector<store::Range> rows_of_objects(const std::string& cluster_id, Detail detail) {
   namespace keys = model::keys;
   std::vector<store::Range> ranges = {
-      {keys::seq(cluster_id)},        {keys::cluster(cluster_id)},  // for the time of its creation; no watch renews it
+      {keys::seq(cluster_id)},        {keys::cluster(cluster_id)},  // the cluster row is cached for its creation time
       {keys::reg(cluster_id, "")},    {keys::reg(cluster_id, model::quorum_key::kPath)},
       {keys::run_quorum(cluster_id)}, {keys::faults(cluster_id)}};
   if (detail == Detail::ChangedNodes) return ranges;
@@ -50,7 +50,7 @@ Result<std::unique_ptr<Picture>> Picture::load(store::Store& store, const std::s
   return picture;
 }
 
-// One transaction, so that nothing moves between its parts.
+// Loads all cached ranges in a single transaction, so that they are consistent with each other.
 Status Picture::read_newest() {
   store::Txn reads;
   reads.then.assign(kept_.begin(), kept_.end());
@@ -62,7 +62,8 @@ Status Picture::read_newest() {
   return {};
 }
 
-// One session reads the change log once. A read at a revision would do so for each range.
+// Loads all cached ranges as of the past revision `at`. A ReadSession scans the change log only once, whereas separate
+// reads at that revision would scan it for each range.
 Status Picture::read_past(store::Revision at) {
   revision_ = at;
   store::ReadSession session(store_, at);
@@ -74,7 +75,8 @@ Status Picture::read_past(store::Revision at) {
   return {};
 }
 
-// No watch renews the cluster's row, so its count of faults must not keep a reader from the row of the faults.
+// Caches a row. The cached copy of the cluster's own row is never refreshed, so mark it as having injected faults.
+// Otherwise its stale count could make readers skip faults that were added later.
 void Picture::put(store::Bytes key, store::Bytes value) {
   if (auto cluster = key == cluster_row_ ? model::decode(value) : std::nullopt) {
     model::assume_faults(*cluster);

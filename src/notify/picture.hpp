@@ -1,6 +1,6 @@
 #pragma once
-// The rows that describe the objects of a cluster, as they were at one revision. The functions of the model read them
-// as they read the store, so an event tells what a call would have been told at that change, however late it is read.
+// An in-memory snapshot of a cluster's objects at one revision. It implements the Store interface, so the usual query
+// functions can fill an event with the state at the time of the change, however late the event is fetched.
 #include <map>
 #include <memory>
 #include <string>
@@ -13,33 +13,36 @@
 
 namespace clus::notify {
 
-// Rows that it does not keep are read from the history of the store. It takes no writes. Not shared between threads.
+// A read-only snapshot of a cluster's rows. Rows that it does not cache are read from the store's history. Not
+// thread-safe.
 class Picture final : public store::Store {
  public:
-  // `at` 0: the newest revision. InvalidData: the store has forgotten that one.
+  // Loads a snapshot at revision `at`, or at the newest if `at` is 0. Fails with InvalidData if `at` has been
+  // compacted.
   static Result<std::unique_ptr<Picture>> load(store::Store& store, const std::string& cluster_id, Detail detail,
                                                store::Revision at);
 
-  // Goes to the revision before the next batch, where all is as it was. The store may have forgotten earlier ones.
+  // Advances the snapshot to the revision just before `batch`, the cluster's next change. No row differs at that
+  // revision, and unlike the old one it is unlikely to have been compacted.
   void approach(const store::Batch& batch) { revision_ = batch.revision - 1; }
   void apply(const store::Batch& batch, Millis written_ms);
   Detail detail() const { return detail_; }
   store::Revision revision() const { return revision_; }
 
-  // Calls `visit` with the rest of the key and the value of each kept row whose key begins so.
+  // Calls `visit(key, value)` for each cached row whose key starts with `prefix`. The key is passed without the prefix.
   template <class Visit>
   void for_each(const std::string& prefix, Visit&& visit) const {
     for (auto row = rows_.lower_bound(prefix); row != rows_.end() && row->first.starts_with(prefix); ++row)
       visit(std::string_view(row->first).substr(prefix.size()), row->second);
   }
 
-  // The clock of the context stands at the last change.
+  // Returns a context for querying this snapshot. Its clock is frozen at the time of the last applied change.
   model::Context context() { return {*this, random_, clock_}; }
   Millis time() const { return clock_.now(); }
   void set_time(Millis time_ms) { clock_.set(time_ms); }
 
-  // Returns what `read` returns, a function of a Transaction&. Damaged rows count as missing: it is the reading calls
-  // that report damage.
+  // Runs `read(Transaction&)` on the snapshot, and returns its result. Corrupt rows count as missing, because reporting
+  // corruption is left to the API's query functions.
   template <class Read>
   auto read(Read&& read) {
     decltype(read(std::declval<model::Transaction&>())) found{};
@@ -50,7 +53,7 @@ class Picture final : public store::Store {
     return found;
   }
 
-  // Returns whether the store has failed to tell a row that is not kept. What was read since may be wrong.
+  // Returns whether reading an uncached row from the store's history has failed, so that results may be wrong.
   bool is_incomplete() const { return incomplete_; }
 
   Result<store::TxnResult> txn(const store::Txn& txn) override;
@@ -79,7 +82,7 @@ class Picture final : public store::Store {
 
   store::Store& store_;
   const Detail detail_;
-  const std::string cluster_row_;  // its key
+  const std::string cluster_row_;  // store key of the cluster's own row
   const std::vector<store::Range> kept_;
   std::map<store::Bytes, store::Bytes> rows_;
   store::Revision revision_ = 0;

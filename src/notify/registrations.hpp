@@ -1,5 +1,6 @@
 #pragma once
-// The registrations of one port. Adding, removing and finding those of an event do not look at those of other objects.
+// Holds the registrations of one notification port. They are indexed by object, registry key and handle, so that
+// dispatching an event does not scan those of other objects.
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -13,32 +14,34 @@
 
 namespace clus::notify {
 
-inline constexpr std::size_t kMostRegistrations = 100'000;  // of a port
+inline constexpr std::size_t kMostRegistrations = 100'000;  // limit per notification port
 
-// NoSystemResources, with its cause, if a port cannot have so many.
+// Fails with NoSystemResources if `count` exceeds the limit on the registrations of a notification port.
 Status check_registrations(std::size_t count);
 
-// Not shared between threads.
+// The set of registrations of one notification port. Not thread-safe.
 class Registrations {
  public:
   std::size_t size() const { return all_.size(); }
   bool has(const Registration& registration) const { return all_.contains(registration); }
-  void add(Registration registration);  // does nothing if it has the same already
+  void add(Registration registration);  // does nothing if an equal registration exists
 
-  // The state was replaced: all present registrations precede every revision of the new one.
+  // Makes all existing registrations match events of any revision. Call this after the store has been replaced, as by a
+  // restore, because its revisions may then be lower than before.
   void forget_revisions() { replaced_at_ = added_; }
 
   void remove_of(const void* handle);
   void remove_ended_by(const Event& event, store::Revision revision);
 
-  // Returns the keys of those that are told of an event of this revision, the oldest first.
+  // Returns the notification keys of the registrations that want `event` and predate its `revision`, oldest first.
   std::vector<std::uintptr_t> keys_for(Version version, const Event& event, store::Revision revision) const;
 
-  // Returns the oldest one that was there before this revision, or null.
+  // Returns the oldest registration that was made before `revision`, or null.
   const Registration* first_before(store::Revision revision) const;
 
  private:
-  using All = std::map<Registration, std::uint64_t, ByRequest>;  // with numbers that ascend as they come
+  // Maps each registration to its insertion sequence number.
+  using All = std::map<Registration, std::uint64_t, ByRequest>;
   using Entry = All::const_iterator;
   template <class Key>
   using Index = std::map<std::pair<Key, std::uint64_t>, Entry>;
@@ -47,10 +50,11 @@ class Registrations {
   bool precedes(const All::value_type& entry, store::Revision revision) const;
 
   All all_;
-  Index<std::string_view> by_object_, by_key_;  // the texts are those in all_
+  // Indexes by object ID and by registry path. The string views point into `all_`.
+  Index<std::string_view> by_object_, by_key_;
   Index<std::uintptr_t> by_handle_;
   std::uint64_t added_ = 0;
-  std::uint64_t replaced_at_ = 0;  // added_ when the state was last replaced
+  std::uint64_t replaced_at_ = 0;  // the value of `added_` when the store was last replaced
 };
 
 }  // namespace clus::notify

@@ -1,26 +1,29 @@
 #pragma once
-// The events of one transaction, subject by subject. What each carries is in MS-CMRP 3.1.4.2.138. translate() gives
-// them their order.
+// Each tell_*() function emits one category of notification events for a transaction. translate() calls them in the
+// order of delivery. MS-CMRP 3.1.4.2.138 specifies the content of each event.
 #include "notify/derived_values.hpp"
 #include "notify/transition.hpp"
 
 namespace clus::notify {
 
-// tell_lifetimes.cpp
+// Emits an event for each object that the transaction has created.
 void tell_added(Transition& transition);
-void tell_members(Transition& transition);  // resources that groups have gained or lost, and groups of sets
+// Emits events for resources that joined or left a group, and for groups that joined or left a group set.
+void tell_members(Transition& transition);
 void tell_deleted(Transition& transition);
 
-// tell_properties.cpp. `derived` are the changes of properties that nobody sets.
-void tell_set_properties(Transition& transition, DerivedChanges& derived);  // takes out of `derived` what it tells
+// Emits events for the properties that the transaction has written. `derived` lists changed computed properties; those
+// that go into the same events are removed from it.
+void tell_set_properties(Transition& transition, DerivedChanges& derived);
 void tell_derived_properties(Transition& transition, const DerivedChanges& derived);
 
-// tell_relations.cpp
+// Emits an event for each list of preferred or possible owners that the transaction has changed.
 void tell_owner_lists(Transition& transition);
-void tell_owners_of_all(Transition& transition);  // of what may run anywhere, when a node has come or gone
+// If a node was added or evicted, emits POSSIBLE_OWNERS for each resource and resource type that may run on any node.
+void tell_owners_of_all(Transition& transition);
 void tell_dependencies(Transition& transition);
 
-// tell_states.cpp
+// Emits events for changed states and owners, and for changes of Cluster Shared Volumes and resource DLLs.
 void tell_states(Transition& transition);
 void tell_membership_and_quorum(Transition& transition);
 

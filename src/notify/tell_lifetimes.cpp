@@ -1,4 +1,4 @@
-// Events of objects that come to a cluster, a group or a set, and of those that leave.
+// Emits the notification events for objects that are created or deleted, or that join or leave a group or group set.
 #include <set>
 
 #include "model/properties/property_list.hpp"
@@ -8,7 +8,8 @@
 namespace clus::notify {
 namespace {
 
-// The flag belongs to `parent`, whose registrations get the event, but the event names the new object.
+// Emits the ADDED event of a new object. The event names that object, but is delivered to the registrations of its
+// parent, because `flag` is one of the parent's flags.
 Event& tell_new(Transition& transition, ObjectType type, const Object& object, ObjectType parent, std::uint64_t flag,
                 const std::string& parent_id) {
   Event& event = transition.tell(kind_of(type)->added, type, flag, object);
@@ -47,12 +48,12 @@ void tell_new(Transition& transition, ObjectType type, const Transition::Touched
     event.buffer = model::text_bytes(object.node);
   } else if (type == ObjectType::Resource) {
     tell_new_resource(transition, object);
-  } else {  // No flag says that there is a new set.
+  } else {  // a group set has no ADDED flag, so report a new one as a property change
     transition.tell(0, type, set_flag::kCommonProperty, object);
   }
 }
 
-// Returns the members that `in` has and `not_in` has not.
+// Returns the members of the group or group set `in` that `not_in` lacks. A null object has no members.
 std::vector<std::string> members_only_of(const Object* in, const Object* not_in) {
   if (!in || (not_in && in->contains == not_in->contains)) return {};
   std::vector<std::string> members = in->contains;
@@ -70,7 +71,8 @@ std::vector<std::string> gained_by(const Transition::Touched& parent) {
   return members_only_of(parent.after, parent.before ? &*parent.before : nullptr);
 }
 
-// For a port of the first kind, its resources are a property of a group.
+// Emits the event for a resource that a group has gained or lost. Version 1 ports see it as a property change of the
+// group.
 void tell_resource_of(Transition& transition, const Transition::Touched& group, std::uint64_t flag,
                       const std::string& folded_id) {
   const Object* const resource = transition.find(ObjectType::Resource, folded_id);
@@ -83,7 +85,8 @@ void tell_resource_of(Transition& transition, const Transition::Touched& group, 
         model::text_bytes(group.object().id);
 }
 
-// No source tells what these carry. They name the group, and the set as its parent.
+// Emits the event for a group that was added to or removed from a group set. Its content is undocumented, so it names
+// the group, with the set as its parent.
 void tell_group_of(Transition& transition, const Object& set, std::uint64_t flag, const std::string& folded_id) {
   const Object* const group = transition.find(ObjectType::Group, folded_id);
   if (!group) return;
@@ -93,7 +96,7 @@ void tell_group_of(Transition& transition, const Object& set, std::uint64_t flag
 
 }  // namespace
 
-// Each object comes after those that it refers to.
+// Emits an event for each new object, after those of the objects that it refers to: a resource after its group.
 void tell_added(Transition& transition) {
   for (const ObjectType type : {ObjectType::Network, ObjectType::Node, ObjectType::Interface, ObjectType::ResourceType,
                                 ObjectType::Group, ObjectType::Resource, ObjectType::GroupSet})
@@ -101,7 +104,8 @@ void tell_added(Transition& transition) {
       if (!each.before) tell_new(transition, type, each);
 }
 
-// Losses come first, so that nothing seems to be in two places.
+// Emits events for changed members of groups and group sets. Losses come first, so that no member appears to be in two
+// places at once.
 void tell_members(Transition& transition) {
   for (const auto& group : transition.touched(ObjectType::Group))
     for (const std::string& id : lost_by(group)) tell_resource_of(transition, group, group_flag::kResourceLost, id);
@@ -114,7 +118,7 @@ void tell_members(Transition& transition) {
     for (const std::string& id : gained_by(set)) tell_group_of(transition, *set.after, set_flag::kGroupAdded, id);
 }
 
-// Each object goes before those that it refers to.
+// Emits an event for each deleted object, before those of the objects that it refers to: a resource before its group.
 void tell_deleted(Transition& transition) {
   for (const ObjectType type : {ObjectType::GroupSet, ObjectType::Resource, ObjectType::Group, ObjectType::ResourceType,
                                 ObjectType::Interface, ObjectType::Node, ObjectType::Network})

@@ -1,4 +1,4 @@
-// Events of common and private properties. They carry a property list with the new values.
+// Emits the notification events for changed common and private properties. Most carry a property list of new values.
 #include <algorithm>
 
 #include "base/contains.hpp"
@@ -20,14 +20,15 @@ const Object& object_or_cluster(Transition& transition, const Id& id) {
   return object ? *object : cluster;
 }
 
-// Without a value there is no list, so only a port of the first kind is told.
+// Emits a property event that carries `properties` as a property list. If there are none, only version 1 ports get it.
 void tell_list(Transition& transition, const Id& id, std::uint64_t flag,
                const std::vector<model::ListedProperty>& properties) {
   Event& event = transition.tell_property(id.first, properties.empty() ? 0 : flag, object_or_cluster(transition, id));
   if (!properties.empty()) event.buffer = model::write_property_list(properties);
 }
 
-// Returns a value that no table knows. One that was deleted has no data, as when a program lists it to delete it.
+// Converts a changed registry value that is not a predefined property to a property list entry. A deleted value has no
+// data, as in a property list that deletes it.
 model::ListedProperty as_listed(const KeyChange& key, const ValueChange& change) {
   const model::Value& value = key.value(change);
   model::ListedValue listed = model::listed_unknown(value);
@@ -63,7 +64,8 @@ bool has_common(const Id& id, const KeyChange& key) {
                      [&](const auto& change) { return !has_own_flag(id, change); });
 }
 
-// The list has the properties that were derived anew, those that the changed values hold, and the other such values.
+// Emits the common property event for a changed object key. Its list has the changed properties, both computed and
+// stored, followed by any changed registry values that are not properties.
 void tell_common(Transition& transition, const Id& id, model::ObjectKind kind, const KeyChange& key,
                  DerivedChanges& derived) {
   Names names;
@@ -115,14 +117,16 @@ void tell_key(Transition& transition, const ObjectKind& kind, const std::string&
   const Object* const object = transition.staying(kind.type, folded_id);
   const Id id{kind.type, folded_id};
   if (!object || !has_common(id, key)) return;
-  if (transition.mirror().picture().detail() == Detail::ChangedNodes) return;  // nobody asks, and it would read history
-  if (kind.type == ObjectType::GroupSet)  // No source tells what the events of a set carry.
+  // Skip the event if the port caches only changed nodes: it wants no properties, and reading them would be slow.
+  if (transition.mirror().picture().detail() == Detail::ChangedNodes) return;
+  if (kind.type == ObjectType::GroupSet)  // the content of group set events is undocumented, so send no property list
     transition.tell_property(kind.type, kind.common_flag, *object);
   else
     tell_common(transition, id, kind.stored_as, key, derived);
 }
 
-// No flag is about the dependencies of a group. They count as a change of the property that tells whether it waits.
+// Reports a change of a group's dependencies as a change of its StatusInformation, because no event flag covers group
+// dependencies.
 void count_as_status(Transition& transition, const KeyChange& dependencies, DerivedChanges& derived) {
   for (const ValueChange& value : dependencies.values) {
     if (!transition.staying(ObjectType::Group, value.name)) continue;

@@ -1,4 +1,5 @@
-// Events of where objects may run and of what they need. They carry what the enumerations say at that change.
+// Emits the notification events for changed preferred owners, possible owners and dependencies. Group and resource
+// events carry the new list or expression, as of that change.
 #include <algorithm>
 #include <iterator>
 #include <set>
@@ -12,7 +13,7 @@
 namespace clus::notify {
 namespace {
 
-// Returns a MULTI_SZ.
+// Returns the IDs of the listed objects as a MULTI_SZ, which is empty if listing them has failed.
 std::string ids_of(const Result<std::vector<model::Listed>>& listed) {
   std::string ids;
   if (listed)
@@ -39,8 +40,8 @@ std::set<std::string> providers_in(const model::Value& value) {
   return ids;
 }
 
-// Returns the folded ids of the objects that somebody has begun or ceased to need.
-std::set<std::string> other_providers(const KeyChange& key) {
+// Returns the case-folded IDs of the providers that have gained or lost a dependent in this change of dependencies.
+std::set<std::string> changed_providers(const KeyChange& key) {
   std::map<std::string, const model::Value*> old;
   for (const model::Value& value : key.before.values) old.emplace(fold_case(value.name), &value);
   std::set<std::string> others;
@@ -63,7 +64,7 @@ void tell_of_resources(Transition& transition, const KeyChange& key) {
       transition.tell_property(ObjectType::Resource, resource_flag::kDependencies, *resource).buffer =
           model::text_bytes(expression ? *expression : "");
     }
-  for (const std::string& id : other_providers(key))
+  for (const std::string& id : changed_providers(key))
     if (const Object* provider = transition.staying(ObjectType::Resource, id))
       transition.tell(0, ObjectType::Resource, resource_flag::kDependents, *provider).buffer =
           ids_of(model::list_resource(context, cluster_id, provider->id, model::list::kResourceProvides));
@@ -75,7 +76,7 @@ void tell_of_sets(Transition& transition, const KeyChange& key) {
       transition.tell(0, ObjectType::GroupSet, flag, *set);
   };
   for (const ValueChange& change : key.values) tell(change.name, set_flag::kDependencies);
-  for (const std::string& id : other_providers(key)) tell(id, set_flag::kDependents);
+  for (const std::string& id : changed_providers(key)) tell(id, set_flag::kDependents);
 }
 
 }  // namespace
@@ -95,7 +96,7 @@ void tell_owner_lists(Transition& transition) {
 }
 
 void tell_owners_of_all(Transition& transition) {
-  if (!transition.has_other_nodes()) return;
+  if (!transition.has_added_or_evicted_node()) return;
   std::optional<std::string> all_nodes;
   for (const ObjectType type : {ObjectType::ResourceType, ObjectType::Resource}) {
     std::set<std::string> told;

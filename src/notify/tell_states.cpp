@@ -1,4 +1,4 @@
-// Events of what runs, and where: states, owners, shared volumes, the membership and the quorum.
+// Emits the notification events for changed states, group owners, Cluster Shared Volumes, membership and quorum.
 #include <algorithm>
 
 #include "base/text.hpp"
@@ -15,19 +15,21 @@ namespace {
 
 using Touched = Transition::Touched;
 
-// The event of a new node carries its state. Other new objects tell theirs only if it is not the first one.
-bool has_other_state(ObjectType type, const Touched& touched) {
+// Returns whether an object needs a state event. A new object needs one if it is not in its default state, except for a
+// group set, and for a node, whose ADDED event carries the state.
+bool has_new_state(ObjectType type, const Touched& touched) {
   if (touched.stays()) return touched.before->state != touched.after->state;
   return touched.after && type != ObjectType::Node && type != ObjectType::GroupSet &&
          touched.after->state != first_state(type);
 }
 
-bool has_other_owner(const Touched& group) { return group.stays() && group.before->owner != group.after->owner; }
+bool has_new_owner(const Touched& group) { return group.stays() && group.before->owner != group.after->owner; }
 
-// A group that has another owner tells its state, too: GetClusterGroupState returns both.
+// Emits the state events of all objects of `type`. A group also gets one if only its owner has changed, because
+// GetClusterGroupState returns both.
 void tell_states_of(Transition& transition, ObjectType type) {
   for (const Touched& each : transition.touched(type)) {
-    if (!has_other_state(type, each) && !has_other_owner(each)) continue;
+    if (!has_new_state(type, each) && !has_new_owner(each)) continue;
     Event& event = transition.tell(kind_of(type)->state, type, kind_of(type)->state_flag, *each.after);
     if (type != ObjectType::GroupSet) event.buffer = model::number_bytes(each.after->state);
   }
@@ -44,14 +46,15 @@ void tell_nodes(Transition& transition, const std::string& group_id, std::uint32
 
 void tell_owners(Transition& transition) {
   for (const Touched& group : transition.touched(ObjectType::Group)) {
-    if (!has_other_owner(group)) continue;
+    if (!has_new_owner(group)) continue;
     Event& event = transition.tell(0, ObjectType::Group, group_flag::kOwnerNode, *group.after);
     event.buffer = model::text_bytes(event.parent_id);
     tell_nodes(transition, group.after->id, group.before->owner, group.after->owner);
   }
 }
 
-// The batch itself has all that the events of the nodes carry.
+// Emits the nodes' GROUP_LOST and GROUP_GAINED events directly from the changed rows, for ports that do not keep groups
+// in memory.
 void tell_owners_without_groups(Transition& transition) {
   for (const RowChange& row : transition.changes().rows) {
     const std::uint32_t from = row.number_before(model::value::kOwner), to = row.number_after(model::value::kOwner);
@@ -73,7 +76,8 @@ void tell_volume_state(Transition& transition, const Object& volume, const std::
   event.buffer = model::write_property_list({{info.name, {model::listed_value(info, model::Format::Binary)}}});
 }
 
-// No source tells the name of the property, or what the other two events carry.
+// Emits the ADDED, REMOVED and STATE events of a Cluster Shared Volume. The content of the first two, and the property
+// name in the third, are undocumented and therefore guessed.
 void tell_volume(Transition& transition, const Touched& disk) {
   const bool was = disk.before && !disk.before->volume.empty(), is = disk.after && !disk.after->volume.empty();
   if (!was && !is) return;
@@ -85,7 +89,8 @@ void tell_volume(Transition& transition, const Touched& disk) {
   tell_volume_state(transition, volume, volume_info(transition.mirror(), volume));
 }
 
-// Each node that loses or regains its path tells its own state of the volume.
+// Emits a volume state event for each running node that an injected fault has disconnected from a Cluster Shared
+// Volume, or that has regained its path.
 void tell_paths(Transition& transition) {
   const Mirror& mirror = transition.mirror();
   if (mirror.path_faults() == transition.earlier_path_faults()) return;
@@ -108,7 +113,7 @@ void tell_upgrade(Transition& transition, const Touched& resource) {
     transition.tell(0, ObjectType::ResourceType, type_flag::kDllUpgraded, *type).buffer = node;
 }
 
-// It reads the rows, because the mirror may hold no resources.
+// Returns the disk witness, if any. Reads the stored rows, because the port may not keep resources in memory.
 std::optional<Object> quorum_disk(model::Transaction& tx, const std::string& cluster_id) {
   const std::string id = model::witness_of(tx, cluster_id);
   const auto key = id.empty() ? std::nullopt : tx.read(model::keys::reg_resource(cluster_id, id));
@@ -133,7 +138,7 @@ void tell_quorum(Transition& transition) {
 
 }  // namespace
 
-// From causes to effects.
+// Emits state and owner events with causes before their effects, so nodes and networks precede resources and groups.
 void tell_states(Transition& transition) {
   for (const ObjectType type : {ObjectType::Node, ObjectType::Interface, ObjectType::Network})
     tell_states_of(transition, type);

@@ -30,8 +30,6 @@ Transition::Transition(const store::Batch& batch, const Changes& changes, Mirror
   }
 }
 
-// ---- the mirror ----
-
 Transition::Touched& Transition::touch(ObjectType type, const std::string& folded_id) {
   auto& all = touched_[static_cast<std::size_t>(type)];
   const auto [position, is_first] = positions_.try_emplace({type, folded_id}, all.size());
@@ -63,7 +61,8 @@ void Transition::take_over(const RowChange& row) {
   mirror_.read(row);
 }
 
-// Dependencies count, too: they say which resources are at the top.
+// Recomputes the state of each group that has changed, or whose resources or their dependencies have. Dependencies
+// matter because the state depends on the top-level resources.
 void Transition::derive_group_states() {
   const auto touch_group_of = [this](const std::string& resource_id) {
     if (const Object* group = mirror_.group_of(resource_id)) touch(ObjectType::Group, fold_case(group->id));
@@ -120,12 +119,10 @@ const Object* Transition::group_of(const Object& resource) const {
   return former == former_groups_.end() ? mirror_.group_of(id) : find(ObjectType::Group, former->second);
 }
 
-bool Transition::has_other_nodes() const {
+bool Transition::has_added_or_evicted_node() const {
   const auto& nodes = touched(ObjectType::Node);
   return std::any_of(nodes.begin(), nodes.end(), [](const Touched& node) { return !node.stays(); });
 }
-
-// ---- events ----
 
 std::string Transition::parent_of(ObjectType type, const Object& object) const {
   if (type == ObjectType::Interface) return object.node;
@@ -134,8 +131,8 @@ std::string Transition::parent_of(ObjectType type, const Object& object) const {
   return group ? group->id : std::string();
 }
 
-// A resource type has no id. Registrations know it by its folded name.
 Event& Transition::tell(std::uint32_t bit, ObjectType type, std::uint64_t flag, const Object& object) {
+  // A resource type's event has no ID, so registrations match it by its case-folded name.
   const bool is_type = type == ObjectType::ResourceType;
   return tell({.change = bit,
                .type = type,

@@ -1,5 +1,5 @@
 #pragma once
-// The objects of a cluster before and after one transaction, and the events that have been told of it so far.
+// Gives access to a cluster's objects before and after one transaction, and collects the notification events for it.
 #include <map>
 #include <optional>
 #include <set>
@@ -12,39 +12,43 @@ namespace clus::notify {
 
 class Transition {
  public:
-  // Brings the mirror to the end of the batch, whose content is `changes`.
+  // Applies one transaction to `mirror`, the in-memory copy of the cluster, and remembers the earlier state of the
+  // affected objects. `changes` is the decoded form of `batch`.
   Transition(const store::Batch& batch, const Changes& changes, Mirror& mirror);
 
   const Changes& changes() const { return changes_; }
   Mirror& mirror() const { return mirror_; }
 
-  // An object whose key, row or state has changed. At least one of its two forms is there.
+  // An object that the transaction has affected. `before` is empty if it was created, and `after` is null if it was
+  // deleted.
   struct Touched {
-    std::string id;  // folded
+    std::string id;  // the object's case-folded ID
     std::optional<Object> before{};
     const Object* after = nullptr;
-    const KeyChange* key = nullptr;  // null: its key is as it was
+    const KeyChange* key = nullptr;  // the change to the object's registry key; null if there is none
 
     const Object& object() const { return after ? *after : *before; }
     bool stays() const { return before && after; }
   };
   const std::vector<Touched>& touched(ObjectType type) const { return touched_[static_cast<std::size_t>(type)]; }
 
-  const Object* find(ObjectType type, const std::string& folded_id) const;     // also one that is gone by now
-  const Object* staying(ObjectType type, const std::string& folded_id) const;  // one that is neither new nor gone
-  const Object* group_of(const Object& resource) const;                        // the last one, of one that is gone
+  // Returns an object, even one that this transaction has deleted, or null.
+  const Object* find(ObjectType type, const std::string& folded_id) const;
+  // Returns an object only if it exists both before and after the transaction, otherwise null.
+  const Object* staying(ObjectType type, const std::string& folded_id) const;
+  // Returns a resource's group, or its former group if this transaction has deleted the resource.
+  const Object* group_of(const Object& resource) const;
 
-  bool has_other_nodes() const;  // one has come or gone
+  bool has_added_or_evicted_node() const;
   bool has_other_quorum() const { return other_quorum_; }
   const std::vector<faults::Fault>& earlier_path_faults() const { return earlier_path_faults_; }
 
-  // Each of these adds an event. The result is valid until the next one is added.
-
-  // Of an object, with its id, name, parent and type. `bit` is for ports of the first kind, `flag` for the second.
+  // Adds an event with an object's ID, name, parent and type. `bit` is the CLUSTER_CHANGE value for version 1 ports,
+  // and `flag` the one for version 2 ports. The returned reference is valid until the next event is added.
   Event& tell(std::uint32_t bit, ObjectType type, std::uint64_t flag, const Object& object);
-  // The same with the object's bit for properties, which a port of the first kind gets once for a transaction.
+  // Adds a property change event for an object. Version 1 ports get only one per object and transaction.
   Event& tell_property(ObjectType type, std::uint64_t flag, const Object& object);
-  // Of the cluster as a whole: only a port of the first kind is told its name.
+  // Adds an event for the cluster as a whole. Only version 1 ports get the cluster's name with it.
   Event& tell_of_cluster(std::uint32_t bit, ObjectType type, std::uint64_t flag);
   Event& tell(Event event) { return events_.emplace_back(std::move(event)); }
 
@@ -64,9 +68,11 @@ class Transition {
   const Changes& changes_;
   Mirror& mirror_;
   const std::vector<faults::Fault> earlier_path_faults_ = mirror_.path_faults();
-  std::array<std::vector<Touched>, kObjectTypes> touched_;  // in the order of the batch
+  // The affected objects, by type, in the order of their first change.
+  std::array<std::vector<Touched>, kObjectTypes> touched_;
   std::map<Id, std::size_t> positions_;
-  std::map<std::string, std::string> former_groups_;  // folded ids, by those of resources that are gone
+  // Maps each deleted resource to its former group, by case-folded ID.
+  std::map<std::string, std::string> former_groups_;
   bool other_quorum_ = false;
   std::set<Id> told_property_;
   std::vector<Event> events_;

@@ -7,8 +7,8 @@
 namespace clus::notify {
 namespace {
 
-// A port that lags further behind the others loads a translator of its own. Events take the memory; a step without
-// any is small.
+// Limits on a translator's cache of recent results. A port that falls further behind loads its own translator. Events
+// account for most of the memory, so the limit on transactions can be just as high.
 constexpr std::size_t kMostKeptEvents = 8'192, kMostKeptSteps = kMostKeptEvents;
 
 }  // namespace
@@ -51,7 +51,8 @@ std::shared_ptr<const Step> Translator::step_of(const store::Batch& batch, store
   if (has_ended_ || position_ < after) return nullptr;
   widen(interest);
   const Interest of_all{detail_ == Detail::Groups, with_registry_, with_derived_, detail_ >= Detail::Nodes};
-  has_ended_ = true;  // until the end, which want of memory may prevent
+  // Mark the translator as failed until the translation completes, because an exception leaves it half updated.
+  has_ended_ = true;
   auto step = translate_next(batch, of_all);
   if (!step) return nullptr;
   keep({step, of_all}, is_shared);
@@ -78,7 +79,8 @@ std::shared_ptr<const Step> Translator::translate_next(const store::Batch& batch
   return step;
 }
 
-// The last step always stays, so that a port with a translator of its own can change over when it has caught up.
+// Caches a transaction's events, and evicts old entries. The newest always stays, so that a lagging port can switch to
+// this translator once it has caught up.
 void Translator::keep(Kept kept, bool is_shared) {
   kept_.push_back(std::move(kept));
   kept_events_ += kept_.back().step->events.size();

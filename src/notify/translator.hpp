@@ -1,5 +1,6 @@
 #pragma once
-// Turns the batches of one cluster into events, each batch once for all ports that share it.
+// Translates the committed transactions of a cluster into notification events. Ports in one process share a Translator,
+// so that each transaction is translated only once.
 #include <atomic>
 #include <cstddef>
 #include <deque>
@@ -15,34 +16,36 @@
 
 namespace clus::notify {
 
-// What one transaction has done.
+// The notification events of one transaction.
 struct Step {
-  store::Revision revision = 0;  // after which the events are of the past
-  std::vector<Event> events;     // may be none
-  bool destroyed = false;        // the last step
-  bool lost = false;             // events are missing in front of it, which its only one says
-  bool is_replaced = false;      // the first step in another generation of the store, whose revisions may be lower
-  std::vector<Event> missed{};   // have happened while the connection of the port was refused
+  store::Revision revision = 0;  // the store revision up to which the events reflect the cluster
+  std::vector<Event> events;     // the events in order of delivery; may be empty
+  bool destroyed = false;        // the cluster was destroyed, so no further transactions follow
+  bool lost = false;             // earlier events were lost; `events` holds only the notice of that loss
+  bool is_replaced = false;      // the store was replaced, as by a restore, so revisions may be lower from here on
+  std::vector<Event> missed{};   // events that are not delivered, because the port's connection was broken
 };
 
-// For any number of threads.
+// Translates one cluster's transactions into notification events, and caches recent results for other ports.
+// Thread-safe.
 class Translator {
  public:
   Translator(store::Store& store, store::Generation generation, Mirror mirror);
 
   bool is_of(const store::Store& store, const std::string& cluster_id, Detail detail) const;
 
-  store::Revision beginning() const { return beginning_; }  // at which it was loaded
+  store::Revision beginning() const { return beginning_; }  // the revision at which the cluster was loaded
   store::Generation generation() const { return generation_; }
 
-  // Returns the revision up to which it knows the cluster. Nothing: it translates no further batch.
+  // Returns the last revision that was translated, or nullopt if the cluster is gone or a translation has failed.
   std::optional<store::Revision> position();
 
-  // Batches that it translates from now on have these events, too.
+  // Includes the registry events and computed property changes that `interest` asks for in all future translations.
   void widen(Interest interest);
 
-  // Returns the step of a batch, which is the first one after revision `after`. Returns null if it has not come so far,
-  // has gone on too far, or has left out some of the `interest`. `is_shared`: others may ask for this step much later.
+  // Returns the events of `batch`, the cluster's first transaction after revision `after`. Returns null if this
+  // translator has not reached `after`, has no cached result that covers `interest`, or fails. With `is_shared`, keeps
+  // earlier results for slower ports.
   std::shared_ptr<const Step> step_of(const store::Batch& batch, store::Revision after, Interest interest,
                                       bool is_shared);
 
@@ -65,24 +68,26 @@ class Translator {
   const store::Revision beginning_;
   std::atomic<bool> with_registry_{false}, with_derived_{false};
 
-  Mutex mutex_;  // of everything below
+  Mutex mutex_;  // guards all following members
   Mirror mirror_;
   DerivedValues derived_;
   Paths paths_;
   store::Revision position_;
-  bool has_ended_ = false;  // the cluster is gone, or a batch could not be finished
-  std::deque<Kept> kept_;   // the last steps, in their order
+  bool has_ended_ = false;  // the cluster is gone, or a translation has failed
+  std::deque<Kept> kept_;   // cached results of the most recent transactions, oldest first
   std::size_t kept_events_ = 0;
 };
 
-// The translators that the ports of a process hold. For any number of threads.
+// Tracks the Translators in use by a process's notification ports, so that ports can share them. Thread-safe.
 class Translators {
  public:
-  // Makes a new one. For errors and `at` see Mirror::load().
+  // Creates and registers a translator that starts at revision `at`, or at the newest if `at` is 0. Fails like
+  // Mirror::load().
   Result<std::shared_ptr<Translator>> load(store::Store& store, const std::string& cluster_id, Interest interest,
                                            store::Revision at);
 
-  // Returns the translators of the store's current generation that somebody holds, the oldest first.
+  // Returns the live translators for this cluster and level of detail, oldest first. Omits those that were loaded
+  // before the store was last replaced.
   std::vector<std::shared_ptr<Translator>> find(const store::Store& store, const std::string& cluster_id,
                                                 Detail detail);
 
