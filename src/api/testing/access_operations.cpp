@@ -1,4 +1,4 @@
-// Operations on who may access a cluster. They work with any account.
+// Test operations that read and replace a cluster's access control list. They skip the simulated access checks.
 #include <algorithm>
 
 #include "api/security/rights.hpp"

@@ -25,7 +25,7 @@ bool is_array_of(const Json& value, bool (*fits)(const Json&)) {
   return value.is_array() && std::all_of(value.begin(), value.end(), fits);
 }
 
-// Returns what the value has to be; null: it is that.
+// Returns null if `value` has the given type, otherwise a description of that type for the error message.
 const char* missed_type(const Json& value, Parameter::Type type) {
   using Type = Parameter::Type;
   switch (type) {
@@ -63,8 +63,8 @@ std::string list_of_known(const std::vector<std::string_view>& names) {
   return list.empty() ? list : " The known ones are: " + list + ".";
 }
 
-// Checks the syntax and the size of a request without keeping any of it. A value is copied by recursion, and a member is
-// found by a linear search.
+// Checks the syntax and size of a JSON request without building it in memory. Depth and member count are limited
+// because the JSON library copies values recursively, and finds members by linear search.
 class RequestCheck final : public nlohmann::json_sax<Json> {
  public:
   std::string problem;
@@ -102,7 +102,7 @@ class RequestCheck final : public nlohmann::json_sax<Json> {
     return true;
   }
 
-  std::vector<std::size_t> members_;  // of each open level
+  std::vector<std::size_t> members_;  // the number of members so far at each open nesting level
 };
 
 }  // namespace

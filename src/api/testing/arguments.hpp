@@ -1,5 +1,6 @@
 #pragma once
-// Checks the JSON of a request against the parameters of its operation, so that the operation can trust the types.
+// Validates the JSON arguments of a test request against the operation's parameters, so that handlers can trust the
+// types.
 #include <nlohmann/json.hpp>
 #include <string>
 #include <string_view>
@@ -12,7 +13,8 @@ namespace clus::api::testing {
 using Json = nlohmann::ordered_json;
 
 struct Parameter {
-  // A Number has 32 bits and a Revision 63; neither is negative. A Code is a Number or a Text.
+  // The JSON type of an argument. A Number is an unsigned 32-bit integer, a Revision an unsigned 63-bit one, and a Code
+  // either a Number or a string.
   enum class Type { Flag, Number, Revision, Code, Text, Numbers, Texts, TextOrTexts, Objects, NamedObjects };
   std::string_view name;
   Type type;
@@ -22,21 +24,23 @@ using Parameters = std::vector<Parameter>;
 
 inline constexpr std::size_t kMostRequestBytes = 8 << 20;
 
-// Fails with NotEnoughMemory unless so much is free. A JSON value allocates in its destructor, which cannot fail, so
-// memory must not run out while one exists.
+// Fails with NotEnoughMemory unless `bytes` can be allocated. Call this before parsing JSON: the destructor of a JSON
+// value allocates, so running out of memory there would terminate the process.
 Status check_free_memory(std::size_t bytes);
 
-// Each fails with InvalidParameter and a cause. Members that are null count as missing, and are removed.
+// Parses a JSON object, and validates its members against `parameters`. Fails with InvalidParameter. Null members count
+// as missing, and are removed.
 Result<Json> read_arguments(std::string_view text, const Parameters& parameters);
 Status check_members(Json& object, const Parameters& parameters);
 
-// Returns InvalidParameter with this cause.
+// Records `why` as the explanation for the caller, and returns InvalidParameter.
 Error refuse_argument(const std::string& why);
 
-// Returns a name in quotes, fit for a cause.
+// Returns a name in quotes, with unprintable characters made safe for an error message.
 std::string quoted_name(std::string_view name);
 
-// Returns the sentence that suggests the nearest known word, after a blank; empty: none is near.
+// Returns ` Did you mean "X"?` for the known word that is most similar to `written`, or an empty string if none is
+// close.
 std::string suggestion_for(std::string_view written, const std::vector<std::string_view>& known);
 
 }  // namespace clus::api::testing

@@ -1,4 +1,4 @@
-// Operations that record and list the calls of the programs under test.
+// Test operations that record and list the API calls of the programs under test.
 #include "api/testing/operation.hpp"
 #include "api/trace/call_log.hpp"
 #include "api/trace/injected_result.hpp"

@@ -1,4 +1,4 @@
-// Operations on the time of a state folder.
+// Test operations that read and advance the clock of the simulated clusters.
 #include <chrono>
 #include <cstdio>
 

@@ -1,4 +1,4 @@
-// Operations that read the store, whether or not a cluster has quorum.
+// Test operations that inspect and copy clusters, and control the underlying store. None of them needs quorum.
 #include <algorithm>
 #include <utility>
 
@@ -22,9 +22,9 @@
 namespace clus::api::testing {
 namespace {
 
-// A damaged cluster is left out, so that the others can still be listed.
+// Lists all clusters by name. Skips any that is corrupt, so that the others can still be listed.
 Result<Json> list_all_clusters(const TestRequest& request) {
-  // What a killed creation has left is no cluster.
+  // Roll back any CreateCluster whose caller was killed, so that its remains are not listed as a cluster.
   (void)setup::recover(request.engine().setup());
   cause::forget();
   const model::Context context = request.engine().model();
@@ -64,7 +64,7 @@ Result<Json> stored_resources(model::Context context, const std::string& id) {
   Json all = Json::array();
   for (const model::Described& each : *resources) {
     const auto status = model::resource_status(context, id, each.id);
-    if (!status) continue;  // it has just been deleted
+    if (!status) continue;  // the resource was deleted after it was listed
     all.push_back({{"name", each.name},
                    {"id", each.id},
                    {"state", static_cast<int>(status->state)},
@@ -106,7 +106,7 @@ Result<Json> stored_list(model::Context context, const std::string& id, const st
                          ". There are groups, resources, resourceTypes, networks, networkInterfaces and resiliency.");
 }
 
-// Null: the cluster counts its own votes.
+// Returns the etcd members whose votes decide the quorum of a cluster on real machines, or JSON null if there are none.
 Result<Json> site_votes(model::Context context, const std::string& id) {
   return model::look<Json>(context, id, [&](model::Transaction& tx) -> Result<Json> {
     const auto votes = model::SiteVotes::read(tx, id);
@@ -240,7 +240,8 @@ Result<Json> show_configuration(const TestRequest& request) {
   return Json::object({{"release", std::move(release)}, {"strict", config.strict}});
 }
 
-// A site is asked only after its local replica has changed.
+// Returns a number that grows with every change of the store. Polling is cheap, because other machines are contacted
+// only after the local replica has changed.
 Result<Json> tell_revision(const TestRequest& request) {
   Session& session = request.session;
   store::Store& store = request.engine().model().store;
@@ -248,7 +249,8 @@ Result<Json> tell_revision(const TestRequest& request) {
     const auto newest = store.catch_up();
     if (!newest) return newest.error();
     const auto replacements = static_cast<store::Revision>(std::max<store::Generation>(store.generation(), 1) - 1);
-    session.revision = (replacements << 32) + *newest;  // a restored state may repeat a revision
+    // Put the number of store replacements in the high bits, because a restored store may repeat revisions.
+    session.revision = (replacements << 32) + *newest;
     session.change_count = count;
   }
   return Json::object({{"revision", session.revision}});

@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::uint32_t kUsualProcessors = 4, kUsualMemory_mb = 16'384;
 
-// A node has its own version, which a cluster file may set to any build.
+// Returns a computer's Windows version. A cluster node uses its stored version, which can be any build number.
 Result<OsVersion> version_of_computer(engine::Engine& engine, const model::ComputerStatus& status) {
   if (status.node != 0) {
     const auto view = engine.views(status.cluster_id)->get(engine.model());
@@ -26,7 +26,8 @@ std::string product_name(const OsVersion& version) {
   return "Windows Server " + std::string(release_of(version).name) + " Datacenter";
 }
 
-// A computer of which nothing is stored has started at midnight, so that repeated queries agree.
+// Returns a computer's Windows version, times and hardware. An unknown boot time is reported as midnight UTC, so that
+// repeated queries agree.
 Json system_facts(engine::Engine& engine, const model::Computer& computer, const OsVersion& version) {
   constexpr Millis kOneDay_ms = 86'400'000;
   const Millis now_ms = engine.clock().now();
@@ -98,7 +99,7 @@ Result<Json> service_facts(engine::Engine& engine, const model::ComputerStatus& 
   return all;
 }
 
-// Keys below HKLM. A string is REG_SZ, and a number REG_DWORD.
+// Returns a simulated computer's registry values, by key path below HKLM. Strings are REG_SZ, and numbers REG_DWORD.
 Json registry_facts(const engine::NamedComputer& named, const OsVersion& version) {
   const model::ComputerStatus& status = named.status;
   const std::string &name = status.computer.name, build = std::to_string(version.build);

@@ -1,6 +1,6 @@
 #pragma once
-// The facts of a simulated computer, in the form in which every front end gets them: the parts of the reply of
-// "computer status". WMI, the cmdlets and the hooks translate these, and invent no value of their own.
+// Builds the optional parts of the reply to "computer status", such as a simulated computer's services and registry
+// values. WMI, the cmdlets and the Win32 hooks all present these values, so that they agree with each other.
 #include <string>
 
 #include "api/testing/operation.hpp"
@@ -10,7 +10,8 @@ namespace clus::api::testing {
 
 Json cluster_service_config();
 
-// `part` is system, addresses, features, services or registry. InvalidParameter: it is none of them.
+// Returns one part of a computer's status: "system", "addresses", "features", "services" or "registry". Fails with
+// InvalidParameter for any other `part`.
 Result<Json> facts_of_computer(const TestRequest& request, const engine::NamedComputer& named, const std::string& part);
 
 }  // namespace clus::api::testing

@@ -1,4 +1,4 @@
-// Operations on simulated computers. They need no cluster.
+// Test operations that configure, power and validate simulated computers. They work without a cluster.
 #include <set>
 #include <utility>
 
@@ -31,7 +31,7 @@ Status check_simulated(const TestRequest& request) {
   return cause::keep(Error::InvalidRequest, "The nodes of this site are machines, not simulated computers.");
 }
 
-// Returns the name, after applying what is due in the computer's cluster.
+// Validates and returns the name of the computer that a request will change. First applies its cluster's due timers.
 Result<std::string> prepare_change(const TestRequest& request) {
   engine::Engine& engine = request.engine();
   if (const Status simulated = check_simulated(request); !simulated) return simulated.error();
@@ -43,8 +43,11 @@ Result<std::string> prepare_change(const TestRequest& request) {
 }
 
 Result<Json> read_reply(const TestRequest& request, const std::function<Json(model::Transaction&)>& read) {
-  (void)setup::recover(request.engine().setup());  // a caller who may only read leaves that to others
-  if (const auto ids = model::list_clusters(request.engine().model()))  // the steps of a reboot are timers
+  // Roll back any unfinished CreateCluster or similar call whose process has died. Ignore errors, because this process
+  // may have only read access.
+  (void)setup::recover(request.engine().setup());
+  // Apply the due timers of all clusters, because a reboot proceeds by timers.
+  if (const auto ids = model::list_clusters(request.engine().model()))
     for (const std::string& id : *ids) (void)request.engine().look(*request.engine().views(id));
   cause::forget();
   Json reply;
@@ -102,7 +105,7 @@ Result<Json> show_computer(const TestRequest& request) {
   });
 }
 
-// The arguments are checked before anything changes.
+// Handles "computer set" and "computer reinstall". Validates all arguments before it changes anything.
 template <bool Reinstalls>
 Result<Json> set_computer(const TestRequest& request) {
   const auto name = prepare_change(request);
@@ -124,7 +127,8 @@ Result<Json> set_computer(const TestRequest& request) {
   return empty_reply(model::switch_computer(context, *name, !asked.is_off));
 }
 
-// Before there is a cluster, switching a computer off is a way to describe it. Later the name is probably mistyped.
+// Builds the reply to a command such as "computer off", with a warning if the name is not a known computer. While no
+// cluster exists, an unknown name gets no warning, because switching a computer off is one way to define it.
 Json reply_for_changed(const TestRequest& request, const engine::NamedComputer& named) {
   if (named.kind != engine::NamedComputer::Kind::Computer && !request.flag("administrator"))
     return Json::object({{"warning", named.host_name + " is not a computer. The command acted on its owner, " +
@@ -140,7 +144,9 @@ Result<std::string> computer_to_change(const TestRequest& request, const engine:
   return prepare_change(request);
 }
 
-// `function` is what an administrator's command counts as; null: it is not recorded.
+// Applies `act` to the requested computer. With the request flag "administrator", the command counts as coming from the
+// program under test: the computer must be reachable, and the command is traced and fault-injected as a call of the
+// Win32 `function`, unless that is null.
 Result<Json> act_on_computer(const TestRequest& request, const char* done_text, const char* function,
                              Status (*act)(model::Context, const std::string&)) {
   const auto named = named_computer(request, request.text("name"));
@@ -170,7 +176,7 @@ Result<Json> install_features(const TestRequest& request) {
   }));
 }
 
-// Returns a request for each computer in the array "name".
+// Splits a request whose "name" is an array into one request for each computer.
 Result<std::vector<TestRequest>> requests_for_each_name(const TestRequest& request) {
   std::vector<TestRequest> requests;
   for (const Json& name : request.arguments.at("name")) {
@@ -181,7 +187,8 @@ Result<std::vector<TestRequest>> requests_for_each_name(const TestRequest& reque
   return requests;
 }
 
-// All names are resolved first, because the name of a role leads to another computer after a failover.
+// Cuts the power of several computers at the same moment. Resolves all names first, because a role's name would lead to
+// another computer after a failover.
 Result<Json> cut_power_of_several(const TestRequest& request) {
   if (request.flag("graceful") || request.flag("administrator"))
     return refuse_argument("A graceful shutdown takes one name, not an array.");
@@ -249,7 +256,8 @@ Status change_accounts(const TestRequest& request) {
   if (const Status simulated = check_simulated(request); !simulated) return simulated;
   const auto name = has_name ? prepare_change(request) : Result<std::string>(std::string());
   if (!name) return name.error();
-  (void)setup::recover(request.engine().setup());  // a caller that has died may hold the account
+  // Roll back any CreateCluster whose process has died, because its unfinished cluster may still hold the account.
+  (void)setup::recover(request.engine().setup());
   return model::run(request.engine().model(), {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) -> Status {
     if (has_right) model::set_may_create_accounts(tx, request.flag("mayCreate"));
     if (!has_name) return {};
@@ -305,7 +313,8 @@ Status check_count(const TestRequest& request, bool is_for_cluster) {
   return is_for_cluster ? request.engine().config().strict_mode().refuse(violation) : Error::None;
 }
 
-// An address that no computer has stands for an undescribed one, as an unknown name does.
+// Resolves ".", "localhost" or an IP address to a computer's name. An address that no simulated computer has is
+// returned as it is, with a warning, and then treated like any unknown name.
 Result<std::string> computer_behind(const TestRequest& request, const std::string& given) {
   std::string name = request.engine().node_name(given == "." ? "localhost" : given);
   if (!parse_ip(name)) return name;
@@ -317,7 +326,8 @@ Result<std::string> computer_behind(const TestRequest& request, const std::strin
   return name;
 }
 
-// Only a name that is written twice is a mistake. An alias may stand for a computer that is named, too.
+// Returns the requested computers without duplicates, with aliases such as "." and IP addresses resolved. Fails if a
+// name is invalid or written twice, but not if an alias refers to a computer that is also named.
 Result<Json> resolve_computers(const TestRequest& request) {
   if (const Status fits = check_count(request, true); !fits) return fits.error();
   std::vector<std::string> written, resolved;

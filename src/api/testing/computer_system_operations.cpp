@@ -1,4 +1,4 @@
-// What programs see of a simulated computer: its name, its cluster service and its HKLM\Cluster.
+// Test operations that expose a simulated computer to programs: its name, its cluster service and its HKLM\Cluster.
 #include <charconv>
 #include <utility>
 

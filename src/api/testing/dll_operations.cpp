@@ -1,4 +1,4 @@
-// Operations that host resource DLLs for the clusters of a state folder. docs/guides/resource-dlls.md
+// Test operations that run real resource DLLs in simulated clusters. See docs/guides/resource-dlls.md.
 #include <algorithm>
 #include <map>
 #include <utility>
@@ -16,9 +16,11 @@
 namespace clus::api::testing {
 namespace {
 
-constexpr char kOnlySupervisor[] = "resource-dlls";  // the id that every supervisor of a state folder holds
+// Name of the lock that lets only one test session at a time host resource DLLs for the clusters in a store.
+constexpr char kOnlySupervisor[] = "resource-dlls";
 
-// Windows unloads a library under a lock that keeps threads from ending, so one that has a supervisor stays loaded.
+// Keeps this library loaded until the process exits. Unloading it would deadlock, because threads cannot end while
+// Windows holds the loader lock, and the DLL supervisor has a thread to join.
 void pin_library() {
 #if defined(_WIN32)
   HMODULE library = nullptr;
@@ -29,7 +31,7 @@ void pin_library() {
 
 }  // namespace
 
-// Hosts the DLLs from start() until it is destroyed.
+// Runs resource DLLs for the simulated clusters, from start() until this object is destroyed.
 class HostedDlls {
  public:
   explicit HostedDlls(engine::Engine& engine) : engine_(engine) {}
@@ -39,7 +41,7 @@ class HostedDlls {
   ~HostedDlls() {
     try {
       if (life_) (void)model::offer_dlls(engine_.model(), {});
-    } catch (...) {  // the next program notices that the supervisor of the offer is gone
+    } catch (...) {  // ignore a failed cleanup: other programs detect anyway that this DLL host is gone
     }
   }
 
@@ -76,7 +78,7 @@ class HostedDlls {
     return {};
   }
 
-  // A cluster that is being created or destroyed is left to its caller.
+  // Registers the hosted resource types in every cluster, except those that are being created or destroyed.
   Status register_types() const {
     const auto ids = model::list_clusters(engine_.model());
     if (!ids) return ids.error();
@@ -99,15 +101,17 @@ class HostedDlls {
     auto& cache = views_[cluster_id];
     if (!cache) cache = engine_.views(cluster_id);
     (void)engine_.look(*cache);
-    const auto view = cache->last();  // a cluster without quorum has an agenda, too
+    // Read the cached view, because look() returns none without quorum, although the cluster may still have timers.
+    const auto view = cache->last();
     return view ? view->next_due_ms : 0;
   }
 
   engine::Engine& engine_;
-  std::map<std::string, host::Launch> launches_;  // by folded type
+  std::map<std::string, host::Launch> launches_;  // how to launch each DLL, by case-folded resource type
   model::DllOffer offer_;
   std::unique_ptr<store::Owners::Hold> sole_, life_;
-  std::map<std::string, std::shared_ptr<model::ViewCache>> views_;  // for the supervisor's thread
+  // Cached cluster views, by cluster ID. Used only by the supervisor's thread.
+  std::map<std::string, std::shared_ptr<model::ViewCache>> views_;
   std::unique_ptr<supervisor::Supervisor> supervisor_;
 };
 

@@ -1,4 +1,4 @@
-// Operations that take nodes and the quorum away, and those on stored faults.
+// Test operations that take down and restore nodes or quorum, and that add, list and clear injected faults.
 #include <algorithm>
 #include <charconv>
 #include <map>
@@ -31,7 +31,8 @@ Result<Json> change_nodes(const TestRequest& request, const Change& change) {
   return cause::keep(Error::NodeNotFound, "The cluster has no node " + quoted_name(request.text("node")) + ".");
 }
 
-// Released tests start a node that has failed with Start-ClusterNode, so by default that also switches it on.
+// Checks that a command to start or stop a node can reach its computer. Outside strict mode, starting a computer that
+// is off only warns, because existing tests bring back failed nodes with Start-ClusterNode.
 Status check_node_reachable(const TestRequest& request, const engine::NamedComputer& named, bool starts) {
   if (!named.is_simulated || !request.arguments.contains("node")) return {};
   const char* const call = starts ? "the start of a node" : "the stop of a node";
@@ -41,7 +42,8 @@ Status check_node_reachable(const TestRequest& request, const engine::NamedCompu
        "Computer " + named.status.computer.name + " is switched off.", R"(Switch it on with "clusctl computer on".)"});
 }
 
-// Starts or stops cluster services, as the tester or as an administrator.
+// Runs `change`, which starts or stops cluster services. With the request flag "administrator", the change counts as a
+// program's call of StartService or ControlService, which is traced and can trigger injected faults.
 Result<Json> switch_nodes(const TestRequest& request, bool starts,
                           const std::function<Status(engine::Faults&)>& change) {
   return change_nodes(request, [&](engine::Faults& cluster) -> Status {
@@ -115,7 +117,8 @@ std::optional<std::uint32_t> phase_called(std::string_view name) {
   return std::nullopt;
 }
 
-// Replaces a name, or a decimal or hexadecimal number in a string, with its number.
+// If `fault[member]` is a string, replaces it with its number. Accepts decimal, hexadecimal, or a name known to
+// `number_called`.
 Status resolve_name(Json& fault, const char* member, std::optional<std::uint32_t> (*number_called)(std::string_view)) {
   if (!fault.contains(member) || !fault[member].is_string()) return {};
   const auto text = fault[member].get<std::string>();
@@ -138,13 +141,14 @@ Json nodes_in(const Json& lists) {
   return nodes;
 }
 
-// Replaces the keys of clusctl and of cluster files with those that "fault list" returns.
+// Rewrites a fault from the keys of clusctl and cluster files, such as "resource" and "delay", to the keys that "fault
+// list" returns, such as "kind", "name" and "delayMs".
 Status translate_keys(Json& fault) {
   const auto refuse_targets = [] {
     return refuse_argument(R"(A fault needs exactly one target: "resource", "type", "interface", "network", "call" or )"
                            R"("function", or else "kind" with "name".)");
   };
-  // Only in an entry of "fault list" do empty "nodes" stand for all.
+  // Reject an empty "nodes", except in an entry copied from "fault list", which has "kind". There it means all nodes.
   if (!fault.contains("kind") && fault.contains("nodes") && fault.at("nodes").empty())
     return refuse_argument(R"(The argument "nodes" needs the name of a node.)");
   for (const auto& kind : faults::kKindWords) {
@@ -205,7 +209,7 @@ Result<Json> add_stored_fault(const TestRequest& request) {
   return Json::object({{"number", *number}});
 }
 
-// A name without a cluster may have faults of its create. If it has none, it is taken for a mistake.
+// Lists the faults of the requested cluster. An unknown cluster name fails, unless faults are stored for its creation.
 Result<std::vector<faults::Fault>> faults_of_named_cluster(const TestRequest& request) {
   auto stored = engine::list_faults(request.engine(), request.cluster);
   if (!stored || !stored->empty()) return stored;
@@ -226,7 +230,7 @@ Result<Json> list_stored_faults(const TestRequest& request) {
   return all;
 }
 
-// Returns the names of all clusters, and the names under which faults wait for a cluster.
+// Returns the names of all clusters, and every name under which faults are stored for a future cluster.
 Result<std::vector<std::string>> names_with_faults(const TestRequest& request) {
   const model::Context context = request.engine().model();
   auto names = model::cluster_names(context);
@@ -244,8 +248,8 @@ Result<std::vector<std::string>> names_with_faults(const TestRequest& request) {
   return names;
 }
 
-// Returns the cluster name under which the fault with the request's "number" is stored, if it still is. That name
-// differs from the request's after a rename. Applies the changes that are due in that cluster.
+// Returns the name of the cluster that stores the fault with the request's "number", or nullopt. Searches all names,
+// because the cluster may have been renamed. Also applies the due timers of each cluster that it searches.
 Result<std::optional<std::string>> find_holder_of_fault(const TestRequest& request) {
   const auto number = request.arguments.at("number").get<std::uint32_t>();
   const auto holds = [&](const std::string& name) {
@@ -302,7 +306,7 @@ Result<Json> release_resource(const TestRequest& request) {
       engine::release_operation(request.engine(), request.cluster, request.text("resource"), result.status));
 }
 
-// Unlike "fault clear", it accepts that the fault is consumed, or that its cluster is gone.
+// Clears one fault. Unlike "fault clear", succeeds if the fault is already consumed, or its cluster is gone.
 Result<Json> end_stored_fault(const TestRequest& request) {
   const auto number = request.arguments.at("number").get<std::uint32_t>();
   const auto holder = find_holder_of_fault(request);

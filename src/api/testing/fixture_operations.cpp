@@ -1,4 +1,4 @@
-// What the fixtures of all languages do at the beginning and at the end of a test.
+// Test operations that the C++, Python, .NET and PowerShell fixtures use to set up and tear down a test.
 #include "api/edge/objects.hpp"
 #include "api/testing/operation.hpp"
 #include "api/trace/call_log.hpp"
@@ -16,7 +16,7 @@
 namespace clus::api::testing {
 namespace {
 
-// The library reads these only when it opens a state folder.
+// Environment variables that the library reads only when it opens its store, so a change during a test has no effect.
 constexpr const char* kVariablesReadOnce[] = {"CLUSAPI_STATE_DIR", "CLUSAPI_CONFIG", "CLUSAPI_INSTANT",
                                               "CLUSAPI_RELEASE",   "CLUSAPI_STRICT", "CLUSAPI_LOG"};
 
@@ -28,7 +28,8 @@ std::string handles_in_words(const std::vector<void*>& handles) {
   return handles.size() > kNamed ? text + " and " + std::to_string(handles.size() - kNamed) + " more" : text;
 }
 
-// The handle has all rights, and is there even if the test's node or the cluster's name is down.
+// Opens a cluster handle with full access for the fixture. Succeeds even if the test's node or the cluster's name is
+// down.
 Result<Json> open_cluster_of_test(const TestRequest& request) {
   engine::Engine& engine = request.engine();
   const auto id = engine.find(request.cluster);
@@ -56,7 +57,8 @@ Result<Json> follow_cluster_of_test(const TestRequest& request) {
   return Json::object({{"name", *name}});
 }
 
-// A program may end while its last operation is pending, so that gets its time first.
+// Returns the states and settings of all clusters, for `clusctl explore` to compare. First advances the clock, so that
+// operations which the program has left pending can finish.
 Result<Json> take_snapshot(const TestRequest& request) {
   constexpr Millis kToSettle_ms = 30'000;
   constexpr const char* kKinds[] = {"state", "setting", "hash"};
@@ -76,7 +78,8 @@ Result<Json> take_snapshot(const TestRequest& request) {
   return std::move(all).finish();
 }
 
-// Returns null where the API can answer, or can tell better why not.
+// Returns the state of a node, group or resource while the cluster has no quorum. Returns JSON null if the cluster has
+// quorum or cannot be read, so that the caller asks the regular API instead.
 Result<Json> show_object_without_quorum(const TestRequest& request) {
   const std::string kind = request.text("kind"), name = request.text("name"), list = kind + 's';
   if (kind != "node" && kind != "group" && kind != "resource") return Json();
@@ -96,7 +99,8 @@ Result<Json> show_object_without_quorum(const TestRequest& request) {
   return cause::keep(Error::NotFound, "The cluster has no " + kind + ' ' + quoted_name(name) + ".");
 }
 
-// A test may have damaged its state folder. Its handles are closed nevertheless.
+// Collects the warnings of a finished test. Skips any check that fails, so that teardown continues even if the test has
+// corrupted the store.
 Json warnings_of_test(const TestRequest& request) {
   Json warnings = Json::array();
   for (const char* check : {"scenario check", "fault check"})

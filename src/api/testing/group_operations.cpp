@@ -1,4 +1,4 @@
-// Operations that read all groups at once.
+// The test operation "group settings", which reads the settings of all groups and their resources at once.
 #include <algorithm>
 #include <utility>
 

@@ -1,4 +1,4 @@
-// The operations `cluster health` and `group history`.
+// Test operations that report a cluster's health, a group's history, and the nodes' paths to shared disks.
 #include "api/testing/operation.hpp"
 #include "base/cause.hpp"
 #include "model/health.hpp"
@@ -22,9 +22,9 @@ Result<model::Health> present_health(const TestRequest& request) {
   return model::read_health(engine.model(), *id);
 }
 
-// A daemon that says it has no majority has answered the question. One that says nothing has not.
 Result<Json> tell_health(const TestRequest& request) {
   auto health = present_health(request);
+  // If the daemon reports that it has no majority, that is a critical finding. Other errors leave the health unknown.
   if (!health && cause::kept_for(health.error()).find(store::kNoMajority) != std::string_view::npos) {
     health = model::Health{request.cluster, {{model::Urgency::Critical, "majority", "", store::kNoMajority}}};
     cause::forget();

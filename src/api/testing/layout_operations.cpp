@@ -1,4 +1,4 @@
-// Operations that set what a cluster of Windows discovers or decides by itself.
+// Test operations that set what Windows would determine by itself: a cluster's networks, and its core resources.
 #include <algorithm>
 #include <set>
 #include <utility>

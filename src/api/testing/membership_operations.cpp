@@ -1,4 +1,4 @@
-// Operations that read and set what decides who is a member.
+// Test operations that read and set the inputs of cluster membership: service states, splits, quarantine and votes.
 #include <utility>
 
 #include "api/testing/operation.hpp"

@@ -13,7 +13,7 @@
 namespace clus::api::testing {
 namespace {
 
-// A computer outside any cluster goes by the faults of the local one.
+// Triggers the faults injected for `call` in the computer's cluster or, if it is not a node, in the request's cluster.
 Status meet_faults_at(const TestRequest& request, const model::ComputerStatus& status, const engine::ExportCall& call) {
   engine::Engine& engine = request.engine();
   const auto id = status.node != 0 ? Result<std::string>(status.cluster_id) : engine.find(request.cluster);

@@ -1,10 +1,9 @@
 #pragma once
-// What the operations on computers share: finding the computer of a request, and telling an administrator's command
-// from the tester's.
+// Helpers for the test operations that act on a simulated computer.
 //
-// The tester stands outside the simulation, and can always cut or restore power. A request with "administrator" comes
-// from the program under test, through a cmdlet, WMI or a hook. It needs a reachable computer, and counts as a call of
-// the Win32 function that Windows would use: it is traced and recorded, and triggers that function's faults.
+// A test acts from outside the simulation, and can always cut or restore power. A request with the flag "administrator"
+// comes from the program under test instead, through a cmdlet, WMI or a hooked function. It needs a reachable computer,
+// and counts as a call of the equivalent Win32 function, which is traced and can trigger injected faults.
 #include <functional>
 #include <string>
 
@@ -13,14 +12,15 @@
 
 namespace clus::api::testing {
 
-// An empty name is the local computer.
+// Finds the computer that answers to a name or IP address. An empty name selects the local computer.
 Result<engine::NamedComputer> named_computer(const TestRequest& request, const std::string& name);
 
-// Records a warning that there is no such computer, and returns it. Empty: no simulated name is near, and a similar one
-// was required.
+// Records and returns a warning that no simulated computer has this name. Returns an empty string instead for an IP
+// address, or if `needs_similar` is set and no known name is similar.
 std::string warn_of_unknown_computer(const TestRequest& request, const std::string& name, bool needs_similar);
 
-// Performs `act` as a call of `function`, one of faults::kSystemFunctions, for that computer.
+// Runs `act` as if the program had called the Win32 `function` on that computer: traces the call, and triggers its
+// injected faults. `function` is one of faults::kSystemFunctions.
 Status as_call_of(const char* function, const TestRequest& request, const engine::NamedComputer& named,
                   const std::function<Status()>& act);
 

@@ -1,9 +1,9 @@
 #pragma once
-// The operations of the test interface. docs/reference/test-interface.md
+// Declares the operations that ClusapiTestRequest() performs. See docs/reference/test-interface.md.
 //
-// To add an operation or an argument, extend the table of its subject and the /// comment above it, from which
-// tools/write-test-interface generates that page. Raise CLUSAPI_TEST_VERSION once for each release.
-// Nothing that a released version has may change.
+// To add an operation or argument, extend the table in its *_operations.cpp file, and the /// comment above that table,
+// from which tools/write-test-interface generates the manual page. Raise CLUSAPI_TEST_VERSION once per release. Never
+// change what a released version already offers.
 #include <functional>
 #include <memory>
 #include <optional>
@@ -18,19 +18,21 @@ namespace clus::api::testing {
 
 class HostedDlls;
 
-// What the requests of one session share.
+// The state of one session opened with ClusapiTestOpen(), shared by all its requests.
 struct Session {
   std::shared_ptr<engine::Engine> engine;
   std::function<void(const std::string&)> notify;
-  std::uint32_t version = 0;                    // of the interface, as the caller has asked for it
-  std::optional<std::uint64_t> change_count{};  // of the store, when `revision` was read
+  std::uint32_t version = 0;                    // the test interface version that the caller asked for
+  std::optional<std::uint64_t> change_count{};  // the store's change count when `revision` was last read
   store::Revision revision = 0;
-  void* handle = nullptr;                    // its own
-  std::shared_ptr<engine::Engine> buffer{};  // in memory, until "store flush"
-  std::optional<model::Draft> draft{};       // if that buffer began with the existing state
+  void* handle = nullptr;                    // the HCLUSTEST handle of this session
+  std::shared_ptr<engine::Engine> buffer{};  // in-memory engine that holds changes until "store flush"
+  std::optional<model::Draft> draft{};       // set if `buffer` started as a copy of the existing store
   std::unique_ptr<engine::PlayedComputers::Role> role{};
-  std::unique_ptr<store::Owners::Hold> program{};  // of "computer attach"
-  std::shared_ptr<HostedDlls> dlls{};  // comes last, because it uses the other members until it is destroyed
+  // Set by "computer attach". Registers this process as running on a simulated computer.
+  std::unique_ptr<store::Owners::Hold> program{};
+  // The resource DLLs that this session hosts. Declared last, so that it is destroyed before the members that it uses.
+  std::shared_ptr<HostedDlls> dlls{};
 };
 
 struct TestRequest {
@@ -42,13 +44,13 @@ struct TestRequest {
   std::string text(const char* name) const { return arguments.value(name, std::string()); }
   bool flag(const char* name) const { return arguments.value(name, false); }
 
-  // Returns whether the name of a function includes all its later forms, which began with version 3.
+  // Returns whether function names in requests also match variants, such as the Ex form. Version 3 introduced this.
   bool includes_later_forms() const { return session.version >= 3; }
 
-  // Applies what is due, and returns the id of the cluster. Fails without a quorum.
+  // Applies the due timers of the request's cluster, and returns the cluster's ID. Fails if it has no quorum.
   Result<std::string> running_cluster() const;
 
-  // Fails with NotSupported on a site. `action` ends the sentence "A site cannot ...".
+  // Fails with NotSupported in a multi-machine deployment (a site). `action` completes the message "A site cannot ...".
   Status refuse_on_site(const char* action) const;
 };
 
@@ -56,12 +58,14 @@ struct Operation {
   std::string_view name;
   Parameters parameters;
   Result<Json> (*perform)(const TestRequest&);
-  bool cuts_power = false;  // it may, and so returns only when the programs of that computer are dead
+  // Whether the operation may switch a simulated computer off. If so, the request waits until the programs running on
+  // that computer have been killed.
+  bool cuts_power = false;
 };
 inline constexpr bool kCutsPower = true;
 using Operations = std::vector<Operation>;
 
-// It concerns the process, has an empty reply, and needs no session. So it opens no state folder by itself.
+// A test operation that affects only the calling process. It needs no session, and its reply is empty.
 struct ProcessOperation {
   std::string_view name;
   Parameters parameters;
@@ -69,7 +73,7 @@ struct ProcessOperation {
 };
 std::vector<ProcessOperation> process_operations();
 
-// Performs another operation for the same session and cluster.
+// Performs the operation `name`, without arguments, for the session and cluster of `request`.
 Result<Json> perform_operation(const TestRequest& request, std::string_view name);
 
 Operations access_operations();
@@ -88,23 +92,24 @@ Operations membership_operations();
 Operations program_operations();
 Operations strict_operations();
 
-// The operation "test begin".
+// Implements "test begin": switches to the configured store, and starts recording calls. Fails if handles are open.
 Status begin_test(const Json& arguments);
 
-// Stops the agents and undoes "test environment". Returns warnings.
+// Stops the programs that the test has started on simulated computers, and undoes "test environment". Returns a warning
+// for each program that failed without the test noticing.
 std::vector<std::string> end_programs_of_test();
 
-// A long array as its text, which takes a fraction of the memory of its values.
+// Builds a long JSON array directly as text, which takes far less memory than a tree of JSON values.
 class ArrayReply {
  public:
   void add(const Json& item);
-  Json finish() &&;  // a binary value, which the session passes on as it is
+  Json finish() &&;  // returns the text wrapped in a binary JSON value, which is sent as the reply verbatim
 
  private:
   std::vector<std::uint8_t> text_{'['};
 };
 
-// Returns the reply of an operation that has nothing to tell.
+// Returns an empty JSON object if `done` is a success, otherwise its error.
 inline Result<Json> empty_reply(Status done) { return done ? Result<Json>(Json::object()) : done.error(); }
 
 }  // namespace clus::api::testing

@@ -1,4 +1,4 @@
-// Operations on the calling process.
+// Test operations that configure the calling process, such as exempting it from injected faults or from tracing.
 #include "api/testing/operation.hpp"
 #include "api/trace/explored_process.hpp"
 #include "api/trace/watch.hpp"

@@ -1,4 +1,4 @@
-// The programs that a test starts.
+// Test operations that prepare a test's child processes, and run agents: programs started on a simulated computer.
 #include <mutex>
 
 #include "api/edge/process.hpp"
@@ -17,13 +17,13 @@ struct AgentOfTest {
 
   launch::Agent process;
   std::string description;
-  bool is_end_known = false;  // to the test
+  bool is_end_known = false;  // true once "agent status" has reported the program's exit to the test
 };
 
 struct TestPrograms {
   launch::Installation installation;
   std::optional<launch::Adoption> adoption;
-  Mutex mutex;  // of the following
+  Mutex mutex;  // guards `agents`
   std::vector<std::shared_ptr<AgentOfTest>> agents;
 };
 
@@ -107,7 +107,8 @@ Json stop_agent(AgentOfTest& agent) {
   return Json::object();
 }
 
-// Otherwise "the standby does nothing" would pass for an agent that crashed at its start.
+// Adds a warning if a program started by the test exited with an error that the test never saw. Otherwise a test that
+// expects the program to do nothing would pass after a crash at startup.
 void warn_of_unnoticed_failure(AgentOfTest& agent, std::vector<std::string>& warnings) {
   constexpr std::size_t kShown = 500;
   const std::uint32_t status = agent.process.exit_status().value_or(0);

@@ -1,4 +1,4 @@
-// Strict mode, and the warnings that take its place.
+// Test operations for strict mode, which refuses calls that Windows would refuse, and for the warnings given otherwise.
 #include "api/testing/operation.hpp"
 #include "base/cause.hpp"
 #include "base/strict.hpp"
@@ -47,14 +47,16 @@ Result<Json> advise_of_unused_setting(const TestRequest& request) {
   return Json::object();
 }
 
-// explore must not blame a script for missing an error that a lenient front end would not give it.
+// Returns whether the fault explorer, `clusctl explore`, needs this strict mode rule. While it makes drains fail, an
+// incomplete move must be an error, or a script would be blamed for ignoring an error that it never got.
 bool is_needed_by_explore(std::string_view rule) {
   if (rule != "incomplete-move") return false;
   const auto setting = config::exploration_setting();
   return setting && setting->chosen && setting->chosen->name == config::kDrainFails;
 }
 
-// Of the circumstances, front ends need only that of their cluster.
+// Returns whether a strict mode rule is in force for the request's cluster. Some rules always apply in a real cluster.
+// Other conditions that enable rules are ignored, because no caller needs them.
 bool is_selected_for(const TestRequest& request, const LeniencyRow& row) {
   engine::Engine& engine = request.engine();
   Circumstance given = Circumstance::None;

@@ -1,4 +1,4 @@
-// The exported functions of the test interface.
+// Implements ClusapiTestOpen(), ClusapiTestRequest() and ClusapiTestClose(), the exports of the test interface.
 #include "clusapi/testing.h"
 
 #include <mutex>
@@ -18,7 +18,7 @@ struct SessionObject : Object {
   static constexpr Kind kKind = Kind::TestSession;
   explicit SessionObject(Session opened) : Object(kKind), session(std::move(opened)) {}
 
-  Mutex mutex;  // of the following
+  Mutex mutex;  // guards `session` and `reply`
   Session session;
   std::string reply;
 };
@@ -37,7 +37,7 @@ Result<Operation> operation_called(std::string_view name) {
                      "The test interface has no operation " + quoted_name(name) + "." + suggestion_for(name, known));
 }
 
-// Returns nothing for an operation that needs a session.
+// Performs the operation `name` if it is one that needs no session. Otherwise returns nullopt.
 std::optional<Status> perform_for_process(const char* name, const char* arguments) {
   for (const ProcessOperation& each : process_operations()) {
     if (name == nullptr || each.name != name) continue;
@@ -116,7 +116,7 @@ DWORD WINAPI ClusapiTestOpen(DWORD dwVersion, PCLUSAPI_TEST_NOTICE pfnNotice, PV
       if (pfnNotice == nullptr) return;
       try {
         (void)try_callback([&] { pfnNotice(pvContext, text.c_str()); });
-      } catch (...) {  // no call of the application is there to fail
+      } catch (...) {  // ignore exceptions from the callback, because no API call is there to report them
       }
     };
     const auto handle = process().handles.add(
