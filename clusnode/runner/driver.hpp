@@ -22,7 +22,7 @@ struct Outcome {
   bool operator==(const Outcome&) const = default;
 };
 
-// The `why` of a failed stop that root has confirmed by hand.
+// The Outcome::why of a stop that counts as successful only because root has confirmed it.
 inline constexpr char kConfirmedByRoot[] = "Root confirmed that it has stopped.";
 
 // The kind of health check. AfterMaintenance: root may have restarted a systemd unit during maintenance, so its driver
@@ -42,8 +42,8 @@ class Driver {
   virtual Outcome start(std::stop_token token) = 0;
   virtual Outcome check(Check check, std::stop_token token) = 0;
 
-  // stop() and terminate() succeed only when nothing of the resource is left on the machine. A success with a non-empty
-  // `why` means that a failed stop was forgiven, for that reason.
+  // Stops the resource. Like terminate(), succeeds only when nothing of the resource is left on the machine. A success
+  // with a non-empty `why` means that the stop failed, but counts as successful for that reason.
   virtual Outcome stop(std::stop_token token) = 0;
   virtual Outcome terminate(std::stop_token token) = 0;
 

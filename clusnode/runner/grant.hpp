@@ -55,7 +55,7 @@ struct ScriptGrant {
   std::map<std::string, std::string> parameters{};
   bool was_found = false;     // a probe saw the resource running on this machine, or its stop failed here
   bool owes_stop = false;     // a stop may have begun on this machine without succeeding; see core/agent_rules.hpp
-  std::string resource_id{};  // empty if the resource is unknown
+  std::string resource_id{};  // the cluster resource that runs the agent; empty if unknown
 };
 
 struct DllGrant {

@@ -12,7 +12,7 @@ namespace clus::runner {
 
 struct Ip : IpAddress {
   static std::optional<Ip> parse(std::string_view text);  // accepts only numeric addresses, without an IPv6 zone
-  std::string text() const { return ip_text(*this); }     // returns the canonical text form
+  std::string text() const { return ip_text(*this); }
   std::size_t size() const { return v6 ? 16 : 4; }
   Ip next() const;  // returns the address plus one; the highest address wraps around to zero
   auto operator<=>(const Ip&) const = default;

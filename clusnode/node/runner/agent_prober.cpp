@@ -19,8 +19,8 @@ constexpr Millis kBetweenAgentProbes_ms = 20'000, kBetweenUnsettledProbes_ms = 5
 constexpr Millis kToKillAgent_ms = 1'000, kConfirmationLasts_ms = 60'000;
 constexpr std::ptrdiff_t kMostRoutineProbes = 2, kMostProbes = 16;
 
-// Stores the timeouts that an OCF agent's metadata advises. PendingTimeout must cover "start" and "stop", and
-// DeadlockTimeout "monitor" and "stop".
+// Sets a new OCF resource's timeouts from its agent's metadata: PendingTimeout to cover "start" and "stop", and
+// DeadlockTimeout to cover "monitor" and "stop".
 Status store_advised_timeouts(model::Context context, const model::Assignment& assignment, const runner::Grant& grant) {
   const auto advised = runner::processes::ask_for_timeouts(grant);
   const auto for_both = [](Millis a_ms, Millis b_ms, Millis default_ms) {
@@ -158,8 +158,8 @@ void AgentProber::read_agents(const std::vector<runner::Lock>& locks) {
     found_.by_resource[assignment.resource_id] = before[assignment.resource_id];
 }
 
-// Returns, by id, the resources whose unknown state on this machine blocks a start. A resource that was seen running is
-// omitted, and so never stopped, because somebody may be using it.
+// Returns, by id, the resources whose failed probe here blocks a waiting start, so that a stop must settle their state.
+// Omits a resource that was seen running: it may be in use, and must not be stopped.
 std::map<std::string, model::TrackRecord> AgentProber::read_awaited() {
   std::map<std::string, model::TrackRecord> awaited;
   for (const model::Assignment& assignment : agents_) {
@@ -170,7 +170,8 @@ std::map<std::string, model::TrackRecord> AgentProber::read_awaited() {
   return awaited;
 }
 
-// Records the result of a probe. "Unknown" is safe to report even for a lock revision that is newer than the probe.
+// Copies a finished probe's `state` into the result to publish. An unknown state may also answer probe requests that
+// came after the probe began, which is safe because it blocks the start.
 void AgentProber::note_state(const Job& job, model::AgentProbe& probe, const runner::AgentState& state) {
   const bool stays_unknown = state.is_unknown && job.excusers.empty();
   probe = {.runs = state.runs.value_or(probe.runs),
@@ -197,7 +198,8 @@ void AgentProber::collect(Job& job, model::AgentProbe& probe) {
     if (probe.owes_stop && job.lingers) distrust_absence(state);
     if (!job.monitor.cancel.stop_requested()) {
       job.excusers = excusers;
-      // An inconclusive probe need not clear `is_absent`: the unknown state blocks the role until a stop succeeds.
+      // A failed probe leaves `is_absent` as it is. That is safe: its unknown state blocks the role until a stop
+      // succeeds.
       if (!state.is_unknown) job.is_absent = job.lingers && !state.runs.value_or(true);
       if (state.runs.has_value()) job.confirmed_ms.reset();
       note_state(job, probe, state);
@@ -207,7 +209,7 @@ void AgentProber::collect(Job& job, model::AgentProbe& probe) {
   } else if (job.monitor.result.valid() && !job.monitor.is_in_time()) {
     job.excusers.clear();
     job.monitor.answers = job.asked;
-    job.monitor.cancel.request_stop();  // discard a late result, which could predate the current probe request
+    job.monitor.cancel.request_stop();  // discard the hung probe's result, which would be too old to trust
     note_state(job, probe, {.trouble = "The action \"monitor\" of its agent hangs.", .is_unknown = job.lingers});
   }
   if (has_result(job.stop.result)) {
@@ -222,18 +224,19 @@ void AgentProber::collect(Job& job, model::AgentProbe& probe) {
   if (!job.stuck_ms) job.stuck_ms = boot_ms();
 }
 
-// Returns whether a failed probe can be ignored because a provider is known to be absent here. An agent whose files are
-// on the role's disk usually fails without that disk, but cannot be running either. That also excuses a failed stop
-// that this error caused, since the provider's result may arrive after the stop began. A later error excuses no stop.
+// Returns whether a failed probe can be ignored because one of the resource's dependencies is known not to run here. An
+// agent whose files are on the role's disk usually fails without that disk, but cannot be running either.
 bool AgentProber::is_excused(const Job& job, const model::AgentProbe& probe) const {
+  // A failed stop is ignored only on account of the probe error that triggered it, never a later one. This case arises
+  // if the dependency's probe ends after the stop has begun.
   return std::ranges::any_of(probe.owes_stop ? job.excusers_of_stop : job.excusers, [&](const std::string& id) {
     const auto needed = jobs_.find(id);
     return needed != jobs_.end() && needed->second.is_absent;
   });
 }
 
-// Advances one resource: applies finished actions and root's confirmation, and then launches a stop if a start
-// elsewhere needs one, or else a probe if one is due.
+// Advances the probing of one resource: applies finished actions and root's stop confirmation. Then launches "stop" if
+// a failed probe blocks a start elsewhere, or else "monitor" if it is due.
 void AgentProber::tend(const model::Assignment& assignment, const std::vector<runner::Lock>& locks,
                        const model::TrackRecord* awaited) {
   Job& job = jobs_[assignment.resource_id];
@@ -259,8 +262,8 @@ void AgentProber::tend(const model::Assignment& assignment, const std::vector<ru
   if (has_owed && !probe.owes_stop && !is_held_here) processes_.forget_stop(job.lock);
   const bool needs_stop = awaited != nullptr && is_held_elsewhere && !is_held_here && probe.is_unknown && !probe.runs &&
                           !probe.is_refused && probe.answers == job.asked;
-  // A stop that failed with earlier properties still blocks the start, but a corrected typo must not get this machine
-  // fenced.
+  // Detect properties that changed since the stop first failed. That failure still blocks the start, but a corrected
+  // typo must not get this machine fenced.
   const bool is_corrected = !job.first_stopped_lock.empty() && job.first_stopped_lock != job.lock;
   if (!needs_stop || stays || !((awaited->has_started && !is_corrected) || job.stop_hangs)) job.stuck_ms.reset();
   if (job.monitor.is_in_time() || job.stop.is_in_time()) return;
@@ -269,7 +272,8 @@ void AgentProber::tend(const model::Assignment& assignment, const std::vector<ru
     job.excusers_of_stop = job.excusers;
     job.awaits_first_stop = true;
   }
-  // Begin the stop only once `owes_stop` is stored in etcd, so that the next runner knows of it.
+  // Launch the stop only once etcd records it as begun (`owes_stop`), so that a restarted runner knows it is
+  // unconfirmed.
   if (published_.machine.empty() || !published_.by_resource[assignment.resource_id].owes_stop) return;
   job.stop.due_ms = boot_ms() + kBetweenUnsettledProbes_ms;
   if (const auto grant = grant_for(job, probe)) launch_stop(job, *grant);
@@ -294,8 +298,8 @@ void AgentProber::probe_if_due(Job& job, model::AgentProbe& probe, const std::ve
   probe.answers = job.asked;
 }
 
-// Returns the allowlist's permission to run an agent. If the allowlist refuses, answers the pending probe request
-// without a probe; the Inspector reports the refusal.
+// Returns the allowlist's permission to run the job's agent. On a refusal, marks the probe request as answered without
+// running a probe; the Inspector reports the refusal.
 std::optional<runner::Grant> AgentProber::grant_for(Job& job, model::AgentProbe& probe) {
   const runner::Verdict verdict = permissions_->judge(job.assignment, {}, [](const runner::Grant&) { return false; });
   if (const auto* const grant = std::get_if<runner::Grant>(&verdict)) return *grant;
@@ -345,7 +349,7 @@ void AgentProber::publish() {
   for (const model::Assignment& assignment : agents_)
     if (found_.by_resource[assignment.resource_id].runs && !published_.by_resource[assignment.resource_id].runs)
       log::warning("Resource \"" + assignment.name + "\" is running on this machine outside the cluster's control.");
-  published_.machine.clear();  // forces the next write, because a write that fails may still take effect
+  published_.machine.clear();  // if the write below fails, its effect is unknown, so force another
   const std::string key = model::keys::agent_probes(shift_.machine);
   const auto stored = must(site_.origin().range({.key = key, .keys_only = true})).kvs;
   const store::Guard is_not_late{.key = key, .number = stored.empty() ? 0 : stored.front().mod_rev};

@@ -42,16 +42,16 @@ class AgentProber {
 
   void note_change();  // wakes the prober's thread after the cluster state has changed
 
-  // Cancels the probes and stops that use `lock`, and returns whether all have ended. Call it after this machine has
-  // acquired the lock.
+  // Cancels the background probes and stops of the agent with the lock name `lock`, so that none overlaps its start
+  // here. Returns whether all have ended. Call it after acquiring the lock.
   bool make_way(const std::string& lock);
 
-  // Records that a start under `lock` has begun, which clears the resource's probe result. Only from then on does the
-  // lock cover what a probe found, because a stop must follow.
+  // Records that a start under `lock` has begun, and so clears the resource's probe result. No earlier time is safe:
+  // only after a start must the driver stop what the probe found running, before the lock is released.
   void note_start(const std::string& lock);
 
-  // Returns the resources whose state here is unknown and blocks a start elsewhere, and whose stops have been failing
-  // since `time_ms` or earlier. They are reasons to fence this machine.
+  // Returns the resources that justify fencing this machine: their unknown state here blocks a start elsewhere, and
+  // their stops have been failing since `time_ms` or earlier.
   std::vector<model::Assignment> stuck_since(Millis time_ms);
 
   // Sets or clears root's confirmation that a resource has stopped. A confirmation overrides failed probes for a
@@ -64,7 +64,7 @@ class AgentProber {
   struct Call {
     std::future<T> result{};
     std::stop_source cancel{};
-    // Revision of the resource's lock to which the agent's result applies.
+    // The revision of the resource's lock when this action began, which identifies a stale result.
     store::Revision answers = 0;
     Millis due_ms = 0, overdue_ms = 0;
 
@@ -73,28 +73,34 @@ class AgentProber {
 
   struct Monitored {
     runner::AgentState state{};
-    std::vector<std::string> excusers{};  // ids of providers whose absence here would explain the probe's error
+    // Ids of the resources that this one depends on, if the probe returned an error that their absence could explain.
+    std::vector<std::string> excusers{};
   };
 
   struct Job {
     model::Assignment assignment{};
     bool lingers = false;
     std::string lock{};
-    // Highest revision seen of the resource's lock. Each new revision requests a fresh probe.
+    // Highest revision seen of the resource's lock. A node that wants to start the resource rewrites the lock to
+    // request a fresh probe.
     store::Revision asked = 0;
     bool is_absent = false;  // the resource requires fencing, and a probe or stop has shown that it does not run here
-    std::vector<std::string> excusers{};  // ids of providers whose absence would explain the last probe's error
+    // Ids of the resource's dependencies, whose absence here would explain the last probe's error; see is_excused().
+    std::vector<std::string> excusers{};
 
-    // Ids of providers whose absence would explain the probe error that led to the stop.
+    // Ids of the resource's dependencies, whose absence here would explain the probe error that triggered the stop.
     std::vector<std::string> excusers_of_stop{};
     Call<Monitored> monitor{};
     Call<runner::Outcome> stop{};
-    // The lock revision for which a stop has succeeded; later failed probes do not undo that.
+    // The revision of the resource's lock at which a stop succeeded. Until the lock changes, failed probes do not make
+    // the state unknown again.
     std::optional<store::Revision> stopped_for{};
     std::optional<Millis> stuck_ms{}, confirmed_ms{};
     bool stop_hangs = false;
-    std::string first_stopped_lock{};  // lock name with which the owed stop was first attempted; empty if unknown
-    bool awaits_first_stop = false;    // a stop is recorded as owed, but has not been launched yet
+    // The resource's lock name when the unconfirmed stop was first tried, to detect changed properties. Empty if
+    // unknown.
+    std::string first_stopped_lock{};
+    bool awaits_first_stop = false;  // a stop is already recorded as begun, but is not launched yet
     std::future<Status> timeouts{};
 
     bool has_calls() const { return is_running(monitor.result) || is_running(stop.result); }
@@ -122,17 +128,17 @@ class AgentProber {
   runner::Processes& processes_;
   const std::unique_ptr<runner::Permissions> permissions_;
   std::vector<model::Assignment> agents_;
-  store::Revision newest_lock_ = 0;  // highest lock revision when `agents_` was read
+  store::Revision newest_lock_ = 0;  // highest lock revision when `agents_` was read; a newer lock forces a reload
   Millis agents_due_ms_ = 0;
   model::AgentProbes found_, published_;
-  // Failed stops that root has confirmed, not yet written to the role's history.
+  // Resources whose failed stop root has overridden with confirm-stopped, still to be logged in the role's history.
   std::vector<model::Assignment> forgiven_;
 
   std::mutex mutex_;  // guards the members below
   std::condition_variable changed_;
   bool has_changed_ = true;
-  bool has_taken_lock_ = false;      // this machine has taken a lock or begun a start since round() read the locks
-  std::ptrdiff_t running_ = 0;       // number of running probes that are not overdue
+  bool has_taken_lock_ = false;      // a lock was taken or a start begun here, so round()'s copy of the locks is stale
+  std::ptrdiff_t running_ = 0;       // number of probes that are running and have not timed out
   std::map<std::string, Job> jobs_;  // by resource id
   std::set<std::string> started_;    // names of this machine's locks under which a start has begun
 

@@ -1,6 +1,6 @@
 #pragma once
-// Keeps an armed watchdog device open when the child process that opened it dies. Only one process can open the device,
-// and another program could otherwise disarm it or extend the timeout on which other machines rely.
+// Keeps the armed watchdog device open after the runner's child process that armed it has died. Otherwise another
+// program could open the device, and disarm it or extend the timeout on which other machines rely.
 #include <optional>
 
 #include "base/clock.hpp"

@@ -106,8 +106,8 @@ runner::Driver* Calls::driver_of(const std::string& resource_id) {
   return found == driven_.end() ? nullptr : found->second.driver.get();
 }
 
-// Reports a finished driver call to the Foreman, and destroys the driver once the resource is gone. A cancelled call
-// counts as failed, so its driver stays for terminate().
+// Passes the result of a driver call to the state machine, and destroys the driver once the resource has stopped. A
+// cancelled call counts as failed, so its driver is kept for terminate().
 void Calls::end(const model::Assignment& assignment, Call call, const Outcome& outcome, runner::Foreman& foreman) {
   if (std::jthread& thread = driven_.at(assignment.resource_id).call; thread.joinable()) thread.join();
   if (is_forgiven(call, outcome)) forgiven_stops_.push_back({assignment, outcome.why});

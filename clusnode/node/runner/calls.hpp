@@ -54,7 +54,7 @@ class Calls {
   runner::Processes& processes_;
   runner::Dlls& dlls_;
   Inbox& inbox_;
-  std::map<std::string, Driven> driven_;  // by resource id, while any part of the resource may be on this machine
+  std::map<std::string, Driven> driven_;  // by resource id; kept until nothing of the resource is left on this machine
   std::map<std::string, Finding> findings_;
   std::vector<ForgivenStop> forgiven_stops_;
   std::uint64_t count_ = 0;

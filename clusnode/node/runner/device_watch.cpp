@@ -40,10 +40,10 @@ std::optional<runner::FenceEntry> DeviceWatch::entry_of(const std::string& machi
   return entry && !entry->devices.empty() ? entry : std::nullopt;
 }
 
-// An unusable fencing.json forbids fencing this machine, because the file may contain after_failed_stop=false.
 bool DeviceWatch::permits_own_fence() {
   const std::lock_guard lock(mutex_);
   const auto entry = runner::fence_entry_of(entries_, site_.self().name);
+  // Refuse if fencing.json is unusable, because it may forbid this fence by after_failed_stop=false.
   return mistake_.empty() && (!entry || entry->after_failed_stop);
 }
 
@@ -94,8 +94,8 @@ void DeviceWatch::describe(model::Readiness& readiness) {
   }
 }
 
-// Returns the path of the file that marks a device as wrong. The hash uses the machine's name as fencing.json spells
-// it, to match the files of version 0.3.0.
+// Returns the path of the file that marks a fence device as controlling the wrong machine. The hash uses the machine's
+// name as fencing.json spells it, to stay compatible with version 0.3.0.
 Path DeviceWatch::mark_of(const std::string& machine, const runner::FenceDevice& device) const {
   const auto entry = std::ranges::find_if(entries_, [&](const auto& each) { return same_folded(each.first, machine); });
   std::string all = (entry == entries_.end() ? machine : entry->first) + '\n' + device.agent;
@@ -136,8 +136,8 @@ DeviceWatch::Check DeviceWatch::check(const std::string& machine, const runner::
   try {
     if (must(read_roster(site_.origin())).find(machine) == nullptr) return {"It is not a machine of the site."};
     if (is_powered_on(device)) return {};
-    // A device is wrong if it reports "off" for a machine that renews its heartbeat. Query the device again after the
-    // heartbeat, because the machine may have booted in between.
+    // A device that reports "off" while the machine renews its heartbeat controls the wrong machine. Query it again
+    // after the heartbeat, because the machine may have booted in between.
     const bool is_wrong = last.is_wrong || (site_.renews_heartbeat(machine) && !is_powered_on(device));
     return is_wrong ? Check{kWrongDevice, true} : Check{};
   } catch (const Refusal& refusal) {

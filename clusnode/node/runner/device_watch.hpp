@@ -36,7 +36,7 @@ class DeviceWatch {
   bool is_wrong(const std::string& machine, const runner::FenceDevice& device);
   void note_wrong(const std::string& machine, const runner::FenceDevice& device);
 
-  void check_again(const std::string& machine);  // rechecks the machine's healthy devices in the next round()
+  void check_again(const std::string& machine);  // makes the next round() query the machine's working fence devices
 
   void describe(model::Readiness& readiness);
 
@@ -48,10 +48,12 @@ class DeviceWatch {
 
   struct Watched {
     Check check{};
-    bool works = false;  // the device passed its last check
+    bool works = false;
     Millis due_ms = 0;
     std::future<Check> checking{};
-    bool is_overruled = false;  // discard the running check, because a fence has since shown the device to be wrong
+    // Discard the result of the running status check, because a fence has since shown that the device controls another
+    // machine.
+    bool is_overruled = false;
   };
 
   Path mark_of(const std::string& machine, const runner::FenceDevice& device) const;
@@ -65,7 +67,7 @@ class DeviceWatch {
   std::mutex mutex_;  // guards the members below
   std::string mistake_;
   runner::FenceEntries entries_;
-  std::map<Path, Watched> watched_;  // by the path of the device's marker file
+  std::map<Path, Watched> watched_;  // state of each fence device, keyed by mark_of()
 };
 
 }  // namespace clus::node

@@ -33,7 +33,8 @@ bool Evacuation::advance(model::Context context, const model::Shift& shift,
   for (const auto& [group_id, time_ms] : stops_ms) {
     Leaver& leaver = leavers_.try_emplace(group_id, Leaver{boot_ms() + time_ms}).first->second;
     if (boot_ms() >= leaver.until_ms) continue;
-    if (leaver.is_sent) {  // a moved role that is online here again has returned, and is not awaited
+    // Already moved: wait only while it is in transition, since it may have come back online here.
+    if (leaver.is_sent) {
       waits = waits || is_changing[group_id];
       continue;
     }

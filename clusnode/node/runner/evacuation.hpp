@@ -2,8 +2,7 @@
 // Moves the healthy roles off a machine that is about to be fenced after a failed stop.
 //
 // It uses ordinary moves, because a drain would pause the node until somebody resumes it. Each role is moved once, and
-// awaited for the sum of its resources' PendingTimeout. The Fencer uses one Evacuation per fence request, in its own
-// thread.
+// awaited for the sum of its resources' PendingTimeout. The Fencer's thread uses one Evacuation per fence request.
 #include <map>
 
 #include "model/hosting/assignments.hpp"
@@ -25,8 +24,8 @@ class Evacuation {
   std::map<std::string, Leaver> leavers_;  // by group id
 };
 
-// Reschedules the groups that have been waiting because this machine accepted none while it awaited a fence. Throws on
-// failure.
+// Reschedules the groups that are waiting for an owner, now that this machine is no longer to be fenced and can host
+// them. Throws on failure.
 void wake_waiting_groups(model::Context context, const model::Shift& shift);
 
 }  // namespace clus::node

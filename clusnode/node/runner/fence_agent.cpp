@@ -14,7 +14,7 @@
 namespace clus::node {
 namespace {
 
-constexpr int kPowerIsOff = 2;  // the exit status of the action "status"
+constexpr int kPowerIsOff = 2;  // exit status by which a fence agent's "status" action reports "off"
 
 // Masks the option values in a fence agent's output. Agents have many names for secrets, so every value longer than one
 // character is masked, longest first because one may contain another.

@@ -16,14 +16,14 @@ constexpr Millis kBetweenLeasePolls_ms = 250;
 constexpr Millis kLeaseEnds_ms = model::kLongestHold_ms + 10'000;
 constexpr int kTriesToPowerOn = 3, kTriesToCount = 5;
 
-// Returns how long a machine must miss renewals after "off" before its lease is closed early. Only that silence shows
-// that the device switched the right machine, so the time is never shorter than the default lease timeout.
+// Returns how long a powered-off machine must miss lease renewals before its lease is closed early. Only that silence
+// shows that the device switched the right machine, so the time is at least the default lease timeout.
 constexpr Millis silence_after_off_ms(Millis hold_ms) {
   return std::max(model::kDefaultHold_ms, 2 * hold_ms / runner::kRenewalsPerHold);
 }
 
-// Counts a fence toward the limit of the resource that caused it. A retry after an unknown outcome may count twice,
-// which errs toward fewer fences.
+// Counts a fence toward the limit of fences that one resource's failed stops may cause. A retried write may count
+// twice, which errs toward fewer fences.
 void count_against_resource(SiteLine& site, const model::Fence& fence) {
   for (int tries = 1;; ++tries) {
     const Status counted = model::count_fence(site.context(), fence.cluster_id, fence.resource_id);
@@ -70,8 +70,9 @@ class FenceExecution {
     return must(attempt);
   }
 
-  // Waits for the target to fall silent, and then releases its locks. Throws if the target keeps running. Store errors
-  // are retried, because the target may have been etcd's leader; a long outage ends this process with its lease.
+  // Completes a fence after "off": waits for the target's heartbeat and lease to end, and then releases its locks.
+  // Throws if the target keeps running. Store errors are retried, because the target may have been etcd's leader; a
+  // long outage ends this process with its lease.
   model::Fence finish(const runner::Fences::Attempt& attempt, const runner::FenceDevice& device) {
     for (;; std::this_thread::sleep_for(std::chrono::milliseconds(kBetweenLeasePolls_ms))) {
       try {

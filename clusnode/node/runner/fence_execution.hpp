@@ -15,8 +15,8 @@ namespace clus::node {
 // the request.
 bool execute_fence(SiteLine& site, DeviceWatch& devices, const runner::Fences& fences, const model::Fence& fence);
 
-// Restores the power after a fence test whose executor was lost, if this machine has the tested device and finds it
-// off.
+// Powers the target of a fence test on again after the machine that ran the test was lost. Acts only if this machine
+// has the tested device, and finds it off.
 void undo_fence_test(DeviceWatch& devices, const model::Fence& test);
 
 // Logs a fence request's stage, and adds it to the history of the role that caused it and of the roles affected by

@@ -29,8 +29,8 @@ bool report_status(SiteLine& site, const std::string& machine, const runner::Fen
   return false;
 }
 
-// Throws if any machine runs a resource that requires fencing. A wrong entry could cut that machine's power, and its
-// failover would then rely on the same untested file.
+// Refuses a test power cycle while any machine runs a resource that requires fencing. A wrong entry in fencing.json
+// could cut that machine's power, and its failover would then rely on the same untested file.
 void refuse_if_data_is_at_risk(const runner::FenceView& view) {
   const auto held = std::ranges::find_if(view.locks, &runner::Lock::lingers);
   if (held == view.locks.end()) return;
@@ -63,7 +63,7 @@ model::Shift request_test(SiteLine& site, const std::string& machine, std::uint3
 }
 
 void await_test(SiteLine& site, const std::string& machine, const model::Shift& shift) {
-  constexpr int kMostFailedReads = 5;  // more consecutive failures than an etcd election causes
+  constexpr int kMostFailedReads = 5;  // enough consecutive failed reads to outlast an etcd election
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(15);
   for (int failed_reads = 0; failed_reads < kMostFailedReads && std::chrono::steady_clock::now() < deadline;) {
     std::this_thread::sleep_for(std::chrono::milliseconds(500));

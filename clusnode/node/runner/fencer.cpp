@@ -12,8 +12,8 @@
 namespace clus::node {
 namespace {
 
-// Grace periods in which a healthy machine can acquire a new lease before it is fenced. The longer one counts from the
-// start of this machine's lease, because the same outage may have ended both leases.
+// How long a machine that has lost its lease gets to acquire a new one before it is fenced. The longer period applies
+// from the start of this machine's own lease, because one outage may have ended both leases.
 constexpr Millis kFenceGrace_ms = 3'000, kFenceGraceOfNewShift_ms = 20'000;
 constexpr Millis kRequestLasts_ms = 2'500;
 
@@ -94,8 +94,8 @@ void Fencer::follow_own_request() try {
   log::debug(refusal.what());
 }
 
-// Returns whether any fence is needed, open or in doubt. Reads only the local replica, so an idle Fencer sends etcd no
-// requests.
+// Returns whether any fence is needed, open or in doubt. Reads only the local replica, so that idle rounds do not load
+// etcd.
 bool Fencer::has_work() {
   {
     const std::lock_guard lock(mutex_);
@@ -123,8 +123,8 @@ std::vector<model::Fence> Fencer::wanted_for_starts(const runner::FenceView& vie
   return wanted;
 }
 
-// Returns whether a stuck resource justifies fencing this machine, and another machine could do it. A request that
-// nobody can execute would move the other roles for nothing.
+// Returns whether this machine should request its own fence because it cannot stop the resource `stuck`. Another
+// machine must be able to execute the request, or the other roles would move for nothing.
 bool Fencer::fences_for(const runner::FenceView& view, const model::Assignment& stuck) {
   if (!devices_.permits_own_fence() ||
       !is_offered(view, fence_for(shift_.machine, model::Fence::Cause::FailedStop, stuck)) ||
@@ -172,8 +172,8 @@ bool Fencer::is_offered(const runner::FenceView& view, const model::Fence& fence
   });
 }
 
-// Starts an attempt at a fence request if this machine has a device for it. A test is attempted even without a device,
-// so that it fails and ends.
+// Starts executing a fence request in the background, if fencing.json has a device for the target and permits the
+// fence. A test is attempted even without a device, so that it fails and ends.
 void Fencer::execute(const model::Fence& fence) {
   const auto entry = devices_.entry_of(fence.machine);
   if (!entry && fence.cause != model::Fence::Cause::Test) return;
@@ -181,8 +181,8 @@ void Fencer::execute(const model::Fence& fence) {
   launch(fence, [this, fence] { return execute_fence(site_, devices_, fences_, fence); });
 }
 
-// Restores the power after an abandoned fence test. Always reports a failure so that it is repeated, because the device
-// may obey the earlier "off" late.
+// Restores the power, in the background, after a fence test whose executor was lost. The attempt always counts as
+// failed and so is repeated, because the device may obey the test's "off" late.
 void Fencer::undo_test(const model::Fence& test) {
   launch(test, [this, test] {
     undo_fence_test(devices_, test);

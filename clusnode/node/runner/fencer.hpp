@@ -1,7 +1,7 @@
 #pragma once
 // This machine's part in fencing, following the protocol in runner/core/fences.hpp. The Fencer requests the fence of a
-// lost machine that blocks a start, and of its own machine after a failed stop. It executes any request for which it
-// has a device.
+// lost machine that blocks a start, and of its own machine after a failed stop. It also executes stored requests with
+// the devices in its fencing.json.
 //
 //   - The Fencer lives in the lease holder's process, so it acts only while this machine is with the majority.
 //   - It makes no request unless some running machine has a device for the target.
@@ -49,7 +49,7 @@ class Fencer {
 
   struct Execution {
     std::future<bool> has_failed{};
-    Millis request_ms = 0;  // the request's timestamp, which distinguishes it from the next request
+    Millis request_ms = 0;  // timestamp of the request last attempted; a new request skips the retry delay
     Millis rests_until_ms = 0;
   };
 

@@ -9,7 +9,7 @@ bool has_result(const std::future<T>& work) {
   return work.valid() && work.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
 }
 
-// Returns whether an asynchronous task is unfinished. Destroying its future would then block.
+// Returns whether an asynchronous task is still running, in which case destroying its future would block.
 template <class T>
 bool is_running(const std::future<T>& work) {
   return work.valid() && !has_result(work);

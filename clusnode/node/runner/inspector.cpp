@@ -37,8 +37,8 @@ void Inspector::set_kept_locks(std::vector<model::Readiness::Warning> warnings) 
   kept_locks_ = std::move(warnings);
 }
 
-// Inspects the resources if that is due, and publishes the report. Store errors are logged only at debug level, because
-// other components report an outage.
+// Checks, when due, whether each resource could start here, and publishes the readiness report. Store errors are logged
+// only at debug level, because other components report an outage.
 void Inspector::round() try {
   for (const auto& [address, lapse_ms] : network_.take_lapses()) {
     ++lapses_;
@@ -50,7 +50,8 @@ void Inspector::round() try {
   const bool is_edited = allowlist_time(files_) != inspected_.allowlist_time, is_due = began_ms >= due_ms_;
   if (is_edited || (began_ms >= rests_until_ms_ && (has_site_changed_.exchange(false) || is_due))) {
     const auto assignments = must(model::read_possible_assignments(site_.context(), site_.self().name));
-    // Estimate the read's cost as at most 1 ms per resource. Any further time was spent waiting.
+    // The pause before the next read grows with this read's cost. Count at most 1 ms per resource; the rest was
+    // waiting.
     const Millis read_ms = std::min<Millis>(boot_ms() - began_ms, std::ssize(assignments));
     rests_until_ms_ = boot_ms() + kRestPerWork * read_ms;
     if (is_edited || is_due || assignments != assignments_) inspect(assignments);
@@ -102,8 +103,8 @@ void Inspector::foresee_all(const std::vector<model::Assignment>& assignments, c
     if (may_mount.contains(assignment->group_id)) found.obstacles.erase(assignment->resource_id);
 }
 
-// Predicts the outcome of starting a resource here. A missing carrier is ignored, because the failover logic learns of
-// it sooner.
+// Predicts whether the resource could start on this machine. Ignores a network link that is down, because the failover
+// logic learns of that sooner.
 runner::processes::Forecast Inspector::foresee(const model::Assignment& assignment, const runner::Reserved& reserved) {
   constexpr Error kNoCarrier = from_win32(5035);  // ERROR_NETWORK_NOT_AVAILABLE
   const runner::Verdict verdict = permissions_->judge(assignment, reserved, [](const runner::Grant&) { return false; });
@@ -146,7 +147,7 @@ void Inspector::publish() {
   const std::set<std::string> known = std::exchange(logged_, {});
   for (const auto& warning : now.warnings)
     if (logged_.insert(warning.text).second && !known.contains(warning.text)) log::warning(warning.text);
-  published_.clear();  // forces the next write, because a write that fails may still take effect
+  published_.clear();  // if the write below fails, its effect is unknown, so force another
   must(site_.origin().txn({.guards = {runner::takes_orders_guard(renewer_.shift())},
                            .then = {store::Put{model::keys::readiness(now.machine), row}}}));
   published_ = std::move(row);

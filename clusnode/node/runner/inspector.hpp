@@ -44,9 +44,9 @@ class Inspector {
   Fencer& fencer_;
   const std::unique_ptr<runner::Permissions> permissions_;
   runner::processes::Forecaster forecaster_;
-  std::optional<model::Readiness> earlier_;  // the previous lease's report, whose counters this lease continues
+  std::optional<model::Readiness> earlier_;  // the report stored under the previous lease, to continue its counters
   model::Readiness inspected_;
-  std::vector<model::Assignment> assignments_;  // the resources as of the last inspection
+  std::vector<model::Assignment> assignments_;
   std::map<runner::Ip, Rivalry> rivalries_;
   std::uint32_t lapses_ = 0;
   std::string published_;

@@ -28,7 +28,7 @@ runner::FenceDevice move_ipmi_password(runner::FenceDevice device, std::vector<s
   const auto tool = options.extract("ipmitool_path");
   environment.push_back("IPMI_PASSWORD=" + (password ? password : older).mapped());
   environment.push_back(std::string(kIpmitoolVariable) + '=' + (tool ? tool.mapped() : "/usr/bin/ipmitool"));
-  // This path stays valid even if an upgrade replaces the clusnode binary.
+  // Make the agent run this program as ipmitool. The /proc path stays valid even if an upgrade replaces the binary.
   options["ipmitool_path"] = "/proc/" + std::to_string(::getpid()) + "/exe";
   options.erase("use_sudo");  // root needs no sudo, which would clear the environment
   options.erase("sudo");

@@ -1,6 +1,6 @@
 #pragma once
-// Executes the decisions of the runner's state machine while there is no lease yet. It only stops the resources in the
-// StopList, which an earlier lease has left behind, and needs no access to etcd.
+// Stops the resources that a lost lease has left running (the StopList), while the runner has no new lease yet. Needs
+// no access to etcd.
 //
 // Their locks stay held. Once there is a lease, MachineHands continues the stops and releases the locks. Main thread
 // only.

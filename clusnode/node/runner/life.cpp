@@ -80,8 +80,8 @@ bool is_stop_requested_within_a_second() {
   return ::sigtimedwait(&ends, nullptr, &second) > 0;
 }
 
-// If the watchdog is still armed, waits for it to reset the machine. Exiting would let a shutdown hand the device to
-// systemd, which sets a timeout of minutes.
+// If the watchdog is still armed, waits for it to reset the machine. If this process exited during a shutdown, systemd
+// would take over the device and extend its timeout to minutes.
 void await_reset(const ArmedDevice& armed) {
   const auto kept = armed.find();
   if (!kept) return;
@@ -105,7 +105,7 @@ void run_runner(const Files& files) {
   ::sigprocmask(SIG_BLOCK, &signals, nullptr);
   std::signal(SIGCHLD, SIG_DFL);
   std::signal(SIGPIPE, SIG_IGN);
-  // Applications and agents run in sessions of their own, so they do not share this raised priority.
+  // Raise the priority for lease renewals. Applications and agents have their own sessions, and do not share it.
   runner::raise_session_priority(runner::Priority::Leases);
   ServiceManager().tell("READY=1");
 

@@ -1,5 +1,5 @@
 #pragma once
-// The runner's parent process. It forks one child per lease, and the next child whenever one has ended.
+// The parent process of the runner, the service that runs this machine's resources. It forks one child per lease.
 #include "node/host/files.hpp"
 
 namespace clus::node {

@@ -17,7 +17,7 @@ namespace {
 
 using Kind = runner::Hands::Claim::Kind;
 
-constexpr Millis kTakenFor_ms = 600'000;  // how long EnableDhcp skips an address that another host was using
+constexpr Millis kTakenFor_ms = 600'000;  // how long address selection (EnableDhcp) skips an address found in use
 
 runner::Hands::Claim refuse_claim(const model::Assignment& assignment, const runner::Outcome& refusal) {
   log::warning("Resource \"" + assignment.name + "\" is refused. " + refusal.why);
@@ -100,8 +100,8 @@ bool MachineHands::lingers(const model::Assignment& assignment) {
   return grant != nullptr && tools_.processes.lingers(*grant).value_or(true);
 }
 
-// Acquires an OCF agent's lock, and waits for the other nodes' probes. The lock is written twice: first to request the
-// probes, and again directly before the start, as for any resource.
+// Acquires an OCF agent's lock, and waits until the other nodes' probes show that the resource does not run there. The
+// lock is written twice: to request the probes, and again directly before the start.
 Result<runner::Hands::Claim> MachineHands::claim_agent(const model::Assignment& assignment, runner::Grant grant) {
   const auto held = holdings_.find(assignment.resource_id);
   auto inquiry = held != holdings_.end() && held->second.grant.lock == grant.lock ? held->second.inquiry : std::nullopt;
@@ -116,7 +116,8 @@ Result<runner::Hands::Claim> MachineHands::claim_agent(const model::Assignment& 
   const auto wait = inquiry->wait_of(site_, tools_.prober, tools_.fencer, assignment, grant);
   if (!wait) return wait.error();
   if (*wait) return Claim{Kind::Waits, {.why = **wait}};
-  // Pass this machine's own probe result to the driver, which takes responsibility for whatever was found.
+  // Tell the driver if the local probe found the resource running or a stop unconfirmed, so that it must stop the
+  // resource before the lock is released.
   auto own = model::read_agent_probes(site_.store(), shift_.machine);
   if (!own) return own.error();
   const model::AgentProbe& found = own->by_resource[assignment.resource_id];
@@ -126,8 +127,8 @@ Result<runner::Hands::Claim> MachineHands::claim_agent(const model::Assignment& 
   return claim_lock(assignment, grant);
 }
 
-// Acquires a resource's lock, first arming the watchdog if the resource requires fencing. Other machines rely on an
-// earlier lease's watchdog, so the claim waits instead of feeding it while that lease's locks remain.
+// Acquires a resource's lock, first arming the watchdog if the resource requires fencing. Waits while an earlier
+// lease's locks depend on the watchdog: other machines rely on its expiry, so it must not be fed.
 Result<runner::Hands::Claim> MachineHands::claim_lock(const model::Assignment& assignment, const runner::Grant& grant) {
   runner::Lock wanted{.name = grant.lock,
                       .cluster_id = assignment.cluster_id,
@@ -207,8 +208,8 @@ Status MachineHands::free_holding(const std::string& resource_id) {
   return {};
 }
 
-// Releases a stopped resource's lock. Only during the shutdown does that happen in the background; otherwise a late
-// thread could release a lock that the runner has acquired again.
+// Releases a stopped resource's lock. Uses a background thread only during the shutdown: at any other time, a delayed
+// thread could release a lock that was acquired again meanwhile.
 Status MachineHands::release(const model::Assignment& assignment) {
   const auto holding = holdings_.find(assignment.resource_id);
   if (holding == holdings_.end()) return {};
@@ -223,7 +224,7 @@ Status MachineHands::release(const model::Assignment& assignment) {
 
 Status MachineHands::report(const model::Assignment& assignment, const runner::Outcome& outcome, bool releases) {
   if (releases) unlist_stopped(assignment.resource_id);
-  // In the history, a forgiven stop must precede the move that this report may cause.
+  // Log any failed stop that now counts as successful first, so that the history shows it before the resulting move.
   if (releases) record_forgiven_stops();
   model::Answer answer{{assignment.order, outcome.status, outcome.why}};
   answer.is_refusal = assignment.task == failover::Task::Start && releases;
@@ -257,7 +258,7 @@ Status MachineHands::note_wait(const model::Assignment& assignment, const std::s
 
 void MachineHands::begin(const model::Assignment& assignment, runner::Call call) {
   const runner::Grant& grant = holdings_.at(assignment.resource_id).grant;
-  // Begin the call first, so that the driver records any unfinished stop before note_start() clears it in the prober.
+  // Create the driver first, so that it records any unconfirmed stop before note_start() clears the prober's record.
   tools_.calls.begin(assignment, grant, call);
   if (call == runner::Call::Start && std::holds_alternative<runner::ScriptGrant>(grant.what))
     tools_.prober.note_start(grant.lock);
@@ -344,7 +345,7 @@ std::vector<model::Readiness::Warning> MachineHands::describe_kept_locks(const r
   return warnings;
 }
 
-// Disarms a watchdog that an earlier lease has left armed. That requires opening the device, so it is armed first.
+// Disarms a watchdog that an earlier lease has left armed. Only arm() opens the device, so it is called first.
 void MachineHands::disarm_left_watchdog() {
   const auto watchdog = tools_.watchdog.is_left_armed() ? permissions_->watchdog() : std::nullopt;
   if (!watchdog) return;
@@ -382,8 +383,8 @@ std::string MachineHands::resource_of(const std::string& holding_id) const {
   return left ? left->resource_id : holding_id;
 }
 
-// Passes root's stop confirmations to the drivers of stuck resources, and retries their termination. The prober learns
-// of a confirmation only once the resource counts as stopped.
+// Applies `clusnode confirm-stopped` to resources whose termination has failed: informs their drivers, and retries the
+// termination. The prober is informed only once the resource counts as stopped.
 void MachineHands::follow_confirmations(runner::Foreman& foreman) {
   for (const model::Assignment& assignment : foreman.stuck_since(boot_ms())) {
     runner::Driver* const driver = tools_.calls.driver_of(assignment.resource_id);

@@ -30,7 +30,8 @@ class MachineHands final : public runner::Hands {
     AgentProber& prober;
   };
 
-  // `adopted` has the resources that an earlier lease has left behind and that are already being stopped, by lock name.
+  // `adopted` lists, by lock name, the resources of an earlier lease whose stops began before this lease and must be
+  // continued.
   MachineHands(const Files& files, SiteLine& site, const model::Shift& shift, Tools tools,
                const std::map<std::string, Adoption>& adopted);
 
@@ -50,7 +51,8 @@ class MachineHands final : public runner::Hands {
   // Writes the network names that the allowlist permits to the machine's hosts file.
   void resolve(const std::vector<model::HostName>& names);
 
-  // Hosts the cluster's resource DLLs. With `reads_file`, also registers the allowlist's DLLs in the cluster.
+  // Starts hosting resource DLLs once the cluster has a type that needs one. With `reads_file`, also registers the
+  // allowlist's DLL types in the cluster.
   void follow_dlls(const model::Assignments& assignments, bool reads_file);
 
   // Releases this machine's locks that protect nothing, and schedules the termination of resources that earlier leases
@@ -65,7 +67,8 @@ class MachineHands final : public runner::Hands {
   // Returns a warning for each lock that may never be released without a fence, a reboot or root's confirmation.
   std::vector<model::Readiness::Warning> describe_kept_locks(const runner::Foreman& foreman) const;
 
-  // Unblocks the groups whose stuck resources this runner has since terminated by its own retries.
+  // Reports the resources that the cluster lists as failed to terminate, but that have since stopped, so that their
+  // groups can proceed.
   void report_recovered(const model::Assignments& assignments, const runner::Foreman& foreman);
 
   // Releases the locks of all stopped resources at the end of the lease. Works without the local daemon.
@@ -74,8 +77,8 @@ class MachineHands final : public runner::Hands {
  private:
   struct Holding {
     runner::Grant grant;
-    model::Wish wish{};                  // the resource's properties when `grant` was issued
-    std::optional<runner::Lock> left{};  // the lock, if an earlier lease has left it behind
+    model::Wish wish{};                  // the resource's properties when the allowlist permitted its start
+    std::optional<runner::Lock> left{};  // set if the lock belongs to an earlier lease, not to this one
     std::optional<StartInquiry> inquiry{};
     std::future<Status> release{};  // releases the lock in the background during the shutdown
   };
@@ -110,11 +113,14 @@ class MachineHands final : public runner::Hands {
   std::map<std::string, Holding> holdings_;
   // When another host was last found using an IP address, by the address's lock name.
   std::map<std::string, Millis> answered_ms_;
-  std::map<std::string, std::string> confirmed_;  // root's pending stop confirmations: resource ids by key of holdings_
+  // Resources whose stop root has confirmed and whose termination is being retried. Maps the key in holdings_ to the
+  // resource id.
+  std::map<std::string, std::string> confirmed_;
   std::vector<std::string> unlisted_;  // locks of earlier leases whose resources are no longer in the allowlist
   std::set<std::string> logged_warnings_;
   bool has_swept_ = false, winds_up_ = false;
-  // Other machines rely on the watchdog that an earlier lease has armed, so it must not be fed or disarmed.
+  // True while locks of an earlier lease remain that other machines will take over once its watchdog has expired. The
+  // watchdog must then be neither fed nor disarmed.
   bool is_watched_for_leftovers_ = false;
 };
 

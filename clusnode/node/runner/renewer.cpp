@@ -16,14 +16,14 @@ constexpr Millis kLongestHang_ms = 120'000;
 constexpr Millis kAfterFailedRenewal_ms = 50;
 constexpr Millis kLateRenewal_ms = 300, kWhileLate_ms = 100, kCountedDelay_ms = 1'000;
 
-// How long IP addresses may outlive the lease. They expire without being killed, so they can use most of the 250 ms
-// safety margin that other machines allow for killing processes.
+// How long floating IP addresses may outlive the lease. Other machines wait 250 ms longer than the lease, for processes
+// to be killed; addresses expire by themselves, and so can use most of that margin.
 constexpr Millis kGraceOfAddresses_ms = 180;
 
 std::string new_shift_id(SiteLine& site) { return make_guid(site.context().clock, site.context().random); }
 
-// Sleeps for at most one second. Clock slewing would stretch a longer sleep, so the caller must recheck the lease
-// clock.
+// Sleeps for `pause_ms`, but at most one second, because clock slewing could stretch a longer sleep. The caller must
+// recheck the time.
 void pause_for(Millis pause_ms, const std::stop_token& stop) {
   std::mutex mutex;
   std::unique_lock lock(mutex);
@@ -34,8 +34,8 @@ void pause_for(Millis pause_ms, const std::stop_token& stop) {
 // The lease renewals in flight to one etcd member.
 class OpenRenewals {
  public:
-  // Returns whether to send this member another renewal: after `interval_ms`, or at once if the last one has ended, for
-  // example rejected during an election.
+  // Returns whether to send this etcd member another renewal: after `interval_ms`, or at once if the last request has
+  // ended, as when it was rejected during an election.
   bool wants_another(Millis interval_ms) {
     const auto has_ended = [](const std::future<bool>& each) {
       return each.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
@@ -53,7 +53,7 @@ class OpenRenewals {
 
  private:
   std::list<std::future<bool>> attempts_;
-  std::optional<Millis> sent_ms_;  // when the last renewal was sent; reset once it has ended
+  std::optional<Millis> sent_ms_;  // when the last renewal was sent; unset once that request has ended
 };
 
 }  // namespace
@@ -104,11 +104,11 @@ void Renewer::keep_renewing(const std::stop_token& stop) {
   }
 }
 
-// While a renewal is late, sends further renewals to every etcd member, because a member with a stalled disk accepts a
-// request and never answers. The renewals keep their schedule without waiting for each other, so delays do not add up.
+// While a lease renewal is overdue, sends extra renewals to every etcd member, because a member with a stalled disk
+// accepts a request and never answers. No renewal waits for another, so delays do not add up.
 void Renewer::watch_renewals(const std::stop_token& stop) {
   runner::raise_thread_priority(runner::Priority::Leases);
-  std::map<std::string, OpenRenewals> open;  // by etcd member address
+  std::map<std::string, OpenRenewals> open;
   while (!stop.stop_requested() && is_vouched_for()) {
     if (const Millis rest_ms = next_ms_ + kLateRenewal_ms - lease_ms(); rest_ms > 0) {
       pause_for(rest_ms, stop);

@@ -37,7 +37,7 @@ class Renewer {
   void keep_renewing(const std::stop_token& stop);
   void watch_renewals(const std::stop_token& stop);
   bool renew(const Send& send);
-  void set_deadline();  // sets the kill timer and address lifetimes; requires mutex_
+  void set_deadline();  // moves the kill timer and the IP addresses' expiry to the lease's end; requires mutex_
   bool is_vouched_for() const;
 
   SiteLine& site_;

@@ -23,8 +23,8 @@ namespace {
 constexpr Millis kLongestWait_ms = 250;  // the main thread checks for signals at least this often
 constexpr Millis kChores_ms = 2'000;     // how often assignments, locks and the allowlist are reread routinely
 
-// The runner gives up its lease after being unable to read the cluster for this long, or for the lease timeout if
-// longer. A restart of the daemon takes far less.
+// How long the cluster state may be unreadable before the runner stops its resources and gives up its lease. A longer
+// lease timeout replaces this value. A restart of the daemon takes far less.
 constexpr Millis kLongestBlind_ms = 20'000;
 
 bool take_stop_signal() {
@@ -35,11 +35,12 @@ bool take_stop_signal() {
   return ::sigtimedwait(&ends, nullptr, &no_wait) > 0;
 }
 
-// Returns whether an event is a lease renewal. The local replica omits renewals, so only a runner that watches etcd
-// directly sees them.
+// Returns whether a store event is only a lease renewal, which changes no assignment. Such events arrive only when etcd
+// is watched directly, not through the local replica.
 bool is_renewal(const store::Event& event) { return event.kv.key.starts_with(model::keys::kPulses); }
 
-// The parts of a runner that need no lease. They are never destroyed, because that would cancel running stops.
+// The drivers and state machine, which exist before the lease so that leftover resources can be stopped without one.
+// They are never destroyed, because that would cancel running stops.
 struct Workshop {
   Workshop(const Files& files, SiteLine& site, runner::Processes& machine_processes)
       : processes(machine_processes),
@@ -80,9 +81,9 @@ store::Revision await_turn(SiteLine& site) {
   }
 }
 
-// Stops the resources left by the previous lease until a new lease may be acquired, and returns the previous lease's
-// revision. Does not wait for the stops, because a machine without a lease may be fenced. If the runner is stopping,
-// completes the stops and exits the process instead.
+// Waits until a new lease may be acquired, meanwhile stopping the resources that the previous lease left running.
+// Returns that lease's revision even if stops are unfinished, because a machine without a lease may be fenced. If the
+// runner is shutting down, completes the stops and exits the process instead.
 store::Revision stop_leftovers_until_turn(const Files& files, SiteLine& site, Workshop& shop, bool ends) {
   constexpr Millis kBetweenPolls_ms = 20;
   shop.leaseless_hands.adopt_leftovers(*runner::open_permissions(files.permissions(), site.self().name), shop.foreman);
@@ -230,7 +231,7 @@ class Shift {
   Inspector inspector_;
   Rounds solicitations_{std::chrono::milliseconds(kChores_ms), [this] { solicit_silent_hosts(site_); }};
   std::jthread notice_;               // announces in etcd that the runner is stopping, which takes its node down
-  std::atomic<bool> is_stale_{true};  // the assignments may have changed
+  std::atomic<bool> is_stale_{true};  // the assigned resources may have changed, and must be read again
   std::atomic<bool> has_site_changed_{false};  // the cluster state has changed since the stop list was refreshed
   Millis seen_ms_ = boot_ms(), hold_ms_ = 0, may_read_ms_ = 0, chores_ms_ = 0;
   bool has_chores_ = false;  // the next read_assignments() also rereads the allowlist's DLLs

@@ -75,9 +75,10 @@ bool SiteLine::is_alive(const std::string& machine) {
   return !must(origin_->range({.key = model::keys::alive(machine)})).kvs.empty();
 }
 
-// An election extends all etcd leases, so only another etcd lease can time the heartbeat's lease. Leases that expire
-// during a stall are revoked in any order, so the heartbeat must outlive two in succession.
 bool SiteLine::renews_heartbeat(const std::string& machine) {
+  // Check that the heartbeat key outlives two successive etcd leases of its own lifetime. A local clock would not do,
+  // because an election extends all etcd leases. One would not do, because leases that expire during a stall are
+  // revoked in any order.
   for (int lifetimes = 0; lifetimes < 2; ++lifetimes) {
     if (!is_alive(machine)) return false;
     const std::string timer = std::string(store::etcd::kOwners) + make_guid(clock_, random_);
@@ -88,8 +89,8 @@ bool SiteLine::renews_heartbeat(const std::string& machine) {
   return is_alive(machine);
 }
 
-// Combines live status queries with the stored list of voters. That list lags by seconds, but excludes learners and
-// marks members with a stalled disk as down, although both answer status queries.
+// Returns which voters are up, by querying those that the stored voter list shows as up. That list lags by seconds, but
+// is needed because learners and members with a stalled disk also answer status queries.
 model::SiteVoters SiteLine::ask_voters_but(const std::string& spared) {
   Settings asked = settings_;
   asked.roster = must(read_roster(*origin_));

@@ -1,7 +1,7 @@
 #pragma once
-// Access to the cluster state for the runner and root's commands. Reads use the local replica, and writes go directly
-// to etcd. So the daemon never has to accept writes to the protected keys, and leases are renewed while the daemon
-// restarts.
+// Access to the cluster state for the runner and root's commands. Reads use the daemon's local replica, but writes go
+// directly to etcd. So the daemon need not accept writes to locks and leases, and its restart does not interrupt
+// renewals.
 #include <functional>
 #include <memory>
 
@@ -24,8 +24,8 @@ class SiteLine {
   store::Store& origin() { return *origin_; }  // reads from etcd directly, bypassing the local replica
   model::Context context() { return {store(), random_, clock_}; }
 
-  // Resends a transaction until an etcd member answers or the request times out. The transaction must be idempotent,
-  // and must name no revision, because the offset of a restored site is not applied.
+  // Resends a transaction until an etcd member answers or the request times out. The transaction must be idempotent. It
+  // must name no revision, because this path skips the offset that revisions get after a restore from backup.
   Result<store::TxnResult> repeat(const store::Txn& txn);
 
   // Sends a transaction once to one etcd member, over a new connection, and waits for the answer while `is_awaited`
@@ -34,7 +34,7 @@ class SiteLine {
                                           const std::function<bool()>& is_awaited);
   std::vector<net::Address> members() const { return members_->all(); }
 
-  // Returns the real resource named `name` in this machine's cluster. Throws if there is none.
+  // Returns the resource named `name`, among those that this machine's cluster really runs. Throws if there is none.
   model::Assignment find_resource(const std::string& name);
 
   // Returns whether a machine's heartbeat key exists in etcd. Throws if etcd fails.

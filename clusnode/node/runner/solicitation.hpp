@@ -1,7 +1,7 @@
 #pragma once
-// Triggers ARP and neighbor solicitations for the daemon, which judges a host that answers no network probe by the
-// kernel's neighbor entry. A probe that the local firewall drops triggers no solicitation, and only root can request
-// one. The runner does so periodically, in a background thread.
+// Keeps the kernel's neighbor entries fresh for hosts that do not answer the daemon's network probes, because the
+// daemon then judges their reachability by those entries. A probe that the local firewall drops triggers no ARP or
+// neighbor solicitation, and only root can request one, so the runner does that periodically.
 #include "node/runner/site_line.hpp"
 
 namespace clus::node {

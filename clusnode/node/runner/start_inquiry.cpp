@@ -11,7 +11,7 @@ Result<std::optional<std::string>> StartInquiry::wait_of(SiteLine& site, AgentPr
                                                          const runner::Grant& grant) const {
   using Wait = std::optional<std::string>;
   constexpr Millis kUsual_ms = 900, kForOwnAgent_ms = 30'000;
-  // Only an agent that requires fencing waits for other nodes' probes. Any other agent ends with its processes.
+  // Consult the other nodes' probes only if the resource requires fencing. Any other resource ends with its processes.
   Result<model::ProbeVerdict> verdict = model::ProbeVerdict{};
   if (grant.lingers) verdict = model::judge_by_probes(site.context(), assignment, site.self().name, asked);
   if (!verdict) return verdict.error();

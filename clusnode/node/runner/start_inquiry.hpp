@@ -11,11 +11,11 @@ namespace clus::node {
 
 struct StartInquiry {
   std::uint32_t order = 0;
-  store::Revision asked = 0;  // revision of the resource's lock, which the other nodes' probes must have seen
+  store::Revision asked = 0;  // the lock revision that requested the probes; older probe results do not count
   Millis began_ms = 0;
 
-  // Returns nothing once the start may begin. Otherwise returns why it waits, which is empty during a usual, brief
-  // wait.
+  // Returns nothing once the agent's start may begin. Otherwise returns the reason for the delay, as text that is empty
+  // while the delay is still brief and normal.
   Result<std::optional<std::string>> wait_of(SiteLine& site, AgentProber& prober, Fencer& fencer,
                                              const model::Assignment& assignment, const runner::Grant& grant) const;
 };

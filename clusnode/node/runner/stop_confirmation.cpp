@@ -25,8 +25,8 @@ model::AgentProbe read_own_probe(SiteLine& site, const std::string& resource_id)
   return must(model::read_agent_probes(site.origin(), site.self().name)).by_resource[resource_id];
 }
 
-// Waits until any request to fence this machine is withdrawn, and throws if the power may still be cut. A fence cannot
-// begin once the lock or probe result behind it is gone.
+// Waits up to 5 seconds for any request to fence this machine to be withdrawn, and throws if the power may still be
+// cut. A fence cannot begin once the lock or probe result that justified it is gone.
 void await_end_of_fence(SiteLine& site) {
   model::Fence fence;
   const auto is_called_off = [&] {
@@ -58,8 +58,8 @@ struct Confirmation {
   std::vector<runner::Lock> locks{};
 };
 
-// Returns what confirming a resource's stop must clear; throws if there is nothing. That includes a lock that the
-// resource needs, but that a deleted resource with the same properties still holds.
+// Returns the locks and probe result that confirming the resource's stop must clear; throws if there are none. Includes
+// a lock that a deleted resource with the same properties still holds.
 Confirmation confirmation_of_resource(const Files& files, SiteLine& site, const model::Assignment& resource) {
   const std::string& machine = site.self().name;
   Confirmation confirmation{"Resource \"" + printable(resource.name) + '"'};
@@ -75,7 +75,8 @@ Confirmation confirmation_of_resource(const Files& files, SiteLine& site, const 
   const model::Shift shift = read_own_shift(site);
   for (const runner::Lock& lock : read_own_locks(site)) {
     const bool is_its = lock.resource_id == resource.resource_id;
-    // A lock taken for a waiting start stays. Had the start begun, it would have cleared the probe result.
+    // Keep a lock that was taken for a start that is still waiting. A start that had begun would have cleared the probe
+    // result.
     const bool awaits_start = is_its && probe.may_run() && lock.is_of(shift);
     if (!awaits_start && (is_its || (wanted != nullptr && lock.name == wanted->lock)))
       confirmation.locks.push_back(lock);
@@ -126,8 +127,8 @@ void confirm_stopped(const Files& files, const std::string& name) {
     throw Refusal(subject + " is online on " + machine + ". Take it offline instead.");
   if (!found_id.empty() && !submit(files, site, found_id, [&] { return !read_own_probe(site, found_id).may_run(); }))
     throw Refusal("The runner of " + machine + " does not answer. See \"clusnode status\".");
-  // A lock also counts as released if the runner has consumed the confirmation, which it does only for a stuck
-  // resource, and a waiting start has acquired the lock again.
+  // Confirms the stop for one lock, and waits for its release. A waiting start may retake the lock at once, so a
+  // rewritten lock counts too if the runner has consumed the confirmation, which it does only for a stuck resource.
   const auto is_freed = [&](const runner::Lock& lock) {
     return submit(files, site, lock.resource_id, [&] {
       const auto now = must(runner::read_lock(site.origin(), lock.name));

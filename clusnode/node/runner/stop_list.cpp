@@ -47,7 +47,8 @@ Leftover entry_in(const model::Record& record) {
 
 }  // namespace
 
-// Damaged files can safely be deleted: the resource still has its lock, by which the next lease finds and stops it.
+// Loads this boot's entries, and deletes all other files. Deleting a damaged entry is safe: its resource still has its
+// lock, by which the next lease finds and stops it.
 StopList::StopList(Path folder, std::string boot) : folder_(std::move(folder)), boot_(std::move(boot)) {
   std::error_code ignored;
   for (const auto& file : std::filesystem::directory_iterator(folder_, ignored)) {

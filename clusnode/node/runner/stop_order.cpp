@@ -9,12 +9,12 @@
 namespace clus::node {
 namespace {
 
-constexpr Millis kLeftoverLimit_ms = 300'000;  // the default of DeadlockTimeout
+constexpr Millis kLeftoverLimit_ms = 300'000;  // timeout for stopping a deleted resource: DeadlockTimeout's default
 
 }  // namespace
 
-// Sorts by the number of direct and indirect providers, which is higher for a dependent than for any of its providers.
-// Deleted resources have none, and sort by lock revision, because each took its lock after its providers had started.
+// Sorts providers before their dependents, by the number of direct and indirect providers. Deleted resources have none,
+// and sort by lock revision, because each took its lock after its providers had started.
 void sort_providers_first(std::vector<Leftover>& leftovers) {
   std::ranges::sort(leftovers, {}, [](const Leftover& each) {
     return std::pair(each.assignment.providers.size(), each.lock.revision);
@@ -23,7 +23,7 @@ void sort_providers_first(std::vector<Leftover>& leftovers) {
 
 std::vector<Adoption> plan_adoptions(const std::vector<Leftover>& leftovers, runner::Permissions& permissions) {
   std::vector<Adoption> adoptions;
-  std::set<std::string> needed;  // ids of the providers of resources that may not be stopped
+  std::set<std::string> needed;  // ids of resources that must keep running, because a dependent may not be stopped
   for (auto [lock, assignment] : leftovers) {
     auto grant = permissions.find(lock.name);
     if (!grant) {

@@ -20,7 +20,8 @@ struct Leftover {
 struct Adoption {
   runner::Lock lock;
   runner::Grant grant;
-  // Uses the lock's name as `resource_id`, so that it cannot collide with the resource's regular assignment.
+  // The resource's settings. `resource_id` holds the lock's name, so that this stop is tracked apart from a new start
+  // of the resource.
   model::Assignment assignment;
 };
 

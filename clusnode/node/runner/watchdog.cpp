@@ -35,7 +35,8 @@ Watchdog::~Watchdog() {
   if (device_ >= 0) ::close(device_);
 }
 
-// The device may also be a FIFO to another root program that manages the real watchdog. A FIFO gets no ioctl().
+// Opens the device, sets its timeout and starts feeding it. The device may also be a FIFO to another root program that
+// manages the real watchdog; a FIFO gets no ioctl().
 Millis Watchdog::arm(const runner::Watchdog& wanted) {
   const std::lock_guard lock(mutex_);
   if (device_ >= 0) return timeout_ms_;

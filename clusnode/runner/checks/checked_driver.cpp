@@ -45,9 +45,8 @@ class CheckedDriver final : public Driver {
     bool is_of_probe = false;  // the service runs, but fails the health check
   };
 
-  // Retries the health check until it passes or `patience_` has elapsed. Asks the wrapped driver before each attempt,
-  // because that knows better why a service has ended. Time spent in that driver, as while systemd reloads, does not
-  // count.
+  // Retries the health check until it passes or `patience_` has elapsed. Each attempt first runs the wrapped driver's
+  // own check, which better explains a service that has ended, and whose duration does not count.
   Verdict examine(Check check, const std::stop_token& token) {
     constexpr std::chrono::milliseconds kPause{200};
     auto deadline = std::chrono::steady_clock::now() + patience_;

@@ -10,8 +10,8 @@
 namespace clus::runner {
 
 // Wraps `driver` with the health check, or returns it unchanged if `check` is unset. A check fails if no attempt
-// succeeds within `patience`. A start repeats the check, and gives up at the first failure that comes `first_check` or
-// more after the service began to run. With a `first_check` of 0, the start waits until it is cancelled.
+// succeeds within `patience`. start() repeats failed checks until `first_check` has elapsed or, if that is 0, until it
+// is cancelled.
 std::unique_ptr<Driver> with_health_check(std::unique_ptr<Driver> driver, const std::optional<HealthCheck>& check,
                                           std::chrono::milliseconds patience,
                                           std::chrono::milliseconds first_check = {});

@@ -12,9 +12,7 @@ bool fails(const Outcome& outcome) { return outcome.status != Error::None; }
 
 }  // namespace
 
-// Waits for an earlier runner's action, once, and adopts its result. If that runner has stopped the resource but left
-// its lock behind (`is_leftover`), the stop is not repeated: the resource's providers may have stopped since, and the
-// agent may need them. A standby node trusts only an earlier stop that it has waited for.
+// Waits, once, for any action that the previous runner process left running, and adopts its result.
 Outcome AgentRules::take_over(bool is_leftover) {
   if (has_taken_over_) return {};
   const bool was_owed = agent_.owes_stop();
@@ -22,12 +20,14 @@ Outcome AgentRules::take_over(bool is_leftover) {
   if (fails(inherited.failure)) return inherited.failure;
   has_taken_over_ = true;
   is_start_cut_ = inherited.is_start_cut;
+  // Do not repeat a successful stop whose lock was merely left behind (`is_leftover`): the agent may need providers
+  // that have stopped since. Otherwise, as on a standby node, trust only a stop that this call has waited for.
   if (inherited.has_stopped && (is_leftover || was_owed)) needs_stop_ = false;
   return {};
 }
 
-// Starts the resource, after a stop if "monitor" finds it running or failed. A successful start clears the record of an
-// earlier failed stop: all parts run again, so the next stop is the first of this run.
+// Starts the resource, first stopping it if "monitor" finds it running or failed. A successful start clears the record
+// of an earlier failed stop: all parts run again, so the next stop can be trusted like a first one.
 Outcome AgentRules::start() {
   if (Outcome taken = take_over(false); fails(taken)) return taken;
   const bool may_have_run = was_found_ || agent_.owes_stop();
@@ -36,8 +36,8 @@ Outcome AgentRules::start() {
   const auto [finding, failure] = agent_.monitor(Limit::OfCall);
   if (finding == Finding::Unfit || finding == Finding::NoAnswer) return failure;
   needs_stop_ = true;
-  // Clean up before the start. The lock stays on this machine, so this stop need not prove anything, and must not clear
-  // an earlier failed stop.
+  // Stop any remains before the start. The lock stays on this machine, so this stop need not prove that the resource is
+  // gone, and must not clear the record of an earlier failed stop.
   if (finding != Finding::NotRunning)
     if (Outcome stopped = run_stop(!agent_.owes_stop()); fails(stopped)) return stopped;
   const auto [outcome, has_exited] = agent_.start();
@@ -55,8 +55,8 @@ Outcome AgentRules::stop() {
   return agent_.end_processes(Limit::OfCall);
 }
 
-// Runs the first stop of a run, after waiting for the processes of a killed start to exit. A killed "mount" can be
-// blocked in the kernel, and still take effect after a stop that has found nothing.
+// Runs the first stop since the resource's start. If that start was killed, first waits for its processes to exit: a
+// killed "mount" can be blocked in the kernel, and still take effect after the stop.
 Outcome AgentRules::stop_first() {
   const Outcome settled = is_start_cut_ ? agent_.await_killed_action() : Outcome{};
   return fails(settled) ? settled : run_stop(true);
@@ -114,9 +114,10 @@ Outcome AgentRules::terminate() {
 bool AgentRules::accepts_confirmation() { return is_confirmed_.exchange(false) && accepts_absence(true); }
 
 // Returns whether "monitor" finds the resource gone, and if so clears the record of its failed stop. After root's
-// confirmation, any result but "running" will do. The resource's processes must exit first: a blocked umount has
-// already left the mount table, but may still write.
+// confirmation, any result but "running" will do.
 bool AgentRules::accepts_absence(bool is_confirmed) {
+  // All processes must exit before "monitor" runs: a blocked umount has already left the mount table, but may still
+  // write.
   if (fails(agent_.end_processes(Limit::Brief))) return false;
   const Finding finding = agent_.monitor(Limit::Brief).finding;
   const bool is_absent = is_confirmed ? finding != Finding::Running : finding == Finding::NotRunning;

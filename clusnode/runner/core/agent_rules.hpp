@@ -21,7 +21,7 @@ class Agent {
  public:
   enum class Limit {
     OfCall,
-    Brief,  // a short timeout of its own; except for stop(), even after the driver's call has timed out
+    Brief,  // a short separate timeout; all but stop() then run even if the driver call has timed out
   };
 
   enum class Finding {
@@ -42,7 +42,7 @@ class Agent {
     bool has_exited = false;  // the start action exited by itself, and was not killed
   };
 
-  // The state in which an earlier runner has left the agent.
+  // The state in which the previous runner process, before its restart, left the agent.
   struct Inherited {
     Outcome failure{};          // set if the earlier runner's action still runs when the call times out
     bool is_start_cut = false;  // a start action may have been killed halfway
@@ -54,11 +54,11 @@ class Agent {
   virtual Monitored monitor(Limit limit) = 0;
   virtual Started start() = 0;
 
-  // Runs the "stop" action. If the resource requires fencing, a stop is recorded as owed when the action begins. If
-  // `counts` is set, an exit status of 0 clears that record, even after the runner has ended.
+  // Runs the "stop" action. If the resource requires fencing, the stop is first recorded as unconfirmed. Only if
+  // `counts` is set does an exit status of 0 clear that record, even after the runner has ended.
   virtual Outcome stop(Limit limit, bool counts) = 0;
 
-  // Returns once no action of an earlier runner is running.
+  // Waits for any action that the previous runner process left running, and returns the agent's resulting state.
   virtual Inherited await_earlier_action() = 0;
 
   // Kills all processes of the resource, also those of an earlier runner. Succeeds once all have exited.
@@ -76,10 +76,11 @@ class Agent {
 
 class AgentRules {
  public:
-  // `lingers`: the resource requires fencing. `was_found`: a probe saw it running here, or its stop failed here.
+  // `lingers`: the resource requires fencing. `was_found`: a probe saw the resource running on this machine, or its
+  // stop failed here.
   AgentRules(Agent& agent, bool lingers, bool was_found) : agent_(agent), lingers_(lingers), was_found_(was_found) {}
 
-  // These four implement the methods of Driver with the same names.
+  // start(), stop(), terminate() and confirm_stopped() implement the Driver methods of the same names.
   Outcome start();
   Outcome stop();
   Outcome terminate();
@@ -97,7 +98,7 @@ class AgentRules {
   const bool lingers_, was_found_;
   bool needs_stop_ = true;  // initially true, because an earlier runner may have left the resource running
   bool has_taken_over_ = false;
-  bool is_start_cut_ = false;   // the last start action, of any runner, did not exit by itself
+  bool is_start_cut_ = false;   // the last start action was killed, perhaps under an earlier runner
   bool has_never_run_ = false;  // the start has just exited with an error, and nothing was running before it
   Outcome failure_{Error::GenFailure, "An earlier stop has not succeeded."};
   std::atomic<bool> is_confirmed_{false};

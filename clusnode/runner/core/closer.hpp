@@ -16,7 +16,7 @@ constexpr Millis margin_ms(Millis hold_ms) { return 250 + hold_ms / 500; }
 class Closer {
  public:
   struct Closing {
-    store::Txn txn;  // closes the leases; if its guards fail, it reads all renewals for see_all()
+    store::Txn txn;  // closes the expired leases; if one has changed meanwhile, reads all renewals instead
     std::vector<model::Shift> shifts;
   };
 
@@ -24,9 +24,8 @@ class Closer {
   void see_all(const store::RangeResult& pulses, Millis now_ms);
   bool knows(const model::Shift& shift) const;
 
-  // Returns when the next closing of a lease is due, unless a renewal arrives. Machines that die together have sent
-  // their last renewals a moment apart. The first lease therefore waits for the others, so that its vote and groups do
-  // not go to a dead machine.
+  // Returns when to close the next lease, unless a renewal arrives. Leases that expire moments apart are closed
+  // together, so that a dead machine's vote and groups do not go to another that died with it.
   std::optional<Millis> next_ms() const;
   std::optional<Closing> due(Millis now_ms) const;
   void hear(const Closing& closing, const store::TxnResult& result, Millis now_ms);

@@ -11,8 +11,8 @@ namespace {
 using model::Fence;
 using Stage = Fence::Stage;
 
-// Returns a guard on the row that makes the fence necessary: a lock, or the probe result that shows a stray resource.
-// Returns nothing if that reason is gone.
+// Returns a transaction guard that holds while the fence's reason is unchanged: the target's lock, or its probe result
+// that shows a stray resource. Returns nothing if that reason is gone.
 std::optional<store::Guard> guard_of_reason(const FenceView& view, const Fence& fence) {
   for (const Lock& lock : view.locks_of(fence.machine))
     if (lock.revision == fence.lock)
@@ -23,8 +23,8 @@ std::optional<store::Guard> guard_of_reason(const FenceView& view, const Fence& 
   return std::nullopt;
 }
 
-// Returns whether the stored leases, locks and probes still justify the fence. Only the requester knows whether it
-// still needs the fence.
+// Returns whether the stored leases, locks and probe results still justify the fence. The requester may withdraw it
+// nevertheless.
 bool has_reason(const FenceView& view, const Fence& fence) {
   const model::Shift target = view.shift_of(fence.machine);
   if (!view.shift_with(fence.requester_shift).takes_orders() || target.id != fence.target_shift) return false;

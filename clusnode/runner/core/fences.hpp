@@ -1,6 +1,6 @@
 #pragma once
 // The protocol by which runners fence (power off) a machine. One runner stores a request under its lease
-// (`model::Shift`), and any machine but the target may execute the request. Its stages are:
+// (`model::Shift`). Any machine but the target may execute it, but only the requester executes a test. Its stages are:
 //
 //                 other roles have left              begin()           finish()
 //   Announced <-------------------------> Requested ---------> Begun ----------> Done, and the locks are free
@@ -12,7 +12,7 @@
 //     committed only if no request has changed since it was read.
 //   - A request names the lock or probe result that makes it necessary. begin() commits only while that is unchanged.
 //   - A lock is freed only if it was read before the power went off, is unchanged, and its lease has been closed.
-//   - Every change is guarded by the revision of its row, so a stale view or a late message changes nothing.
+//   - Every change of a request or lock is guarded by its revision, so a stale view or a late message changes nothing.
 //
 // The store must not be a replica. Nothing here has a thread or a clock. Call tend() from one thread only; any thread
 // may call the const methods.
@@ -25,7 +25,7 @@
 
 namespace clus::runner {
 
-// How long after the last change of a fence request the device may still obey an "off" that it has not confirmed.
+// How long a fence device is assumed able to obey an unconfirmed "off" late, counted from the request's last change.
 inline constexpr Millis kFenceDoubt_ms = 60'000;
 
 // A snapshot of the site's fence requests, leases, locks and stray resources at one revision.
@@ -61,13 +61,14 @@ struct FenceView {
 // another fence, do not count. Always true for a machine that does not vote.
 bool keeps_majority(const FenceView& view, const std::string& machine, const model::SiteVoters& voters);
 
-// Returns whether the machine that ran a fence test has just been lost, so that other machines must restore the power.
+// Returns whether the machine that ran a fence test was lost while the target's power is in doubt, so that other
+// machines must restore it.
 bool is_abandoned_test(const FenceView& view, const model::Fence& fence);
 
 Result<FenceView> read_fence_view(store::Store& store);
 
-// Creates and executes fence requests on behalf of one lease. A method returns Aborted, without changing anything, if
-// its view is out of date.
+// Creates and executes fence requests on behalf of one lease. request() and begin() return Aborted, and change nothing,
+// if the rows on which they rely have changed since `view` was read.
 class Fences {
  public:
   struct Attempt {
@@ -82,8 +83,9 @@ class Fences {
 
   struct Round {
     std::vector<model::Fence> wanted{};  // all requests that this runner needs now, in stage Announced or Requested
-    std::set<std::string> executing{};   // machines that this runner is fencing now, spelled as in their requests
-    Millis now_ms = 0, site_ms = 0;      // a steady clock for timeouts, and site time for the stored requests
+    std::set<std::string> executing{};   // targets that this runner is fencing now, spelled as in the requests
+    // Now by the local steady clock, for timeouts, and by the cluster's, for timestamps.
+    Millis now_ms = 0, site_ms = 0;
   };
 
   Fences(store::Store& store, model::Shift shift) : store_(store), shift_(std::move(shift)) {}
@@ -92,27 +94,27 @@ class Fences {
   // executor has abandoned. Returns the requests that it created or withdrew. The next call retries failed writes.
   std::vector<model::Fence> tend(const FenceView& view, const Round& round);
 
-  // Stores a fence request. If `wanted` names no lock, uses the lock that the target holds for the resource.
-  // InvalidState: the target already has an open request, or the reason for the fence does not hold.
+  // Stores a fence request. If `wanted` names no lock, uses the target's lock for the resource. Fails with InvalidState
+  // if the target already has an open request, or the fence is not justified.
   Status request(const FenceView& view, model::Fence wanted, Millis site_ms) const;
 
   bool may_begin(const FenceView& view, const std::string& machine) const;
 
-  // Claims a fence request. Only after a success may the power be switched off. `voters` must have been polled after
-  // `view` was read, so that a fence which is Done shows as a silent voter.
-  // InvalidState: the majority may need the machine's vote. A test may hit any machine, so the site must then be able
-  // to lose any one voter.
+  // Claims a fence request; only after a success may the power be switched off. `voters` must be polled after `view`
+  // was read, so that an already fenced voter shows as down. Fails with InvalidState if the fence could cost the
+  // majority. A test may hit the wrong machine, so for a test every voter must be dispensable.
   Result<Attempt> begin(const FenceView& view, const std::string& machine, const model::SiteVoters& voters) const;
 
   // Returns the last renewal of the lease that the target had when the attempt began, or nothing once that lease is
   // closed.
   Result<std::optional<Renewal>> last_renewal(const Attempt& attempt) const;
 
-  // Closes the target's lease before its timeout, unless it was renewed after `last`. Only for a machine that is off.
+  // Closes the target's lease before its timeout, unless it was renewed after `last`. Call this only if the target is
+  // off.
   Status end_lease(const Renewal& last) const;
 
   // Frees the target's locks and marks the request Done. Call this only if the device has confirmed "off" since
-  // begin(). May be repeated. Busy: the target's lease is still open.
+  // begin(). May be repeated. Fails with Busy while the target's lease is open.
   Result<model::Fence> finish(const Attempt& attempt, Millis site_ms) const;
 
   // Records why this machine could not fence `machine`, before or after begin(). A failed test is withdrawn, not
@@ -129,7 +131,7 @@ class Fences {
 
   store::Store& store_;
   const model::Shift shift_;
-  // By machine: the revision of its fence request, and when this runner first saw that revision.
+  // By machine: the revision of its fence request, and when that revision was first seen, to time kFenceDoubt_ms.
   std::map<std::string, std::pair<store::Revision, Millis>> seen_;
 };
 

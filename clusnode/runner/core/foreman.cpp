@@ -100,8 +100,8 @@ void Foreman::end_call(const std::string& resource_id, const Outcome& outcome, M
   const Call call = *std::exchange(run.call, {});
   run.rests_until_ms = 0;
   run.was_late = !run.was_late && call == Call::Terminate && run.is_cancelled && outcome.status == Error::None;
-  // A termination that succeeds after its cancellation proves nothing. Repeat it once before the resource counts as
-  // stuck.
+  // A termination that reports success after being cancelled cannot be trusted. Repeat it once before the resource
+  // counts as stuck.
   if (run.was_late) {
     run.state = State::Broken;
     run.is_cancelled = false;
@@ -128,7 +128,8 @@ void Foreman::fail(const std::string& resource_id, const Outcome& outcome) {
   if (found == runs_.end()) return;
   Run& run = found->second;
   if (run.state != State::Running && run.call != Call::Start) return;
-  // The failure may date from the maintenance, so let the running check decide.
+  // Ignore a failure reported during the check that follows maintenance mode: it may be outdated, and the check
+  // decides.
   if (run.call == Call::CheckAfterMaintenance) return;
   run.state = State::Broken;
   run.failure = outcome;
@@ -229,17 +230,16 @@ void Foreman::keep_online(Run& run) {
   }
 }
 
-// Carries out an order to stop. A resource that was already broken, as by a start that this order cancelled, is
-// terminated instead.
+// Carries out the cluster's order to stop a resource. Terminates it instead if it had already failed, or its start was
+// cancelled.
 void Foreman::stop(Run& run) {
   if (run.state == State::Running) return begin(run, Call::Stop);
   if (run.state == State::Broken && run.stopped == run.assignment.order) return report(run, run.failure);
   terminate(run);
 }
 
-// Carries out an order to terminate, after the resource's dependents have stopped. On a hung disk they cannot stop. So
-// if the resource is still blocked in the kernel after DeadlockTimeout, this reports a failure without waiting for
-// them.
+// Carries out the cluster's order to terminate a resource, once its dependents have stopped. On a hung disk they cannot
+// stop, so a resource that is still blocked in the kernel after DeadlockTimeout is reported as failed without them.
 void Foreman::terminate(Run& run) {
   if (run.state == State::Absent) return report(run, {});
   if (run.terminated == run.assignment.order) return report(run, run.failure);
@@ -268,8 +268,8 @@ bool Foreman::awaits_earlier_action(Run& run) {
   return !has_come(*run.waits_ms + run.assignment.deadlock_ms);
 }
 
-// Returns whether an assigned dependent of the resource still has time to stop. A dependent that has stopped counts
-// until its assignment is gone, because only then does the next resource in a chain get its order to stop.
+// Returns whether to keep waiting for a dependent of the resource to stop, up to the dependent's PendingTimeout. A
+// stopped dependent counts until it is unassigned, because only then is the next resource in a chain ordered to stop.
 bool Foreman::awaits_dependents(const Run& run) {
   return std::ranges::any_of(runs_, [&](const auto& each) {
     const Run& other = each.second;
@@ -278,9 +278,9 @@ bool Foreman::awaits_dependents(const Run& run) {
   });
 }
 
-// Returns whether an unassigned resource that may depend on this one has yet to stop. Any resource of the group that
-// was started after this one came online may depend on it. As in a move, a stuck leftover of an earlier lease keeps its
-// providers running, except when the runner shuts down.
+// Returns whether the resource must keep running until an unassigned dependent has stopped. Every resource of the group
+// that started after this one came online counts as a dependent. As in a move, one that an earlier lease left and that
+// cannot be stopped keeps its providers running, except at the runner's shutdown.
 bool Foreman::is_needed(const Run& run) const {
   return std::ranges::any_of(runs_, [&](const auto& each) {
     const Run& other = each.second;
@@ -291,7 +291,8 @@ bool Foreman::is_needed(const Run& run) const {
   });
 }
 
-// Begins a driver call. A start marks the resource Broken until it succeeds, because any part may be on the machine.
+// Begins a driver call. A starting resource counts as Broken until the start succeeds, so that a partial start is
+// terminated.
 void Foreman::begin(Run& run, Call call) {
   if (call == Call::Start) {
     run.state = State::Broken;
@@ -315,8 +316,8 @@ void Foreman::report(Run& run, const Outcome& outcome) {
   has_come(run.rests_until_ms);
 }
 
-// Returns whether a store operation succeeded, and schedules a retry if not. Only an unreachable store suspends the
-// other operations of this work(). Aborted, a lost race, does not.
+// Returns whether a store operation succeeded, and schedules a retry if not. If the store is unreachable, also skips
+// the remaining store operations of this work() call.
 bool Foreman::has_worked(Error error) {
   if (error == Error::None) return true;
   if (error == Error::Unavailable || error == Error::OutcomeUnknown) has_store_ = false;

@@ -53,14 +53,14 @@ class Hands {
   virtual void begin(const model::Assignment& assignment, Call call) = 0;
   virtual void cancel(const model::Assignment& assignment) = 0;
 
-  // Returns whether a failed start is worth repeating because the next claim() may grant something else, such as
-  // another address.
+  // Returns whether to retry a failed start at once with another choice, such as the next free IP address.
   virtual bool has_alternative(const model::Assignment& assignment, const Outcome& failure) = 0;
 
   // Returns whether a killed process of the resource is still blocked in the kernel.
   virtual bool is_blocked(const model::Assignment&) { return false; }
 
-  // Returns whether an agent's action that an earlier runner began is still running. Only for adopted resources.
+  // Returns whether an OCF action that the previous runner process began is still running. Called only for resources
+  // passed to Foreman::adopt().
   virtual bool has_running_action(const model::Assignment&) { return false; }
 };
 
@@ -68,21 +68,22 @@ class Foreman {
  public:
   explicit Foreman(Hands& hands) : hands_(&hands) {}
 
-  // Replaces the executor of the operations. The new Hands must continue the driver calls that are in progress.
+  // Replaces the object that carries out the Foreman's decisions. The new one must continue the driver calls in
+  // progress.
   void change_hands(Hands& hands) { hands_ = &hands; }
 
   void assign(const std::vector<model::Assignment>& assignments);  // replaces the complete set of assignments
 
-  // Takes over a resource that an earlier lease has left, to terminate it. Within a group, adopted resources are
-  // terminated one at a time, the last adopted first. An action that is still running may finish first. The action and
-  // the termination each get the longer of PendingTimeout and DeadlockTimeout.
+  // Schedules the termination of a resource that an earlier lease has left running. A group's adopted resources are
+  // terminated one at a time, the last adopted first. An agent's running action may finish first. That wait and the
+  // termination each get the longer of PendingTimeout and DeadlockTimeout.
   void adopt(const model::Assignment& assignment);
 
   void end_call(const std::string& resource_id, const Outcome& outcome, Millis now_ms);
   // Records a failure that a driver has reported between calls.
   void fail(const std::string& resource_id, const Outcome& outcome);
 
-  // Terminates a stuck resource again at once, and restarts the time for which it counts as stuck.
+  // Retries a failed termination at once, and counts the resource as stuck only from `now_ms` on.
   void retry(const std::string& resource_id, Millis now_ms);
 
   // Begins the driver calls and sends the reports that are due. Returns when to call again, unless an event comes
@@ -111,28 +112,30 @@ class Foreman {
     bool is_adopted = false;
     State state = State::Absent;
     Outcome failure{};
-    std::optional<Millis> stuck_ms{};   // when the first failed termination began
-    std::optional<Millis> ending_ms{};  // when the order to stop arrived, or its wait for dependents ended
-    std::optional<Millis> waits_ms{};   // since when the termination has waited for dependents or an earlier action
+    std::optional<Millis> stuck_ms{};  // when the first failed termination began
+    // When the order to stop arrived, or the wait for dependents ended. Providers wait for PendingTimeout from then.
+    std::optional<Millis> ending_ms{};
+    // When the termination began to wait for dependents, or for an action of the previous runner process.
+    std::optional<Millis> waits_ms{};
 
     std::optional<Call> call{};
     Millis call_began_ms = 0;
     bool is_cancelled = false;
     bool was_late = false;  // the last call was a termination that succeeded only after it was cancelled
 
-    // How often maintenance mode had been switched when the resource was last checked after maintenance.
+    // Assignment::maintenance_switches at the last check after maintenance. A higher count calls for another check.
     std::uint32_t checked_switches = 0;
     bool is_maintained = false;  // true from the start of maintenance mode until the next check or stop
 
-    // Numbers of the orders for which a start, a stop and a termination were last attempted.
+    // The Assignment::order for which a start, a stop and a termination were last attempted, to avoid repeating them.
     std::uint32_t started = 0, stopped = 0, terminated = 0;
     // Logical times at which the resource's start began and succeeded. A group's resources stop in the reverse order.
     std::uint64_t began_at = 0, came_at = 0;
     std::array<Millis, 2> checked_ms{};  // when the last LooksAlive and IsAlive checks began
-    Millis rests_until_ms = 0;           // no report or attempt is repeated before this time, unless something changes
+    Millis rests_until_ms = 0;           // earliest time for the next retry or repeated report; changes reset it
   };
 
-  bool tend(Run& run);  // advances one resource; returns whether its entry can be erased
+  bool tend(Run& run);  // advances one resource; returns whether it is gone and its entry can be erased
   void watch_call(Run& run);
   void start(Run& run);
   void keep_online(Run& run);
@@ -152,9 +155,9 @@ class Foreman {
   std::map<std::string, Run> runs_;
   std::uint64_t count_ = 0;
   bool winds_up_ = false;
-  Millis now_ms_ = 0, next_ms_ = 0;  // the time of the current work(), and when the next one is due
-  // False for the rest of a work() call once the store was unreachable, because each further attempt could take
-  // seconds.
+  Millis now_ms_ = 0, next_ms_ = 0;
+  // False once the store was unreachable in this work() call. Further store operations are skipped, because each could
+  // take seconds.
   bool has_store_ = true;
 };
 

@@ -69,7 +69,8 @@ Result<std::optional<Lock>> read_lock(store::Store& store, const std::string& na
 }
 
 Result<std::optional<std::vector<Lock>>> read_locks_of_lost(store::Store& store, const std::string& machine) {
-  // Read the locks before the lease, so that no lock can belong to a lease that began after the check below.
+  // Read the locks before checking that the lease is closed, so that none can belong to a lease opened after that
+  // check.
   auto locks = read_locks(store);
   if (!locks) return locks.error();
   std::erase_if(*locks, [&](const Lock& each) { return !same_folded(each.machine, machine); });
@@ -99,7 +100,7 @@ Locks::Locks(store::Store& store, model::Shift shift, std::string boot)
 Result<std::optional<Locks::Obstacle>> Locks::obstacle_in(const Lock& lock, Millis now_ms) {
   const auto rows = store_.range({.key = model::keys::shift(lock.machine)});
   if (!rows) return rows.error();
-  // A stale read from before the lock was taken may not show the holder's lease as open yet, so the caller must retry.
+  // A replica older than the lock may not show the holder's lease as open yet. Make the caller retry.
   if (rows->revision < lock.revision) return Error::Aborted;
   const auto shift = rows->kvs.empty() ? model::Shift{} : model::decode_shift(rows->kvs.front().value);
   if (!shift) return Error::DatabaseCorrupt;
@@ -115,8 +116,8 @@ Result<std::optional<Locks::Obstacle>> Locks::take(Lock wanted, Millis now_ms) {
   for (const Lock& held : *all) {
     const bool is_wanted = held.name == wanted.name, is_of_resource = held.resource_id == wanted.resource_id;
     if (is_wanted) revision = held.revision;
-    // A resource whose properties have changed wants another lock, but must also wait for the lock that it ran with
-    // before.
+    // Check the wanted lock, and also any other lease's lock for this resource: changed properties change the lock's
+    // name, and the resource may still be running under the old one.
     if (is_of_resource ? held.is_of(shift_) : !is_wanted) continue;
     if (auto obstacle = obstacle_in(held, now_ms); !obstacle || *obstacle) return obstacle;
   }
@@ -132,8 +133,8 @@ Result<std::optional<Locks::Obstacle>> Locks::take(Lock wanted, Millis now_ms) {
   return std::optional<Obstacle>();
 }
 
-// Returns whether a lock whose lease is closed may be taken over. If the resource requires fencing, that takes a
-// reboot, when the holder is this machine, or else the expiry of the holder's watchdog.
+// Returns whether a lock whose lease is closed may be taken over. If its resource requires fencing, this machine's own
+// lock must predate a reboot, and another machine's watchdog must have expired.
 bool Locks::has_outlasted(const Lock& lock, Millis now_ms) {
   if (!lock.lingers) return true;
   if (same_folded(lock.machine, shift_.machine)) return lock.boot != boot_;

@@ -22,9 +22,9 @@ struct Lock {
   std::string cluster_id{}, resource_id{};
   bool lingers = false;
   Millis watchdog_ms = 0;        // timeout of the watchdog that resets the holder after its lease ends; 0: none
-  store::Revision revision = 0;  // when the lock's row in the store was last written
+  store::Revision revision = 0;  // store revision of the lock's last write
   std::string group_id{};        // empty if a runner of release 0.6.0 took the lock
-  bool notes_stops = false;      // the holder records an agent's failed stop for the next runner; 0.6.0 does not
+  bool notes_stops = false;      // the holder keeps a local record of failed agent stops; false for release 0.6.0
 
   bool is_of(const model::Shift& shift) const { return shift_id == shift.id; }
 };
@@ -37,8 +37,8 @@ Result<std::vector<Lock>> decode_locks(const std::vector<store::Kv>& rows);
 Result<std::vector<Lock>> read_locks(store::Store& store);
 Result<std::optional<Lock>> read_lock(store::Store& store, const std::string& name);
 
-// Returns the locks of a lost machine. They may safely be freed once the machine is known to have been off at some time
-// after this call. Returns nothing if the machine has an open lease. `store` must not be a replica.
+// Returns the locks of a machine, or nothing if it has an open lease. The locks may safely be freed once the machine is
+// known to have been off at some time after this call. `store` must not be a replica.
 Result<std::optional<std::vector<Lock>>> read_locks_of_lost(store::Store& store, const std::string& machine);
 
 // Deletes the lock, unless its row has changed since `lock` was read. Succeeds in both cases.
@@ -58,11 +58,12 @@ class Locks {
 
   Locks(store::Store& store, model::Shift shift, std::string boot);
 
-  // Acquires a lock, and fills in its machine, lease and boot. Returns nothing on success, or else the lock that is in
-  // the way. After an error the lease may hold the lock, but must not use it.
+  // Acquires the lock for this lease. Returns nothing on success, or else the other holder's lock. After an error the
+  // write may have succeeded, but the resource must not be started.
   Result<std::optional<Obstacle>> take(Lock wanted, Millis now_ms);
 
-  // Returns another holder's lock as an obstacle, or nothing if that lock may be taken over.
+  // Checks whether an existing lock still blocks this lease. Returns it as an Obstacle, or nothing if it may be taken
+  // over.
   Result<std::optional<Obstacle>> obstacle_in(const Lock& lock, Millis now_ms);
 
   // Frees this machine's locks that protect nothing: unused locks of this lease, and locks of earlier leases that do
@@ -75,7 +76,7 @@ class Locks {
   store::Store& store_;
   const model::Shift shift_;
   const std::string boot_;
-  std::map<std::string, Millis> closed_since_ms_;  // by lease ID: when a lease with a watchdog was first seen closed
+  std::map<std::string, Millis> closed_since_ms_;  // when each lease ID was first seen closed, to time its watchdog
 };
 
 }  // namespace clus::runner

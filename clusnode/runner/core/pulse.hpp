@@ -1,5 +1,5 @@
 #pragma once
-// A Pulse is the last renewal of a runner's lease (`model::Shift`). Its row exists exactly as long as the lease is
+// A Pulse is the latest stored renewal of a machine's lease (`model::Shift`). Its key exists exactly while the lease is
 // open.
 #include <cstdint>
 #include <optional>
@@ -17,11 +17,11 @@ inline constexpr Millis kRenewalsPerHold = 10;
 struct Pulse {
   model::Shift shift{};
   std::uint64_t count = 0;
-  Millis hold_ms = 0;  // how long after sending this renewal the runner may act
+  Millis hold_ms = 0;  // the lease's duration, counted from when this renewal was sent
   bool operator==(const Pulse&) const = default;
 };
 
-// Encodes a renewal so that the renewals of one lease sort by their counts.
+// Encodes a renewal so that a later renewal of the same lease compares as a greater string; see guards_before().
 std::string encode_pulse(const Pulse& pulse);
 std::optional<Pulse> decode_pulse(std::string_view text);
 

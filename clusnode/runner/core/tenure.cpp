@@ -17,9 +17,8 @@ Tenure::Renewal Tenure::opening(store::Revision last, Millis now_ms, Millis hold
   return first;
 }
 
-// Builds the next renewal of the lease. Other machines consider only the last renewal. So each renewal covers all the
-// time that earlier ones requested, even if the timeout was shortened since, and its guards keep a delayed renewal from
-// replacing a newer one.
+// Builds the next renewal of the lease. Other machines see only the latest renewal, so it never expires before an
+// earlier one, even if the timeout was shortened. Its guards keep a delayed renewal from replacing a newer one.
 Tenure::Renewal Tenure::renewal(Millis now_ms, Millis hold_ms) {
   asked_until_ms_ = std::max(asked_until_ms_, now_ms + hold_ms);
   pulse_.hold_ms = asked_until_ms_ - now_ms;
@@ -31,7 +30,8 @@ Tenure::Renewal Tenure::renewal(Millis now_ms, Millis hold_ms) {
 
 void Tenure::hear(const Renewal& renewal, const store::TxnResult& result, Millis now_ms) {
   if (has_begun_ && !may_act(now_ms)) return;
-  // The guards fail for a duplicate or overtaken renewal, which still extends the lease, and for a closed lease.
+  // The transaction fails if the lease is closed, but also for a duplicate or overtaken renewal, which still counts.
+  // The stored renewal tells which.
   if (!result.succeeded) {
     const std::vector<store::Kv>& found = std::get<store::RangeResult>(result.responses.front()).kvs;
     const auto pulse = found.empty() ? std::nullopt : decode_pulse(found.front().value);
@@ -46,7 +46,7 @@ void Tenure::hear(const Renewal& renewal, const store::TxnResult& result, Millis
 
 store::Txn Tenure::closing() const {
   model::Shift ended = shift();
-  // This mark distinguishes a clean shutdown from a lost machine, whose lease the daemons close.
+  // `is_ending` tells a clean shutdown from a lost machine, whose lease is closed without it.
   ended.is_ending = true;
   return {.guards = guards_before({shift(), pulse_.count + 1}), .then = closing_of(ended)};
 }

@@ -26,7 +26,7 @@ class Tenure {
   Millis until_ms() const { return until_ms_; }
   bool may_act(Millis now_ms) const { return now_ms < until_ms_; }
 
-  // Returns the transaction that closes the lease. Only for a runner that has stopped all its resources.
+  // Returns the transaction that closes the lease. Send it only after all resources have stopped.
   store::Txn closing() const;
 
  private:
@@ -36,8 +36,8 @@ class Tenure {
   bool has_begun_ = false;
 };
 
-// Returns the transaction that marks the lease as ending. That takes the node down while the runner still stops its
-// resources, so that no group waits for the slowest one.
+// Returns the transaction that announces the runner's shutdown. It marks the node down while resources are still
+// stopping, so that each group can move without waiting for the slowest.
 store::Txn notice_of_end(model::Shift shift);
 
 }  // namespace clus::runner

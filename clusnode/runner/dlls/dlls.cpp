@@ -109,7 +109,7 @@ void Dlls::follow(const model::Assignments& assignments, const std::vector<DllGr
     if (!model::is_among(assignments.dll_types, each.type))
       offer.types.push_back({each.type, std::filesystem::path(each.path).filename()});
   if (!offer.types.empty() && !assignments.cluster_id.empty())
-    // Ignore a failure: a later call of follow() tries again.
+    // Ignore a failure to register the types, because follow() is called periodically.
     (void)model::hand_to_dlls(context_, assignments.cluster_id, offer, model::MissingTypes::AreRegistered);
 }
 

@@ -24,7 +24,8 @@ class Dlls {
   Dlls(model::Context context, std::string machine, DllFiles files);
   ~Dlls();
 
-  // Makes the DLL types of the allowlist (`listed`) real in the machine's cluster, and registers any that are missing.
+  // Starts the DLL supervisor once the cluster needs it. Switches the resource types of the allowlist (`listed`) to
+  // their DLLs, registering any type that the cluster lacks.
   void follow(const model::Assignments& assignments, const std::vector<DllGrant>& listed);
 
   std::unique_ptr<Driver> drive(const DllGrant& grant, Voice voice);

@@ -17,13 +17,14 @@ constexpr Error kNetworkNotAvailable = from_win32(5035);
 
 // The first and last pause between announcements of an address. Each pause is twice the one before.
 constexpr Millis kFirstAnnounceGap_ms = 125, kLastAnnounceGap_ms = 4'000;
-// If a netlink call takes longer than this, the address may outlive the lease, so its lifetime is set again.
+// Tolerated delay of the netlink call that sets an address's lifetime. After a slower call the address could outlive
+// the lease, so its lifetime is set again.
 constexpr Millis kSlowCall_ms = 20;
-constexpr Millis kLeastGain_ms = 100;  // an address's lifetime is extended only if that gains this much
+constexpr Millis kLeastGain_ms = 100;  // smallest extension of an address's lifetime that is worth a netlink call
 constexpr Millis kReviewAgain_ms = 100;
 
-// While the lease is not renewed, an address's lifetime is extended shortly before it expires, and once more at the
-// last moment at which a one-second lifetime still fits into the lease.
+// When to extend an address's lifetime while no lease renewal arrives: this long before the address expires, and this
+// long before the lease ends, when a one-second lifetime last fits.
 constexpr Millis kBeforeLapse_ms = 500, kLastProlongation_ms = longest_life_ms(1) + 100;
 
 Outcome outside_subnets(const Ip& address, const Subnet& subnet) {
@@ -208,8 +209,8 @@ void FloatingAddresses::follow_news() {
   }
 }
 
-// Compares the held addresses with the kernel's tables. Fails addresses whose interface has become unusable, and has
-// missing ones added again.
+// Compares the held addresses with the kernel's tables. Fails those whose interface has become unusable, and marks
+// missing ones to be added again.
 void FloatingAddresses::review() {
   const Tables tables = netlink_.tables();
   for (auto& [address, held] : held_) {

@@ -38,12 +38,12 @@ class FloatingAddresses {
   std::map<Ip, Link> links();  // returns each address that is in the kernel now, with its interface
   std::vector<std::pair<Ip, Millis>> take_lapses();
 
-  // The methods below may throw std::system_error. The address of a Voice identifies the driver that holds an address.
-
-  // Returns the interface on which the address can be added, or the reason why there is none.
+  // Returns the interface on which the address can be added, or the reason why there is none. This method and those
+  // below may throw std::system_error.
   std::variant<Place, Outcome> locate(const AddressGrant& grant);
 
-  // Adds the address to its interface, and keeps it there. Blocks until the lease has enough time left for that.
+  // Adds the address to its interface, and keeps it there for the driver that `holder` identifies by its pointer.
+  // Blocks until the lease has enough time left for the shortest address lifetime.
   Outcome hold(const Place& place, const Voice& holder, const std::stop_token& token);
 
   Outcome check(const Ip& address, Check depth);
@@ -61,7 +61,8 @@ class FloatingAddresses {
     std::optional<Millis> announce_ms{};
     Millis announce_gap_ms = 0;
     std::optional<Outcome> failure{};  // once set, the address stays removed until it is released
-    bool is_listening = false;         // the holder's start has succeeded, and no failure was reported to it yet
+    // A failure must be reported to `holder`: its start succeeded, and none was reported yet.
+    bool is_listening = false;
   };
 
   void watch();
@@ -83,12 +84,13 @@ class FloatingAddresses {
   Netlink netlink_;
   LinkNews news_;
   const Descriptor alarm_;
-  // Closed soon after each use, because an open packet socket delays the exit of a killed runner.
+  // The socket for gratuitous ARP. It is closed soon after each use, because an open packet socket delays the exit of a
+  // killed runner.
   std::unique_ptr<Announcer> announcer_;
   std::map<Ip, Held> held_;
   std::vector<std::pair<Ip, Millis>> lapses_;
   Millis until_ms_ = 0;
-  Millis fitted_ms_ = 0;  // when fit_all() last began
+  Millis fitted_ms_ = 0;  // when fit_all() last began updating the address lifetimes
   bool needs_review_ = false;
   bool has_work_ = false;  // the watcher thread must wake up at once
   bool is_ending_ = false;

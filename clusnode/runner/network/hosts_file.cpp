@@ -19,13 +19,14 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Each line of the cluster's block carries its own mark, so that no other line is deleted, however the file is edited.
+// Marks of the cluster's block in the hosts file. Every line of the block is marked, so that no other line is ever
+// deleted, however the file is edited.
 constexpr std::string_view kBlockBegin = "# BEGIN clusapi: the names of clusters. clusnode rewrites these lines.";
 constexpr std::string_view kBlockEnd = "# END clusapi", kLineMark = "# by clusnode";
 constexpr std::string_view kBlanks = " \t\r\n";
 constexpr int kWriteAttempts = 5;
 
-using Addresses = std::map<std::string, std::set<Ip>>;  // IP addresses by host name
+using Addresses = std::map<std::string, std::set<Ip>>;
 
 std::string in_lower_case(std::string_view text) {
   std::string lower(text);
@@ -95,7 +96,7 @@ void copy_access(const fs::path& file, const Descriptor& draft) {
       checked(::fsetxattr(*draft, name, value.data(), static_cast<std::size_t>(size), 0), "setxattr");
 }
 
-// Replaces the file atomically with `text`. Returns false, without a change, if the file no longer contains `old`.
+// Replaces the file atomically with `text`. Returns false, without a change, if its content is no longer `old`.
 bool replace_whole(const fs::path& file, const std::string& old, const std::string& text) {
   struct Draft {
     fs::path path;
@@ -115,7 +116,7 @@ bool replace_whole(const fs::path& file, const std::string& old, const std::stri
 }
 
 // Overwrites the file with `text` from the first difference on. Grows the file first, so that a full disk loses
-// nothing. Returns false, without a change, if the file no longer contains `old`.
+// nothing. Returns false, without a change, if its content is no longer `old`.
 bool write_in_place(const fs::path& file, const std::string& old, const std::string& text) {
   const Descriptor output(checked(::open(file.c_str(), O_RDWR | O_CLOEXEC), "open"));
   if (read_all(output) != old) return false;
@@ -138,7 +139,8 @@ bool write_hosts(const fs::path& file, const std::string& old, const std::string
   try {
     if (!fs::exists(file) || fs::hard_link_count(file) == 1) return replace_whole(file, old, text);
   } catch (const std::system_error& error) {
-    // Fall back to writing in place: in a container the file is a mount point, and its folder may be read-only.
+    // Unless the disk is full or failing, fall back to writing in place: in a container the file is a mount point, and
+    // its folder may be read-only.
     if (error.code().value() == ENOSPC || error.code().value() == EIO || !fs::exists(file)) throw;
   }
   return write_in_place(file, old, text);

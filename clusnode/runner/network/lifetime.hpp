@@ -14,9 +14,9 @@ inline Millis boot_time_ms() {
   return Millis{now.tv_sec} * 1'000 + now.tv_nsec / 1'000'000;
 }
 
-// Returns the longest time for which the kernel may keep an address with this lifetime. The kernel is late in one of
-// two ways. It checks for expired addresses at most once per second. Or it rounds the time of that check up by a
-// quarter of a second, and its timer then fires late by up to an eighth of the wait.
+// Returns the longest time for which the kernel may keep an address with this lifetime. Expiry can be a second late,
+// because the kernel checks at most once per second. Or it can be late by 250 ms of rounding plus timer delay, which is
+// up to an eighth of the wait.
 constexpr Millis longest_life_ms(std::uint32_t lifetime_s) {
   const Millis life_ms = Millis{lifetime_s} * 1'000;
   return life_ms + std::max<Millis>(1'000, 250 + life_ms / 7);

@@ -19,8 +19,8 @@
 namespace clus::runner::network {
 namespace {
 
-// The metric that marks a floating address: "clus" in ASCII. The metric has no other effect, because a floating address
-// adds no route. Labels exist only for IPv4, and IFA_PROTO has eight bits and needs Linux 5.18.
+// The route metric by which floating addresses are tagged: "clus" in ASCII. It has no other effect, because they add no
+// route. Labels would work only for IPv4, and IFA_PROTO has eight bits and needs Linux 5.18.
 constexpr std::uint32_t kFloatingMetric = 0x636C7573;
 
 constexpr std::size_t kLongestRequest = 256, kLongestAnswer = 32'768;
@@ -187,8 +187,8 @@ std::vector<Row> Netlink::dump(std::uint16_t type, std::size_t header_size,
   }
 }
 
-// Returns the links and addresses. Reads the links first, because that blocks until the kernel has completed a change
-// that it has just announced.
+// Returns the links and addresses. Dumps the links first: that dump blocks until the kernel has completed a change that
+// it has just announced, so the addresses are current.
 Tables Netlink::tables() { return {dump(RTM_GETLINK, sizeof(ifinfomsg), read_link), addresses()}; }
 
 std::vector<InterfaceAddress> Netlink::addresses() {
@@ -217,7 +217,7 @@ void Netlink::solicit(int link, const Ip& address, const Neighbour* entry) {
   else
     header.ndm_flags = NTF_USE;
   mnl_attr_put(request, NDA_DST, address.size(), address.bytes.data());
-  // Ignore a refusal, which means that the entry is permanent or has just changed.
+  // Send the request. Ignore an error, which means that the neighbour entry is permanent or has just changed.
   exchange({});
 }
 
@@ -266,7 +266,8 @@ void Netlink::remove(const InterfaceAddress& floating) {
 }
 
 LinkNews::LinkNews() : socket_(open_netlink(RTMGRP_LINK | RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR)) {
-  // The kernel reports each lifetime extension of a floating address as RTM_NEWADDR. Filter these out to avoid wakeups.
+  // Build a socket filter that drops RTM_NEWADDR for floating addresses, or each lifetime extension would cause a
+  // wakeup.
   constexpr auto kFindAttribute = static_cast<std::uint32_t>(SKF_AD_OFF + SKF_AD_NLATTR);
   std::array<sock_filter, 11> steps{{{BPF_LD | BPF_H | BPF_ABS, 0, 0, offsetof(nlmsghdr, nlmsg_type)},
                                      {BPF_JMP | BPF_JEQ | BPF_K, 0, 8, htons(RTM_NEWADDR)},

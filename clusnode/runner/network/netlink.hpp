@@ -72,8 +72,8 @@ class Netlink {
   // or null. A permanent entry is left alone.
   void solicit(int link, const Ip& address, const Neighbour* entry);
 
-  // These three add a floating address, set its lifetime, and remove it. prolong() also adds an address that is
-  // missing.
+  // Adds a floating address that expires after `lifetime_s`. prolong() resets the lifetime, and also adds a missing
+  // address.
   void add(const InterfaceAddress& floating, std::uint32_t lifetime_s);
   void prolong(const InterfaceAddress& floating, std::uint32_t lifetime_s);
   void remove(const InterfaceAddress& floating);  // succeeds if the address is already gone

@@ -19,9 +19,8 @@ class Network {
   virtual std::unique_ptr<Driver> drive(const AddressGrant& grant, Voice voice) = 0;
   virtual std::unique_ptr<Driver> drive(const NameGrant& grant, Voice voice) = 0;
 
-  // Sets the deadline, by CLOCK_BOOTTIME, up to which the runner's lease permits floating addresses. No address
-  // outlives the deadline, even if it is added later. An address that has expired is added again. Waits only for the
-  // kernel, whatever the drivers are doing.
+  // Sets the time, by CLOCK_BOOTTIME, by which all floating addresses expire, including those added later. Adds expired
+  // addresses again. Called at each lease renewal, so it waits only for the kernel, never for a driver.
   virtual void prolong(Millis until_ms) = 0;
 
   // Predicts the outcome of starting the address, from this machine's interfaces alone.

@@ -35,8 +35,8 @@ std::optional<std::vector<std::string>> split_command_line(std::string_view line
 
 std::optional<std::string> shell_word(std::string_view text) {
   constexpr std::size_t kLongest = 80;
-  // A long word could lose its closing quote when a message is truncated. Shells differ in what a backslash means in
-  // quotes.
+  // Refuse text that is unsafe to paste. A long word could lose its closing quote in a truncated message, and shells
+  // differ on backslashes in quotes.
   if (text.empty() || text.size() > kLongest || text.starts_with('-') || has_unseen(text) ||
       text.find_first_of("'\\!") != std::string_view::npos)
     return std::nullopt;

@@ -94,8 +94,8 @@ std::string fit_for_lock(std::string text) {
   return text;
 }
 
-// Returns a lock name made of `kind`, the program's file name and a hash of `parts`. No part contains a zero byte, so
-// that separator keeps different lists apart.
+// Returns a lock name made of `kind`, the program's file name and a hash of `parts`. The parts are separated by zero
+// bytes, which none contains, so different lists never give the same hash input.
 std::string hashed_lock(const char* kind, const fs::path& program, const std::vector<std::string>& parts) {
   constexpr std::size_t kLongestStem = 24;
   std::string bytes;
@@ -154,8 +154,8 @@ Verdict grant_for(const ApplicationEntry& entry) {
                .health_check = HealthCheck::parse(entry.health_check)};
 }
 
-// Returns the grant for a unit, but refuses name prefixes such as "systemd-" and clusapi's own units. Allowlists of
-// older releases may contain these names, so they must not make the whole file invalid.
+// Returns the permission to run a unit, but refuses name prefixes such as "systemd-" and clusapi's own units. They are
+// refused here, not when parsing, so that an older allowlist that has them stays valid.
 Verdict grant_for(const UnitEntry& entry) {
   const std::string& unit = entry.unit;
   if (unit.substr(0, std::min(unit.find('@'), unit.rfind('.'))).ends_with('-'))

@@ -13,7 +13,7 @@ namespace clus::runner {
 struct ApplicationEntry {
   std::string command_line{}, directory = "/";
   bool uses_network_name = false;
-  std::string user = "nobody";  // chosen by root, not by the resource
+  std::string user = "nobody";  // the account that runs the program; only root can choose it
   std::string health_check{};   // a URL, or empty for none; does not affect the lock's name
   bool operator==(const ApplicationEntry&) const = default;
 };
@@ -22,7 +22,8 @@ struct UnitEntry {
   std::string unit{};  // the systemd unit's full name, such as "nginx.service"
   std::string parameters{};
   std::string health_check{};
-  std::optional<bool> ends_with_processes{};  // chosen by root; if unset, derived from the unit's file
+  // Root's choice of whether killing the unit's processes stops the service. If unset, the unit's file decides.
+  std::optional<bool> ends_with_processes{};
   bool operator==(const UnitEntry&) const = default;
 };
 
@@ -31,7 +32,8 @@ struct AgentEntry {
   // The agent's parameters. Their names match a resource's properties case-insensitively, and are passed as spelled
   // here.
   std::map<std::string, std::string> parameters{};
-  bool ends_with_processes = false;  // chosen by root; if true, the resource needs no fencing
+  // Root declares that killing the processes stops the resource, so no fencing is needed.
+  bool ends_with_processes = false;
   bool operator==(const AgentEntry&) const = default;
 };
 
@@ -46,8 +48,8 @@ using Entry = std::variant<ApplicationEntry, UnitEntry, AgentEntry, DllEntry>;
 
 std::string full_unit_name(const std::string& name);  // appends ".service" unless the name has a unit suffix
 
-// Validates an entry. Returns why it could run on no machine, as a clause that quotes none of its values, or nothing if
-// it is valid. The functions below require valid entries.
+// Returns why an allowlist entry is invalid, as a clause that quotes none of its values, or nothing if it is valid. The
+// functions below require valid entries.
 std::optional<std::string> flaw_of(const Entry& entry);
 
 // Returns whether the same resource would match both entries. Ignores the settings that root chooses, such as the user.
@@ -55,7 +57,8 @@ bool have_same_properties(const Entry& a, const Entry& b);
 
 std::string lock_of(const Entry& entry);
 
-// Returns the grant for an entry. Refuses if its files are missing on this machine, or other users can change them.
+// Returns the permission to run an entry's program, or a refusal if its files are missing here or other users can
+// change them.
 Verdict grant_of(const Entry& entry);
 
 std::string digest_of(std::string_view bytes);  // the first 32 hexadecimal digits of the SHA-256 hash

@@ -62,8 +62,8 @@ FenceEntry fence_entry_in(const std::string& machine, nlohmann::json json) {
   return entry;
 }
 
-// Returns whether two devices switch the same power. A fence agent is not given the machine's name, so its options
-// alone select the target.
+// Returns whether two fence devices have the same agent and options. They then power off the same machine, because an
+// agent is not given the target's name.
 bool is_same_device(const FenceDevice& a, const FenceDevice& b) {
   return a.options == b.options &&
          find_program(a.agent, "/").value_or(a.agent) == find_program(b.agent, "/").value_or(b.agent);

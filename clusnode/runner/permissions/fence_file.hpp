@@ -24,7 +24,7 @@ struct FenceEntry {
   bool powers_on = false;              // power the machine on again once its locks are free
   bool after_failed_stop = true;
 
-  // Returns the prefix for a message about device number `at`, which is empty if the entry has only one device.
+  // Returns a message prefix such as "Device 2: " for the device at index `at`; empty if there is only one device.
   std::string label_of(std::size_t at) const {
     return devices.size() == 1 ? "" : "Device " + std::to_string(at + 1) + ": ";
   }

@@ -12,8 +12,7 @@
 namespace clus::runner {
 namespace {
 
-// Returns whether the group or others may write to the file. This covers ACLs: the group bit is then the mask of all
-// entries.
+// Returns whether the group or others may write to the file. This covers ACLs, whose mask appears as the group bits.
 bool others_can_write(const struct stat& file) { return (file.st_mode & (S_IWGRP | S_IWOTH)) != 0; }
 
 PathFlaw writable(const std::filesystem::path& path) {
@@ -49,8 +48,8 @@ std::optional<PathFlaw> flaw_of_path(const std::filesystem::path& path, uid_t ow
     if (found.st_uid != 0 && found.st_uid != owner && found.st_uid != ::geteuid())
       return PathFlaw{.why = shown(next.native()) + " belongs to the user " + std::to_string(found.st_uid) +
                              ". Make root its owner, or choose another location."};
-    // In a sticky folder such as /tmp, other users cannot replace root's files, but could create a missing file, or a
-    // hard link to any file.
+    // Refuse a hard-linked file in a sticky folder such as /tmp. Other users cannot replace root's files there, but
+    // could have created a hard link to any file.
     if (is_inside && is_shared && !S_ISDIR(found.st_mode) && found.st_nlink > 1) return writable(reached);
     if (S_ISLNK(found.st_mode)) {
       const std::filesystem::path target = read_symlink(next, error);

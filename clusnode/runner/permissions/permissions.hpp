@@ -1,6 +1,6 @@
 #pragma once
-// Checks resources against the allowlist, in which root lists what may run on this machine. A cluster's state only
-// requests something, and never permits it.
+// Checks resources against the allowlist, the local file in which root lists what may run on this machine. Nothing in
+// the cluster's state can permit a program.
 #include <filesystem>
 #include <functional>
 #include <memory>
@@ -45,7 +45,8 @@ class Permissions {
   // at least one address are permitted.
   virtual std::optional<NameGrant> judge(const model::HostName& name, const Reserved& reserved) = 0;
 
-  // Returns the grant for the DLL of a resource type. Its `lock` is never acquired, because each resource has its own.
+  // Returns the permission to load a resource type's DLL, or a refusal. The result's `lock` is never acquired, because
+  // each resource has its own.
   virtual Verdict judge_dll(const std::string& type) = 0;
   virtual std::vector<DllGrant> listed_dlls() = 0;  // all DLLs of the allowlist, even those that cannot run
 

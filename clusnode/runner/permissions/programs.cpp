@@ -84,8 +84,8 @@ std::optional<std::string> command_of_env(const std::string& argument) {
 
 std::optional<PathFlaw> flaw_at_depth(const File& program, const File& directory, int depth);
 
-// Checks the program that env will run. env searches PATH at each start, and skips files that its user cannot execute.
-// So all earlier folders of PATH must be safe from other users, too.
+// Checks that only root can change the program that "#!/usr/bin/env" will run. env searches PATH at each start, and
+// skips files that its user cannot execute, so all earlier folders of PATH are checked too.
 std::optional<PathFlaw> flaw_behind_env(const std::string& argument, const File& directory, int depth) {
   const auto name = command_of_env(argument);
   if (!name)

@@ -1,6 +1,6 @@
 #pragma once
-// Translates a resource's properties into a request, which the allowlist must then permit. This is the only place that
-// reads the properties.
+// Translates a resource's properties into a request, which the allowlist must then permit. Drivers never see the
+// properties themselves.
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -21,12 +21,12 @@ struct NameRequest {
 };
 
 struct ProgramRequest {
-  Entry entry{};            // the entry to look for; settings that root chooses have their defaults
+  Entry entry{};            // the allowlist entry to look for; fields that only root sets have their defaults
   std::string host_name{};  // the program's host name with UseNetworkName; otherwise empty
 };
 
-// What a resource asks to run. An Outcome is a refusal that no allowlist could lift. Its message quotes no unvalidated
-// property.
+// What a resource asks to run: an address, a name or a program. An Outcome instead is an error that no allowlist entry
+// could fix; its message quotes no unvalidated property.
 using Request = std::variant<AddressRequest, NameRequest, ProgramRequest, Outcome>;
 Request request_of(const model::Wish& wish, const Reserved& reserved);
 

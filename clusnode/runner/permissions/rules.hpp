@@ -22,15 +22,15 @@ struct Rules {
   const Entry* match(const Entry& wished) const;  // returns the entry with the same properties, or null
   std::set<std::string> units() const;            // the listed systemd units, except any whose name is refused
 
-  // Returns `wished` with the settings that root chose, such as the user, for the entry that matches it or differs only
-  // in its health check. Returns nothing if there is no such entry.
+  // Returns `wished` completed with root's settings, such as the user, from the allowlist entry that has the same
+  // properties apart from the health check. Returns nothing if there is none.
   std::optional<Entry> as_chosen(const Entry& wished) const;
 
-  // Each add() returns whether the rules changed. A new entry replaces the entry with the same properties. Entries that
-  // differ only in the health check also get its settings, such as the user, because whoever can change a resource can
-  // pick among them.
+  // Adds a range, pattern or entry to the allowlist, and returns whether that changed it.
   bool add(const AddressRange& range);
   bool add(const NamePattern& pattern);
+  // Replaces any entry with the same properties. Entries that differ only in the health check get the new settings too,
+  // such as the user, because whoever can change a resource can pick among them.
   bool add(const Entry& entry);
 };
 

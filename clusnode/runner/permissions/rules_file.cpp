@@ -241,7 +241,7 @@ std::string json_of(const ApplicationEntry& entry) {
 
 std::string json_of(const UnitEntry& entry) {
   Items members{json_member("unit", json_text(entry.unit)), json_member("parameters", json_text(entry.parameters))};
-  if (entry.ends_with_processes)  // written only if set, because runners of release 3 refuse the key
+  if (entry.ends_with_processes)  // written only if set, because older runners refuse the key
     members.push_back(json_member("ends_with_processes", json_flag(*entry.ends_with_processes)));
   return json_with_health_check(entry.health_check, members);
 }

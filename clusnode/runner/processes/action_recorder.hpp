@@ -1,6 +1,6 @@
 #pragma once
 // The recorder is a process between the runner and an action of an OCF resource agent. It records the action's start
-// and result, which the runner could not do if it lost its lease, and was killed, meanwhile.
+// and result even if the runner is killed meanwhile, as when its lease expires.
 //
 //   runner --- clusapi-action --- AGENT stop
 //
@@ -18,7 +18,8 @@ namespace clus::runner::processes {
 // calls, and get a descriptor of `file`.
 struct Recording {
   Descriptor file{};                       // the recorder keeps this file open until the action has ended
-  std::function<bool(int file)> before{};  // if this returns false, the action is not run
+  std::function<bool(int file)> before{};  // runs before the action, which is skipped if it returns false
+
   // Runs after the action has exited, but not if a signal killed it.
   std::function<void(int file, int status)> after{};
 };

@@ -27,7 +27,7 @@ bool write_at(int file, std::string_view text, std::size_t offset) {
   return ::pwrite(file, text.data(), text.size(), static_cast<off_t>(offset)) == std::ssize(text);
 }
 
-// Writes the state line "starting SESSION". Runs in the recorder of a start action, whose process ID is the session's.
+// Records "starting SESSION" in the state file. Runs in the start action's wrapper process, whose ID is the session ID.
 bool write_starting(int note, std::size_t offset) {
   std::array<char, 32> line{};
   char* const id = std::ranges::copy(line_of(State::Starting), line.data()).out;
@@ -47,8 +47,7 @@ Descriptor open_note(const std::filesystem::path& file) {
   return opened;
 }
 
-// Overwrites the beginning of a file in place. The rest of a longer old text stays after the last line, where readers
-// ignore it.
+// Overwrites the beginning of a file in place, without truncating it. Readers ignore any old text after the new lines.
 void overwrite(const std::filesystem::path& file, std::string_view text) {
   if (!write_at(*open_note(file), text, 0)) throw unwritable(file);
 }
@@ -67,15 +66,16 @@ void AgentNotes::reserve() const {
   prepare_spare();
   const bool is_new = ::lseek(*open_note(processes_), 0, SEEK_END) == 0;
   if (is_new)
-    std::ofstream(processes_, std::ios::app) << '\n';  // appending cannot damage what a driver writes meanwhile
+    // Allocate space by appending, which cannot overwrite a driver's text.
+    std::ofstream(processes_, std::ios::app) << '\n';
 }
 
 // Writes the boot and resource ID to the spare file, so that a rename is enough to record an unconfirmed stop. If the
 // file stays empty for lack of space, that record applies to every boot.
 void AgentNotes::prepare_spare() const { write_at(*open_note(spare_), boot_ + '\n' + resource_id_ + '\n', 0); }
 
-// Returns the ID of the resource whose unconfirmed stop `note` records, which is empty if unknown. Returns nothing if
-// the note is missing or from another boot.
+// Reads a file that records an unconfirmed stop, and returns its resource ID, or an empty string if it names none.
+// Returns nothing if the file is missing or from another boot.
 std::optional<std::string> AgentNotes::debtor_in(const std::filesystem::path& note) const {
   std::ifstream lines(note);
   if (!lines && errno == ENOENT) return std::nullopt;
@@ -142,8 +142,8 @@ void AgentNotes::end_cut_start(const std::stop_token& token) const {
   Enclosure::kill_and_await_session(*group, session, token);
 }
 
-// Opens the process note with a read lock, which shows that an action is running. The lock belongs to the open file, so
-// it lasts as long as the action's recorder keeps the descriptor.
+// Opens the agent's state file with a read lock, by which has_running_action() detects a running action. The lock lasts
+// as long as the action's wrapper process keeps the descriptor.
 Descriptor AgentNotes::open_for_action() const {
   Descriptor note = open_note(processes_);
   struct flock lock {};

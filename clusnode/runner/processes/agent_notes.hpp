@@ -19,7 +19,7 @@ namespace clus::runner::processes {
 class AgentNotes {
  public:
   enum class State {
-    Starting,  // a start has begun and not exited, or the note has no state, as in release 0.7.0
+    Starting,  // a start action has not finished; also assumed if no state is recorded, as by release 0.7.0
     Running,
     Stopped,  // the agent's last action was a stop whose success proves that the resource is gone
   };
@@ -54,7 +54,8 @@ class AgentNotes {
   // detached from the action's session, if the note names that session and a cgroup.
   void end_cut_start(const std::stop_token& token) const;
 
-  // These return the hooks by which an action's recorder process updates the notes. Call note_processes() first.
+  // Each recording_of_*() returns the hooks by which the process that wraps an action updates these files. Call
+  // note_processes() first.
   Recording recording_of_check() const { return {open_for_action()}; }
   Recording recording_of_start() const;
   Recording recording_of_stop(bool counts) const;
@@ -69,10 +70,11 @@ class AgentNotes {
   void prepare_spare() const;
   Descriptor open_for_action() const;
 
-  std::string boot_;  // identifies the boot, because a container may keep its /run across restarts
+  std::string boot_;  // the boot ID, stored with a stop's record because a container may keep /run across restarts
   std::string resource_id_;
   std::filesystem::path owed_stop_, processes_;
-  // The file that marks an unconfirmed stop has this name while unused, so that setting the mark is only a rename.
+  // A prepared file that is renamed to `owed_stop_` to record an unconfirmed stop, so that a full /run cannot prevent
+  // that.
   std::filesystem::path spare_;
 };
 

@@ -1,6 +1,6 @@
 #pragma once
-// An Alarm keeps the first failure of a running resource. It reports that failure through the driver's Voice only while
-// armed: from a successful start until the next stop.
+// An Alarm keeps the first failure of a running resource. It reports that failure to the runner only while armed: from
+// a successful start until the next stop.
 #include <mutex>
 #include <utility>
 

@@ -87,8 +87,8 @@ Failure explain(const Command& command, const SpawnFailure& mishap) {
       return {Error::NotSupported,
               program + " cannot enter its cgroup" + cause + "Let the runner manage the cgroups below its own."};
     case kPrepareStep:
-      // Only an agent's action has both an account and a `prepare` hook, which records the action. Any other hook sets
-      // up namespaces or a guard.
+      // The `prepare` hook failed. With an account, the command is an agent's action, whose hook records it. Any other
+      // hook sets up namespaces or a guard process.
       if (command.account)
         return {Error::NoSystemResources, "The runner cannot record the action of " + program + cause +
                                               "Check the machine's memory, and that /run is writable."};

@@ -56,9 +56,9 @@ std::string drop_in_text(const std::string& guard, const std::filesystem::path& 
   std::string text = "# The cluster runs this unit. Its runner deletes this file afterwards.\n[Unit]\n";
   if (!options.outlasts_runner) text += "BindsTo=" + guard + ".scope\n";
   text += "After=" + guard + ".scope\n";
-  // At a shutdown, a unit that is ordered before the runner stops after it. So the runner can stop its units in order.
+  // Order the unit before the runner, so that a shutdown stops the runner first, which then stops its units in order.
   text += "Before=" + guard + ".service " + kRunnerUnit + '\n';
-  // An empty assignment resets the unit's conditions or assertions of all kinds.
+  // Clear the unit's conditions and assertions, so that none prevents the no-op start. An empty value resets all kinds.
   if (options.only_stops) text += "ConditionPathExists=\nAssertPathExists=\n";
   text += "ConditionPathExists=" + permit.string() + '\n';
   text += "CollectMode=inactive\n";  // keep a failed unit loaded, so that a failed stop stays visible

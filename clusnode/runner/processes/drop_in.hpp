@@ -10,25 +10,23 @@ inline constexpr char kRunnerUnit[] = "clusapi-runner.service";
 
 std::filesystem::path drop_in_of(const std::string& unit);
 
-// How the cluster runs a unit.
 struct UnitOptions {
   std::string parameters{};
   bool lingers = false;          // the unit requires fencing, so systemd stops it normally instead of killing it
-  bool only_stops = false;       // replace the start commands by "true", so that systemd can run the stop commands
+  bool only_stops = false;       // start the unit as a no-op ("true"), only to get its stop commands run
   bool outlasts_runner = false;  // systemd does not stop the unit when the runner ends
 };
 
-// Suffixes of the marker files that a unit which requires fencing creates once all its ExecStop, or ExecStopPost,
-// commands have succeeded. The unit's Result cannot show that: it names only the first failure, which may be the main
-// process's.
+// Suffixes of the marker files that show that all ExecStop, or ExecStopPost, commands of a unit that requires fencing
+// have succeeded. systemd's Result cannot show that: it names only the first failure, which may be the main process's.
 inline constexpr char kStoppedSuffix[] = ".stopped", kCleanedUpSuffix[] = ".cleaned-up";
 
-// Returns the drop-in for a unit that the cluster runs on this machine. `guard` is the name of the guard units, without
-// a suffix. The unit can start only while the file `permit` exists. Throws a Failure.
+// Returns the drop-in for a unit that the cluster runs on this machine. `guard` names the scope and service that end
+// the unit with the runner, without a suffix. The unit can start only while the file `permit` exists. Throws a Failure.
 std::string drop_in_text(const std::string& guard, const std::filesystem::path& permit, const UnitOptions& options);
 
-// The drop-in that a unit has on every machine whose allowlist lists it. The drop-in lets the unit start only while the
-// runner's drop-in exists too, that is, on the owner.
+// File name of the drop-in that keeps an allowlisted unit from starting outside the cluster. The unit can start only
+// while the runner's own drop-in exists too, that is, on the owner node.
 inline constexpr char kStandbyDropIn[] = "zz-clusapi-allowlist.conf";
 std::string standby_drop_in_text();
 
@@ -36,7 +34,7 @@ std::string standby_drop_in_text();
 // those units on this machine.
 std::string standby_drop_in_text(const std::set<std::string>& users);
 
-// Returns the guard's scope unit that the runner's drop-in for `unit` names, or an empty string without that drop-in.
+// Returns the scope unit that the runner's drop-in for `unit` names in After=, or an empty string without that drop-in.
 std::string scope_in_drop_in(const std::string& unit);
 
 void remove_drop_in(const std::string& unit);

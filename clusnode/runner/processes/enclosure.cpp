@@ -40,15 +40,16 @@ Command first_process(std::function<bool()> mount_proc) {
           }};
 }
 
-// Returns the first process of an enclosure without namespaces: a shell that waits until the runner's end closes its
-// input. It then kills the cgroup or, with `outlasts_runner`, drains the output of the other processes, which would
-// otherwise die of SIGPIPE. It writes to the same pipe, and so can open the reading end through /proc. Anybody can see
-// and signal this guard, so it has a name of its own and ignores signals.
+// Returns the command of the guard process for an enclosure without namespaces: a shell that waits for its input to
+// close when the runner ends. It then kills the cgroup or, with `outlasts_runner`, drains the other processes' output,
+// so that they do not die of SIGPIPE.
 Command guarding_process(const ControlGroup* group, bool outlasts_runner) {
   constexpr const char* kKills = R"sh(printf %s "$0" >/proc/self/comm; read -r _; [ -z "$1" ] || echo 1 >"$1")sh";
+  // The guard writes to the same pipe as the other processes, and so can open its reading end through /proc.
   constexpr const char* kDrains =
       R"sh(exec 3</proc/self/fd/1 >/dev/null 2>&1; printf %s "$0" >/proc/self/comm; read -r _; /bin/cat <&3)sh";
   const char* const script = group && outlasts_runner ? kDrains : kKills;
+  // Other processes can see and signal the guard, so it has a name of its own and ignores signals.
   return {.arguments = {"/bin/sh", "-c", script, "clusapi-guard", group ? group->kill_file().string() : ""},
           .prepare = [last_signal = group ? SIGCONT : SIGKILL] {
             raise_process_priority(Priority::Guards);
@@ -164,7 +165,7 @@ void Enclosure::await_session(const Child& child, const std::stop_token& token) 
 void Enclosure::kill_and_await_session(const ControlGroup& group, pid_t session, const std::stop_token& token) {
   const auto has_ended = [&] {
     bool is_empty = true;
-    // group.process_ids()): Search only the cgroup, because elsewhere a later session may have reused the ID.
+    // Search only the cgroup, because elsewhere a later session may have reused the session ID.
     for (const std::string& id : group.process_ids()) {
       const auto status = status_of_process(id);
       if (!status || status->session != session) continue;
@@ -210,8 +211,8 @@ void Enclosure::kill_and_await_traced(const std::string& trace, const std::stop_
     group.kill();
     return await_exit([&] { return !group.has_processes(); }, token);
   }
-  // The trace names process 1 of a PID namespace. That process was killed with its runner, and exits only after all
-  // others in the namespace.
+  // Otherwise `trace` names process 1 of a PID namespace, which was killed with its runner. Wait for it, because it
+  // exits only after all others in the namespace.
   const std::string id = trace.substr(0, trace.find(' '));
   await_exit([&] { return !status_of_process(id) || trace_of_process(id) != trace; }, token);
 }

@@ -14,7 +14,7 @@ struct Forecast {
   bool lingers = false;
 };
 
-// Predicts the outcome of starts. Its methods throw a Failure if systemd does not answer within 10 seconds.
+// Predicts whether resources could start here. Methods throw a Failure if systemd does not answer within 10 seconds.
 class Forecaster {
  public:
   Forecast of(const Grant& grant);

@@ -23,7 +23,7 @@ std::string instance_of(const std::string& lock) {
 }  // namespace
 
 Command prepare(const ScriptGrant& grant, const std::string& lock, const Action& action) {
-  // Systemd creates this at boot, but a container lacks it.
+  // The agents' state folder. systemd creates it at boot, but a container lacks it.
   constexpr const char* kStateFolder = "/run/resource-agents";
   if (::mkdir(kStateFolder, 0) == 0) ::chmod(kStateFolder, 01755);
 

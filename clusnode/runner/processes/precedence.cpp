@@ -18,7 +18,7 @@ rlimit limit_of(int resource) {
   return limit;
 }
 
-// Returns the limit of open files as it was before the runner raised it. Programs that use select() rely on that limit.
+// Returns the original limit of open files, to restore in children: programs that use select() fail with a higher one.
 const rlimit& usual_descriptors() {
   static const rlimit usual = limit_of(RLIMIT_NOFILE);
   return usual;

@@ -8,7 +8,7 @@ enum class Priority {
   // For etcd and the renewal of leases. etcd applies one transaction at a time, so all renewals wait behind a large
   // one. At normal priority on overloaded cores, that can take longer than the lease timeout.
   Leases = -10,
-  Guards = -20,  // for the guard of a resource's processes, which die only once the guard gets CPU time
+  Guards = -20,  // for the process that kills a resource when the runner ends, so that load cannot delay the kill
 };
 
 // Raises the calling thread's priority. Threads and programs that it starts afterwards inherit the priority.

@@ -7,7 +7,7 @@
 namespace clus::runner::processes {
 
 std::optional<ProcessStatus> status_of_process(const std::string& id) {
-  constexpr int kFieldsBeforeStartTime = 15;  // counted from the session field; see proc_pid_stat(5)
+  constexpr int kFieldsBeforeStartTime = 15;  // fields between session and starttime in proc_pid_stat(5)
   std::string stat, skipped;
   std::getline(std::ifstream("/proc/" + id + "/stat"), stat, '\0');
   std::istringstream fields(stat.substr(stat.rfind(')') + 1));

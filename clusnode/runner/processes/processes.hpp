@@ -15,11 +15,12 @@ namespace clus::runner {
 struct AgentState {
   std::optional<bool> runs{};  // whether the resource is running; unset if the agent gave no clear answer
   std::string trouble{};       // why the agent gave no clear answer, in whole sentences
-  // The probe failed, and not just because the agent cannot work here. Set only if the resource requires fencing.
+
+  // The resource requires fencing and may be running: its probe failed, and not just because the agent cannot work
+  // here.
   bool is_unknown = false;
   bool has_timed_out = false;
-  // The agent has a stop on record that began here and has not succeeded, perhaps for a resource that was deleted
-  // since.
+  // A stop of this agent began on this machine and has not succeeded, perhaps for a resource that was deleted since.
   bool owes_stop = false;
 };
 
@@ -41,8 +42,8 @@ class Processes {
   // Clears the record of an agent's unconfirmed stop. No driver may be using the lock.
   virtual void forget_stop(const std::string& lock) = 0;
 
-  // Clears the record of an unconfirmed stop for an agent or unit that is no longer in the allowlist, after root has
-  // confirmed the stop. Kills the agent's processes. Returns soon, and fails if one has not exited, or the unit is
+  // Applies root's stop confirmation to an agent or unit that is no longer in the allowlist: kills the agent's
+  // processes, and clears the record of its unconfirmed stop. Returns soon; fails if a process remains, or the unit is
   // active.
   virtual Outcome write_off(const std::string& lock) = 0;
 
@@ -50,8 +51,9 @@ class Processes {
   // is busy; ask again later. Returns soon, and must always be called from the same thread.
   virtual std::optional<bool> lingers(const Grant& grant) = 0;
 
-  // Ensures that an unmount reaches every process of clusapi, or returns why it would not. Returns nothing if systemd
-  // is busy; ask again later. Returns soon, and must be called from the same thread as lingers().
+  // Ensures that an unmount propagates to the mount namespaces of clusapi's own processes, or returns why it would not.
+  // Returns nothing if systemd is busy; ask again later. Returns soon, and must be called from the same thread as
+  // lingers().
   virtual std::optional<Outcome> prepare_unmounts() = 0;
 };
 
@@ -64,9 +66,9 @@ struct ProcessFolders {
 // processes.
 constexpr Millis kAgentGrace_ms = 20'000;
 
-// Creates the machine's Processes, and calls claim_precedence(). Kills the units that a killed runner has left, unless
-// they require fencing, so no other runner may be using the folders. Afterwards the process must not call waitpid(-1),
-// because the drivers reap their own children. May throw.
+// Creates the machine's Processes, and protects this process by claim_precedence(). Kills the units that a killed
+// runner has left, unless they require fencing, so no other runner may be using the folders. Afterwards the process
+// must not call waitpid(-1), because the drivers reap their own children. May throw.
 std::unique_ptr<Processes> open_processes(const ProcessFolders& folders, Millis agent_grace_ms = kAgentGrace_ms);
 
 }  // namespace clus::runner

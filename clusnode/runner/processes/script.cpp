@@ -11,8 +11,8 @@
 namespace clus::runner::processes {
 namespace {
 
-// Timeout of the monitor action that decides whether a failed stop is forgiven. It runs even after Terminate has timed
-// out.
+// Timeout of the last "monitor", which decides whether a failed stop may count as successful. It runs even after the
+// termination has timed out.
 constexpr Millis kLastProbe_ms = 10'000;
 constexpr Millis kToExit_ms = 2'000;  // how long killed processes get to exit
 
@@ -40,8 +40,8 @@ class ScriptDriver final : public Driver, private Agent {
         output_(ground.logs, lock_) {
     if (!keeps_notes) return;
     notes_ = ground.notes_of(lock_, grant_.resource_id);
-    // The cluster's state may list a stop as unconfirmed although it succeeded after its runner had ended, so check the
-    // local notes before recording it. owes_stop() is read first, because that stop may still be running.
+    // Copy an unconfirmed stop from the cluster's state to the local notes, unless they show that it succeeded after
+    // its runner had ended. owes_stop() is read first, because that stop may still be running.
     if (grant_.owes_stop && !notes_->owes_stop() && !notes_->are_stops_settled()) notes_->set_owes_stop(true);
     if (grant_.was_found && notes_->state() == AgentNotes::State::Stopped)
       notes_->set_state(AgentNotes::State::Running);
@@ -163,9 +163,9 @@ class ScriptDriver final : public Driver, private Agent {
     });
   }
 
-  // Ensures that a cgroup or PID namespace is ready for the agent's actions, reusing the cgroup of an earlier runner.
-  // Agents expect to see the machine's processes, but only an agent that requires fencing can do without a PID
-  // namespace. Its processes outlast the runner only if the note files lead the next runner to them.
+  // Ensures that the agent's actions have a cgroup or PID namespace to run in, reusing an earlier runner's cgroup. A
+  // cgroup lets the agent see the machine's processes, as agents expect, but is safe only if the resource requires
+  // fencing. The processes outlast the runner only if the note files record where they are.
   void enclose(const std::stop_token& token) {
     if (enclosure_ && enclosure_->is_open()) return;
     if (auto earlier = !enclosure_ && notes_ ? notes_->find_control_group() : nullptr) {
@@ -197,8 +197,8 @@ class ScriptDriver final : public Driver, private Agent {
     if (!enclosure_) throw Failure(kServiceNotActive, "The OCF resource agent was not started.");
     output_.forget();
     Command command = ocf::prepare(grant_, lock_, action);
-    // A monitor action is killed as soon as its runner has ended. Nobody needs its result, and it must not overlap the
-    // next runner's stop.
+    // A "monitor" gets no time to finish once the runner has ended: nobody needs its result, and it must not overlap
+    // the next runner's stop.
     const bool is_check = std::string_view(action.name) == "monitor";
     if (recording.file) command = recorded(std::move(command), recording, is_check ? 0 : action.timeout_ms);
     const auto child = enclosure_->start(std::move(command), token);
@@ -230,7 +230,7 @@ class ScriptDriver final : public Driver, private Agent {
   const Millis grace_ms_;
   std::optional<AgentNotes> notes_;
   AgentRules rules_{*this, lingers_, grant_.was_found};
-  TimeLeft left_{0};  // time left for the current driver call
+  TimeLeft left_{0};
   std::stop_token token_;
   Output output_;
   std::optional<Enclosure> enclosure_;

@@ -16,7 +16,7 @@ namespace clus::runner::processes {
 
 struct ScriptGround {
   Logs& logs;
-  std::filesystem::path notes;  // the folder for the files of AgentNotes
+  std::filesystem::path notes;  // folder for the files that record each agent's processes and unconfirmed stops
   std::string boot;
   Millis grace_ms = 0;
 

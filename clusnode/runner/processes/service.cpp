@@ -97,9 +97,9 @@ class ServiceDriver final : public Driver {
   void confirm_stopped() override { is_confirmed_ = true; }
 
  private:
-  // Starts the unit, and returns the job's result. The record of an unfinished start is cleared once systemd has
-  // completed the start or given it up. After a run that did not stop cleanly (`owes_stop`), a failed or skipped start
-  // keeps the record too, so that the stop commands have to succeed.
+  // Starts the unit, and returns the job's result. Clears the record of an unfinished start once systemd has completed
+  // or abandoned the start. If the previous run did not stop cleanly (`owes_stop`), only an active unit clears the
+  // record, so that otherwise the stop commands must still succeed.
   std::string run_start_job(const Unit& unit, bool owes_stop) {
     std::string result;
     try {
@@ -129,11 +129,12 @@ class ServiceDriver final : public Driver {
     return outcome_of([this] { alarm_.arm(); });
   }
 
-  // Ensures that the unit's stop commands have succeeded, running them if systemd has not, or throws. Only a unit that
-  // has started and is inactive has run them to their end. Root's "systemctl reset-failed" makes it inactive, too.
-  // Failed commands are not repeated: a unit has no probe that could show whether they would skip a part.
+  // Ensures that the unit's stop commands have succeeded, running them if systemd has not, or throws. Failed commands
+  // are not repeated: a unit has no probe that could show whether a second run would skip a part.
   void confirm_stop(const Unit& unit, const std::stop_token& token) {
     guard_.note_failed_stop(unit);
+    // Only a unit that finished starting and is now inactive has completed its stop commands. Root's "systemctl
+    // reset-failed" makes it inactive too, and counts as a confirmation.
     if (!unit.has_failed() && !guard_.is_start_open(unit)) {
       if (guard_.has_failed_stop(unit)) forgiven_ = kConfirmedByRoot;
       return;
@@ -142,7 +143,8 @@ class ServiceDriver final : public Driver {
     if (!guard_.has_failed_stop(unit) && !unit.has_failed()) return;
     const auto failure = unit.failure_of_stop(true);
     if (!failure) throw Failure(kProcessAborted, "An earlier stop of " + unit.name() + " has failed. Its lock stays.");
-    // Forgive a failed stop after a failed start. See exception 2 in core/agent_rules.cpp for the safety argument.
+    // If the start had failed, count the failed stop as successful. The safety argument is exception 2 in
+    // core/agent_rules.cpp.
     if (has_start_failed_) {
       forgiven_ = std::string("Its start had failed. ") + failure->what();
       return;
@@ -188,7 +190,7 @@ class ServiceDriver final : public Driver {
   bool may_run_ = true;  // initially true, because an earlier runner may have left the unit running
   bool has_start_failed_ = false;
   std::atomic<bool> is_confirmed_{false};
-  std::string forgiven_;  // why a failed stop was forgiven, so that the lock can be freed
+  std::string forgiven_;  // why a failed stop counts as successful, so that the lock can be freed
   std::string run_;
 };
 

@@ -9,7 +9,7 @@ namespace clus::runner::processes {
 namespace {
 
 constexpr Millis kUnitLook_ms = 20;
-// Polls between two SIGKILLs. A killed unit's cleanup commands get that long to finish.
+// Number of polls between two SIGKILLs to a unit, which gives its cleanup commands time to finish.
 constexpr int kLooksPerKill = 50;
 constexpr Millis kStopRepeat_ms = 1'000;
 
@@ -109,8 +109,8 @@ bool Unit::has_processes() const {
 }
 
 // Returns the job mode for stopping the unit. While systemd is stopping the runner, an ordinary stop job would wait for
-// the runner's end (see drop_in_text()), so the mode ignores dependencies. An ordinary job is queued as well, because
-// it stops the units that require this unit.
+// the runner to end (see drop_in_text()), so the mode is "ignore-dependencies". In that case this also queues an
+// ordinary job, which stops the units that require this one.
 const char* Unit::prepare_stop() const {
   if (other(kRunnerUnit).get("Job") == "0") return "replace";
   unless_refused([&] { return bus_.call(token_, "StopUnit", "ss", name_.c_str(), "replace"); });
@@ -155,8 +155,8 @@ void Unit::reload_if_changed() const {
 }
 
 std::optional<Failure> Unit::failure_of_stop(bool blames_main) const {
-  // Many servers exit with a nonzero status on SIGTERM, which alone is no failed stop unless `blames_main` is set.
-  // systemd's Result names only the first failure, and not which process failed.
+  // Unless `blames_main` is set, ignore a failure of the main process: many servers exit with a nonzero status on
+  // SIGTERM. systemd's Result names only the first failure, and not which process failed.
   if (!has_failed() || (!blames_main && has_main_failed())) return std::nullopt;
   const std::string result = get_of_service("Result");
   return Failure(result == "timeout" ? kServiceTimeout : kProcessAborted,

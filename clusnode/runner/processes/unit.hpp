@@ -31,19 +31,19 @@ class Unit {
 
   bool is_at_rest() const;
   bool has_failed() const { return get("ActiveState") == "failed"; }
-  bool has_failed_after_start() const;  // the unit is failed, although its last start had succeeded
+  // Returns whether the unit has failed although its last start had succeeded.
+  bool has_failed_after_start() const;
   // Returns whether the main process failed, or the watchdog fired, while the unit was active. systemd then skips
   // ExecStop.
   bool has_failed_while_active() const;
 
-  // Both start the unit, and return the job's result. start_alone() neither starts nor waits for the unit's
-  // dependencies.
+  // Starts the unit, and returns the job's result. start_alone() also does, but ignores the unit's dependencies.
   std::string start() const;
   std::string start_alone() const;
 
   void await_change() const;  // waits until the unit is neither starting nor stopping
 
-  // stop() and kill() return only when none of the unit's processes is left.
+  // Stops the unit. Like kill(), returns only when none of its processes is left.
   void stop() const;
   void kill() const;
 

@@ -9,8 +9,9 @@
 namespace clus::runner::processes {
 namespace {
 
-// The guard's ExecStop script, which kills the units registered in its folder. Each unit's file names its guard, so
-// that an earlier guard that runs late spares the unit. After the start, the file also names the unit's cgroup.
+// The script that kills the cluster's units when the runner ends, as the guard service's ExecStop. Each unit has a file
+// in the script's folder with its guard's name and, once started, its cgroup. The name keeps a late guard of an earlier
+// runner from killing the unit.
 constexpr const char* kKillScript = R"sh(cd "${0%/*}" || exit
 guard=$1
 set --
@@ -21,7 +22,7 @@ done
 [ $# = 0 ] || exec systemctl kill --signal=KILL -- "$@"
 )sh";
 
-// Written to a unit's file in place of the guard's name if the unit requires fencing, so that no guard kills it.
+// Stored instead of the guard's name for a unit that requires fencing, so that kKillScript spares the unit.
 constexpr const char* kNoGuard = "lingers";
 
 }  // namespace
@@ -102,7 +103,8 @@ void UnitGuard::note_failed_stop(const Unit& unit) {
   if (!unit.has_failed_after_start()) return;
   const auto has_mark = [&](const char* suffix) { return std::filesystem::exists(folder_ / (unit.name() + suffix)); };
   const bool have_ended = has_mark(kCleanedUpSuffix) && (has_mark(kStoppedSuffix) || unit.has_failed_while_active());
-  // Marker files do not rule out a timeout: if a command is allowed to fail, systemd goes on after it has timed out.
+  // A timeout fails the stop even if the marker files exist, because systemd continues after a command that is allowed
+  // to fail has timed out.
   if (!have_ended || unit.get_of_service("Result") == "timeout") put_file(stop_note_of(unit), "");
 }
 
@@ -127,9 +129,8 @@ void UnitGuard::release(const Unit& unit, const std::stop_token& token) {
   const auto turn = await_turn(token);
   try {
     unit.reload_if_changed();
-    // Systemd refuses to reload, as with a full /run. That is safe: the drop-in that stays loaded only keeps the unit
-    // from starting.
   } catch (const BusRefusal& refusal) {
+    // systemd refused the reload, as with a full /run. That is safe: the old drop-in only keeps the unit from starting.
     log::warning("systemd keeps the cluster's settings of " + unit.name() + " until its next reload. " +
                  refusal.what());
   }

@@ -31,8 +31,8 @@ class UnitGuard {
   // Keeps sockets, timers and everything else from starting the unit, until the next take() or release().
   void forbid_start(const Unit& unit);
 
-  // These record, also for the next runner, that a start is unfinished. systemd runs no ExecStop after an interrupted
-  // start, so the runner has to.
+  // Records in a file, until close_start(), that the unit's start is unfinished. systemd runs no ExecStop after an
+  // interrupted start, so this runner or the next must run it.
   void open_start(const Unit& unit) { put_file(start_note_of(unit), ""); }
   void close_start(const Unit& unit) { std::filesystem::remove(start_note_of(unit)); }
   bool is_start_open(const Unit& unit) const { return std::filesystem::exists(start_note_of(unit)); }
@@ -43,14 +43,14 @@ class UnitGuard {
   bool has_failed_stop(const Unit& unit) const { return std::filesystem::exists(stop_note_of(unit)); }
   void forget_failed_stop(const Unit& unit) { std::filesystem::remove(stop_note_of(unit)); }
 
-  // Records the cgroup of a started unit, through which the guard can kill it faster than through systemctl.
+  // Records a started unit's cgroup, so that the kill script can use cgroup.kill instead of the slower systemctl.
   void locate(const Unit& unit);
 
   // Undoes take() for a stopped unit: removes its drop-in and records, and resets its failed state.
   void release(const Unit& unit, const std::stop_token& token);
 
-  // Kills and releases the units that earlier runners have left. A unit that does not end in time stays registered, and
-  // cannot start until the next take(). So does a unit that requires fencing, unless it has stopped cleanly.
+  // Kills and releases the units that earlier runners have left. Skips a unit that requires fencing and has not stopped
+  // cleanly. Such a unit, like one that does not end in time, cannot start until the next take().
   void release_leftovers(const std::stop_token& token);
 
  private:

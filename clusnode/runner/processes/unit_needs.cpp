@@ -27,7 +27,8 @@ void walk_units(const Unit& first, std::initializer_list<const char*> relations,
   }
 }
 
-// Returns whether the target is part of the machine's boot. network-online.target counts because the runner wants it.
+// Returns whether the target is reached at every boot. That includes network-online.target, which the runner's unit
+// pulls in.
 bool is_boot_target(const std::string& name) {
   return name == "sysinit.target" || name == "basic.target" || name == "multi-user.target" ||
          name == "network-online.target";
