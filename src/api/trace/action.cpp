@@ -25,13 +25,14 @@ Json action_on_computer(const char* action, const std::string& name) {
   return record;
 }
 
-// Returns the name of the group that the call targets, or whose resource it targets. Empty unless the target is online.
+// Returns the name of the group that the call targets, or whose resource it targets. Empty unless the target runs.
 std::string online_role_of(const PlannedCall& call) {
   const cause::Interlude interlude;
   const auto* const handle = reinterpret_cast<const void*>(static_cast<std::uintptr_t>(call.words[0]));
   if (const auto group = process().handles.find<GroupObject>(handle)) {
     const auto status = model::group_status(group->cluster->engine->model(), group->cluster->id(), group->id);
-    return status && status->state == GroupState::Online ? call.object : std::string();
+    const bool runs = status && (status->state == GroupState::Online || status->state == GroupState::PartialOnline);
+    return runs ? call.object : std::string();
   }
   const auto resource = process().handles.find<ResourceObject>(handle);
   if (!resource) return {};

@@ -50,6 +50,10 @@ class Harm(unittest.TestCase):
     def test_a_role_goes_offline(self):
         self.assertEqual(self.harm("table_steps offline Web"), {"offline-role": ['It takes role "Web" offline.']})
 
+    def test_a_role_that_runs_in_part_goes_offline(self):
+        self.assertEqual([*self.harm("clusctl resource create Idle --group Web --type 'Generic Service'",
+                                     "table_steps offline Web")], ["offline-role"])
+
     def test_dynamic_votes_keep_the_quorum_without_two_nodes(self):
         self.assertEqual(self.harm("table_steps off N2 off N3", "clusctl group create Proof"),
                          {"unready-node": ["It shuts down N3 while N2 is down."]})
