@@ -13,10 +13,27 @@ bool begins_with_any(std::string_view function, std::initializer_list<std::strin
 bool changes_cluster(std::string_view function) {
   if (begins_with_any(function, {"CreateClusterNotifyPort", "AddClusterResourceNode", "RemoveClusterResourceNode"}))
     return false;
-  return begins_with_any(
-      function, {"CreateCluster", "DeleteCluster", "DestroyCluster", "AddCluster", "RemoveCluster", "EvictCluster",
-                 "MoveCluster", "ChangeClusterResourceGroup", "OnlineCluster", "OfflineCluster", "RestartCluster",
-                 "FailCluster", "PauseCluster", "ResumeCluster", "SetClusterResourceDependencyExpression"});
+  return begins_with_any(function, {"CreateCluster",
+                                    "DeleteCluster",
+                                    "DestroyCluster",
+                                    "AddCluster",
+                                    "RemoveCluster",
+                                    "EvictCluster",
+                                    "MoveCluster",
+                                    "ChangeClusterResourceGroup",
+                                    "OnlineCluster",
+                                    "OfflineCluster",
+                                    "RestartCluster",
+                                    "FailCluster",
+                                    "PauseCluster",
+                                    "ResumeCluster",
+                                    "SetClusterResourceDependencyExpression",
+                                    "SetGroupDependencyExpression",
+                                    "SetClusterGroupSetDependencyExpression",
+                                    "AddCrossCluster",
+                                    "RemoveCrossCluster",
+                                    "ClusterCreateAffinityRule",
+                                    "ClusterRemoveAffinityRule"});
 }
 
 bool writes_registry(std::string_view function) {
