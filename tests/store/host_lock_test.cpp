@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include <chrono>
+#include <future>
 #include <optional>
 
 #include "../files.hpp"
@@ -29,6 +31,16 @@ TEST_F(HostLockTest, is_shared_by_the_processes_of_one_computer) {
   EXPECT_EQ(open(two, "a"), Error::None);
   one.reset();
   EXPECT_EQ(open(three, "a"), Error::None);
+}
+
+TEST_F(HostLockTest, waits_for_a_process_of_this_computer_that_is_claiming_the_file) {
+  std::optional<HostLock> lock;
+  std::optional claimer(File::create(clus::test::utf8(folder_ / "host")));
+  ASSERT_TRUE(claimer->try_lock(File::Lock::Exclusive, HostLock::kHostByte));
+  auto opened = std::async(std::launch::async, [&] { return open(lock, "a"); });
+  (void)opened.wait_for(std::chrono::milliseconds(50));
+  claimer.reset();
+  EXPECT_EQ(opened.get(), Error::None);
 }
 
 TEST_F(HostLockTest, keeps_other_computers_out_until_the_last_process_has_gone) {

@@ -6,6 +6,7 @@
 #include <cstdio>
 #include <cstring>
 
+#include "base/sleep.hpp"
 #include "store/folder_setting.hpp"
 #include "store/sqlite/failure.hpp"
 #if defined(_WIN32)
@@ -18,8 +19,6 @@
 namespace clus::store {
 namespace {
 
-// The byte to lock. It lies beyond the stored name, because Windows does not let others read a locked byte.
-constexpr unsigned kHostByte = 1'000;
 constexpr std::size_t kNameSize = 64;
 
 std::string padded(std::string name) {
@@ -29,23 +28,30 @@ std::string padded(std::string name) {
 
 }  // namespace
 
+// Claims the file in repeated tries, because processes of one computer that start together block each other briefly.
 HostLock::HostLock(const std::string& path, const std::string& computer) : file_(File::create(path)) {
+  constexpr int kTries = 5'000, kTriesWhileForeign = 250;  // the tries are a millisecond apart
   const std::string mine = padded(computer);
-  if (file_.try_lock(File::Lock::Shared, kHostByte)) {
-    if (file_.read_at_start(kNameSize) == mine) return;
-    file_.unlock(kHostByte);
+  for (int tries = 0, foreign = 0; tries < kTries; ++tries) {
+    const bool is_readable = file_.try_lock(File::Lock::Shared, kHostByte);
+    if (is_readable) {
+      if (file_.read_at_start(kNameSize) == mine) return;
+      file_.unlock(kHostByte);
+    }
+    if (file_.try_lock(File::Lock::Exclusive, kHostByte)) {
+      file_.write_at_start(mine);
+      file_.unlock(kHostByte);
+      continue;  // read the name again: another computer may claim the file before the shared lock is taken
+    }
+    if (is_readable && ++foreign == kTriesWhileForeign) {
+      fail(
+          Error::AccessDenied,
+          "Another computer has this state open, and a state on a network file system is for one computer at a time. " +
+              advice_to_set_folder("a folder on a disk of this computer") + " The state: " + path);
+    }
+    sleep_us(1'000);
   }
-  if (!file_.try_lock(File::Lock::Exclusive, kHostByte)) {
-    fail(Error::AccessDenied,
-         "Another computer has this state open, and a state on a network file system is for one computer at a time. " +
-             advice_to_set_folder("a folder on a disk of this computer") + " The state: " + path);
-  }
-  file_.write_at_start(mine);
-  file_.unlock(kHostByte);
-  // Check the name again, because another computer may have claimed the file between the unlock and this lock.
-  if (!file_.try_lock(File::Lock::Shared, kHostByte) || file_.read_at_start(kNameSize) != mine) {
-    fail(Error::Busy, "Another computer opens the state at the same time: " + path);
-  }
+  fail(Error::Busy, "Another computer opens the state at the same time: " + path);
 }
 
 #if defined(_WIN32)

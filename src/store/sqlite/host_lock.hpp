@@ -13,6 +13,9 @@ namespace clus::store {
 
 class HostLock {
  public:
+  // The byte to lock. It lies beyond the stored name, because Windows does not let others read a locked byte.
+  static constexpr unsigned kHostByte = 1'000;
+
   // Claims the lock file for `computer`. Throws AccessDenied while processes of another computer hold it.
   HostLock(const std::string& path, const std::string& computer);
 
