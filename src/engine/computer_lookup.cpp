@@ -14,8 +14,9 @@
 namespace clus::engine {
 namespace {
 
-std::string name_of_caller(Engine& engine) {
-  return engine.played_computers().of_this_thread().value_or(engine.own_name());
+const model::NodeView* own_node_in(Engine& engine, const model::ClusterView& view) {
+  const auto played = engine.played_computers().of_this_thread();
+  return played ? view.find_by_either_name(*played) : view.find(engine.own_name());
 }
 
 // Returns whether a network partition or a failed link separates the caller from node `number`. A caller that is not a
@@ -23,7 +24,7 @@ std::string name_of_caller(Engine& engine) {
 bool is_cut_off(Engine& engine, model::Transaction& tx, const model::ClusterView& view, std::uint32_t number) {
   if (std::ranges::all_of(view.nodes, &model::NodeView::runs)) return false;
   model::MembershipRows rows(tx, view.id);
-  const model::NodeView* const own = view.find(name_of_caller(engine));
+  const model::NodeView* const own = own_node_in(engine, view);
   const membership::NodeFacts *const from = own != nullptr ? rows.find(own->number) : nullptr, *const to =
                                                                                                    rows.find(number);
   return to != nullptr && (from != nullptr ? !membership::are_connected(*from, *to) : !to->has_link);
@@ -43,7 +44,7 @@ bool is_address_cut_off(Engine& engine, model::Transaction& tx, const model::Clu
   });
   if (target == interfaces.end()) return false;
   const std::string network = target->second.text("Network");
-  const model::NodeView* const own = view.find(name_of_caller(engine));
+  const model::NodeView* const own = own_node_in(engine, view);
   return std::ranges::any_of(interfaces, [&](const auto& each) {
     const model::Record& key = each.second;
     const model::NodeView* const node =

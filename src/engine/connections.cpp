@@ -22,8 +22,7 @@ std::optional<Connection::Node> host_in(Engine& engine, const ClusterView& view)
   const auto played = engine.played_computers().of_this_thread();
   if (!played) return end_at(view.find(engine.own_name()));
   if (played->empty()) return std::nullopt;
-  const NodeView* const node = view.find(*played);
-  return end_at(node != nullptr ? node : view.find_by_netbios_name(*played));
+  return end_at(view.find_by_either_name(*played));
 }
 
 // Returns the caller's node and the serving node for opening the cluster by `name`. With an empty name, both are the

@@ -54,8 +54,7 @@ const model::NodeView* node_of_caller(Engine& engine, const model::ClusterView& 
       played.empty() ? engine.played_computers().of_this_thread().value_or("") : std::string(played);
   if (name.empty())
     return view.of_machines || has_chosen_computer_name() ? view.find(engine.own_name()) : engine.local_node(view);
-  const model::NodeView* const node = view.find(name);
-  return node != nullptr ? node : view.find_by_netbios_name(name);
+  return view.find_by_either_name(name);
 }
 
 Status apply_fault_effect(const Result<faults::Effect>& effect, const ExportCall& call) {

@@ -75,8 +75,7 @@ class NameMatcher {
     const model::ClusterView& view = **read;
     if (const auto address = parse_ip(name)) return by_address(*address);
     if (model::name_key(name) != model::name_key(view.name)) {
-      if (const model::NodeView* const node = view.find(name)) return take_computer(node->name);
-      if (const model::NodeView* const node = view.find_by_netbios_name(name)) return take_computer(node->name);
+      if (const model::NodeView* const node = view.find_by_either_name(name)) return take_computer(node->name);
       if (model::name_key(name) != model::name_key(model::netbios_name(view.name))) return false;
     }
     match_.access_point = {.name = view.name, .is_core = true};

@@ -330,6 +330,14 @@ class Administrator(ThreeNodes):
                 code = self.code_of(operation, administrator=True, **arguments)
                 self.assertEqual(expected, (code, self.status("N3", "power"), len(self.warnings())))
 
+    def test_a_caller_with_a_netbios_name_is_on_its_side_of_a_split(self):
+        self.begin(instant=True)
+        self.lab.ctl("node", "add", "a-very-long-server-name")
+        self.lab.split("a-very-long-server-name")
+        self.lab.request("connect as", {"computer": "A-VERY-LONG-SER"})
+        self.addCleanup(self.lab.request, "connect as", {})
+        self.assertEqual([False], self.status("N1", "answers"))
+
     def test_a_command_does_not_cross_a_split_in_strict_mode(self):
         for strict, expected in (True, (UNAVAILABLE, 0)), (False, (0, 1)):
             self.begin(instant=True, strict=strict, computer_name="N1")

@@ -112,6 +112,11 @@ const NodeView* ClusterView::find_by_netbios_name(std::string_view shortened) co
   return first != nodes.end() && std::none_of(first + 1, nodes.end(), has_it) ? &*first : nullptr;
 }
 
+const NodeView* ClusterView::find_by_either_name(std::string_view node_name) const {
+  const NodeView* const node = find(node_name);
+  return node != nullptr ? node : find_by_netbios_name(node_name);
+}
+
 const NodeView* ClusterView::first_running() const {
   for (const NodeView& node : nodes)
     if (node.runs()) return &node;

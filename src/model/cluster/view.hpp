@@ -61,6 +61,7 @@ struct ClusterView {
   const NodeView* find(std::uint32_t number) const;
   const NodeView* find(std::string_view node_name) const;
   const NodeView* find_by_netbios_name(std::string_view shortened) const;   // null: no node has it, or several
+  const NodeView* find_by_either_name(std::string_view node_name) const;    // by its name, or else its NetBIOS name
   const NodeView* first_running() const;
   membership::Absence absence_of(const NodeView& node, Millis now_ms) const;
 };
