@@ -224,6 +224,14 @@ class Power(ThreeNodes):
         self.lab.ctl("node", "evict", "N2")
         self.assertEqual(["Off"], self.status("N2", "power"))
 
+    def test_a_node_that_is_cleared_while_it_drains_still_shuts_down(self):
+        self.begin(strict=True)
+        self.lab.ctl("fault", "add", "--resource", "Web Service", "--at", "stop", "--delay", "120000", "--times", "1")
+        self.lab.request("computer off", {"name": "N2", "graceful": True})
+        self.lab.ctl("computer", "clear", "N2")
+        self.advance(600)
+        self.assertEqual(["Off"], self.status("N2", "power"))
+
     def test_a_node_that_is_evicted_during_its_reboot_misses_the_cleanup(self):
         self.begin(strict=True)
         self.lab.computer("N3").reboot()

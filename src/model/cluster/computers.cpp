@@ -104,11 +104,14 @@ void go_down_alone(Transaction& tx, Computer computer, bool restarts, bool takes
   count_shutdown(tx, computer.name, true);
 }
 
+bool restarts_after_drain(Transaction& tx, const ComputerStatus& status) {
+  return status.is_shutting_down &&
+         tx.read(keys::run_node(status.cluster_id, status.node)).value_or(Record{}).number(power::kRestarts) != 0;
+}
+
 // Completes the shutdown of a computer that leaves its cluster while draining, because no roles remain to wait for.
 void finish_shutdown(Transaction& tx, const ComputerStatus& status) {
-  if (!status.is_shutting_down) return;
-  const Record row = tx.read(keys::run_node(status.cluster_id, status.node)).value_or(Record{});
-  go_down_alone(tx, status.computer, row.number(power::kRestarts) != 0, true);
+  if (status.is_shutting_down) go_down_alone(tx, status.computer, restarts_after_drain(tx, status), true);
 }
 
 // Shuts down or reboots a computer.
@@ -314,8 +317,12 @@ Status reboot_computer(Context context, const std::string& name) {
 
 Status clear_computer(Context context, const std::string& name) {
   return operate_if_on(context, name, [](Transaction& tx, const ComputerStatus& status) {
+    const bool restarts =
+        restarts_after_drain(tx, status);  // read first, because clearing the last node erases its row
     if (status.node != 0) power_of(tx, status).stop_service();
-    return forget_configuration(tx, status);
+    const Status cleared = forget_configuration(tx, status);
+    if (cleared && status.is_shutting_down) go_down_alone(tx, status.computer, restarts, true);
+    return cleared;
   });
 }
 
