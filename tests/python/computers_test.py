@@ -201,6 +201,17 @@ class Setup(Lab):
         self.lab.ctl("group", "move", "Available Storage", "B2")
         self.assertEqual(({"B2"}, ["Offline", "Offline", "Online"]), seen())
 
+    def test_a_running_address_stays_on_its_network_until_its_next_start(self):
+        self.describe("E1", adapters={"Lan": EAST})
+        self.describe("W1", adapters={"Lan": WEST})
+        self.assertEqual(0, self.create(["E1", "W1"]))
+        self.lab.ctl("resource", "set", "Cluster IP Address", "--private", "Address=10.2.0.50")
+        shown = self.lab.json("resource", "show", "Cluster IP Address")
+        self.assertEqual(["Online", "E1"], [shown["state"], shown["owner"]])
+        self.lab.ctl("group", "move", "Cluster Group", "W1")
+        shown = self.lab.json("resource", "show", "Cluster IP Address")
+        self.assertEqual(["Online", "W1"], [shown["state"], shown["owner"]])
+
     def test_an_undescribed_node_joins_one_site_and_returns_to_its_own(self):
         self.apply({"name": "C1", "nodes": {"E1": {}, "E2": {}, "W1": {}},
                     "networks": {"East": {"subnet": EAST["subnet"], "nodes": ["E1", "E2"]}, "All": PRIVATE,

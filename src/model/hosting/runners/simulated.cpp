@@ -176,6 +176,7 @@ class SimulatedRunner final : public Runner {
     const std::string& id = job.resource.id;
     if (!effect.has_outcome() && is_address_type(job.resource.type)) {
       const auto has_it = [&](const AddressHolder& holder) { return has_address(job.group, holder); };
+      addresses_.begin_start(id);
       Objection objection = addresses_.objection(id, has_it);
       if (objection.status == Error::None) objection = network_objection(job);
       if (objection.status != Error::None) return pledge_after(0, job, objection.status, std::move(objection.why));

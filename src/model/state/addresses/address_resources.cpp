@@ -13,6 +13,7 @@
 #include "model/state/objects/common_properties.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
+#include "model/state/resources/identity.hpp"
 #include "model/state/resources/property_rules.hpp"
 
 namespace clus::model {
@@ -180,44 +181,66 @@ Objection AddressResources::objection(const std::string& resource_id, const IsOn
   return {Error::AddressInUse, its_address + " is in use by " + describe(*holder) + ". Choose another one."};
 }
 
+// Returns the node on which a resource runs, or would run: the stored owner of its group.
+std::uint32_t AddressResources::owner_of(const std::string& resource_id) {
+  const Record row = tx_.read(keys::run_resource(cluster_id_, resource_id)).value_or(Record{});
+  return tx_.read(keys::run_group(cluster_id_, row.text(value::kGroup))).value_or(Record{}).number(value::kOwner);
+}
+
+// Returns the network that an address needs on `node`. Where the resource is running, that is the network of its start.
+const AddressResources::Network* AddressResources::network_on(const std::string& resource_id, std::uint32_t node) {
+  const Network* const stored = network_of(tx_.read(keys::reg_parameters(cluster_id_, resource_id)).value_or(Record{}));
+  if (restarted_.contains(resource_id)) return stored;
+  const Network* const running = network_of(running_parameters(tx_, cluster_id_, resource_id));
+  return running != stored && node == owner_of(resource_id) ? running : stored;
+}
+
+// Returns the nodes that `lacking` finds for the network that the address needs on each. Nothing: it names no network.
+std::optional<std::vector<std::uint32_t>> AddressResources::nodes_lacking(
+    const std::string& resource_id, const std::function<std::vector<std::uint32_t>(const Network&)>& lacking) {
+  const std::uint32_t owner = owner_of(resource_id);
+  const Network *const elsewhere = network_on(resource_id, 0), *const here = network_on(resource_id, owner);
+  if (!elsewhere) return here ? std::optional(lacking(*here)) : std::nullopt;
+  std::vector<std::uint32_t> nodes = lacking(*elsewhere);
+  if (!here || here == elsewhere) return nodes;
+  std::erase(nodes, owner);
+  if (contains(lacking(*here), owner)) nodes.push_back(owner);
+  return nodes;
+}
+
 Objection AddressResources::outage(const std::string& resource_id, std::uint32_t node) {
   if (!links_) links_.emplace(tx_, cluster_id_);
   if (links_->all_work()) return {};
-  const Network* const network =
-      network_of(tx_.read(keys::reg_parameters(cluster_id_, resource_id)).value_or(Record{}));
+  const Network* const network = network_on(resource_id, node);
   std::string why = network ? links_->why_down(node, network->id) : std::string();
   if (why.empty()) return {};
   return {failover::kNetworkNotAvailable, std::move(why)};
 }
 
 std::vector<std::uint32_t> AddressResources::nodes_off_network(const std::string& resource_id) {
-  const Network* const network =
-      network_of(tx_.read(keys::reg_parameters(cluster_id_, resource_id)).value_or(Record{}));
-  return network ? members_.nodes_outside(network->id) : std::vector<std::uint32_t>();
+  return nodes_lacking(resource_id, [&](const Network& network) { return members_.nodes_outside(network.id); })
+      .value_or(std::vector<std::uint32_t>());
 }
 
 Objection AddressResources::other_subnet(const std::string& resource_id, std::uint32_t node,
                                          const std::string& node_name) {
   if (members_.is_known_on_all(node_name)) return {};
-  const Network* const network =
-      network_of(tx_.read(keys::reg_parameters(cluster_id_, resource_id)).value_or(Record{}));
+  const Network* const network = network_on(resource_id, node);
   if (!network || !contains(members_.nodes_outside(network->id), node)) return {};
   return {failover::kNetworkNotAvailable, "Node " + node_name + " has no interface on its network \"" + network->name +
                                               "\". Move the group to a node that has one."};
 }
 
 std::optional<std::vector<std::uint32_t>> AddressResources::nodes_without_link(const std::string& resource_id) {
-  const Network* const network =
-      network_of(tx_.read(keys::reg_parameters(cluster_id_, resource_id)).value_or(Record{}));
-  if (!network) return std::nullopt;
-  std::vector<std::uint32_t> nodes = members_.nodes_outside(network->id);
-  for (const auto& failed : members_.failed_on(network->id)) nodes.push_back(failed.first);
-  return nodes;
+  return nodes_lacking(resource_id, [&](const Network& network) {
+    std::vector<std::uint32_t> nodes = members_.nodes_outside(network.id);
+    for (const auto& failed : members_.failed_on(network.id)) nodes.push_back(failed.first);
+    return nodes;
+  });
 }
 
 Objection AddressResources::failed_link(const std::string& resource_id, std::uint32_t node) {
-  const Network* const network =
-      network_of(tx_.read(keys::reg_parameters(cluster_id_, resource_id)).value_or(Record{}));
+  const Network* const network = network_on(resource_id, node);
   if (!network) return {};
   const auto all = members_.failed_on(network->id);
   const auto failed = all.find(node);

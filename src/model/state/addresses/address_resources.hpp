@@ -2,6 +2,7 @@
 // Validates IP address resources against the cluster's networks, and simulates DHCP leases.
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -75,6 +76,9 @@ class AddressResources {
   // network, and LastInternalNetwork if the nodes would have no network left for cluster traffic.
   Error objection_to_role(const Record& network, std::uint32_t role);
 
+  // Notes that this transaction starts the resource, so that its stored network counts, not that of its last start.
+  void begin_start(const std::string& resource_id) { restarted_.insert(resource_id); }
+
  private:
   struct Network {
     std::string id, name;
@@ -84,6 +88,10 @@ class AddressResources {
   const std::vector<Network>& networks();
   const Network* named(const std::string& name);
   const Network* network_of(const Record& parameters);
+  std::uint32_t owner_of(const std::string& resource_id);
+  const Network* network_on(const std::string& resource_id, std::uint32_t node);
+  std::optional<std::vector<std::uint32_t>> nodes_lacking(
+      const std::string& resource_id, const std::function<std::vector<std::uint32_t>(const Network&)>& lacking);
   const Network* home_of(const IpAddress& address, const Network* chosen);
   bool is_leased(const Record& resource, const Record& parameters, const Network& network);
   bool is_usable(const Record& resource, const Record& parameters, const Network& network);
@@ -96,6 +104,7 @@ class AddressResources {
   NetworkMembers members_;
   std::optional<std::vector<Network>> networks_;
   std::optional<Links> links_;
+  std::set<std::string> restarted_;
 };
 
 // Updates the Network property of address resources after their network was renamed.

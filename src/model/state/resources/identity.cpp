@@ -13,11 +13,12 @@ struct IdentityValue {
   const char* property;
   const char* copy;  // run-time row value that keeps the property as of the last start
 };
-constexpr IdentityValue kIdentity[] = {
-    {"Address", "StartedAddress"}, {"DnsName", "StartedDnsName"}, {"Name", "StartedName"}};
+constexpr IdentityValue kIdentity[] = {{"Address", "StartedAddress"},
+                                       {"DnsName", "StartedDnsName"},
+                                       {"Name", "StartedName"},
+                                       {"Network", "StartedNetwork"}};
 
-// Value in a resource's row: when its name and address were recorded. If it differs from StateSince, an older library
-// version has restarted the resource, and the recorded values are stale.
+// A copy of the row's StateSince. The two differ once an older version, which records no identity, changes the state.
 constexpr char kStartedAt[] = "StartedAt";
 
 }  // namespace

@@ -1,6 +1,6 @@
 #pragma once
-// The identity of a name or address resource: the private properties Name, DnsName and Address. A running resource
-// keeps the identity that it was started with, so the run-time row holds a copy from the last start.
+// The identity of a name or address resource: the private properties Name, DnsName, Address and Network. A running
+// resource keeps the identity that it was started with, so the run-time row holds a copy from the last start.
 #include <string>
 
 #include "failover/group.hpp"
