@@ -191,6 +191,18 @@ class Names(BothModes):
                 with self.subTest(kind, restart=restart):
                     self.check(act, UNAVAILABLE)
 
+    def test_a_running_resource_reports_the_name_of_its_start_in_strict_mode(self):
+        for strict, expected, advisories in (True, "A-LONG-LISTENER", 0), (False, "SHOP", 1):
+            with Lab(strict=strict) as lab:
+                lab.run(ROLE, "group online Web")
+                lab.run(f"resource set '{self.resource_of_type(lab, 'Network Name')}' --private Name=SHOP")
+                program = lab.api.OpenClusterResource(lab.handle, self.resource_of_type(lab, "Generic Application"))
+                name = clusapi.TextBuffer(64)
+                self.assertTrue(lab.api.GetClusterResourceNetworkName(program, name, clusapi.DWORD(64)))
+                self.assertEqual(expected, name.value.upper())
+                noted = lab.request("warning list", {"clear": True})["advisories"]
+                self.assertEqual(advisories, sum("not been restarted" in each["text"] for each in noted))
+
     def test_a_running_resource_keeps_its_address_from_others(self):
         def act(lab):
             lab.run(ROLE, "group online Web", "resource set 'Cluster IP Address' --private Address=10.0.0.11")

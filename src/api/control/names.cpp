@@ -8,7 +8,6 @@
 #include "model/resources/leases.hpp"
 #include "model/state/computers/access_names.hpp"
 #include "model/state/refusals.hpp"
-#include "model/state/resources/identity.hpp"
 #include "model/state/resources/standard_types.hpp"
 
 namespace clus::api {
@@ -16,9 +15,9 @@ namespace {
 
 using model::same_name;
 
-Result<model::Record> running_parameters(const Request& request) {
-  return model::look<model::Record>(request.context(), request.cluster_id(), [&](model::Transaction& tx) -> Result<model::Record> {
-    return model::running_parameters(tx, request.cluster_id(), request.id());
+Result<model::NamesOfResource> reported_names(const Request& request) {
+  return model::look<model::NamesOfResource>(request.context(), request.cluster_id(), [&](model::Transaction& tx) {
+    return model::reported_names(tx, request.cluster_id(), request.id());
   });
 }
 
@@ -26,7 +25,7 @@ Result<model::Record> running_parameters(const Request& request) {
 Result<model::Record> name_of_resource(const Request& request) {
   const auto key = request.key();
   if (!key) return key.error();
-  return model::is_name_type(key->text("Type")) ? running_parameters(request) : Error::InvalidFunction;
+  return model::is_name_type(key->text("Type")) ? request.parameters() : Error::InvalidFunction;
 }
 
 Bytes refuse_name(const Request& request, Error error) {
@@ -71,8 +70,8 @@ Bytes network_name(const Request& request) {
   const auto key = request.key();
   if (!key) return key.error();
   if (!same_name(key->text("Type"), "Network Name")) return Error::InvalidFunction;
-  const auto parameters = running_parameters(request);
-  return parameters ? Bytes(model::text_bytes(model::names_in_parameters(*parameters).network)) : parameters.error();
+  const auto names = reported_names(request);
+  return names ? Bytes(model::text_bytes(names->network)) : names.error();
 }
 
 Bytes dns_name(const Request& request) {
@@ -80,7 +79,9 @@ Bytes dns_name(const Request& request) {
   if (!name) return name.error();
   const auto view = request.target.cluster.look();
   if (!view) return view.error();
-  const std::string dns = model::names_in_parameters(*name).dns, suffix = name->text("DnsSuffix");
+  const auto names = reported_names(request);
+  if (!names) return names.error();
+  const std::string dns = names->dns, suffix = name->text("DnsSuffix");
   return model::text_bytes(model::qualified_name(dns, suffix.empty() ? (*view)->domain : suffix));
 }
 

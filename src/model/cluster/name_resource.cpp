@@ -3,17 +3,10 @@
 #include "model/keys.hpp"
 #include "model/look.hpp"
 #include "model/names.hpp"
+#include "model/state/computers/access_names.hpp"
 #include "model/state/resources/resource_rows.hpp"
 
 namespace clus::model {
-namespace {
-
-bool is_called(Transaction& tx, const std::string& cluster_id, const Record& resource, const std::string& name) {
-  const auto parameters = tx.read(keys::reg_parameters(cluster_id, resource.name));
-  return parameters && name_key(parameters->text("Name")) == name_key(name);
-}
-
-}  // namespace
 
 Result<NameResource> name_resource(Context context, const std::string& cluster_id) {
   NameResource kind = NameResource::None;
@@ -44,8 +37,9 @@ Status check_new_name(Context context, const std::string& cluster_id, const std:
   return run(context, {std::string(keys::kSeq), keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     if (tx.read(keys::name(name))) return Error::ClusterNameExists;
     if (tx.read(keys::host(name))) return Error::ObjectAlreadyExists;
-    for (const auto& [key, resource] : resources_of_types(tx, cluster_id, {"Network Name", "Distributed Network Name"}))
-      if (is_called(tx, cluster_id, resource, name)) return Error::ObjectAlreadyExists;
+    for (const AccessName& each : access_names(tx, cluster_id))
+      if (name_key(each.name) == name_key(name) || name_key(each.netbios_name) == name_key(name))
+        return Error::ObjectAlreadyExists;
     return {};
   });
 }

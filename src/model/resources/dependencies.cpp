@@ -17,7 +17,6 @@
 #include "model/state/objects/object_names.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
-#include "model/state/resources/identity.hpp"
 #include "model/state/resources/resource_rows.hpp"
 #include "model/state/nodes/witness.hpp"
 
@@ -268,7 +267,7 @@ Result<std::string> network_name(Context context, const std::string& cluster_id,
       return resource && same_name(resource->text("Type"), "Network Name");
     });
     if (!provider) return Error::DependencyNotFound;
-    name = names_in_parameters(running_parameters(tx, cluster_id, *provider)).network;
+    name = reported_names(tx, cluster_id, *provider).network;
     return {};
   });
   if (!found) return found.error();

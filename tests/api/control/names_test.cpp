@@ -45,15 +45,6 @@ TEST_F(NameControls, tell_the_dns_name_that_follows_the_clusters_name) {
   EXPECT_EQ(of(name_, CLUSCTL_RESOURCE_GET_DNS_NAME).bytes, text("public")) << "somebody has chosen it";
 }
 
-TEST_F(NameControls, tell_the_name_that_an_online_resource_was_started_with) {
-  ASSERT_EQ(set(name_, {text("DnsName", "public")}), DWORD{ERROR_RESOURCE_PROPERTIES_STORED});
-  EXPECT_EQ(of(name_, CLUSCTL_RESOURCE_GET_DNS_NAME).bytes, text("C1"));
-  ASSERT_EQ(SetClusterName(cluster_.get(), wide("C9").c_str()), DWORD{ERROR_RESOURCE_PROPERTIES_STORED});
-  EXPECT_EQ(of(name_, CLUSCTL_RESOURCE_GET_NETWORK_NAME).bytes, text("C1"));
-  ASSERT_EQ(OfflineClusterResource(name_.get()), kSuccess);
-  EXPECT_EQ(of(name_, CLUSCTL_RESOURCE_GET_NETWORK_NAME).bytes, text("C9")) << "nothing runs with the old name";
-}
-
 TEST_F(NameControls, are_honest_about_the_directory) {
   EXPECT_EQ(of(name_, CLUSCTL_RESOURCE_NETNAME_GET_VIRTUAL_SERVER_TOKEN).error, DWORD{ERROR_NO_SUCH_DOMAIN});
   EXPECT_EQ(of(name_, CLUSCTL_RESOURCE_NETNAME_REGISTER_DNS_RECORDS).error, DWORD{DNS_ERROR_NO_DNS_SERVERS});
@@ -78,6 +69,8 @@ TEST_F(NameControls, say_whether_a_name_is_free) {
   EXPECT_EQ(check("c1"), DWORD{ERROR_CLUSTER_CANT_CREATE_DUP_CLUSTER_NAME});
   EXPECT_EQ(check("N1"), DWORD{ERROR_OBJECT_ALREADY_EXISTS});
   EXPECT_EQ(check("web"), DWORD{ERROR_OBJECT_ALREADY_EXISTS});
+  ASSERT_EQ(set(other_, {text("Name", ""), text("DnsName", "shop")}), kSuccess);
+  EXPECT_EQ(check("SHOP"), DWORD{ERROR_OBJECT_ALREADY_EXISTS});
   EXPECT_EQ(check("a b"), DWORD{ERROR_INVALID_NAME});
   EXPECT_EQ(of_type("IP Address", CLUSCTL_RESOURCE_TYPE_NETNAME_VALIDATE_NETNAME, text("MAIL")).error, kNoFunction);
 }

@@ -17,6 +17,10 @@ struct NamesOfResource {
 };
 NamesOfResource names_in_parameters(const Record& parameters);
 
+// Returns the names that the API reports for a name resource. In strict mode, an online resource has those of its start.
+// Otherwise it has the stored ones, and an advisory says if they are not in effect yet.
+NamesOfResource reported_names(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
+
 struct AccessName {
   std::string name{}, netbios_name{};  // for an IP address, `name` is the address and `netbios_name` is empty
   std::string resource_id{};           // ID of the name or address resource; if empty, the cluster's own name is meant
