@@ -85,9 +85,13 @@ class Planner {
     const Place& place = group_.place;
     const NodeNumber drained = place.memory().drained_from;
     if (drained == 0 || drained == place.owner() || place.is_moving()) return false;
-    return group_state(group_) == GroupState::Online || std::ranges::all_of(group_.resources, [](const Resource& each) {
-             return each.state == (each.wanted ? ResourceState::Online : ResourceState::Offline);
-           });
+    if (group_state(group_) == GroupState::Online) return true;
+    const std::vector<bool> standby = on_standby(group_);
+    for (std::size_t i = 0; i < standby.size(); ++i) {
+      const Resource& each = group_.resources[i];
+      if (each.state != (each.wanted && !standby[i] ? ResourceState::Online : ResourceState::Offline)) return false;
+    }
+    return true;
   }
 
   void note_online() {

@@ -194,10 +194,15 @@ class Setup(Lab):
         for node, states in (("B1", ["Offline", "Offline", "Online"]), ("A2", ["Online", "Online", "Offline"])):
             self.lab.ctl("group", "move", "Available Storage", node)
             self.assertEqual(({node}, states), seen())
+        nodes = [self.api.OpenClusterNode(self.handle, name) for name in ("A2", "A1")]
+        self.api.PauseClusterNodeEx(nodes[0], True, 0, nodes[1])
+        self.lab.ctl("resource", "set", "Cluster Disk 1", "RestartAction=0")
+        self.lab.ctl("resource", "fail", "Cluster Disk 1")
+        self.assertEqual(constants.NodeDrainStatusCompleted, self.lab.json("node", "get", "A2")["NodeDrainStatus"])
         disk = self.api.OpenClusterResource(self.handle, "Cluster Disk 3")
         self.assertEqual(0, self.api.OfflineClusterResource(disk))
         self.assertEqual(errors.ERROR_CLUSTER_DISK_NOT_CONNECTED, self.api.OnlineClusterResource(disk))
-        self.assertIn("A2 is not connected to the disk", self.lab.ctl("resource", "show", "Cluster Disk 3"))
+        self.assertIn("A1 is not connected to the disk", self.lab.ctl("resource", "show", "Cluster Disk 3"))
         self.lab.ctl("group", "move", "Available Storage", "B2")
         self.assertEqual(({"B2"}, ["Offline", "Offline", "Online"]), seen())
 
