@@ -504,7 +504,7 @@ typedef DWORD(WINAPI *PCLUSAPI_FAIL_CLUSTER_RESOURCE_EX)(HRESOURCE hResource, LP
  *   dwFlags  reserved and ignored.
  * Returns ERROR_SUCCESS, ERROR_IO_PENDING (997), ERROR_INVALID_STATE (5023: it is pending), ERROR_RESOURCE_FAILED (5038: it did not come online
  * again), ERROR_SHARING_PAUSED (70: it would not start there again), ERROR_RESOURCE_NOT_AVAILABLE, ERROR_INVALID_HANDLE,
- * ERROR_ACCESS_DENIED (a handle for reading),
+ * ERROR_ACCESS_DENIED (a handle for reading), ERROR_CLUSTER_RESOURCE_LOCKED_STATUS (5960: it or a dependent is locked),
  * RPC_S_SERVER_UNAVAILABLE, ERROR_INVALID_STATE.
  * Source: Microsoft Learn, "RestartClusterResource function"; MS-CMRP 3.1.4.2.142. Silent there: flags and codes. */
 DWORD WINAPI RestartClusterResource(HRESOURCE hResource, DWORD dwFlags);

@@ -64,6 +64,16 @@ bool lock_at_or_above(const Group& group, std::size_t resource) {
   return false;
 }
 
+// Returns for each resource whether it is `resource` or one of its direct or indirect dependents.
+std::vector<bool> with_dependents(const Group& group, std::size_t resource) {
+  std::vector<bool> found(group.resources.size(), false);
+  found[resource] = true;
+  for (const std::size_t i : in_order_of_needs(group))
+    for (const auto& part : group.resources[i].needs)
+      for (const std::size_t provider : part) found[i] = found[i] || found[provider];
+  return found;
+}
+
 bool is_going_offline(const Resource& resource) { return resource.state == ResourceState::OfflinePending; }
 
 // Returns whether the resource can start: `node` is a possible owner, or the group is inactive and can move elsewhere.
@@ -133,7 +143,7 @@ Error move(Group& group, const World& world, const Destination& to) {
   const bool waits = is_held || has_pending(group);
   if (waits && !to.queues) return Error::InvalidState;
   place.send(*node, to.returns, to.is_live ? MoveReason::Migration : MoveReason::Command);
-  if (waits) place.queue();
+  if (waits) place.queue(to.ignores_locks ? MoveKind::QueuedPastLocks : MoveKind::Queued);
   if (to.to_persistent) want_what_persists(group);
   if (to.ignores_rules) place.exempt();
   if (is_stuck(group)) Running(group, world).retry_stuck();
@@ -175,7 +185,10 @@ Error start(Group& group, std::size_t resource, const World& world, const Wish& 
   // Reject a resource that lacks its network on that node. A disk of another site is accepted, and starts when its
   // group moves there.
   if (on_standby(group, there)[resource] && group.resources[resource].other_sites.empty()) return kNetworkNotAvailable;
-  if (node != place.owner()) place.move(node, MoveReason::Start);
+  if (node != place.owner()) {
+    if (!wish.ignores_locks && has_lock(group) && world.is_up(place.owner())) return Error::ResourceLocked;
+    place.move(node, MoveReason::Start);
+  }
   place.release();
   if (wish.ignores_rules) place.exempt();
   Running running(group, world);
@@ -191,13 +204,10 @@ Error stop(Group& group, std::size_t resource, const World& world, const Wish& w
   want(running, group, resource, false, wish.lasts);
   std::vector<std::size_t> ended;
   std::vector<bool> wanted(group.resources.size(), false);
-  std::vector<bool> needs_it(group.resources.size(), false);  // marks `resource` and its direct and indirect dependents
-  needs_it[resource] = true;
+  const std::vector<bool> needs_it = with_dependents(group, resource);
   const std::vector<bool> standby = on_standby(group);
   for (const std::size_t i : in_order_of_needs(group)) {
     Resource& each = group.resources[i];
-    for (const auto& part : each.needs)
-      for (const std::size_t provider : part) needs_it[i] = needs_it[i] || needs_it[provider];
     const bool served = has_what_it_needs(each, wanted);
     if (each.wanted && !each.is_witness && !served && needs_it[i]) want(running, group, i, false, wish.lasts);
     wanted[i] = each.wanted && served && !standby[i];
@@ -216,7 +226,16 @@ Error restart(Group& group, std::size_t resource, const World& world) {
   if (group.resources[resource].state != ResourceState::Online)
     return start(group, resource, world, Wish{.lasts = false});
   if (!may_start_on(group.resources[resource], world, group.place.owner())) return Error::SharingPaused;
+  if (lock_at_or_above(group, resource)) return Error::ResourceLocked;
   group.resources[resource].restarting = true;
+  std::vector<bool> runs_on(group.resources.size(), false);  // the resources that the restart does not stop
+  const std::vector<bool> needs_it = with_dependents(group, resource);
+  for (const std::size_t i : in_order_of_needs(group)) {
+    Resource& each = group.resources[i];
+    const bool is_stopped = i == resource || (needs_it[i] && !has_what_it_needs(each, runs_on));
+    if (is_stopped && !persists(group, each)) each.wanted = false;
+    runs_on[i] = !is_stopped && each.state == ResourceState::Online;
+  }
   return Error::None;
 }
 

@@ -50,7 +50,7 @@ void Place::send(NodeNumber to, bool may_return, MoveReason reason) {
   memory_.activated_on = to;
 }
 
-void Place::queue() { memory_.move = MoveKind::Queued; }
+void Place::queue(MoveKind kind) { memory_.move = kind; }
 void Place::begin_move() { memory_.move = MoveKind::Plain; }
 
 void Place::redirect(NodeNumber to) {

@@ -127,6 +127,42 @@ TEST_F(Command, restart_is_also_of_all_that_need_it) {
   EXPECT_EQ(states(), (States{S::Online, S::Online, S::Online, S::Online}));
 }
 
+TEST_F(Command, restart_leaves_a_dependent_offline_whose_persistent_state_is_offline) {
+  add_chain(S::Online);
+  group_.resources[2].persistent_state = group_.resources[3].persistent_state = kStopped;
+  EXPECT_EQ(restart(group_, 0, world_), Error::None);
+  play_out();
+  EXPECT_EQ(states(), (States{S::Online, S::Online, S::Offline, S::Online}));
+}
+
+TEST_F(Command, restart_is_refused_for_a_locked_resource_and_its_providers) {
+  add_chain(S::Online);
+  group_.resources[1].is_locked = true;
+  for (const std::size_t each : {0U, 1U}) EXPECT_EQ(restart(group_, each, world_), Error::ResourceLocked);
+  EXPECT_EQ(restart(group_, 3, world_), Error::None);
+}
+
+TEST_F(Command, start_of_a_resource_on_the_best_node_moves_no_locked_resource) {
+  add("a", {}, S::Online).is_locked = true;
+  add("b").wanted = false;
+  group_.preferred = {2};
+  EXPECT_EQ(start(group_, 1, world_, {.best_node = true}), Error::ResourceLocked);
+  EXPECT_FALSE(group_.place.is_moving());
+}
+
+TEST_F(Command, queued_move_that_ignores_locks_waits_only_for_pending_resources) {
+  add("a", {}, S::Online).is_locked = true;
+  add("b");
+  online_ms_ = 10;
+  play();
+  Destination to{2};
+  to.ignores_locks = to.queues = true;
+  EXPECT_EQ(move(group_, world_, to), Error::None);
+  EXPECT_TRUE(group_.place.is_queued());
+  play_out();
+  EXPECT_EQ(group_.place.owner(), 2U);
+}
+
 TEST_F(Command, restart_brings_a_failed_resource_to_its_persistent_state) {
   add("a", {}, S::Failed).action = RestartAction::None;
   add("b", {}, S::Failed).persistent_state = kStopped;
