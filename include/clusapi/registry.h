@@ -510,7 +510,7 @@ typedef LONG(WINAPI *PCLUSTER_REG_CLOSE_BATCH_NOTIFY_PORT)(HREGBATCHPORT hBatchN
  *   ERROR_INVALID_HANDLE          no port; ERROR_NO_MORE_ITEMS if it was closed meanwhile
  *   ERROR_NOTIFY_ENUM_DIR (1022)  so many changes have not been fetched (100,000, or 64 MiB) that some are forgotten:
  *                                 read the registry anew; the port goes on from now
- *   RPC_S_SERVER_UNAVAILABLE      the cluster was destroyed
+ *   RPC_S_SERVER_UNAVAILABLE      the cluster was destroyed, or the connection was lost and a batch may be missing
  * Threads that share a port get each batch once.
  * Source: Microsoft Learn, "ClusterRegGetBatchNotification function", which speaks of all changes since the last call;
  * ours tells one batch at a time. Silent there: the codes. */

@@ -116,7 +116,7 @@
  "`ERROR_CLUSTER_GROUP_SINGLETON_RESOURCE`, `ERROR_CLUSTER_SINGLETON_RESOURCE` (inferred)",
  "Succeeds with a warning"},
 {"deletion-needs-all-nodes",
- "Deleting a resource with `CLUS_CHAR_DELETE_REQUIRES_ALL_NODES` while a node is down",
+ "`DeleteClusterResource` of a resource with `CLUS_CHAR_DELETE_REQUIRES_ALL_NODES` while a node is down",
  "`ERROR_ALL_NODES_NOT_AVAILABLE`",
  "Succeeds with a warning"},
 {"failed-control",
