@@ -313,8 +313,13 @@ void Running::try_again(std::size_t i) {
   if (resource.is_stuck) return give(i, Task::Terminate);
   const bool has_paused = tries_in_rounds(group_, resource) && resource.failures.count > resource.restarts;
   if (has_paused && begin_round(group_, world_)) return rest(resource);
-  resource.last_failure.restarted_ms = world_.now_ms;
-  group_.journal.emplace_back(Restarted{i, group_.place.owner(), resource.status});
+  // A paused node starts nothing, unless the group stays there after a move, or an address regains its link.
+  const Place& place = group_.place;
+  if (place.state() == Place::State::Staying || awaits_link(resource) ||
+      may_start_on(resource, world_, place.owner())) {
+    resource.last_failure.restarted_ms = world_.now_ms;
+    group_.journal.emplace_back(Restarted{i, place.owner(), resource.status});
+  }
   const Tally failures = resource.failures.count > resource.restarts ? Tally{} : resource.failures;
   rest(resource);
   resource.failures = failures;
