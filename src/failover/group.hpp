@@ -85,6 +85,7 @@ struct Restarted {
 struct GaveUp {  // a move
   NodeNumber owner = 0;
   bool is_stuck = false;  // or else no node takes the group
+  bool is_locked = false;  // a lock keeps the group from an unforced drain
   bool operator==(const GaveUp&) const = default;
 };
 using Happening = std::variant<Failed, Restarted, Move, GaveUp, FailedMigration>;

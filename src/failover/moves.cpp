@@ -59,11 +59,15 @@ bool waits_to_start(const Group& group, const World& world) {
   return waits;
 }
 
+bool is_locked_against_drain(const Group& group) {
+  return group.place.memory().move == MoveKind::Drain && (group.locked || has_lock(group));
+}
+
 // Returns the node to which a drain moves the group, or 0 if the group stays.
 NodeNumber target_of_drain(const Group& group, const World& world) {
   const NodeNumber owner = group.place.owner(), target = group.place.target();
   const bool forced = group.place.memory().move == MoveKind::ForcedDrain;
-  if ((group.locked || has_lock(group)) && !forced) return 0;
+  if (is_locked_against_drain(group)) return 0;
   if (suits(group, world, target)) return target;
   if (world.takes_groups(target) && !forced) return 0;
   if (const auto others = candidates(group, world, owner); !others.empty()) return others.front();
@@ -153,8 +157,10 @@ bool leave_for_a_link(Group& group, const World& world) {
 }
 
 void give_up(Group& group) {
+  const bool is_locked = is_locked_against_drain(group);
+  if (is_locked) group.place.note_lock_in_drain();
   group.place.give_up();
-  group.journal.emplace_back(GaveUp{group.place.owner(), is_stuck(group)});
+  group.journal.emplace_back(GaveUp{group.place.owner(), is_stuck(group), is_locked});
 }
 
 bool migration_fails(Group& group, const World& world) {

@@ -44,7 +44,7 @@ void forget_node(Place& place, NodeNumber node) {
   if (place.target() == node) place.redirect(kAnyNode);
   if (place.memory().recalled_to == node) place.end_recall();
   Place::Memory memory = place.memory();
-  if (memory.drained_from == node) memory.has_survived_drain = false;
+  if (memory.drained_from == node) memory.has_survived_drain = memory.was_locked_in_drain = false;
   std::erase(memory.failed_on, node);
   for (NodeNumber* const remembered : {&memory.drained_from, &memory.exempt_on, &memory.activated_on})
     if (*remembered == node) *remembered = 0;

@@ -24,7 +24,7 @@ void Place::end_exemption_elsewhere() {
 
 void Place::set_drained_from(NodeNumber node) {
   memory_.drained_from = node;
-  memory_.has_survived_drain = false;
+  memory_.has_survived_drain = memory_.was_locked_in_drain = false;
   memory_.recalled_to = 0;
 }
 
@@ -120,6 +120,7 @@ void Place::drain(NodeNumber target, bool forced) {
 }
 
 void Place::survive_drain() { memory_.has_survived_drain = true; }
+void Place::note_lock_in_drain() { memory_.was_locked_in_drain = true; }
 
 // Ends the group's drain when the drained node is resumed. `then` decides whether a group that has left returns; an
 // immediate return keeps `drained_from` until end_recall().

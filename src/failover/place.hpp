@@ -59,6 +59,7 @@ class Place {
     std::vector<NodeNumber> failed_on;        // nodes that the group has failed over from, until they rejoin
     NodeNumber drained_from = 0;              // the paused node whose drain moves or has moved the group
     bool has_survived_drain = false;          // since the drain, the group has reached its desired state elsewhere
+    bool was_locked_in_drain = false;         // a lock has kept the group on the drained node
     NodeNumber exempt_on = 0;                 // the node on which the group is exempt from affinity rules
     NodeNumber activated_on = 0;              // the DefaultOwner node, or 0 if that is the current owner
     bool held = false;                        // after a node loss, a group with Priority 0 waits for a start command
@@ -111,6 +112,7 @@ class Place {
 
   void drain(NodeNumber target, bool forced = false);  // begins to move the group off its drained owner
   void survive_drain();
+  void note_lock_in_drain();
   void end_drain(DrainedGroups then);
   void recall(NodeNumber node);
   void end_recall();

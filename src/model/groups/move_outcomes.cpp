@@ -24,6 +24,8 @@ Prospect why_it_stays(const failover::Group& group, const failover::World& world
   for (const failover::Resource& each : group.resources)
     if (each.is_locked) return {Error::ResourceLocked, stays + why_locked(each)};
   if (group.locked) return {Error::ResourceLocked, stays + "It is locked. Set its LockedFromMoving to 0."};
+  if (group.place.memory().was_locked_in_drain)
+    return {Error::ResourceLocked, stays + "It was locked when the node was drained. Drain the node again."};
   if (failover::candidates(group, world, owner).empty())
     return {Error::HostNodeNotAvailable, stays + why_not_on(group, world, 0)};
   return {Error::HostNodeNotAvailable,

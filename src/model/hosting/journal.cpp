@@ -111,8 +111,9 @@ std::string describe_happening(const failover::Group& group, const failover::Hap
       },
       [&](const failover::GaveUp& gave_up) {
         return "Group " + in_quotes(group.name) + " stays on " + name_of_node(world, gave_up.owner) +
-               (gave_up.is_stuck ? ", because a resource could not be terminated."
-                                 : ", because no other node can host it.");
+               (gave_up.is_stuck    ? ", because a resource could not be terminated."
+                : gave_up.is_locked ? ", because it is locked."
+                                    : ", because no other node can host it.");
       },
       [&](const failover::FailedMigration& failed) { return describe_migration(failed, world); },
       [&](const failover::Move& move) { return describe_move(group, move, world); }};

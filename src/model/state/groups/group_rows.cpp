@@ -18,6 +18,7 @@ using State = Place::State;
 
 // Names of row values that older library versions do not know, and leave unchanged.
 constexpr char kMoveKind[] = "MoveKind", kRecalledTo[] = "RecalledTo", kMoveReason[] = "MoveFor";
+constexpr char kLockedOn[] = "LockedOn";  // the drained node on which a lock has kept the group
 constexpr char kMovedFrom[] = "MovedFrom", kMovedFor[] = "MovedFor", kMovedAt[] = "MovedAt";
 constexpr char kFailedIn[] = "FailedIn", kFailedWith[] = "FailedWith", kFailedNode[] = "FailedNode";
 constexpr char kFailedAt[] = "FailedAt", kFailedWhy[] = "FailedWhy", kRestartedAt[] = "RestartedAt";
@@ -118,6 +119,7 @@ Place read_place(const Record& row) {
   memory.failed_on = numbers(row.list(value::kFailedOn));
   memory.drained_from = row.number(value::kDrainedFrom);
   memory.has_survived_drain = memory.drained_from != 0 && row.number(value::kArrivedFrom) == memory.drained_from;
+  memory.was_locked_in_drain = memory.drained_from != 0 && row.number(kLockedOn) == memory.drained_from;
   memory.exempt_on = row.number(value::kExempt);
   memory.activated_on = row.number(value::kActivatedOn);
   memory.held = row.number(value::kHeld) != 0;
@@ -144,6 +146,7 @@ void write_place(Record& row, const Place& place) {
   put_nodes(row, value::kFailedOn, memory.failed_on);
   put_number(row, value::kDrainedFrom, memory.drained_from);
   put_number(row, value::kArrivedFrom, memory.has_survived_drain ? memory.drained_from : 0);
+  put_number(row, kLockedOn, memory.was_locked_in_drain ? memory.drained_from : 0);
   put_number(row, value::kExempt, memory.exempt_on);
   put_number(row, value::kActivatedOn, memory.activated_on);
   put_number(row, value::kHeld, memory.held ? 1 : 0);
