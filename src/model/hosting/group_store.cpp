@@ -20,6 +20,7 @@
 #include "model/state/nodes/link_returns.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/nodes/witness.hpp"
+#include "model/state/objects/private_values.hpp"
 #include "model/state/resources/backup_mode.hpp"
 #include "model/state/resources/dll_rows.hpp"
 #include "model/state/resources/real_rows.hpp"
@@ -231,6 +232,7 @@ void GroupStore::save_row(const Resource& resource, ResourceState before) {
   write_running(row, resource);
   put_stopped_witness(row, resource.is_witness && !resource.wanted);
   write_order(row, resource, dispatch_.errand_of(resource.id));
+  record_stop_of_machine(tx_, cluster_id_, resource, before, row);
   if (resource.state != before) put_time(row, value::kStateSince, world_.now_ms);
   if (row != stored) tx_.write(key, row);
 }

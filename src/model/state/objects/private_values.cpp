@@ -24,16 +24,23 @@ std::uint32_t registration_status(Transaction& tx, const std::string& cluster_id
   return is_resource_online(tx, cluster_id, resource_id) ? 0 : 0xFFFF'FFFF;
 }
 
-// Returns the VmState property, in Hyper-V's numbering. An offline virtual machine is Saved, or Off if it was never
-// started or its OfflineAction does not save. Source: Microsoft, "VmState" and "OfflineAction".
+// In a virtual machine's run-time row: 1 if its last stop has saved it, and 0 if not. Older versions do not write it.
+constexpr char kWasSaved[] = "WasSaved";
+
+bool saves_at_stop(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
+  constexpr std::uint32_t kSave = 1;
+  const auto parameters = tx.read(keys::reg(cluster_id, parameters_path(ObjectKind::Resource, resource_id)));
+  return parameters.value_or(Record{}).number("OfflineAction", kSave) == kSave;
+}
+
+// Returns the VmState property, in Hyper-V's numbering. Source: Microsoft, "VmState" and "OfflineAction".
 std::uint32_t virtual_machine_state(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
-  constexpr std::uint32_t kRunning = 2, kOff = 3, kSaved = 32'769, kSave = 1;
+  constexpr std::uint32_t kRunning = 2, kOff = 3, kSaved = 32'769;
   const Record row = tx.read(keys::run_resource(cluster_id, resource_id)).value_or(Record{});
   const auto state = static_cast<ResourceState>(row.number(value::kState));
   if (state != ResourceState::Offline) return state == ResourceState::Online ? kRunning : kOff;
-  const auto parameters = tx.read(keys::reg(cluster_id, parameters_path(ObjectKind::Resource, resource_id)));
-  const bool saves = parameters.value_or(Record{}).number("OfflineAction", kSave) == kSave;
-  return saves && row.find(value::kStateSince) ? kSaved : kOff;
+  if (row.find(kWasSaved)) return row.number(kWasSaved) != 0 ? kSaved : kOff;
+  return row.find(value::kStateSince) && saves_at_stop(tx, cluster_id, resource_id) ? kSaved : kOff;
 }
 
 std::uint32_t migration_failure(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
@@ -107,6 +114,16 @@ std::optional<Value> PrivateValues::inherited(const Property& property) const {
   if (!set || set->type != type_of(property.format)) return std::nullopt;
   if (set->type == ValueType::Number && set->data.size() != sizeof(std::uint32_t)) return std::nullopt;
   return Value{property.name, set->type, set->data};
+}
+
+void record_stop_of_machine(Transaction& tx, const std::string& cluster_id, const failover::Resource& resource,
+                            ResourceState before, Record& row) {
+  if (resource.state == before || !same_name(resource.type, "Virtual Machine")) return;
+  const bool has_run = before == ResourceState::Online || before == ResourceState::OfflinePending;
+  if (resource.state == ResourceState::Offline)
+    row.set_number(kWasSaved, has_run && saves_at_stop(tx, cluster_id, resource.id) ? 1 : 0);
+  else
+    row.remove(kWasSaved);
 }
 
 }  // namespace clus::model

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "failover/group.hpp"
 #include "model/object_kind.hpp"
 #include "model/state/objects/property.hpp"
 #include "model/transaction.hpp"
@@ -37,5 +38,10 @@ class PrivateValues {
   const std::string type_;  // resource type name; empty unless the object is a resource
   const std::span<const Property> properties_;
 };
+
+// Notes in `row` whether a virtual machine that has just gone offline is saved or off, for its VmState. `before` is the
+// resource's previous state. Does nothing for resources of other types.
+void record_stop_of_machine(Transaction& tx, const std::string& cluster_id, const failover::Resource& resource,
+                            ResourceState before, Record& row);
 
 }  // namespace clus::model
