@@ -14,7 +14,10 @@
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/groups/group_graph.hpp"
 #include "model/state/groups/group_set.hpp"
+#include "model/state/groups/running_groups.hpp"
+#include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/quorum.hpp"
+#include "model/state/nodes/resiliency.hpp"
 #include "model/state/nodes/site_voters.hpp"
 #include "model/state/nodes/witness.hpp"
 #include "model/state/resources/virtual_disks.hpp"
@@ -36,6 +39,9 @@ constexpr std::string_view kRelevantWhileOffline[] = {"Type", "PossibleOwners", 
 constexpr std::string_view kReadiness[] = {"StartupSetting", "StartupCount", "StartupDelay"};
 // Affinity rule properties that affect only the rule's own groups.
 constexpr std::string_view kDemands[] = {"RuleType", "Enabled", "SoftAntiAffinity"};
+
+// Cluster properties that decide how long virtual machines stay on an isolated node.
+constexpr std::string_view kIsolation[] = {"ResiliencyLevel", "ResiliencyDefaultPeriod"};
 
 template <class Names>
 bool is_one_of(const Names& names, std::string_view value) {
@@ -70,6 +76,14 @@ void wake_groups_of_rule(Transaction& tx, Hosting& hosting, const std::string& c
   for (const std::string& group : rule->list("Groups")) hosting.look_if_waiting(group);
 }
 
+void wake_groups_of_isolated_nodes(Transaction& tx, Hosting& hosting, const std::string& cluster_id) {
+  for (const auto& [key, node] : tx.list(keys::run_nodes(cluster_id))) {
+    if (isolated_until(node) <= hosting.world().now_ms) continue;
+    for (const auto& [at, group] : groups_of_node(tx, cluster_id, number_at(key)))
+      hosting.put_on_agenda(at.substr(at.rfind('/') + 1));
+  }
+}
+
 }  // namespace
 
 void Effects::note(std::string_view path, std::string_view value) {
@@ -92,6 +106,7 @@ void Effects::note(std::string_view path, std::string_view value) {
   if (rest.empty() && is_one_of(kPlacing, value)) recheck_all_waiting_ = true;
   if (same_name(holder, holder_name(ObjectKind::Network)) && rest.empty() && same_name(value, "Role"))
     network_role_changed_ = true;
+  if (path.empty() && is_one_of(kIsolation, value)) isolation_period_changed_ = true;
   if (id.empty() || is_one_of(kWords, value)) return;
   if (same_name(holder, holder_name(ObjectKind::Group)) && rest.empty()) changed_groups_.emplace(id);
   if (!same_name(holder, holder_name(ObjectKind::Resource)) || !(rest.empty() || same_name(rest, "Parameters"))) return;
@@ -129,6 +144,7 @@ void Effects::take(Transaction& tx, Context context, const std::string& cluster_
     if (relevant_while_offline_.contains(resource) || !Rest(tx, context, cluster_id, key->name).holds())
       hosting.put_group_of_on_agenda(key->name);
   }
+  if (isolation_period_changed_) wake_groups_of_isolated_nodes(tx, hosting, cluster_id);
   if (recheck_all_waiting_) return hosting.put_waiting_on_agenda();
   for (const std::string& set : sets_with_new_startup_) wake_dependents_of_set(tx, hosting, cluster_id, set);
   for (const std::string& rule : changed_affinity_rules_) wake_groups_of_rule(tx, hosting, cluster_id, rule);

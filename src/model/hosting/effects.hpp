@@ -25,12 +25,12 @@ class Effects {
 
  private:
   bool concerns_groups() const {
-    return recheck_all_waiting_ || !changed_groups_.empty() || !changed_resources_.empty() ||
-           !sets_with_new_startup_.empty() || !changed_affinity_rules_.empty();
+    return recheck_all_waiting_ || isolation_period_changed_ || !changed_groups_.empty() ||
+           !changed_resources_.empty() || !sets_with_new_startup_.empty() || !changed_affinity_rules_.empty();
   }
 
   bool votes_changed_ = false, quorum_setting_changed_ = false;
-  bool network_role_changed_ = false;
+  bool network_role_changed_ = false, isolation_period_changed_ = false;
   bool recheck_all_waiting_ = false;  // a dependency, set or placement rule between groups has changed
   std::set<std::string, std::less<>> changed_groups_;
   std::set<std::string, std::less<>> nodes_with_new_weight_;
