@@ -19,7 +19,8 @@ endfunction()
 python_test(python_test clusapi_test.py)
 python_test(python_test.constants constants_test.py)
 if(TARGET clusctl)
-  foreach(module accidents aged_folder children computers creation faults one_copy power properties pytest_plugin setup testing)
+  foreach(module accidents aged_folder children computers creation faults one_copy past_results power properties
+          pytest_plugin setup testing)
     python_test(python_test.${module} ${module}_test.py)
   endforeach()
   python_test(python_test.correct_programs correct_programs_test.py)
@@ -37,4 +38,4 @@ endif()
 # The first is the package's smoke test. The others test the library's own rules.
 clus_front_end_tests(python_test.testing
   python_test.aged_folder python_test.boundaries python_test.computers python_test.creation python_test.deleted_objects
-  python_test.refusals python_test.setup)
+  python_test.past_results python_test.refusals python_test.setup)

@@ -47,11 +47,15 @@ bool Comebacks::apply_first(Transaction& tx, Millis until_ms) {
     retry_witness(tx, at_ms);
     return true;
   }
-  for (const auto& [key, row] : rows) {
-    const Millis check_ms = power::drain_check_at(row);
-    if (check_ms == 0 || due_in(row, until_ms) > at_ms ||
-        check_ms != power::first_timer(row, time_in(row, value::kDue)))
-      continue;
+  for (auto [key, row] : rows) {
+    const Millis first_ms = power::first_timer(row, time_in(row, value::kDue));
+    if (first_ms == 0 || due_in(row, until_ms) > at_ms) continue;
+    if (first_ms == power::isolation_timer(row)) {
+      row.remove(power::kIsolationTimer);
+      tx.write(key, row);
+      return true;
+    }
+    if (first_ms != power::drain_check_at(row)) continue;
     const ReplayClock then(context_.clock, at_ms);
     NodePower(tx, looking_at(context_, then), cluster_id_, number_at(key)).check_drain();
     return true;

@@ -29,7 +29,7 @@ Millis first_timer_until(Millis end_ms, Transaction& tx, const std::string& clus
     const membership::NodeFacts node = facts_in(row, number_at(key));
     const bool is_starting = row.find(power::kStarting) || row.find(power::kJoinsFor);
     if (with_retries || node.service != membership::Service::Retrying || is_starting) consider(node.due_ms);
-    consider(power::drain_check_at(row));
+    consider(power::first_timer(row, 0));
   }
   return end_ms;
 }

@@ -36,10 +36,16 @@ inline bool is_shutting_down(const Record& row) {
 // Returns whether group placement treats the node as paused, which includes a node that drains before a shutdown.
 inline bool acts_paused(const Record& row) { return row.number(value::kPaused) != 0 || is_shutting_down(row); }
 
-// Returns the earlier of `due_ms` and the node's next drain check. A time of 0 means that there is no such timer.
+// When the isolation of a node ends. The row is written at that time, so that ports report the node's new status.
+inline constexpr char kIsolationTimer[] = "IsolationTimer";
+inline Millis isolation_timer(const Record& row) { return static_cast<Millis>(row.big(kIsolationTimer)); }
+
+// Returns the earliest of `due_ms`, the node's next drain check and the end of its isolation. A time of 0 means that
+// there is no such timer.
 inline Millis first_timer(const Record& row, Millis due_ms) {
-  const Millis check_ms = drain_check_at(row);
-  return check_ms != 0 && (due_ms == 0 || check_ms < due_ms) ? check_ms : due_ms;
+  for (const Millis each_ms : {drain_check_at(row), isolation_timer(row)})
+    if (each_ms != 0 && (due_ms == 0 || each_ms < due_ms)) due_ms = each_ms;
+  return due_ms;
 }
 
 }  // namespace clus::model::power

@@ -7,6 +7,7 @@
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/running_groups.hpp"
 #include "model/state/nodes/node_facts.hpp"
+#include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/quorum.hpp"
 #include "model/state/nodes/releases.hpp"
@@ -110,6 +111,7 @@ void isolate_hosts(Transaction& tx, const std::string& cluster_id, const std::ve
     put_time(row, kIsolatedAt, now_ms);
     put_number(row, kIsolatedStrictly, tx.context().strict.is_on ? 1 : 0);
     put_time(row, kIsolatedUntil, until_ms);
+    put_time(row, power::kIsolationTimer, until_ms);
     tx.write(keys::run_node(cluster_id, number), row);
     Record quorum = tx.read(keys::run_quorum(cluster_id)).value_or(Record{});
     put_time(quorum, kIsolatedUntil, std::max(time_in(quorum, kIsolatedUntil), until_ms));
@@ -127,6 +129,7 @@ void end_isolation(Record& node_row) {
   node_row.remove(kIsolatedAt);
   node_row.remove(kIsolatedStrictly);
   node_row.remove(kIsolatedUntil);
+  node_row.remove(power::kIsolationTimer);
 }
 
 void end_all_isolation(Transaction& tx, const std::string& cluster_id) {
