@@ -58,8 +58,8 @@ Status Compactor::follow() {
 Status Compactor::forget() {
   const Counted newest = history_.back();
   while (newest.revision - history_.front().revision > kept_.revisions) history_.pop_front();
-  // A local replica's history starts where the replica was loaded, or where it trimmed itself. Only after trimming
-  // should etcd be compacted that far. Assume trimming from half the byte limit on, because trimming drops whole
+  // Compact up to the start of the measured history only if the local replica has trimmed itself that far; a short
+  // history may just mean a freshly loaded replica. Assume trimming above half the byte limit, because it drops whole
   // revisions, which can be large.
   const bool is_large = newest.bytes - history_.front().bytes > kept_.bytes / 2;
   while (newest.bytes - history_.front().bytes > kept_.bytes) history_.pop_front();

@@ -1,6 +1,6 @@
 #pragma once
-// Compacts a store's history to the limits in `Kept`. etcd leaves compaction to its operator, and has no limit in
-// bytes.
+// Compacts a store's history to a limit in revisions and bytes. etcd leaves compaction to its operator, and has no
+// limit in bytes.
 #include <deque>
 
 #include "store/store.hpp"

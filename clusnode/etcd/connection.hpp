@@ -12,7 +12,7 @@
 
 namespace clus::store::etcd {
 
-// A request to etcd's JSON gateway. Like the other requests, it references its arguments and does not copy them.
+// A request to etcd's JSON gateway. Like all request types, it references its arguments instead of copying them.
 struct GatewayRequest {
   std::string_view path;
   const std::string& json;
@@ -30,8 +30,7 @@ struct WatchRequest {  // watches all keys
 };
 using Request = std::variant<GatewayRequest, RangeRequest, TxnRequest, WatchRequest>;
 
-// Sends requests to an etcd member, with the semantics of net::HttpConnection. messages.hpp parses both the JSON and
-// the gRPC responses.
+// A connection to one etcd member, over gRPC or JSON. The methods behave like those of net::HttpConnection.
 class Connection {
  public:
   explicit Connection(net::Address member);
@@ -39,8 +38,8 @@ class Connection {
   const net::Address& address() const noexcept { return gateway_.address(); }
   bool connected() const noexcept { return gateway_.connected() || (grpc_ && grpc_->connected()); }
 
-  // Connects over TCP. A Unix socket is connected only by its first request, because a connected client that has sent
-  // nothing keeps etcd from exiting.
+  // Connects to a TCP member. Does nothing for a Unix socket, which the first request connects, because a connected
+  // client that has sent nothing keeps etcd from exiting.
   Status connect(net::Deadline deadline) { return grpc_ ? Status{} : gateway_.connect(deadline); }
 
   // Sends a request, which the member rejects immediately if it has no leader.

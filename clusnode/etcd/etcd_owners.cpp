@@ -10,13 +10,13 @@
 namespace clus::store::etcd {
 namespace {
 
-// The lease TTL: how long a machine can stall before its setup calls count as abandoned.
+// The lease TTL: how long a machine can stall before its unfinished calls, such as CreateCluster, count as abandoned.
 constexpr std::chrono::seconds kTime{10};
 
 Bytes key_of(const std::string& id) { return Bytes(kOwners) + id; }
 
-// An etcd lease that is requested in advance whenever a hold ends, so that the next hold needs one majority round trip
-// instead of two.
+// An etcd lease that is granted in advance, so that creating the next owner's liveness key takes one majority round
+// trip instead of two.
 class SpareLease {
  public:
   explicit SpareLease(std::shared_ptr<Members> members) : members_(std::move(members)) {}

@@ -1,5 +1,5 @@
 #pragma once
-// Implements Owners, which tracks whether the caller of a setup call is still alive, with one leased etcd key per
+// Tracks whether the caller of a setup call such as CreateCluster (its "owner") is still alive, with one etcd key per
 // owner. A dead owner's key disappears when its lease expires.
 #include <memory>
 #include <string_view>
@@ -9,7 +9,7 @@
 
 namespace clus::store::etcd {
 
-inline constexpr std::string_view kOwners = "owners/";  // key prefix, followed by the owner ID
+inline constexpr std::string_view kOwners = "owners/";  // prefix of the liveness keys, followed by the owner's ID
 
 std::unique_ptr<Owners> make_owners(std::shared_ptr<Members> members);
 

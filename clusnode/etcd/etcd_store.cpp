@@ -42,8 +42,8 @@ class EtcdStore final : public Store {
     return contain(Error::NoSystemResources, [&]() -> Result<RangeResult> {
       auto answer = members_->range(query, at);
       if (!answer || at == 0) return answer;
-      // compact() leaves one extra revision in etcd, which must count as compacted. So fail unless the preceding
-      // revision is readable, too.
+      // Fail unless the preceding revision is readable too, because compact() leaves one extra revision in etcd, which
+      // must count as compacted.
       if (at > 1) {
         const auto before = members_->range({.key = query.key, .count_only = true}, at - 1);
         if (!before) return before.error();
@@ -77,7 +77,7 @@ class EtcdStore final : public Store {
   std::uint64_t change_count() const noexcept override {
     const auto newest = contain(Error::NoSystemResources, [&] { return members_->revision(); });
     if (newest) return static_cast<std::uint64_t>(*newest);
-    return ~std::uint64_t{0} - unknown_++;  // a new value each time, so that callers assume a change
+    return ~std::uint64_t{0} - unknown_++;  // on failure, a new value each time, so that callers assume a change
   }
 
  private:

@@ -8,7 +8,7 @@
 // - History is shared by all clients and is not compacted automatically, so one client must run a Compactor.
 //   Compacting to revision 2 has no effect, so the empty revision 1 then stays readable.
 // - Every transaction is durable, and change_count() asks a majority.
-// - A dead owner's hold ends after 10 seconds. A live owner can lose its hold, and never reacquires it.
+// - The Owners::Hold of a dead process ends after 10 seconds. A live process can lose its hold, and never regains it.
 #include <chrono>
 #include <vector>
 

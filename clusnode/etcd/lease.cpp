@@ -30,7 +30,7 @@ Result<std::unique_ptr<Lease>> Lease::grant(std::shared_ptr<Members> members, st
 
 Status Lease::claim(const Claim& claim) {
   return contain(Error::NoSystemResources, [&]() -> Status {
-    // Retrying is safe, because claim_answer() accepts a key that is already on this lease.
+    // The request may be retried, because a key that is already on this lease counts as success.
     const auto claimed = members_->ask("/v3/kv/txn", claim_request(claim, id_), true);
     if (!claimed) return claimed.error();
     const auto ours = claim_answer(*claimed, id_);

@@ -21,9 +21,8 @@ class Lease {
   static Result<std::unique_ptr<Lease>> take(std::shared_ptr<Members> members, const Claim& claim,
                                              std::chrono::seconds time);
 
-  // grant() and claim() split take() into two steps, so that the lease can be created in advance. claim() fails with
-  // NotFound if the lease has expired. After any error but NotFound or ObjectAlreadyExists, the key may be on the
-  // lease.
+  // Creates a lease without a key; claim() later puts the key on it, and fails with NotFound if the lease has expired.
+  // After any error of claim() but NotFound or ObjectAlreadyExists, the key may be on the lease.
   static Result<std::unique_ptr<Lease>> grant(std::shared_ptr<Members> members, std::chrono::seconds time);
   Status claim(const Claim& claim);
 
@@ -51,7 +50,7 @@ class Lease {
   const std::chrono::milliseconds interval_;
   std::atomic<net::Deadline> renewed_;  // when the last successful renewal was sent
   std::atomic<bool> lost_{false};
-  bool runs_out_ = true;  // whether the destructor skips revoking the lease; cleared by claim()
+  bool runs_out_ = true;  // whether the destructor skips revoking the lease; cleared by a successful claim()
   std::jthread keeper_;
 };
 

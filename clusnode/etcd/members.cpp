@@ -104,8 +104,8 @@ Result<Revision> Members::revision(net::Deadline last) {
   return answer->revision;
 }
 
-// Returns the error for a write that exceeded etcd's quota: DiskFull if the revision is still `before`, which was seen
-// before the write was sent, and otherwise OutcomeUnknown.
+// Returns the error for a write that exceeded etcd's quota, which etcd may have applied anyway: DiskFull if the
+// revision is still `before`, from before the write, and otherwise OutcomeUnknown.
 Error Members::end_at_quota(Revision before) {
   if (const auto now = revision(); now && *now == before) return cause::keep(Error::DiskFull, kAtQuota);
   return cause::keep(Error::OutcomeUnknown, std::string(kAtQuota) + " The change may have been made anyway.");
@@ -171,8 +171,8 @@ Status Members::send(Line& line, const Request& request, bool repeatable, net::D
   return line.http.post(request, Clock::now() + kPatience);
 }
 
-// Checks that the member has a leader, by a linearizable read or, if `is_polled`, by a request that needs only a
-// leader.
+// Checks that the etcd member has a leader, by a linearizable read or, with Timing::is_polled, by a member list
+// request, which even a busy member answers.
 Status Members::follow_leader(Line& line, net::Deadline& last) {
   const auto deadline = std::min(last, Clock::now() + timing_.proof);
   if (const Status connected = line.http.connect(deadline); !connected) return connected;
@@ -201,7 +201,7 @@ Result<net::Answer> Members::await_answer(Line& line, net::Deadline& last) {
     if (answer || answer.error() != Error::WaitTimeout) return answer;
     if (!other) other.emplace(line.http.address());
     if (const Status following = follow_leader(*other, last); !following) {
-      leave(line.http.address());  // switch members now, because the caller may return without doing so
+      leave(line.http.address());  // switch to the next member now, because ask_for() may return at once
       return following.error();
     }
     if (line.term.empty()) line.term = other->term;

@@ -24,13 +24,13 @@ namespace clus::store::etcd {
 inline constexpr std::chrono::milliseconds kPatience{kPatience_ms};
 
 struct Timing {
-  std::chrono::milliseconds silence{1'000};   // wait for a response before checking that the member has a leader
+  std::chrono::milliseconds silence{1'000};   // how long to await a response before checking for a leader
   std::chrono::milliseconds proof{2'000};     // timeout for checking that a member has a leader
   std::chrono::milliseconds longest{30'000};  // total timeout of a request, even if the member has a leader
 
-  // Set if last_contact() is called regularly, as in a daemon. kPatience then counts from the last contact, so
-  // consecutive requests share one timeout. A member that reports a leader then counts as healthy, because it answers
-  // no reads while it applies a large write. It is abandoned only if another member does answer reads.
+  // Whether last_contact() is called regularly, as in a daemon. If so, the leader timeout (kPatience) counts from the
+  // last contact with etcd, instead of per request. And a member that reports a leader but answers no reads, as during
+  // a large write, is abandoned only if another member does answer.
   bool is_polled = false;
 };
 
@@ -39,8 +39,8 @@ class Members {
   explicit Members(std::vector<net::Address> addresses, const Timing& timing = {})
       : timing_(timing), addresses_(std::move(addresses)) {}
 
-  // Sends a request to the JSON gateway, and returns the response body. Only an idempotent request may be `repeatable`.
-  // `last` is the deadline for reaching a member that has a leader.
+  // Sends a request to etcd's JSON gateway, and returns the response body. `repeatable` allows retries, so it requires
+  // an idempotent request. `last` is the deadline for reaching a member that has a leader.
   Result<std::string> ask(std::string_view path, const std::string& body, bool repeatable,
                           net::Deadline last = net::Clock::now() + kPatience) {
     return ask_for(GatewayRequest{path, body}, repeatable, last);
@@ -79,7 +79,8 @@ class Members {
   std::unique_ptr<Line> take();
   void give_back(std::unique_ptr<Line> line);
 
-  // send(), await_answer() and follow_leader() extend the deadline `last` whenever the member proves to have a leader.
+  // Sends a request on `line`. Like the next two methods, extends the deadline `last` if the member proves to have a
+  // leader.
   Status send(Line& line, const Request& request, bool repeatable, net::Deadline& last);
   Result<net::Answer> await_answer(Line& line, net::Deadline& last);
   Status follow_leader(Line& line, net::Deadline& last);
@@ -88,7 +89,7 @@ class Members {
   StallDetector stalls_{timing_.proof};
   std::atomic<net::Deadline> heard_{net::Clock::now()};  // when any member last had a leader
   std::atomic<Revision> seen_{0};                        // the revision of a recent response
-  mutable std::mutex mutex_;                             // guards the following members
+  mutable std::mutex mutex_;                             // guards the following fields
   std::vector<net::Address> addresses_;
   std::size_t current_ = 0;
   std::vector<std::unique_ptr<Line>> idle_;

@@ -13,8 +13,6 @@ namespace {
 
 using Json = nlohmann::json;
 
-// ---- Building JSON requests -----------------------------------------------------------------------------------------
-
 void begin_field(std::string& json, std::string_view name) {
   if (json.back() != '{') json += ',';
   json.append("\"").append(name).append("\":");
@@ -114,10 +112,7 @@ void add_list(std::string& json, std::string_view name, const std::vector<T>& it
   json += ']';
 }
 
-// ---- Parsing JSON responses -----------------------------------------------------------------------------------------
-
-// Returns the named field, or null if it is missing. Like the following readers, throws on malformed JSON, which
-// understand() catches.
+// Returns the named field, or null if it is missing. Throws if `object` is not a JSON object.
 const Json* field(const Json& object, const char* name) {
   if (!object.is_object()) throw std::invalid_argument(name);
   const auto found = object.find(name);
@@ -255,7 +250,7 @@ std::string watch_request(Revision from, bool with_before) {
   add_keys(json, Bytes(1, '\0'), Bytes(1, '\0'));
   add(json, "start_revision", from);
   if (with_before) add_true(json, "prev_kv");
-  add_true(json, "fragment");  // else up to 1,000 revisions arrive as one line of any size
+  add_true(json, "fragment");  // split large responses, or up to 1,000 revisions arrive as one line of any size
   return json += "}}";
 }
 

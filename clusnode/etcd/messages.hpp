@@ -28,7 +28,7 @@ struct Claim {
 };
 std::string claim_request(const Claim& claim, LeaseId lease);
 
-// Returns the RangeResult::count for `query`: etcd's total in `found`, or for an uncounted query only the keys seen.
+// Returns the key count to report: etcd's total, or only the number of keys seen if `query.uncounted` is set.
 std::size_t count_for(const Range& query, const RangeResult& found);
 
 // Parses the response to a range request. Like the other parsers, fails with BadStubData if it is malformed.

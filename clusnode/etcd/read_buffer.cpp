@@ -27,9 +27,9 @@ void BufferShrinker::start(const std::vector<net::Address>& members) noexcept {
     });
   };
   (void)contain(Error::NoSystemResources, [&]() -> Status {
-    // Granting a lease is a write without a key. It frees the write buffer, which would otherwise become the next read
-    // buffer. A physical compaction forces the member to commit, even with nothing to compact. Two commits must follow
-    // the grant with no renewal in between, so request several at once, in two rounds.
+    // Make each member free its buffers. A lease grant, a write without a key, frees the write buffer, which would
+    // become the next read buffer. A physical compaction forces a commit. Two commits must follow the grant with no
+    // lease renewal in between, so send several compactions at once, twice.
     for (const net::Address& member : members) {
       requests_.emplace_back(ask, member, "/v3/lease/grant", grant_request(std::chrono::seconds(1)), 1);
       for (int i = 0; i < kAtOnce; ++i)

@@ -8,7 +8,7 @@ namespace clus::store::etcd {
 namespace {
 
 constexpr std::chrono::milliseconds kToConnect{400}, kToAnswer{20};
-constexpr std::chrono::seconds kForgotten{3};  // a race that is not polled for this long is discarded
+constexpr std::chrono::seconds kForgotten{3};  // a stall check that nobody has polled for this long is discarded
 
 bool send_read(Connection& member) {
   const auto deadline = net::Clock::now() + kToConnect;

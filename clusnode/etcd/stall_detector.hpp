@@ -17,8 +17,8 @@ class StallDetector {
  public:
   explicit StallDetector(std::chrono::milliseconds grace) : grace_(grace) {}
 
-  // Returns whether the member `silent` has stalled: another member of `all` has answered a small read, and the grace
-  // period later `silent` still has not. Call this repeatedly while a request waits for `silent`.
+  // Returns whether the member `silent` has stalled: it still has not answered a small read, a grace period after
+  // another member of `all` did. Call this repeatedly while a request waits for `silent`.
   bool has_stalled(const net::Address& silent, const std::vector<net::Address>& all);
 
  private:

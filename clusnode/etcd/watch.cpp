@@ -16,7 +16,7 @@ using std::chrono::milliseconds;
 constexpr milliseconds kHeartbeat{1'000};  // how often an idle watch asks for the newest revision
 constexpr milliseconds kOverdue{3'000};    // a stream that lags and is silent for this long is replaced
 constexpr milliseconds kHopeless{60'000};  // the watch fails after lagging this long without progress
-constexpr milliseconds kGlance{250};       // how long to read the stream before checking anything else
+constexpr milliseconds kGlance{250};       // timeout of one read from the watch stream, between other checks
 constexpr milliseconds kRenewal{50};       // delay before reconnecting
 constexpr std::chrono::years kForever{1};  // caps the timeout, so that the deadline cannot overflow
 
@@ -32,14 +32,14 @@ Result<Batch> EtcdWatch::next(std::int64_t timeout_ms) {
   return batch;
 }
 
-// Waits for the next batch. Reports a timeout only once the stream has reached the newest revision that a majority
-// confirms.
+// Waits for the next batch of changes. Times out only once the stream has reached etcd's newest revision, so that a
+// dead stream is not mistaken for an idle one.
 Result<Batch> EtcdWatch::wait(milliseconds timeout) {
   const auto start = Clock::now(), deadline = start + std::min<milliseconds>(timeout, kForever);
   Revision newest = 0;              // etcd's newest revision; 0 until it is requested
   auto heard = start;               // time of the last response or stream message
   auto moved = start;               // when the stream was last up to date or made progress
-  milliseconds overdue = kOverdue;  // doubles with each reconnection, since a revision may be large
+  milliseconds overdue = kOverdue;  // silence before reconnecting; doubles each time, as a revision may be large
   if (const Status listened = listen(std::min(deadline, start + kGlance)); !listened) return listened.error();
   for (;;) {
     if (cancelled_) return Error::Aborted;
@@ -65,7 +65,7 @@ Result<Batch> EtcdWatch::wait(milliseconds timeout) {
     if (received.error() == Error::InvalidData) return Error::InvalidData;
     if (now >= moved + kHopeless) return Error::ReadFault;
     const bool late = received.error() == Error::WaitTimeout;
-    if (late && !owes && now < heard + kHeartbeat) continue;  // interrupted, or the deadline has passed
+    if (late && !owes && now < heard + kHeartbeat) continue;  // woken early or timed out; the stream is fine
     if (late && owes && now < heard + overdue) continue;
     if (late && owes) overdue *= 2;
     if (!late || owes) change_stream(received.error());
@@ -106,7 +106,7 @@ Status EtcdWatch::receive(net::Deadline deadline) {
   return line ? take(*line) : line.error();
 }
 
-// Opens a stream from one revision before position_, so that a watch from the compaction revision fails. etcd would
+// Opens the watch stream one revision early, so that a watch from exactly the compacted revision fails. etcd would
 // accept that watch, but omit some events and the previous values.
 Status EtcdWatch::connect() {
   {

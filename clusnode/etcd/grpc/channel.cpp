@@ -152,10 +152,8 @@ void Channel::close() noexcept {
   output_.clear();
 }
 
-// ---- Sending requests -----------------------------------------------------------------------------------------------
-
 Status Channel::call(std::string_view method, std::string_view message, net::Deadline deadline) {
-  if (std::exchange(call_, {}).is_cut_short) close();  // else nghttp2 would ask for the rest of the old request
+  if (std::exchange(call_, {}).is_cut_short) close();  // reconnect, or nghttp2 would resume the old request
   Status sent = takes_calls() ? Status{} : connect(deadline);
   if (sent) sent = send(method, with_head(message), deadline);
   call_.is_cut_short = !std::exchange(call_.unsent, {}).empty();
@@ -173,7 +171,7 @@ bool Channel::takes_calls() {
 
 Status Channel::connect(net::Deadline deadline) {
   close();
-  net::HttpConnection opener(member_);  // used only to connect, for its error messages
+  net::HttpConnection opener(member_);  // only opens the socket, with the usual error messages
   if (const Status opened = opener.connect(deadline); !opened) return opened;
   socket_ = ::fcntl(opener.descriptor(), F_DUPFD_CLOEXEC, 0);
   session_ = Callbacks::new_session(call_);
@@ -227,8 +225,6 @@ Status Channel::flush(net::Deadline deadline) {
   }
 }
 
-// ---- Receiving responses --------------------------------------------------------------------------------------------
-
 Result<std::string> Channel::message(net::Deadline deadline) {
   while (connected()) {
     std::string& all = call_.messages;
@@ -248,7 +244,7 @@ Result<std::string> Channel::message(net::Deadline deadline) {
 }
 
 Status Channel::flush_and_receive(net::Deadline deadline, bool may_be_woken) {
-  (void)flush(deadline);  // a member that stopped reading may still have responded
+  (void)flush(deadline);  // ignore a write error: the member may have responded anyway
   return receive(deadline, may_be_woken);
 }
 

@@ -12,8 +12,6 @@ namespace {
 using protozero::pbf_reader;
 using protozero::pbf_writer;
 
-// ---- Encoding requests ----------------------------------------------------------------------------------------------
-
 void add_guard(pbf_writer& request, unsigned field, const Guard& guard) {
   static constexpr int kResults[] = {0, 3, 1, 2};  // etcd's codes for Eq, Ne, Gt and Lt
   pbf_writer compare(request, field);
@@ -49,9 +47,9 @@ void add_delete(pbf_writer& request, const Delete& erase) {
   if (!erase.end.empty()) request.add_bytes(2, erase.end);
 }
 
-// Returns the transaction's deletion if it has just one and no guards, or else null. Such a transaction is sent as a
-// DeleteRange, because etcd 3.4 copies its read buffer for each Txn. The buffer is large after a large write, just when
-// the daemon pads the Raft log with thousands of empty deletions.
+// Returns the transaction's only operation if that is an unguarded deletion, or else null. It is then sent as a cheaper
+// DeleteRange, because etcd 3.4 copies its read buffer for each Txn. That matters after a large write, when the buffer
+// is large and HistoryLimiter sends thousands of empty deletions.
 const Delete* single_delete(const Txn& txn) {
   return txn.guards.empty() && txn.then.size() == 1 ? std::get_if<Delete>(&txn.then.front()) : nullptr;
 }
@@ -86,8 +84,6 @@ void add_watch(pbf_writer& request, Revision from, bool with_before) {
   if (with_before) create.add_bool(6, true);
   create.add_bool(kInFragments, true);
 }
-
-// ---- Parsing responses ----------------------------------------------------------------------------------------------
 
 // Thrown by the parsers below for a response that etcd would not send.
 struct NotOfEtcd : protozero::exception {};
