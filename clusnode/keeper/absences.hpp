@@ -17,12 +17,13 @@ inline constexpr Millis kTogether_ms = 1'500;
 
 class Absences {
  public:
-  // Advances all absence timers; call it right after etcd has answered. A step counts at most 500 ms, because a longer
-  // gap means that this process or etcd stalled. Drops machines not passed to is_lost() since the last call.
+  // Adds the time since the last call to each absence, but at most 500 ms, because a longer gap means that this process
+  // or etcd stalled. Call it right after etcd has answered. Forgets machines that is_lost() was not asked about
+  // meanwhile.
   void pass(Millis steady_ms);
 
-  // Returns whether a machine's heartbeat key has been missing for long enough. `arrived` is the revision at which the
-  // key was last created. A new absence starts counting at the next pass().
+  // Returns whether a machine's heartbeat key has been missing for kLostAfter_ms, and no other machine is about to be
+  // lost with it. `arrived`, the revision at which the key was last created, identifies the absence.
   bool is_lost(const std::string& machine, store::Revision arrived);
 
   bool empty() const { return absences_.empty(); }
@@ -30,7 +31,7 @@ class Absences {
 
  private:
   struct Absence {
-    Millis time_ms = -1;  // duration so far; negative until the first pass()
+    Millis time_ms = -1;  // how long the heartbeat key has been missing; negative until the first pass()
     bool is_asked = false;
   };
 

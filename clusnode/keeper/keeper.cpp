@@ -59,8 +59,8 @@ Result<std::string> read_term(store::Store& store) {
   return found->kvs.empty() ? std::string() : found->kvs.front().value;
 }
 
-// Returns whether the store has changed since the last call. Lease renewals advance change_count() but produce no watch
-// event, so they do not count.
+// Returns whether the store has changed since the last call, apart from lease renewals, which advance change_count()
+// but produce no watch event.
 bool Keeper::has_news() {
   const std::uint64_t count = store_.change_count();
   if (std::exchange(compared_count_, count) == count) return false;
@@ -78,7 +78,7 @@ Status Keeper::round() {
   if (!has_news() && absences_.empty() && inputs_.steady_ms() < compare_again_ms_) return {};
   compare_again_ms_ = inputs_.steady_ms() + kLongestRest_ms;
   const Status kept = keep_all();
-  if (!kept) absences_.clear();  // during an outage, no machine could restore its heartbeat key
+  if (!kept) absences_.clear();  // restart the absence timers: no machine can restore its heartbeat key in an outage
   return kept;
 }
 
@@ -100,7 +100,7 @@ Status Keeper::keep_all() {
   return {};
 }
 
-// Applies one cluster's due timers, and only then marks its nodes up or down.
+// Updates one cluster: first applies its due timers, and then marks its nodes up or down to match their machines.
 Status Keeper::keep(const std::string& cluster_id) {
   model::Context context{store_, inputs_.random, inputs_.clock};
   const auto view = model::read_view(context, cluster_id);

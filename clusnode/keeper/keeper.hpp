@@ -20,9 +20,9 @@ inline constexpr char kKeeperKey[] = "site/keeper";
 Result<std::string> read_term(store::Store& store);  // returns the election key's value; empty if nobody is elected
 inline std::string machine_of(const std::string& term) { return term.substr(0, term.find(' ')); }
 
-// How long the keeper leaves a due timer to a waiting program, which applies it with its own fault scenario. The delay
-// is invisible, because every reader applies due timers as of their due time. Real clusters get no delay, because their
-// clients would notice it.
+// How long the elected daemon delays a simulated cluster's due timer, so that a waiting client can apply it with its
+// own injected faults. The delay is invisible, because readers apply timers as of their due time. Real clusters get no
+// delay, because their clients would notice it.
 inline constexpr Millis kLeftToPrograms_ms = 1'000;
 
 class Keeper {
@@ -35,7 +35,7 @@ class Keeper {
     std::function<config::Config()> configuration;  // returns the settings for simulated resources
   };
 
-  // All writes of this keeper are guarded on kKeeperKey still holding `term`.
+  // Starts one term as the elected daemon. Its writes succeed only while the election key still holds `term`.
   Keeper(Inputs inputs, const std::string& term)
       : inputs_(std::move(inputs)), store_(inputs_.store, kKeeperKey, term) {}
 
