@@ -30,8 +30,8 @@ ListedCertificate entry_for(const net::CertificateFacts& certificate);
 
 Result<bool> is_revoked(store::Store& store, const net::CertificateFacts& certificate);
 
-// Returns all issued and revoked certificates, sorted by name and age. Like the following functions, throws a Refusal
-// on failure, and can then be retried.
+// Returns all issued and revoked certificates, sorted by name and age. Throws a Refusal on failure, like the functions
+// below; all can be retried.
 std::vector<ListedCertificate> list_certificates(store::Store& store);
 void list_as_issued(store::Store& store, ListedCertificate certificate, Millis now_ms);
 

@@ -25,7 +25,8 @@ bool LocalCertificate::admits(const net::Peer& peer) const {
 }
 
 bool LocalCertificate::is_new(Time now) const {
-  constexpr std::chrono::seconds kMoment{2};  // well below the time for which a client retries
+  // How long a certificate counts as new; well below a client's retry timeout.
+  constexpr std::chrono::seconds kMoment{2};
   const std::lock_guard lock(mutex_);
   return now - written_ < kMoment;
 }
@@ -34,7 +35,7 @@ void LocalCertificate::renew_if_due(Time now) {
   std::unique_lock lock(mutex_);
   if (now - written_ < kLife && !serial_.empty()) return;
   const std::string text = local_certificate_file(keys_, self_);
-  // Accept the new certificate before any program can read it.
+  // Start accepting the new certificate before the file is written, since clients may read it at once.
   next_serial_ = net::facts_in_pem(text).serial;
   lock.unlock();
   write_file(file_, text, 0644);

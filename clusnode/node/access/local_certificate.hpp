@@ -1,7 +1,7 @@
 #pragma once
-// Rotates the certificate with which programs under Wine, which has no Unix sockets, prove that they can read the
-// daemon's folder. Only the current certificate opens a connection, so a copy soon becomes useless. The library rereads
-// the file for each connection. Thread-safe.
+// Rotates the client certificate for local programs under Wine, which has no Unix sockets. Having it proves read access
+// to the daemon's folder. Only the current certificate opens a connection, so a stolen copy soon becomes useless.
+// Clients reread the file for each connection. Thread-safe.
 #include <chrono>
 #include <map>
 #include <mutex>
@@ -17,7 +17,7 @@ class LocalCertificate {
   using Time = std::chrono::steady_clock::time_point;
   static constexpr std::chrono::hours kLife{1};
 
-  // Starts with the certificate that open_to_programs() has written.
+  // Reads the initial certificate from the file that open_to_programs() has written.
   LocalCertificate(const Files& files, net::SiteKeys keys, Machine self, Time now);
 
   // Returns whether the peer is on loopback, and its certificate was the current one when it connected.
@@ -35,7 +35,7 @@ class LocalCertificate {
   const Path file_;
   const net::SiteKeys keys_;
   const Machine self_;
-  mutable std::mutex mutex_;  // guards the following members
+  mutable std::mutex mutex_;  // guards the following fields
   std::string serial_, next_serial_;
   Time written_;
   std::map<std::string, Time> replaced_;  // when each earlier certificate was replaced, by serial number

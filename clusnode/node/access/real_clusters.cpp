@@ -39,8 +39,8 @@ T read_or_end(Result<T> read) {
   return *std::move(read);
 }
 
-// Returns `text` up to its first slash. IDs are not escaped in keys, so an ID with a slash addresses the rows of the
-// cluster that its first part names.
+// Returns the cluster ID at the start of `text`, up to the first slash. IDs are not escaped in keys, so "A/B" would
+// address the rows of cluster A.
 std::string leading_id(std::string_view text) { return std::string(text.substr(0, text.find('/'))); }
 
 bool meets_prefix(store::Span span, std::string_view prefix) {
@@ -59,8 +59,8 @@ bool deletes_key(const std::vector<store::Op>& branch, const std::string& key) {
 
 class Judgement {
  public:
-  // `is_manager`: the caller has administrator rights. `knows_real`: its library also supports real clusters, though
-  // perhaps not those that use the site's etcd votes.
+  // Starts the permission check of one transaction. `is_manager`: the caller is an administrator. `knows_real`: it is,
+  // and its client library supports real clusters, though perhaps not those whose quorum follows etcd's voters.
   Judgement(bool is_manager, bool knows_real, store::Store& copy)
       : is_manager_(is_manager), knows_real_(knows_real), copy_(copy) {}
 
@@ -68,7 +68,7 @@ class Judgement {
   // if a touched row has since become part of a real cluster.
   std::vector<store::Guard> keep_out(const store::Txn& txn) {
     for (const store::Op& op : txn.otherwise) visit(op);
-    if (!relied_on_.empty())  // guards cannot protect the `otherwise` branch
+    if (!relied_on_.empty())  // guards cannot protect the `otherwise` branch from a stale replica
       deny("Rows that may come to belong to a real cluster can only be changed in the first branch of a transaction.");
     for (const store::Op& op : txn.then) visit(op);
     std::vector<store::Guard> guards;
@@ -179,8 +179,8 @@ class Judgement {
       touch_cluster(key.substr(behind_block + 1));
   }
 
-  // Checks a range deletion. No library deletes a range that spans clusters, so such a range counts as touching all of
-  // them.
+  // Checks the permission for a range deletion. A range that spans clusters, which the client library never deletes,
+  // needs permission for all clusters.
   void touch_range(store::Span span) {
     if (span.key.starts_with(kInClusters)) {
       const std::string all = keys::all_of_cluster(leading_id(span.key.substr(kInClusters.size())));
@@ -232,7 +232,7 @@ class Judgement {
 
   const bool is_manager_, knows_real_;
   store::Store& copy_;
-  store::Revision as_of_ = 0;  // the replica's revision at the first read, which the guards use
+  store::Revision as_of_ = 0;  // the replica's revision at the first read; the guards fail on later changes
   std::set<std::string> touched_;
   std::optional<std::vector<store::Kv>> real_clusters_;
   // For each key prefix, the first and last key that the permission check depends on.

@@ -8,11 +8,11 @@ namespace clus::node {
 enum class Role {
   Reader,         // has a read-only certificate
   LocalUser,      // a user of this machine, on the Unix socket or with the local certificate
-  Administrator,  // a local user in Managers, another machine, or a read-write certificate
+  Administrator,  // a privileged local user, another machine, or a read-write certificate
 };
 
-// Fails with AccessDenied for a Reader. The overload with `txn` also denies every role a put or deletion of the
-// daemons' own keys, in either branch.
+// Checks that the role may write; fails with AccessDenied for a Reader. The overload with `txn` also rejects, for every
+// role, writes to keys that are reserved for the daemons.
 Status check_may_change(Role role);
 Status check_may_change(Role role, const store::Txn& txn);
 
