@@ -51,11 +51,12 @@ void declare_ranges(CLI::App& command, Ranges& ranges);
 
 void declare_yes(CLI::App& command, bool& is_confirmed);  // declares --yes, for the commands that stop a voter
 
-// Starts the daemon and the runner after init, join, restore or recover, and returns the exit status. With
+// Starts the daemon and the resource runner after init, join, restore or recover, and returns the exit status. With
 // `in_foreground`, returns only when the daemon exits.
 int serve(const Files& files, bool in_foreground);
 
-// Starts the runner next to a running daemon, if the allowlist exists. Waits up to 10 seconds for a majority first.
+// Starts the runner, the process that runs resources, if this machine has an allowlist. First waits up to 10 seconds
+// for an etcd majority.
 void add_runner(const Files& files);
 
 }  // namespace clus::node

@@ -18,11 +18,11 @@
 namespace clus::node {
 namespace {
 
-// Writes a failure to the daemon's log file. Drops root first, because root does not open that file.
+// Writes a failure to the daemon's log file. Switches from root to the system user first, who owns that file.
 void log_failure(const Files& files, const std::string& failure) {
   try {
     if (is_root_of_system(files) && exists(files.settings())) leave_root(files);
-  } catch (const Refusal&) {  // report the original failure instead
+  } catch (const Refusal&) {  // ignore this error, and report the original failure
   }
   open_log_file(files);
   log::error(failure);
@@ -37,8 +37,8 @@ struct RunOptions {
   bool without_member = false, without_runner = false;
 };
 
-// Implements "clusnode run". --without-member also omits the runner, which must not inherit the sandbox of the daemon's
-// systemd unit.
+// Implements "clusnode run": runs the daemon, etcd and the resource runner in the foreground. --without-member omits
+// etcd and also the runner, which must not inherit the sandbox of the daemon's systemd unit.
 int run(const Files& files, const RunOptions& options) {
   (void)log::open({.file = {}, .console = log::Level::Info});
   try {
