@@ -31,8 +31,6 @@ namespace {
 using runner::Rules;
 using runner::shown;
 
-// ---- Reading and editing the allowlist file -------------------------------------------------------------------------
-
 struct LoadedRules {
   std::string text{};  // the file's contents; empty if there is no file
   Rules rules{};
@@ -142,8 +140,6 @@ Merger merge_saved(Rules& rules, const Rules& saved) {
   return merger;
 }
 
-// ---- Printing allowlist entries, and asking for confirmation --------------------------------------------------------
-
 void say_field(std::string title, const std::string& value) {
   constexpr std::size_t kWidth = 12;
   title.resize(kWidth, ' ');
@@ -230,8 +226,6 @@ void require_consent(const std::string& machine) {
     throw Refusal("Not confirmed: the allowlist is unchanged. Use --yes to skip the prompt.");
 }
 
-// ---- Deriving allowlist entries from a resource ---------------------------------------------------------------------
-
 std::string cluster_id_for(model::Context context, const Settings& settings, const std::string& name) {
   if (!name.empty()) {
     const auto found = model::find_cluster(context, name);
@@ -276,8 +270,8 @@ std::vector<NamedWish> wishes_for(const Files& files, const Settings& settings, 
   return {{options.resource, must(model::read_wish(context, cluster_id, resource->name))}};
 }
 
-// Copies `ends_with_processes` from an existing entry for the same unit, because start parameters do not change whether
-// a unit needs fencing.
+// Copies the fencing setting (`ends_with_processes`) from an existing allowlist entry for the same unit, because start
+// parameters do not change whether a unit needs fencing.
 void keep_fencing(runner::UnitEntry& entry, const Rules& rules) {
   for (const runner::Entry& other : rules.entries)
     if (const auto* unit = std::get_if<runner::UnitEntry>(&other); unit != nullptr && unit->unit == entry.unit)
@@ -354,7 +348,7 @@ void check_entry(const runner::Entry& entry) {
     warn_of_open_arguments(*application);
 }
 
-// Waits briefly until the runner has evaluated the new allowlist, so that a following `clusctl health` is up to date.
+// Waits briefly until the resource runner has evaluated the new allowlist, so that `clusctl health` is up to date.
 void await_readiness(const Files& files, const Settings& settings) {
   if (!ProcessLock::holder(files.runner_lock())) return;
   const auto site = open_site(files, settings);
@@ -364,8 +358,8 @@ void await_readiness(const Files& files, const Settings& settings) {
   });
 }
 
-// Registers the DLL's resource type in this machine's real cluster and binds it to the DLL, without waiting for the
-// runner to do so.
+// Registers a resource DLL's type in this machine's cluster, and binds the type to the DLL. The runner would do the
+// same, but later.
 void make_type_real(const Files& files, const Settings& settings, const runner::DllEntry& entry) {
   const auto site = open_site(files, settings);
   SystemRandom random;

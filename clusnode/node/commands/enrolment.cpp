@@ -36,8 +36,8 @@ void remove_member(const Settings& settings, const Machine& machine, const Tls& 
          [&] { list.remove(peer_url(machine)); });
 }
 
-// Removes a machine's etcd member and then its roster entry, and returns the new roster. In this order, an interrupted
-// removal can be repeated.
+// Removes a machine's etcd member and then its entry in the machine list, and returns the new list. This order lets an
+// interrupted removal be repeated.
 Roster drop_machine(const Settings& settings, const Machine& machine, const Tls& tls) {
   Roster(settings.roster).dismiss(machine);
   if (machine.votes) remove_member(settings, machine, tls);
@@ -59,8 +59,8 @@ void take_out(const Settings& settings, const Machine& machine, const Tls& tls) 
         cluster + " node evict " + machine.name);
 }
 
-// Removes this machine from the site. Stops the runner first, because it needs the site to move its groups, and
-// restarts it if the removal fails.
+// Removes this machine from the site. First stops the resource runner, which needs the site to move its groups away,
+// and restarts it if the removal fails.
 void take_out_self(const Files& files, const Settings& settings, const Tls& tls) {
   const Machine& self = *settings.roster.find(settings.self.name);
   Roster(settings.roster).dismiss(self);
@@ -80,8 +80,8 @@ void stay(const Files& files, const Settings& settings) {
       ". Nothing was changed.");
 }
 
-// Adds this machine to etcd as a learner, starts the member, and promotes it. The caller owns `member`, so that it
-// keeps voting during a rollback.
+// Adds this machine to etcd as a learner, starts the etcd process in `member`, and promotes it. The process outlives a
+// failure, so that it keeps voting during the caller's rollback.
 void become_voter(const Files& files, const Settings& settings, const Tls& tls, std::optional<Member>& member) {
   const Machine& self = settings.self;
   MemberList list(members_beside(settings, self, tls));
@@ -120,8 +120,8 @@ Roster roster_at(const config::Endpoint& other, const Files& files, const Tls& t
   return roster;
 }
 
-// Applies `change` to the site's roster through the other voters. Retries, because a voter that has just joined can
-// cost the majority until its daemon runs.
+// Applies `change` to the site's machine list through the other voters. Retries, because the majority can be missing
+// until a new voter's daemon runs.
 Roster change_site(const Settings& settings, const Tls& tls, const std::function<void(Roster&)>& change) {
   const auto change_or_end = [&](Roster& roster) {
     try {
@@ -159,7 +159,7 @@ void refuse_dismissed(const Files& files, const Settings& settings) {
   if (const auto found = learn_dismissal(files, settings, other_machines(settings))) throw Refusal(found->reason);
 }
 
-// Throws if `roster` would not admit this machine with its stored options, which a repeated join cannot override.
+// Throws if the machine list would reject this machine's saved name or address, which a repeated join cannot change.
 void check_admission(Roster roster, const Machine& self) {
   try {
     roster.admit(self);
@@ -188,9 +188,9 @@ void leave_replaced_site(const Files& files, Settings& settings, const Roster& s
   save_settings(files, settings);
 }
 
-// Removes a dead roster entry with this machine's name and address, so that a container that has lost its volume can
-// rejoin unattended. Does nothing if that entry holds a lock that requires fencing: root must first confirm that its
-// mounts are gone.
+// Removes a dead machine with this machine's name and address from the site, so that a container that has lost its
+// volume can rejoin unattended. Does nothing if the dead machine holds a resource lock that requires fencing: root must
+// first confirm that its mounts are gone.
 void replace_former_self(Settings& settings, const Tls& tls) {
   const Machine* const listed = settings.roster.find(settings.self.name);
   if (listed == nullptr || !share_address(*listed, settings.self) || !is_own_host(listed->host)) return;
@@ -216,7 +216,8 @@ void replace_former_self(Settings& settings, const Tls& tls) {
 void enter_site(const Files& files, Settings& settings, const Tls& tls) {
   Roster(settings.roster).admit(settings.self);
   save_settings(files, settings);
-  // Skip the write when resuming with etcd data: the site may have no majority until this member runs again.
+  // Add this machine to the list, unless a resumed join has etcd data: the site may then lack a majority until this
+  // member runs.
   if (!has_member_data(files))
     settings.roster = change_site(settings, tls, [&](Roster& roster) { roster.admit(settings.self); });
   settings.self = *settings.roster.find(settings.self.name);
@@ -241,7 +242,7 @@ void warn_of_two_voters(const Roster& roster) {
 
 // Makes this machine a voter, using a temporary etcd process that has exited on return. Rolls back on failure.
 void win_vote(const Files& files, Settings& settings, const Tls& tls) {
-  // Skip the write when resuming with etcd data: the site may have no majority until this member runs again.
+  // Record the vote, unless a resumed command has etcd data: the site may then lack a majority until this member runs.
   if (!has_member_data(files))
     settings.roster = change_site(settings, tls, [&](Roster& roster) { roster.give_vote(settings.self); });
   settings.roster.give_vote(settings.self);
@@ -343,7 +344,7 @@ void join_site(const Files& files, Settings settings, const config::Endpoint& ot
       if (!replaces(successor.id, settings.roster.id)) throw Refusal(dismissed->reason);
       leave_replaced_site(files, settings, successor);
     } else if (settings.has_joined) {
-      if (dismissed) throw Refusal(dismissed->reason);  // a removed container must not rejoin by itself
+      if (dismissed) throw Refusal(dismissed->reason);  // a removed machine must not rejoin when its container restarts
       return stay(files, settings);
     } else {
       say("The earlier join of " + settings.self.name + " resumes with its original options.");
@@ -372,7 +373,7 @@ void take_free_vote(const Files& files, std::size_t wanted_voters) {
     settings.roster = want_voters(settings, tls, wanted_voters);
   }
   if (settings.self.votes) {
-    // Start etcd's unit, in case an earlier "clusnode vote" was interrupted just before that step.
+    // start_daemon() also starts etcd's systemd unit, which an interrupted "clusnode vote" may have left stopped.
     if (ProcessLock::holder(files.daemon_lock())) start_daemon(files);
     say(settings.self.name + " is already a voter.");
     if (wanted_voters != 0) tell_of_count(settings.roster);
@@ -402,7 +403,8 @@ void give_up_vote(const Files& files, std::size_t wanted_voters) {
   refuse_dismissed(files, settings);
   const Tls tls = tls_of(files, settings);
   require_voters_up(settings, tls);
-  // Each step is idempotent, and the member's data is deleted last, so repeating an interrupted command resumes it.
+  // Leftover etcd data means that an interrupted command must be resumed: each step is idempotent, and the data is
+  // deleted last.
   const bool has_member = settings.self.votes || has_member_data(files);
   if (has_member && members_beside(settings, settings.self, tls).empty())
     throw Refusal(settings.self.name + " is the last voter. Run \"clusnode vote\" on another machine first.");
@@ -412,7 +414,7 @@ void give_up_vote(const Files& files, std::size_t wanted_voters) {
   remove_member(settings, settings.self, tls);
   settings.roster = change_site(settings, tls, [&](Roster& roster) { roster.take_vote(settings.self); });
   settings.self.votes = false;
-  // The daemon also saves the new roster in the settings file. Wait for that, or it could undo the following save.
+  // Wait until the daemon has saved the new machine list in the settings file, or it could overwrite the save below.
   soon(5s, [&] { return load_settings(files).roster == settings.roster; });
   save_settings(files, settings);
   stop_member_unit(files);

@@ -13,12 +13,13 @@
 
 namespace clus::node {
 
-// Implement "clusnode init" and "join", with the operator's options in `wanted`. The caller then starts the daemon.
+// found_site() implements "clusnode init", and join_site() "clusnode join", with the operator's options in `wanted`.
+// The caller then starts the daemon.
 void found_site(const Files& files, Settings wanted);
 void join_site(const Files& files, Settings wanted, const config::Endpoint& other);
 
-// take_free_vote() makes this machine an etcd voter while its daemon keeps running. give_up_vote() reverses that while
-// its runner keeps running. Both first set the site's number of voters, unless `wanted_voters` is 0.
+// take_free_vote() makes this machine an etcd voter, and give_up_vote() a non-voter, without stopping its resources.
+// Both first set the site's number of voters, unless `wanted_voters` is 0.
 void take_free_vote(const Files& files, std::size_t wanted_voters);
 void give_up_vote(const Files& files, std::size_t wanted_voters);
 

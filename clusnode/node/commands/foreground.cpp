@@ -45,8 +45,8 @@ class Children {
     }
   }
 
-  // Stops the runner. Also signals the child directly, because a runner that has just started does not hold its lock
-  // file yet.
+  // Stops the resource runner. Signals the child process directly too, because a new runner cannot yet be found by its
+  // lock file.
   void end_runner() {
     if (runner_ != 0) ::kill(runner_, SIGTERM);
     signal_runner_to_end(files_);

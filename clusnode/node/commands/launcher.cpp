@@ -43,8 +43,8 @@ void signal_daemon_to_end(const Files& files) {
   }
 }
 
-// Restarts the daemon by sending SIGHUP to its foreground parent. Killing the daemon directly would make the parent
-// stop the runner, too.
+// Restarts the daemon by sending SIGHUP to its parent, the foreground "clusnode run". Killing the daemon directly would
+// make the parent stop all resources.
 void restart_in_foreground(const Files& files, pid_t parent) {
   if (parent <= 0) throw Refusal("The daemon runs in another container. Restart it there.");
   const auto before = ProcessLock::holder(files.daemon_lock());
@@ -58,7 +58,7 @@ void restart_in_foreground(const Files& files, pid_t parent) {
 
 void start_daemon(const Files& files) {
   load_settings(files);
-  if (ProcessLock::holder(files.daemon_lock())) {  // a new voter still needs its etcd unit started
+  if (ProcessLock::holder(files.daemon_lock())) {  // already running, but etcd's unit may not be, on a new voter
     if (has_units(files) && systemd_does({"is-active", kDaemonUnit}, -1)) tell_both_units("start");
     return;
   }

@@ -40,10 +40,10 @@ UnitNames units_with(Path (*drop_in_of)(const std::string&)) {
   return found;
 }
 
-// Returns the path of a marker that exists while drop-ins are being changed, so that an interrupted run is resumed.
+// Returns the path of a marker that exists while drop-ins are being changed, so that an interrupted change is resumed.
 Path unfinished_mark(const Files& files) { return files.runner_run() / "units-unfinished"; }
 
-// Returns the units in the allowlist, or nullopt if the allowlist is invalid.
+// Returns the units in the allowlist, none outside a site, or nullopt if the allowlist is invalid.
 std::optional<UnitNames> listed_units(const Files& files) {
   if (!exists(files.settings()) || !exists(files.permissions())) return UnitNames();
   const auto text = runner::read_rules_text(files.permissions());
@@ -67,8 +67,8 @@ void stop_outside_cluster(const processes::Unit& unit) {
     std::cerr << "clusnode: " << failure->what() << " Make sure that the service has stopped.\n";
 }
 
-// Stops the unit and removes the runner's drop-in, if a runner left that behind when it was killed or after a failed
-// stop.
+// Cleans up a unit that a killed resource runner or a failed stop has left behind: stops it, and removes the runner's
+// drop-in.
 void free_from_ended_runner(const Files& files, const processes::Unit& unit) {
   const std::string scope = processes::scope_in_drop_in(unit.name());
   if (scope.empty() || (ProcessLock::holder(files.runner_lock()) && !unit.other(scope).is_at_rest())) return;
@@ -103,8 +103,8 @@ void with_systemd(const std::function<void(processes::Bus&)>& work) {
   if (outcome.status != Error::None) throw Refusal(outcome.why);
 }
 
-// Returns the drop-ins for the listed units and the unmanaged mounts that they pull in. `clusnode allow` rejects units
-// with such mounts, but the allowlist can be edited and units can change.
+// Returns the drop-ins that restrict the allowlist's units, and the unlisted mounts that they pull in, to starts by the
+// cluster. `clusnode allow` rejects units with such mounts, but the allowlist and the units can be edited.
 DropIns drop_ins_for(processes::Bus& bus, const UnitNames& listed) {
   DropIns texts;
   std::map<std::string, UnitNames> users;  // the listed units that pull in each mount
@@ -155,7 +155,8 @@ void with_allowlist_locked(const Files& files, const std::function<void()>& work
 
 void check_unit(const Files& files, const std::string& name, const UnitNames& listed) {
   if (!manages_units(files)) return;
-  // Errors from systemd are ignored in this check, because the resource's start also detects a wrong unit name.
+  // Check the unit's name and ordering. Ignore errors from systemd, because starting the resource also detects a wrong
+  // name.
   std::optional<processes::Failure> flaw;
   processes::outcome_of([&] {
     processes::Bus bus([](const std::string&) {});

@@ -11,23 +11,23 @@
 
 namespace clus::node {
 
-// Validates a unit for the allowlist, and prints the effects of allowing it. Rejects an alias, a wrapper, an ordering
-// cycle and unmanaged dependencies. `listed` already includes the unit.
+// Checks that a systemd unit may be added to the allowlist, and prints the effects. Rejects an alias, a wrapper, an
+// ordering cycle and dependencies outside the cluster's control. `listed` already includes the unit.
 void check_unit(const Files& files, const std::string& name, const std::set<std::string>& listed);
 
 // Returns a warning for each mount or service that the unit pulls in outside the cluster's control.
 std::vector<std::string> dangers_of_unit(const Files& files, const std::string& name,
                                          const std::set<std::string>& listed);
 
-// Installs the restricting drop-in for the allowlist's units and their unmanaged mounts, and removes it from all other
-// units. Stops a newly restricted unit that runs outside the cluster, removes a dead runner's drop-ins from unlisted
-// units, and completes an interrupted call. An invalid allowlist changes nothing. The caller must hold
-// Files::permissions_lock().
+// Makes the allowlist's units, and the mounts that they pull in, startable only by the cluster, through a systemd
+// drop-in, and frees all other units. Also stops a newly restricted unit that runs outside the cluster, removes a dead
+// runner's drop-ins from unlisted units, and completes an interrupted call. An invalid allowlist changes nothing. The
+// caller must hold Files::permissions_lock().
 void sync_listed_units(const Files& files);
 
 void lock_and_sync_listed_units(const Files& files);
 
-// Removes the restricting drop-in from all units. The next start of the daemon's unit restores it.
+// Lets all units start outside the cluster again, by removing their drop-ins, until the daemon's unit next starts.
 void release_listed_units(const Files& files);
 
 }  // namespace clus::node

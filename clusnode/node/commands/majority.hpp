@@ -1,5 +1,5 @@
 #pragma once
-// The checks and notifications around stopping an etcd voter.
+// Warns before an etcd voter is stopped, and records afterwards that it is down.
 #include "node/host/files.hpp"
 
 namespace clus::node {
@@ -8,7 +8,7 @@ namespace clus::node {
 // for confirmation and throws a Refusal if it is declined.
 void confirm_loss_of_majority(const Files& files, bool is_confirmed);
 
-// Marks this machine's stopped voter as down for real clusters. Otherwise they would claim for several seconds that
+// Records at once that this machine's etcd voter is down. Otherwise real clusters would report for several seconds that
 // they can survive another failure.
 void report_stopped_voter(const Files& files);
 

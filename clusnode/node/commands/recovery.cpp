@@ -29,8 +29,8 @@ std::string names_of(const std::vector<Machine>& machines) {
   return names;
 }
 
-// Returns whether any member confirms a majority within 5 seconds, which allows for an election. A member too busy to
-// read counts if it still reports a leader, since it would have dropped a leader without a majority by then.
+// Returns whether any etcd member confirms a majority within 5 seconds, which allows for an election. A member too busy
+// to read counts if it still reports a leader, because a leader without a majority steps down sooner.
 bool has_majority(const Settings& settings, const Tls& tls) {
   const auto finds_one = [](const net::Address& member) {
     const bool confirms = soon(std::chrono::seconds(5), [&] {
@@ -49,8 +49,8 @@ bool has_majority(const Settings& settings, const Tls& tls) {
   return std::any_of(answers.begin(), answers.end(), [](std::future<bool>& each) { return each.get(); });
 }
 
-// Returns the first machine that belongs to this site or a successor and has a majority, or null. Skips the rosters in
-// `tried`, which are known to have no majority.
+// Returns the first machine whose site has an etcd majority and is this site, or one that has replaced it; null if
+// there is none. Skips the machine lists in `tried`, which have no majority.
 const Sighting* find_working(const std::vector<Sighting>& sightings, const std::string& site_id,
                              std::vector<Roster> tried, const Tls& tls) {
   for (const Sighting& each : sightings) {

@@ -12,8 +12,8 @@ namespace clus::node {
 
 void back_up_site(const Files& files, const Path& file);
 
-// Creates a new site on this machine from a backup. If `wanted` has 0 voters, keeps the backup's number. As with
-// recover_site(), an interrupted call can be repeated, and the caller starts the daemon.
+// Creates a new site on this machine from a backup; the caller then starts the daemon. Keeps the backup's number of
+// voters if `wanted` has 0. An interrupted restore or recovery can be repeated.
 void restore_site(const Files& files, Settings wanted, const Path& file);
 void recover_site(const Files& files, bool accepts_loss);
 

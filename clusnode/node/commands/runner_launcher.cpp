@@ -16,11 +16,12 @@ namespace {
 
 // Timeouts for starting and stopping the runner. The second equals TimeoutStopSec of its systemd unit.
 constexpr std::chrono::seconds kRunnersStart{30}, kRunnersStop{600};
-constexpr std::chrono::seconds kShiftsOpening{120};  // wait for a new lease; the previous one may have to expire first
+// Timeout for a new runner to get its lease; the old lease may have to expire first.
+constexpr std::chrono::seconds kShiftsOpening{120};
 
 bool runner_runs(const Files& files) { return ProcessLock::holder(files.runner_lock()).has_value(); }
 
-// Reads the lease of this machine's runner from the local replica if possible, to see what local programs see.
+// Reads the lease of this machine's resource runner, from the local replica if possible, as local clients do.
 class OwnShift {
  public:
   OwnShift(const Files& files, const Settings& settings)
@@ -35,7 +36,8 @@ class OwnShift {
     return shift && shift->takes_orders() ? shift->id : "";
   }
 
-  bool has_interfaces() const {  // a machine can join a real cluster only once its interfaces are published
+  // Returns whether this machine's network interfaces are published, which it needs to join a real cluster.
+  bool has_interfaces() const {
     const auto found = read(interfaces_key_);
     return found && !found->kvs.empty();
   }

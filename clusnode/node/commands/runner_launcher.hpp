@@ -1,12 +1,12 @@
 #pragma once
-// Starts and stops the runner, through systemd if its unit is installed, and otherwise in the background. Failures are
-// thrown.
+// Starts and stops the runner, the process that runs this machine's resources, through systemd or else in the
+// background. Failures are thrown.
 #include "node/host/files.hpp"
 
 namespace clus::node {
 
-// Starts the runner if the allowlist exists, and under systemd enables it at boot. With `has_majority`, waits until the
-// runner holds its lease, so that a cluster created next is real.
+// Starts the resource runner if the allowlist exists, and under systemd enables it at boot. With `has_majority`, waits
+// until the runner holds its lease, because a cluster created earlier could be simulated.
 void start_runner(const Files& files, bool has_majority);
 
 // Stops the runner, and waits until it has stopped its resources and exited.

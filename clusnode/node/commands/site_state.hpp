@@ -6,7 +6,7 @@
 
 namespace clus::node {
 
-std::shared_ptr<store::Store> open_site(const Files& files, const Settings& settings);  // opens etcd directly
+std::shared_ptr<store::Store> open_site(const Files& files, const Settings& settings);  // connects directly to etcd
 
 // Opens the local replica. Returns null in builds with the system's SQLite, because direct reads depend on SQLite's
 // internals.

@@ -16,8 +16,8 @@ struct FinalRefusal : Refusal {
 
 void say(const std::string& line);
 
-// Retries `step` until it throws no Refusal or `limit` has passed, and prints `awaited` after 2 seconds. Fails at once
-// if the etcd process `member` exits.
+// Retries `step` until it throws no Refusal, printing "Waiting until `awaited`" after 2 seconds. Throws after `limit`,
+// or at once if the etcd process `member` exits.
 void insist(const std::string& awaited, std::chrono::seconds limit, const std::function<void()>& step,
             Member* member = nullptr);
 
@@ -36,7 +36,7 @@ Tls tls_of(const Files& files, const Settings& settings);
 void check_can_run(Settings& settings, const Tls& tls);
 
 void await_member(Member& member, const Settings& settings, const Tls& tls);
-void finish(const Files& files, Settings& settings);  // marks the machine as joined, and points programs to the site
+void finish(const Files& files, Settings& settings);  // saves the machine as joined, and configures local clients
 
 // Makes `settings` describe a new site that has only this machine.
 void be_first_machine(Settings& settings, const std::string& site_id);
@@ -55,7 +55,8 @@ void refuse_stray_data(const Files& files);
 void delete_state(const Files& files);  // deletes the etcd data, the local replica and other runtime files
 void delete_data(const Files& files);   // like delete_state(), and also deletes the settings
 
-// Paths that hold the data of a replaced site or of a recovery in progress. "clusnode leave" deletes the first two.
+// Paths for the etcd data of a site that a restore has replaced, and for a recovery's working copy and backup.
+// "clusnode leave" deletes the first two.
 inline Path replaced_member_data(const Files& files) { return files.data() / "etcd.replaced"; }
 inline Path salvage_folder(const Files& files) { return files.data() / "etcd.salvage"; }
 inline Path salvaged_state(const Files& files) { return files.data() / "salvaged.backup"; }
