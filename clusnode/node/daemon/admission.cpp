@@ -16,7 +16,7 @@ constexpr std::int64_t kLittle = 8 << 10;  // growth up to this many bytes count
 // How one branch of a transaction would change the size of the state.
 struct Growth {
   store::Size all, data, signatures;
-  bool runs = false;  // whether the branch changes run-time state (Use::Running)
+  bool runs = false;  // whether the branch changes the run-time state of nodes, groups or resources
 
   void count(const std::string& key, std::size_t value_bytes, void (store::Size::*how)(std::size_t, std::size_t)) {
     const Use use = model::keys::use_of(key);
@@ -26,14 +26,14 @@ struct Growth {
     runs = runs || use == Use::Running;
   }
 
-  // Returns whether the branch adds user data. Existing records that grow during a start or move do not count. A large
-  // registry batch does, because its commands are stored, too.
+  // Returns whether the transaction branch adds user data. Records that grow while a group starts or moves do not
+  // count. A large registry batch counts, because its commands are stored too.
   bool adds_data() const {
     return (data.bytes > 0 && (data.keys > 0 || !runs)) || (data.bytes >= 0 && signatures.bytes > kLittle);
   }
 
-  // Returns whether the branch only operates a cluster or frees space. Such a write can be large, because records are
-  // rewritten whole.
+  // Returns whether the transaction branch only changes run-time state or frees space. Such a write may be large,
+  // because records are rewritten whole.
   bool is_upkeep() const { return !adds_data() && (runs || data.bytes < 0); }
 };
 
@@ -115,8 +115,8 @@ Status Admission::judge(const store::Txn& txn, const store::Size& state, const C
               bytes_text(capacity.largest_change()) + " at once. Make smaller changes" +
               (capacity.set_by.empty() ? "." : ", or increase " + capacity.set_by + ", which sets the limit."));
     }
-    // A full site has a reserve for operating its clusters. Keep the last part for small writes, such as the first step
-    // of DestroyCluster.
+    // Large writes may not use the last third of a full site's reserve, so that small ones, such as the first step of
+    // DestroyCluster, still succeed.
     const bool has_room = reserve > (growth->all.bytes <= kLittle ? 0 : capacity.bytes / 8);
     if (is_full && growth->all.bytes > 0 && (growth->adds_data() || !has_room))
       return cause::keep(Error::DiskFull, why_full(capacity, state));
@@ -142,8 +142,8 @@ Status Admission::judge_reach(const store::Txn& txn, const store::Size& state) {
   return {};
 }
 
-// Returns how many bytes are left for starts, moves and similar writes in a full site. They may exceed the quota by 3/8
-// of it; if the state was already larger than the quota, the reserve starts from that size.
+// Returns the bytes left in the reserve with which a full site can still start and move groups. The reserve is 3/8 of
+// the quota, on top of the quota or, if the state already exceeded it, of the state's size.
 std::int64_t Admission::reserve_left(const store::Size& state, const Capacity& capacity) {
   const std::lock_guard lock(mutex_);
   smallest_ = std::min(smallest_, state.bytes);

@@ -1,6 +1,6 @@
 #pragma once
-// Enforces the site's capacity limits on programs' writes. A full site rejects new data, but still accepts writes that
-// operate its clusters or free space. The daemons' own writes are not checked.
+// Enforces the site's storage quota on clients' writes. A full site rejects new data, but still accepts writes that
+// start, stop or move resources, or free space. The daemons' own writes are not checked.
 #include <mutex>
 
 #include "node/site/capacity.hpp"

@@ -14,7 +14,7 @@ namespace clus::node {
 std::string boot_of(const std::string& proc_folder) {
   constexpr int kFirstAfterName = 3, kStartTime = 22;  // field numbers in /proc/PID/stat; see proc(5)
 
-  // A part of the boot ID stays empty if this user may not read its file.
+  // Read the kernel's boot ID and the start time of process 1. Either stays empty if its file is unreadable.
   std::string kernel, stat, started;
   std::ifstream(proc_folder + "/sys/kernel/random/boot_id") >> kernel;
   std::getline(std::ifstream(proc_folder + "/1/stat"), stat, '\0');
@@ -31,7 +31,7 @@ AliveKey::AliveKey(Machine self, std::shared_ptr<store::etcd::Members> members, 
       origin_(origin) {}
 
 // Recreates the heartbeat key if it is missing. Replaces an existing key only at startup; otherwise two clones of a
-// machine would reboot its node forever.
+// machine would keep overwriting it, and each time look like a reboot.
 void AliveKey::round() {
   const std::vector<store::Kv> found = must(origin_.range({.key = key_})).kvs;
   if (found.empty() || !lease_) return take(found.empty() ? 0 : found.front().mod_rev);
@@ -41,7 +41,7 @@ void AliveKey::round() {
 }
 
 // Puts the heartbeat key on a new lease, provided that this machine is still in the site. A removed machine must not
-// act for a successor with the same name.
+// send heartbeats for a new machine with the same name.
 void AliveKey::take(store::Revision replaces) {
   const store::Revision seen = must(origin_.catch_up());
   if (!must(read_roster(origin_)).has(self_)) return;

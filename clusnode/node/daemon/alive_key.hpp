@@ -7,7 +7,7 @@
 
 namespace clus::node {
 
-inline constexpr std::chrono::seconds kLeaseTime{3};  // etcd lease TTL of the heartbeat keys and the keeper's key
+inline constexpr std::chrono::seconds kLeaseTime{3};  // etcd lease TTL of the heartbeat keys and the election key
 
 // Returns an ID that is unique to this boot of the machine. It includes the start time of process 1, because containers
 // share the kernel's boot ID.

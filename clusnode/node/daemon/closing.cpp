@@ -20,8 +20,8 @@ void Pulses::overhear(const store::Batch& batch) {
 Closing::Closing(Pulses& pulses, store::Store& copy, store::Store& origin)
     : pulses_(pulses), copy_(copy), origin_(origin), thread_([this](const std::stop_token& stop) { run(stop); }) {}
 
-// Closes each lease when it expires. Sleeps for less than the shortest lease timeout, so a renewal seen during a sleep
-// cannot expire before the sleep ends.
+// The thread that closes each resource runner's lease when it expires. Sleeps for less than the shortest lease timeout,
+// so that a lease renewed during a sleep cannot expire before the sleep ends.
 void Closing::run(const std::stop_token& stop) {
   constexpr Millis kLongestPause_ms = 1'000, kAfterFailure_ms = 50;
   static_assert(kLongestPause_ms < model::kShortestHold_ms);
@@ -45,8 +45,8 @@ void Closing::run(const std::stop_token& stop) {
   }
 }
 
-// Reads all renewals from etcd if the local replica has an open lease whose renewal this daemon has not seen. Its
-// runner may have died before the daemon started.
+// Loads all lease renewals from etcd if this daemon has seen none for some open lease. Otherwise, a lease whose holder
+// died before the daemon started would never expire.
 void Closing::compare_with_copy() {
   const store::RangeResult shifts = must(copy_.range(store::below(std::string(model::keys::kShifts))));
   const bool knows_all = std::ranges::all_of(shifts.kvs, [&](const store::Kv& row) {
@@ -58,8 +58,8 @@ void Closing::compare_with_copy() {
   pulses_.use([&](auto& closer) { closer.see_all(all, raw_ms()); });
 }
 
-// Closes expired leases. If one belongs to the keeper's machine, also deletes the keeper's key, so that another daemon
-// is elected without waiting for that key to expire.
+// Closes expired leases. If one belongs to the elected daemon's machine, also deletes the election key, so that a
+// successor is elected at once.
 void Closing::close(runner::Closer::Closing closing) {
   const std::string term = must(keeper::read_term(origin_));
   const auto is_keeper = [&](const model::Shift& shift) {

@@ -1,6 +1,6 @@
 #pragma once
-// Monitors the leases ("shifts") of all runners, and closes those that are no longer renewed. Sends no requests to etcd
-// in a site without runners.
+// Monitors the lease ("shift") under which each machine's runner may run resources, and closes leases that are no
+// longer renewed. Sends no requests to etcd in a site without runners.
 #include <condition_variable>
 #include <mutex>
 #include <optional>

@@ -29,8 +29,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-// Short timeouts, so that the daemon soon abandons a silent etcd member. That can lose a write's response, and the
-// program then checks the outcome.
+// Short timeouts, so that the daemon soon abandons a silent etcd member. If that loses a write's response, the client
+// checks whether the write was applied.
 constexpr store::etcd::Timing kTiming{.silence = 400ms, .proof = 1'000ms, .is_polled = true};
 
 class Parts final : public Daemon {
@@ -97,14 +97,15 @@ class Parts final : public Daemon {
   const Tls tls_;  // trusts only machine certificates
   const std::shared_ptr<store::etcd::Members> members_;
   const store::Opened origin_;                   // etcd with its native revisions, for leased keys
-  const std::unique_ptr<store::Store> rebased_;  // etcd with revisions offset after a restore, for programs
+  const std::unique_ptr<store::Store> rebased_;  // etcd with revisions offset after a restore, as clients see them
   Timekeeping time_;
   RemovalWatch removal_watch_;
   Pulses pulses_;
   const std::unique_ptr<store::Replica> replica_;
   Room room_;
   WriteGate write_gate_;
-  const RemovalWatch::Release release_{removal_watch_};  // destroyed before replica_, to unblock its thread
+  // Destroyed before replica_, whose thread may be blocked in admit_programs().
+  const RemovalWatch::Release release_{removal_watch_};
   store::remote::Service service_;
   Survey survey_;
   Upkeep upkeep_;
@@ -117,7 +118,8 @@ class Parts final : public Daemon {
   std::optional<VoterWatch> voter_watch_;
   std::optional<LeaderWatch> leader_watch_;
   std::optional<Closing> closing_;
-  // Declared last so that it stops first. That can take a second, in which the heartbeat key must still be renewed.
+  // The periodic check whether this machine was removed. Declared last so that it stops first: stopping can take a
+  // second, during which the heartbeat key must still be renewed.
   std::optional<Rounds> removal_watch_rounds_;
 };
 

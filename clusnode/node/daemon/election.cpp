@@ -11,7 +11,8 @@
 namespace clus::node {
 
 void Election::round() {
-  // Watch "site/" only if the site has runners. Other sites just poll, because a watch wakes at every write.
+  // Watch the leases and the election key only if the site has a resource runner. Other sites poll, because a watch
+  // wakes at every write.
   const store::Range keys = store::below("site/");
   const auto site = has_runners() ? copy_.watch(keys.key, keys.end, 0) : Error::NotFound;
   act();
@@ -25,16 +26,15 @@ bool Election::has_runners() {
   return found && found->count != 0;
 }
 
-// Waits briefly for a change, and drains all pending changes so that one act() handles them. Returns false if the watch
-// has failed.
+// Waits briefly for a change of the site's keys, and drains all pending changes. Returns false if the watch has failed.
 bool Election::await(store::Watch& site) {
   auto batch = site.next(keeper_ ? std::min<Millis>(keeper_->rest_ms(), kPause.count()) : kPause.count());
   while (batch && !ends_) batch = site.next(0);
   return batch.error() == Error::WaitTimeout;
 }
 
-// Stands for election if there is no keeper, and runs one round while this daemon is the keeper. Resigns if its term
-// has ended or the local replica is unreadable.
+// Stands for election if no daemon is elected, and updates the clusters once if this daemon is. Resigns if its term has
+// ended or the local replica is unreadable.
 void Election::act() {
   const auto term = keeper::read_term(copy_);
   if (keeper_ && (!term || *term != term_)) resign();

@@ -1,7 +1,7 @@
 #pragma once
-// Elects the keeper, the daemon that marks nodes up or down, and runs it while this daemon holds the role. The first
-// daemon to put the keeper's key on an etcd lease wins. In a site with runners, a change of a lease or of that key is
-// handled at once, without waiting for the next poll.
+// Elects the keeper, the one daemon that marks nodes up or down, and does that work while this daemon is elected. The
+// first daemon to put the election key on an etcd lease wins. If the site has a resource runner, changes are watched
+// for instead of polled, to fail over sooner.
 #include <atomic>
 #include <optional>
 

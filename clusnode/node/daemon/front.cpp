@@ -17,8 +17,8 @@ class PermitByRole final : public store::remote::Permit {
   PermitByRole(Role role, const net::Peer& peer, const Managers& managers, store::Store& copy, ChangeLog& changes)
       : role_(role), peer_(peer), managers_(managers), copy_(copy), changes_(changes) {}
 
-  // Authorizes a write, and returns the guards that it needs. Refusals for read-only clients and real clusters stay out
-  // of the audit log, because readers cause them routinely by trying to apply scheduled changes.
+  // Authorizes a write, and returns the guards to add to it. Denials for read-only clients and real clusters stay out
+  // of the audit log, because readers cause them routinely by trying to apply due timers.
   Result<std::vector<store::Guard>> check_change(const store::Txn& txn) override {
     const Status allowed = check_may_change(role_, txn);
     if (!allowed && role_ != Role::Reader) changes_.note_refusal(peer_, txn);
@@ -27,8 +27,8 @@ class PermitByRole final : public store::remote::Permit {
     return check_real_clusters(is_manager ? Role::Administrator : role_, txn, copy_);
   }
 
-  // Refuses an owner ID that a setup call already uses. A client that took over the ID of a dead caller would block the
-  // cleanup of that call, and keep its names and nodes reserved.
+  // Authorizes a client to register `id` as the owner of a setup call such as CreateCluster. Rejects the ID of an
+  // unfinished call: if its caller is dead, that would block the cleanup, and keep its names and nodes reserved.
   Status check_hold(const std::string& id) override {
     if (const Status allowed = check_may_change(role_); !allowed) return allowed;
     const auto attempt = copy_.range({.key = model::keys::attempt(id), .count_only = true});
@@ -49,8 +49,8 @@ class PermitByRole final : public store::remote::Permit {
   ChangeLog& changes_;
 };
 
-// Returns whether the peer uses the certificate for local programs. Checks the name, because older daemons signed that
-// certificate like a remote client's.
+// Returns whether the peer uses the certificate for local programs. Compares the subject name, not the issuer, because
+// older daemons signed that certificate like a remote client's.
 bool has_local_certificate(const net::Peer& peer) { return peer.certificate.name == kLocalPrograms; }
 
 std::string json_text(const nlohmann::json& answer) {
@@ -124,12 +124,13 @@ void Front::turn_away(const net::Request& request, net::Reply& reply, Error erro
   reply.answer(403, body);
 }
 
-// Closes the connections of certificates that are no longer valid. Even an idle connection uses a slot, and may keep a
-// setup call alive.
+// Closes the connections of certificates that are no longer valid. Even an idle connection uses a slot, and may prevent
+// the cleanup of an unfinished CreateCluster.
 void Front::disconnect_refused() {
   for (const std::shared_ptr<net::Caller>& caller : server_.callers()) {
     const Error error = role_of(caller->peer()).error();
-    if (error == Error::Unavailable) return;  // no revocation can be checked, and no remote program is served
+    // Without a current replica, revocations are unknown and no remote client is served.
+    if (error == Error::Unavailable) return;
     if (error != Error::AccessDenied) continue;
     log::info("The connection of the " + caller_text(caller->peer()) + " ends: " + in_words(error));
     caller->disconnect();

@@ -31,7 +31,8 @@ class Front {
         std::shared_ptr<const Clock> clock = std::make_shared<SystemClock>(), Managers managers = {});
 
  private:
-  Result<Role> role_of(const net::Peer& peer);  // fails with AccessDenied, or an error from the local replica
+  // Returns the client's access level; AccessDenied for an invalid certificate.
+  Result<Role> role_of(const net::Peer& peer);
   void serve(const net::Request& request, net::Reply reply);
   void turn_away(const net::Request& request, net::Reply& reply, Error error);
   void disconnect_refused();

@@ -22,7 +22,7 @@ void publish_interfaces(const std::string& machine, store::Store& copy, store::S
   const auto stored = copy.range({.key = key});
   if (!stored) return;  // other threads log why the local replica is not current
 
-  // Create the row only if the site has a runner. An existing row is always kept up to date.
+  // Create the row only if some machine has a resource runner. An existing row is always kept up to date.
   if (stored->kvs.empty()) {
     const auto shifts = copy.range(store::below(std::string(model::keys::kShifts)));
     if (!shifts || shifts->kvs.empty()) return;

@@ -10,7 +10,8 @@ namespace clus::node {
 // Asks a slow etcd leader to hand over. Attempts are spaced out, because each one briefly delays writes.
 void LeaderWatch::round() {
   constexpr std::chrono::seconds kBetweenAttempts{5};
-  // Keep the last known value while the replica is not current, which a slow leader can cause.
+  // Check whether the site has a resource runner. Keep the last answer while the replica lags, which a slow leader can
+  // cause.
   if (replica_.wait(0, 0)) has_runners_ = !stored_voters(copy_).all.empty();
   if (!has_runners_ || net::Clock::now() < rests_until_) return;
   const Settings settings = survey_.settings();

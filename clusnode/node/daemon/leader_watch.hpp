@@ -1,6 +1,6 @@
 #pragma once
-// Moves etcd's leadership away from a slow machine. Active only on voters, in a site with runners. Runs in its own
-// thread, where one round can take seconds. The constructor's references must outlive it.
+// Moves etcd's leadership away from a slow machine, in a background thread. Active only on voters, and only if the site
+// has a resource runner. The constructor's references must outlive the object.
 #include "node/daemon/rounds.hpp"
 #include "node/site/survey.hpp"
 

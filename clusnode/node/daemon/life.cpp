@@ -27,8 +27,8 @@ void allow_many_connections() {
   ::setrlimit(RLIMIT_NOFILE, &files);
 }
 
-// Publishes or clears the error that a "clusnode vote" was interrupted, and returns whether it applies. `is_told` is
-// the previous result.
+// Returns whether a "clusnode vote" was interrupted, and publishes or clears that error for "clusnode status".
+// `is_told` is the previous result.
 bool tell_unfinished_vote(const Files& files, bool is_told) {
   const bool is_unfinished = is_vote_unfinished(files);
   if (is_unfinished == is_told) return is_told;
@@ -57,7 +57,8 @@ class HealthReporter {
 
  private:
   static constexpr int kSignsPerWatchdog = 6;
-  static constexpr std::chrono::seconds kWaitForMajority{10};  // booting must not wait for other machines
+  // Report readiness after this long even without a majority, so that booting continues.
+  static constexpr std::chrono::seconds kWaitForMajority{10};
 
   std::optional<Report> ask() const {
     try {

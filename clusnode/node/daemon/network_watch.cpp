@@ -20,8 +20,8 @@ namespace {
 using ProbeClock = std::chrono::steady_clock;
 constexpr std::chrono::milliseconds kProbeRound{500}, kRoundWithoutProbes{1'000};
 
-// Answers NetworkFacts from netlink and the local replica. Caches the neighbour table, so an instance serves only one
-// probe round.
+// Implements NetworkFacts with netlink and the local replica. Caches the neighbour table, so create one per probe
+// round.
 class KernelAndSite final : public NetworkFacts {
  public:
   explicit KernelAndSite(store::Store& copy) : copy_(copy) {}

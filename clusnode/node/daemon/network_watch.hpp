@@ -1,6 +1,6 @@
 #pragma once
 // Monitors this machine's networks in its own thread, and keeps the published interfaces up to date. The kernel reports
-// link and address changes immediately. Probes run twice per second, and only in a site with a runner.
+// link and address changes immediately. Probes run twice per second, if the site has a resource runner.
 #include <functional>
 #include <thread>
 

@@ -12,13 +12,14 @@ using model::ProbeResult;
 constexpr unsigned kNeighbourRounds = 4;
 // Probe rounds with failed ARP until a target counts as unreachable. The kernel retries ARP once per second.
 constexpr unsigned kUnresolvedRounds = 6;
-// How often TCP must refresh a target's ARP entry to prove real traffic. Closing connections refresh it less often.
+// TCP refreshes of a silent target's ARP entry that prove it reachable. Connections that are merely closing cause
+// fewer.
 constexpr unsigned kHintsOfTraffic = 5;
-// Probe rounds that a machine must miss, while other hosts answer, to count as Missing. This is longer than a whole
-// network takes to fail or recover.
+// Probe rounds that a machine must miss while other hosts answer, before it counts as Missing. A failure or recovery of
+// the whole network reaches all hosts in less time.
 constexpr unsigned kLoneRounds = 4;
-// How many refused TCP probes count as answers without an ARP confirmation. They come once per second, and the kernel
-// waits five seconds before it rechecks a stale ARP entry.
+// How many refused TCP probes count as answers before ARP must confirm the target. This covers the five seconds that
+// the kernel waits before it rechecks a stale ARP entry, at one probe per second.
 constexpr unsigned kRefusalsBeforeArp = 8;
 
 }  // namespace
@@ -113,9 +114,9 @@ void ProbeHistory::end_round(const std::function<Echo(const IpAddress&)>& echo_o
   compare(machine_answers, neighbour_answers, is_confirmed_again);
 }
 
-// Classifies each lost target as Missing, Silent or Absent, depending on whether other hosts answer. For a machine that
-// was never reached, answers from hosts outside the site do not count, because they may come from a local container
-// bridge.
+// Classifies each unreachable target: Missing if it is a machine and other hosts answer, Absent if it was never
+// reached, or else Silent. For a machine that was never reached, answers from outside the site do not count, because
+// they may come from a local container bridge.
 void ProbeHistory::compare(bool machine_answers, bool neighbour_answers, bool is_confirmed_again) {
   const bool is_alone = std::ranges::none_of(targets_, [](const auto& each) { return each.second.is_in_contact(); });
   for (auto& [address, target] : targets_) {

@@ -20,8 +20,8 @@ inline constexpr unsigned kSilentRounds = 8;  // unanswered probe rounds after w
 
 // The outcome of one probe round for one target. "ARP" includes IPv6 neighbour discovery.
 struct Echo {
-  // The state of the target's neighbour entry. Confirmed: by an ARP reply in this round. Hinted: by a TCP connection,
-  // which is weaker, because TCP confirms the entry when it next sends, however long ago it last received.
+  // The state of the target's ARP entry. Confirmed: an ARP reply arrived in this round. Hinted: only TCP has refreshed
+  // the entry, which is weaker evidence, because TCP does so on sending, however long ago it last received.
   enum class Arp { Unknown, Unresolved, Cached, Hinted, Confirmed };
 
   bool has_answered = false;
@@ -39,8 +39,8 @@ class ProbeHistory {
   ProbeHistory() = default;
   explicit ProbeHistory(const model::ProbeResults& published);  // resumes from the results of an earlier daemon
 
-  // Sets the probe targets. `neighbours` are hosts outside the site, such as gateways. `quiet_gateways` are the
-  // neighbours that answer no other machine; they may drop all probes, so they count as lost only when ARP fails.
+  // Sets the probe targets: the site's `machines`, and `neighbours` outside the site. `quiet_gateways` are neighbours
+  // that answer no other machine; they may drop all probes, so they count as lost only when ARP fails.
   void aim(const std::set<IpAddress>& machines, const std::set<IpAddress>& neighbours,
            const std::set<IpAddress>& quiet_gateways = {});
 
@@ -49,8 +49,8 @@ class ProbeHistory {
   // Discards the results and resets the round counters, but remembers which targets were ever reached.
   void restart();
 
-  // Returns the result for each target. The map is empty while no target is reached and a gateway that may drop probes
-  // is still undecided, because clients may still reach this machine.
+  // Returns each target's reachability. Returns no results while nothing is reached and a gateway that may drop probes
+  // is still undecided, to avoid reporting a failure while clients may still reach this machine.
   model::ProbeResults results() const;
 
   bool misses(const IpAddress& target) const;
@@ -65,11 +65,11 @@ class ProbeHistory {
     bool is_quiet_gateway = false;
     bool has_met = false;
     bool used_to_answer = false;  // the target has answered probes, so its silence is significant
-    bool is_confirmed = false;    // ARP has confirmed the target since its last answer, or probes are blocked
+    bool is_confirmed = false;    // the target ignores probes but answers ARP, or the local firewall blocks the probes
     unsigned misses = 0, unresolved = 0, hints = 0;
     unsigned lone_misses = 0;  // rounds that the target missed while other hosts answered
     std::optional<model::ProbeResult> result{};
-    unsigned bare_refusals = 0;  // refusals without ARP confirmation since the last certain answer
+    unsigned bare_refusals = 0;  // refused TCP probes without ARP confirmation, since the last certain answer
 
     Echo weigh_refusal(const Echo& echo);
     void hear(const Echo& echo);

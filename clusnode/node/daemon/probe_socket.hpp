@@ -42,7 +42,7 @@ class ProbeSocket {
 
  private:
   struct Exchange {
-    std::uint64_t token = 0, last_token = 0;  // random, so that only a receiver of the probe can reply
+    std::uint64_t token = 0, last_token = 0;  // nonces of the last two probes, which a reply must echo
     bool has_echo = false;
     bool was_silent = false;
     bool is_blocked = false;

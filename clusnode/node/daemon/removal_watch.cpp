@@ -44,7 +44,7 @@ void RemovalWatch::dismiss(const Dismissal& found) {
   log::error(found.reason);
   try {
     remember_dismissal(files_, found);
-  } catch (const Refusal& refusal) {  // the next daemon must then detect the removal again
+  } catch (const Refusal& refusal) {  // if the record cannot be saved, the next start detects the removal again
     log::warning(refusal.what());
   }
   is_dismissed_ = true;

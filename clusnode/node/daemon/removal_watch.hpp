@@ -15,9 +15,9 @@ class RemovalWatch {
 
   bool is_dismissed() const noexcept { return is_dismissed_; }
 
-  // Asks the other machines whether this machine still belongs to the site. Call it after reaching a majority and
-  // before serving, because the majority may belong to a replaced site. If the machine was removed, blocks until a
-  // Release is destroyed and then throws a Refusal; a replica that kept retrying would make its readers wait.
+  // Returns only if the other machines do not report this machine as removed. Call it before serving clients, even with
+  // an etcd majority, which may belong to a replaced site. After a removal, blocks until shutdown (~Release) and then
+  // throws, because a replica that kept retrying would make its readers wait.
   void admit_programs();
 
   class Release {
@@ -31,8 +31,8 @@ class RemovalWatch {
     RemovalWatch& removal_watch_;
   };
 
-  // Checks for removal; call it once per second. Asks only machines without a heartbeat key and, less often, those of a
-  // replaced site. `copy` is the local replica, or null while that is not current.
+  // Checks whether this machine was removed from its site; call it once per second. Asks only machines without a
+  // heartbeat key and, less often, those of a replaced site. `copy` is the local replica, or null while that is stale.
   void round(const Settings& settings, store::Store* copy);
 
  private:

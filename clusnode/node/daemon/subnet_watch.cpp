@@ -20,8 +20,8 @@ bool answers_a_peer(const IpAddress& host, const std::vector<PeerAddress>& peers
   });
 }
 
-// Classifies a refused TCP probe by whether the target's neighbour entry was confirmed recently. By default, Linux
-// trusts an entry in use for up to 45 seconds, and checks it 5 seconds later.
+// Returns whether a refused TCP probe came from the target itself (Vouched), judging by a recently confirmed ARP entry.
+// By default, Linux trusts an entry in use for up to 45 seconds, and checks it 5 seconds later.
 Echo::Refusal refusal_by(const IpAddress& target, NetworkFacts& around) {
   constexpr std::uint32_t kLongestUnconfirmed_ms = 50'000;
   const bool is_vouched = std::ranges::any_of(around.neighbours(), [&](const auto& each) {
@@ -79,8 +79,8 @@ void SubnetWatch::begin_round(const std::vector<PeerAddress>& peers, NetworkFact
   socket_->begin_round(targets_);
 }
 
-// Returns the gateways to probe while a live machine is silent. A machine that still reaches others probes them too, to
-// show the silent machine that the gateway answers probes.
+// Returns the gateways to probe while a machine with a heartbeat does not answer on this subnet. The published result
+// tells that machine whether the gateway answers probes at all.
 std::set<IpAddress> SubnetWatch::gateways_to_ask(const std::vector<PeerAddress>& peers, NetworkFacts& around) const {
   const auto is_missed = [&](const PeerAddress& peer) {
     const model::MachineAddress& its = peer.published;

@@ -30,7 +30,8 @@ class NetworkFacts {
 
 class SubnetWatch {
  public:
-  // `port` is the daemon's port. `answers` says whether to reply to other machines' probes on this address.
+  // Creates the prober for the local address `own`. `port` is the daemon's port, and `answers` says whether to reply to
+  // other machines' probes.
   SubnetWatch(model::MachineAddress own, std::uint16_t port, bool answers, const model::ProbeResults& published);
 
   bool is_for(const model::MachineAddress& own) const { return own.prefix == own_.prefix; }
@@ -65,7 +66,7 @@ class SubnetWatch {
   std::optional<ProbeSocket> socket_;  // exists only while there are targets
   ProbeTargets targets_;               // the targets of the current round
   std::set<IpAddress> neighbours_;
-  std::map<IpAddress, Prober> probers_;  // the targets that should answer UDP probes
+  std::map<IpAddress, Prober> probers_;  // the machines that should answer UDP probes, to warn of a firewall
 };
 
 }  // namespace clus::node

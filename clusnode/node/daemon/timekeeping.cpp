@@ -41,7 +41,7 @@ void Timekeeping::follow(const Settings& settings, const Machine& machine) {
     const Millis believed_ms = clock_.now(), age_ms = steady_ms() - asked_ms;
     if (report.time_ms != 0 && age_ms <= kLimit.count())
       clock_.follow(time_by_answer(report.time_ms, age_ms, believed_ms), report.utc_offset_ms);
-  } catch (const std::exception&) {  // the clock keeps running unsynchronized
+  } catch (const std::exception&) {  // no answer; the clock runs on unsynchronized
   }
 }
 

@@ -18,8 +18,8 @@ class Timekeeping {
   // machine's clock. Call this after reaching a majority, and before the daemon serves or is elected.
   void begin(const Settings& settings);
 
-  // Synchronizes the clock with the machine `keeper`, which provides the site's time; an empty name does nothing. Call
-  // this once per second.
+  // Synchronizes the clock with the elected machine `keeper`, or with the system clock if that is this machine. An
+  // empty name does nothing. Call this once per second.
   void round(const Settings& settings, const std::string& keeper);
 
  private:

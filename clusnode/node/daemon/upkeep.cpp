@@ -44,7 +44,8 @@ void Upkeep::round(unsigned number) {
   if (number <= kRarely || number % kRarely == 0) survey_.look_around(&connections_);
   if (own && own->is_full) make_room(members.front(), *own);
   if (own && own->leads && number % kRarely == 0) (void)compactor_.run();
-  // Every daemon compacts old lease renewals, because renewals continue while the daemon on etcd's leader is down.
+  // Compact old lease renewals on every machine, because they accumulate even while the daemon on etcd's leader is
+  // down.
   const store::Revision reached = replica_.revision();
   if (any && any->has_leader && reached > replica_.last_change())
     (void)limiter_.drop_renewals(reached, room_.of_site().history_bytes);
@@ -68,7 +69,8 @@ void Upkeep::remember(const Roster& roster) {
 void Upkeep::make_room(const net::Address& member, const MemberStatus& status) {
   constexpr std::chrono::seconds kRest{60};
   const bool is_due = net::Clock::now() >= next_defragmentation_;
-  // If the alarm has outlasted a defragmentation interval, clear it for other members too, which may be gone.
+  // Whether the alarm has outlasted the last defragmentation. It is then cleared for other members too, which may be
+  // gone.
   const bool has_lasted = is_due && net::Clock::now() < next_defragmentation_ + kRest;
   if (is_due) {
     next_defragmentation_ = net::Clock::now() + kRest;

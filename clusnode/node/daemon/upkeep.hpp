@@ -1,7 +1,6 @@
 #pragma once
 // The daemon's housekeeping, once per second in its own thread. It tracks the site's machines, switches back to the
-// local etcd member when that has recovered, keeps etcd below its quota, and deletes the closed leases of runners that
-// will not return.
+// local etcd member when that has recovered, keeps etcd below its quota, and deletes obsolete leases.
 #include "node/daemon/rounds.hpp"
 #include "node/site/etcd_admin.hpp"
 #include "node/site/history_limiter.hpp"

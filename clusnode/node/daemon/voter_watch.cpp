@@ -43,8 +43,8 @@ void VoterWatch::round() {
   if (must(origin_.txn({.guards = {is_keeper}, .then = {put}})).succeeded) log_changes(stored, found);
 }
 
-// Polls the etcd members, and returns the voters and which of them are down. Unless all members work, etcd's own list
-// decides who votes, because the roster differs while a machine gains or loses its vote.
+// Polls the etcd members, and returns the voters and which of them are down. If any member fails, takes the voters from
+// etcd's own list, because the site's machine list differs while a machine gains or loses its vote.
 model::SiteVoters VoterWatch::probe(const Settings& settings, const model::SiteVoters& stored) {
   const std::vector<Machine> machines = settings.roster.voters();
   const auto address_of = [&](const Machine& each) { return settings.address_of(each, each.client_port(), tls_); };
@@ -53,8 +53,8 @@ model::SiteVoters VoterWatch::probe(const Settings& settings, const model::SiteV
   for (const Machine& each : machines)
     asked.push_back(std::async(std::launch::async, [&] { return member_status(address_of(each), &connections_); }));
 
-  // A member with a stalled disk still responds, but its applied index stays behind what another had reached a round
-  // ago.
+  // Detect members with a stalled disk: they still respond, but their applied index is unchanged since the last round,
+  // and behind another member's.
   const auto before = std::exchange(applied_, {});
   std::uint64_t reached = 0;
   for (const auto& [name, applied] : before) reached = std::max(reached, applied);
@@ -88,7 +88,7 @@ model::SiteVoters VoterWatch::probe(const Settings& settings, const model::SiteV
     if (silent_since_.contains(each.name) && is_down(each, stored)) found.down.push_back(each.name);
   }
   if (working.size() >= found.needed()) return found;
-  silent_since_.clear();  // a majority has just confirmed the member list, so this machine is the slow one
+  silent_since_.clear();  // discard the result: a majority has just answered, so this machine itself is slow
   return stored;
 }
 

@@ -1,7 +1,6 @@
 #pragma once
-// While this daemon is the keeper, polls the etcd members and stores which voters are up. Heartbeat keys cannot show
-// that, because a daemon can outlive its member. Starts only once the site has a runner and all its daemons support
-// this.
+// On the elected daemon, polls the etcd members and stores which voters are up. Heartbeat keys cannot show that,
+// because a daemon can outlive its etcd. Starts once the site has a resource runner and no daemon is too old.
 #include <map>
 
 #include "model/state/nodes/site_voters.hpp"

@@ -13,10 +13,10 @@ WriteGate::WriteGate(store::Replica& replica, const std::string& folder, const R
       copy_(store::make_copy_store(folder, {std::shared_ptr<void>(), &replica.origin()})) {}
 
 Result<store::TxnResult> WriteGate::txn(const store::Txn& txn) {
-  // A write is large above both 64 KiB and 1/1024 of the quota.
+  // A write counts as large, and is serialized, if it exceeds both 64 KiB and 1/1024 of the quota.
   constexpr std::int64_t kSmall = 64 << 10, kSmallParts = 1'024;
   if (!store::writes(txn)) return copy_->txn(txn);
-  if (!replica_.wait(0, 0)) {  // a dummy read waits for a current replica, or reports why there is none
+  if (!replica_.wait(0, 0)) {  // the replica is stale; a dummy read waits for it, or reports why it cannot
     if (const auto read = copy_->range({.key = store::Bytes(store::kNoEnd)}); !read) return read.error();
   }
   const Capacity capacity = room_.of_site();

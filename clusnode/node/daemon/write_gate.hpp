@@ -1,5 +1,5 @@
 #pragma once
-// Admits a program's transaction to the site: checks the capacity, prepares etcd for its size, and commits it.
+// Commits a client's transaction to etcd, after checking the site's quota and limiting etcd's history.
 #include <memory>
 #include <mutex>
 
@@ -13,7 +13,7 @@ namespace clus::node {
 // Commits programs' transactions within the site's capacity limits. Thread-safe.
 class WriteGate {
  public:
-  // `folder` is the directory of the local replica, from which the checks read.
+  // `folder` is the directory of the local replica, which the quota checks read.
   WriteGate(store::Replica& replica, const std::string& folder, const Room& room);
 
   Result<store::TxnResult> txn(const store::Txn& txn);
