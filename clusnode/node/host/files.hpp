@@ -21,20 +21,22 @@ struct Files {
   // The client library's configuration file.
   Path configuration() const { return root / config::kMachineConfiguration; }
   Path site_key() const { return configuration().parent_path() / "site.key"; }
-  Path permissions() const { return configuration().parent_path() / "resources.json"; }  // the allowlist
+  // Returns the path of the allowlist, which says what the cluster may run on this machine.
+  Path permissions() const { return configuration().parent_path() / "resources.json"; }
   Path fence_agents() const { return configuration().parent_path() / "fencing.json"; }
 
   Path data() const { return root / "var/lib/clusapi"; }  // accessible only to the daemon's user
   Path settings() const { return data() / "machine.json"; }
   Path member_data() const { return data() / "etcd"; }
-  Path member_socket() const { return data() / "etcd:0"; }  // etcd requires a port in a socket's name
+  Path member_socket() const { return data() / "etcd:0"; }  // etcd's Unix socket; its name must have a port
   Path member_identity() const { return data() / "member.pem"; }
   Path member_authorities() const { return data() / "authorities.pem"; }
   Path daemon_lock() const { return data() / "daemon.lock"; }
   Path command_lock() const { return data() / "command.lock"; }
   Path recovery_lock() const { return data() / "recovery.lock"; }  // while held, the daemon and etcd refuse to start
 
-  Path run() const { return root / config::kDaemonFolder; }  // any user who can enter this folder may use the site
+  // The daemon's runtime folder. Any user who can enter it may use the site.
+  Path run() const { return root / config::kDaemonFolder; }
   Path socket() const { return run() / config::kDaemonSocket; }
   Path copy() const { return run() / config::kCopyFolder; }
   Path local_certificate() const { return run() / config::kLocalCertificate; }
@@ -43,7 +45,7 @@ struct Files {
 
   Path log() const { return root / "var/log/clusapi/clusnode.log"; }
 
-  // The runner's state folder. Like its log folder, it belongs to root, because the runner runs as root.
+  // The state folder of the resource runner. Like its log folder, it belongs to root, because the runner runs as root.
   Path runner_run() const { return root / "run/clusapi-runner"; }
   Path runner_lock() const { return runner_run() / "runner.lock"; }
   Path stop_list() const { return runner_run() / "stop-list"; }
@@ -65,11 +67,11 @@ void write_file(const Path& file, const std::string& text, mode_t mode);
 // Recursively changes the owner of a folder, without following links in it. A `group` of -1 leaves the group unchanged.
 void hand_over(const Path& folder, uid_t user, gid_t group);
 
-// Returns whether this process has, as root, opened a file that the system user can write.
+// Returns whether this process has, as root, opened a file that the unprivileged daemon user can write. A program path
+// read from such a file must not be run as root.
 bool has_opened_system_users_file();
 
-// A file lock that is released when its process exits, at the latest, and from which others can learn that process's
-// ID.
+// An exclusive file lock, released on destruction or process exit. Other processes can look up the holder's process ID.
 class ProcessLock {
  public:
   ProcessLock(const Path& file, const std::string& if_taken);

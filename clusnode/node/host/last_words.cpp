@@ -7,7 +7,7 @@ namespace clus::node {
 std::string log_text(const Path& log) {
   try {
     return read_file(log).value_or("");
-  } catch (const Refusal&) {  // the daemon can start without its log
+  } catch (const Refusal&) {  // an unreadable log counts as empty
     return {};
   }
 }

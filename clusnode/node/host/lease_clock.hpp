@@ -5,11 +5,12 @@
 
 namespace clus::node {
 
-// Returns CLOCK_MONOTONIC_RAW, which stops during a suspend. For a daemon, which must never overestimate a lease's age.
+// Returns CLOCK_MONOTONIC_RAW, which stops during a suspend. Used by the daemon that expires a lease, which must never
+// overestimate the lease's age.
 Millis raw_ms();
 
-// Returns CLOCK_MONOTONIC_RAW plus the time spent suspended. For a runner, which must never underestimate its lease's
-// age.
+// Returns CLOCK_MONOTONIC_RAW plus the time spent suspended. Used by a lease's holder, which must never underestimate
+// the lease's age.
 Millis lease_ms();
 
 // Returns CLOCK_BOOTTIME, which kernel timers support.

@@ -64,8 +64,8 @@ Spawned spawn_as(const std::optional<SystemUser>& user, const Command& command, 
     if (is_out_of_reach(program)) return Reach;
     return lifetime == Lifetime::Detached && ::chdir("/") != 0 ? Directory : Done;
   };
-  // Keep the child out of this process group, so that Ctrl+C reaches only this process, which stops its children in
-  // order.
+  // The child gets its own session unless it must share this one's priority. It always gets its own process group, so
+  // that Ctrl+C reaches only this process, which stops its children in order.
   const bool shares_session = lifetime == Lifetime::PartOfThisService && !has_terminal();
   const Spawned child =
       spawn_program(command, {.searches_path = true,

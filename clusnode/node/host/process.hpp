@@ -19,7 +19,8 @@ using Command = std::vector<std::string>;
 
 enum class Lifetime {
   EndsWithThisThread,
-  // The child ends with this thread, and shares this session and so its priority, unless the session has a terminal.
+  // Like EndsWithThisThread, but the child stays in this session to share its priority, unless the session has a
+  // terminal.
   PartOfThisService,
   Detached
 };
@@ -40,7 +41,7 @@ Command own_command(const Files& files, Command arguments);
 // Starts a command from own_command() without dropping root. The child is killed when this thread exits.
 pid_t spawn_as_caller(const Command& command, int output);
 
-// Throws a Refusal if this process's user may not execute `program`. Starting a program makes the same check.
+// Throws a Refusal if `program` is an absolute path that this process's user may not execute.
 void require_reach(const std::string& program);
 
 // Polls `condition` until it is true, and returns false if `limit` passes first.

@@ -17,8 +17,8 @@ void check_programs_can_be_served(const Files& files, const Settings& settings);
 // use the site.
 void open_to_programs(const Files& files, const Settings& settings, const net::SiteKeys& keys);
 
-// Point the machine's library configuration to the site, or remove that setting. Only "engine" and "clusnode" are
-// changed.
+// Sets or removes the "engine" and "clusnode" keys in the client library's configuration file, which make local
+// programs use the site.
 void direct_programs_to_site(const Files& files, const Settings& settings);
 void direct_programs_away(const Files& files);
 

@@ -19,7 +19,7 @@ net::Address Settings::address_of(const Machine& machine, std::uint16_t port, co
 
 std::vector<net::Address> Settings::listeners(const Tls& tls) const {
   std::vector<net::Address> found = {{listen, self.port, tls}};
-  // Programs under Wine connect over loopback.
+  // Also listen on loopback, where programs under Wine connect.
   if (!listen.empty() && !listen.starts_with("127.")) found.push_back({"127.0.0.1", self.port, tls});
   return found;
 }

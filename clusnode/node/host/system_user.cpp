@@ -85,7 +85,8 @@ bool is_root_of_system(const Files& files) { return files.root == Files().root &
 void prepare_machine(const Files& files) {
   if (!is_root_of_system(files)) return;
   make_own_folders(files, make_system_user());
-  // Share the mounts before systemd copies them for the units' sandboxes. If that fails, the runner reports it later.
+  // Make the mounts shared before systemd creates the units' mount namespaces. The resource runner reports a failure
+  // later.
   if (runner::processes::has_systemd()) runner::processes::outcome_of(runner::processes::share_mounts_of_systemd);
 }
 
