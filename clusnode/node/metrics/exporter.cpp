@@ -18,8 +18,8 @@ nlohmann::json Exporter::state() {
   return {{"listen", address_}, {"error", error_}};
 }
 
-// Starts, moves or stops the server to match metrics.json. Retries a failed listen, because the address may be
-// configured after the daemon starts.
+// Starts, moves or stops the server to match metrics.json. Retries a failed listen, because the machine may get the IP
+// address only after the daemon starts.
 void Exporter::follow_file() {
   const std::string wanted = wanted_metrics_address(files_);
   const std::lock_guard lock(mutex_);

@@ -26,7 +26,7 @@ class Exporter {
   const std::string machine_;
   store::Store& copy_;
   const Clock& clock_;
-  std::mutex mutex_;  // guards the following members
+  std::mutex mutex_;  // guards the following fields
   std::string address_, error_;
   std::unique_ptr<net::HttpServer> server_;
   Rounds rounds_;

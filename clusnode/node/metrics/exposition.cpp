@@ -68,8 +68,8 @@ std::string label(const char* name, std::string_view value) {
   return text + '"';
 }
 
-// Formats `value` under two label names: `name`, which is the same in all series so that they can be joined, and the
-// name that windows_exporter 0.31 uses.
+// Formats `value` as two Prometheus labels: `name`, which all series share so that they can be joined, and
+// `exporter_name`, for compatibility with windows_exporter 0.31.
 std::string labels(const char* name, const char* exporter_name, const std::string& value) {
   return label(name, value) + ',' + label(exporter_name, value);
 }
@@ -167,8 +167,8 @@ void add_health(Metrics& metrics, const model::Health& health) {
                 each.urgency);
 }
 
-// Adds the voters, the health of each cluster of machines, and the objects of this machine's cluster. Other clusters'
-// objects are omitted, because windows_exporter's metrics have no cluster label.
+// Adds the metrics for the etcd voters, each cluster's health, and the nodes, networks, groups and resources of this
+// machine's cluster. Other clusters' objects are omitted, because windows_exporter's metrics have no cluster label.
 void add_site(Metrics& metrics, model::Context context, const std::string& machine) {
   const model::SiteVoters voters = stored_voters(context.store);
   for (const std::string& voter : voters.all) metrics.set(kVoterUp, label("voter", voter), voters.is_up(voter));
