@@ -14,8 +14,9 @@
 namespace clus::node {
 namespace {
 
-// Returns whether a key belongs in a backup. kAddressesSeq is omitted because its meaning lies in its revision, which a
-// restore changes; without it, older libraries rebuild their address index.
+// Returns whether a key belongs in a backup; keys that describe live machines and calls do not. kAddressesSeq is
+// omitted because its revision, which a restore changes, vouches for the address index; older libraries then rebuild
+// that.
 bool is_backed_up(std::string_view key) {
   static const std::string kAlive = model::keys::alive(""), kArrived = model::keys::arrived("");
   return key != kRosterKey && key != keeper::kKeeperKey && key != model::keys::kAddressesSeq &&
@@ -71,8 +72,8 @@ void load_piece(store::Store& store, std::map<std::string, std::optional<std::st
   must(std::move(written));
 }
 
-// Returns a lease row marked as closed. Dropping the row would make its node look like one without a runner, on which
-// every start fails.
+// Returns a resource runner's lease row, marked as closed. Without the row, the node would seem to have no runner, and
+// every resource start there would fail.
 std::optional<std::string> as_closed(const std::string& row) {
   const auto shift = model::decode_shift(row);
   return shift ? std::optional(model::encode_shift({shift->machine, shift->id})) : std::nullopt;

@@ -22,8 +22,8 @@ store::Revision save_state(store::Store& store, const BackupSource& source, cons
 // capacity_of().
 void require_room(BackupReader& backup, const Space& run, std::int64_t memory);
 
-// Whether load_state() drops or keeps the runners' leases, renewals and locks. They describe what is running only if
-// the state was just taken from the site. A dropped lease remains as a closed one.
+// Whether load_state() drops or keeps the leases and locks of running resources. They are accurate only if the state
+// was just taken from the site, not in an older backup. A dropped lease remains as a closed one.
 enum class Runners { Forgotten, Kept };
 
 // Loads a backup into an empty store, in small transactions. Returns the names of the resource locks that were dropped.

@@ -4,9 +4,9 @@
 
 namespace clus::node {
 
-// Returns a machine's limits. The state may take an eighth of /run and of etcd's quota. The rest is for database
-// overhead, history, writes in flight, and a transaction that deletes everything, whose history entry is as large as
-// the state.
+// Returns the size limits that a machine can support. The state may take 1/8 of /run and of etcd's quota, and 1/16 of
+// the memory. The rest is for database overhead, history, writes in flight, and a transaction that deletes everything,
+// whose history entry is as large as the state.
 Capacity capacity_of(const Supplies& supplies, const std::string& machine) {
   Capacity capacity;
   const auto limit_by = [&](std::int64_t bytes, const char* what) {

@@ -25,7 +25,8 @@ struct Capacity {
   std::int64_t bytes = kMostBytes;  // limit of the state's size, as measured by store::weight_of()
   std::string set_by{};  // What sets the limit, such as "the size of /run on n2". Empty if the limit is kMostBytes.
   std::int64_t history_bytes = store::Kept().bytes;  // bytes that may be written between two compactions of etcd
-  std::string lack{};  // error text while other files fill /run, so that the site counts as full; otherwise empty
+  // The error message while other files fill /run, which makes the site count as full; otherwise empty.
+  std::string lack{};
 
   std::int64_t largest_change() const { return bytes / 4; }
   bool is_reached_by(const store::Size& state) const {

@@ -13,7 +13,7 @@ namespace clus::node {
 // is healthy.
 std::vector<std::string> diagnose(const MachineStatus& machine, bool site_has_majority);
 
-// What is known about a machine's runner, from the local replica and from the report of that machine's daemon.
+// What is known about a machine's runner, the process that runs its resources.
 struct RunnerFacts {
   std::optional<model::Shift> shift{};
   std::optional<Report> report{};  // absent if the machine's daemon does not answer
@@ -22,11 +22,11 @@ struct RunnerFacts {
   bool site_has_real_cluster = false;
 };
 
-// Returns the lease's state: "open", "closed", or "none" without a runner.
+// Returns the state of the runner's lease: "open", "closed", or "none" if the machine has no runner.
 std::string runner_state(const RunnerFacts& facts);
 
-// Returns why a machine whose daemon works cannot run real resources, or that the daemon is too old, with the remedy.
-// Empty if all is well, or the daemon does not work.
+// Returns why a machine cannot run real resources, or a warning that its daemon is too old, with the remedy. Empty if
+// all is well, or if the daemon itself is not serving.
 std::string runner_trouble(const RunnerFacts& facts);
 
 }  // namespace clus::node

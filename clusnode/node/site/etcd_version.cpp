@@ -7,7 +7,8 @@ namespace {
 
 constexpr EtcdVersion kOldestEtcd{3, 4, 0};
 constexpr EtcdVersion kFirstSound35{3, 5, 3};
-// Required before an upgrade to 3.6: this version repairs the member list that 3.6 reads from the database.
+// The oldest etcd 3.5 from which an upgrade to 3.6 is safe: it repairs the member list that 3.6 reads from the
+// database.
 constexpr EtcdVersion kLastStopBefore36{3, 5, 26};
 
 std::string by_way_of(const std::string& from, const std::string& next) {
@@ -33,8 +34,8 @@ std::optional<EtcdVersion> parse_etcd_version(std::string_view text) {
   return version;
 }
 
-// The snapshot flags bound etcd's memory, which holds the Raft entries since the last snapshot, plus 5,000 catch-up
-// entries by default.
+// Returns the flags for this etcd version. The snapshot flags limit etcd's memory, which holds the Raft entries since
+// the last snapshot, plus 5,000 catch-up entries by default.
 std::vector<std::string> flags_for(const EtcdVersion& version) {
   const std::string young = version < EtcdVersion{3, 6, 0} ? "--experimental-" : "--";
   std::vector<std::string> flags = {
@@ -48,7 +49,8 @@ std::vector<std::string> flags_for(const EtcdVersion& version) {
   return flags;
 }
 
-// From 3.4.28 to 3.5.12, etcd's gateway dials the Unix socket by an address that its own gRPC client rejects.
+// Returns false for etcd 3.4.28 to 3.5.12, whose gateway dials the Unix socket by an address that its own gRPC client
+// rejects.
 bool serves_socket(const EtcdVersion& version) {
   return version < EtcdVersion{3, 4, 28} || version >= EtcdVersion{3, 5, 13};
 }

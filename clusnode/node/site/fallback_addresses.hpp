@@ -15,9 +15,9 @@ inline Path fallbacks_file(const Files& files) { return files.data() / "addresse
 
 using AddressesOfMachines = std::map<std::string, std::vector<model::MachineAddress>>;  // by machine name
 
-// Returns the other machines' addresses in this machine's subnets. Skips an address that several machines have, as on a
-// container bridge. Also skips a machine with only one such adapter, unless it is in `before`, because a network
-// manager removes the address of an adapter that loses its link.
+// Returns each other machine's fallback addresses: those in this machine's subnets, except any that several machines
+// have, as on a container bridge. A machine needs two such adapters, or one if it is in the previous result `before`,
+// because an adapter that loses its link can lose its address.
 net::Fallbacks fallbacks_among(const Settings& settings, const AddressesOfMachines& addresses,
                                const net::Fallbacks& before);
 

@@ -13,8 +13,8 @@ constexpr char kMissingKey[] = "site/nothing";
 
 }  // namespace
 
-// The guard makes this no-op a Txn request, which etcd checks against its quota like any write. A bare deletion would
-// be cheaper, but would skip that check.
+// Deletes a missing key, to test whether etcd accepts writes. The guard makes this a Txn request, which etcd checks
+// against its quota; a bare deletion would skip that check.
 Status propose_nothing(store::Store& origin) {
   return origin.txn({.guards = {{.key = kMissingKey}}, .then = {store::Delete{kMissingKey}}}).error();
 }
@@ -31,7 +31,7 @@ void HistoryLimiter::thin_out(std::int64_t bytes) {
   }
   const auto pay = [&] {
     while (owed-- > 0) {
-      // Give up after a failure. The caller's own write will then fail too, and report the error.
+      // Give up after a failure. If the cause persists, the caller's own write reports it.
       if (!origin_.txn({.then = {store::Delete{kMissingKey}}})) owed = 0;
     }
   };
@@ -52,7 +52,8 @@ Status HistoryLimiter::shorten_history(std::int64_t written, store::Revision rev
 }
 
 Status HistoryLimiter::drop_renewals(store::Revision revision, std::int64_t kept_bytes) {
-  // A renewal's size in etcd's database, and the number of compactions per span of kept history.
+  // The size of one lease renewal in etcd's database, and the fraction (1/kSteps) of the kept history that must
+  // accumulate before a compaction.
   constexpr std::int64_t kRenewalBytes = 256, kSteps = 10;
   const store::Revision kept = std::min(store::Kept().revisions, kept_bytes / kRenewalBytes), first = revision - kept;
   if (first - dropped_ <= kept / kSteps) return {};

@@ -20,30 +20,31 @@ class HistoryLimiter {
  public:
   static constexpr std::int64_t kBytesPerChange = 8 << 10;  // average Raft entry size that thin_out() maintains
 
-  // Bytes by which writes may exceed kBytesPerChange before thin_out() acts.
+  // The burst of bytes, beyond kBytesPerChange per write, that is allowed before thin_out() sends empty writes.
   static constexpr std::int64_t kBurst = 16 << 20;
 
   explicit HistoryLimiter(store::Store& origin) : origin_(origin) {}
 
-  // Sends enough empty writes to keep the average Raft entry small. Call it before sending a write of `bytes`.
+  // Sends empty writes that push large entries out of etcd's in-memory Raft log sooner. Call it before a write of
+  // `bytes`.
   void thin_out(std::int64_t bytes);
 
   // Compacts etcd so that between one and two times `kept_bytes` of history remain. `written` and `revision` are the
   // local replica's current byte counter and revision.
   Status shorten_history(std::int64_t written, store::Revision revision, std::int64_t kept_bytes);
 
-  // Compacts the history of lease renewals, keeping at most about Kept::revisions before `revision`, and no more than
-  // fit in `kept_bytes`. Works in large steps, because each compaction scans all keys. Not thread-safe.
+  // Compacts etcd's history of lease renewals, keeping the revisions before `revision` that fit in `kept_bytes`, but at
+  // most about 100,000. Works in large steps, because each compaction scans all keys. Not thread-safe.
   Status drop_renewals(store::Revision revision, std::int64_t kept_bytes);
 
  private:
   struct Mark {
     std::int64_t written = 0;
-    store::Revision revision = 0;  // 0 until the first shorten_history()
+    store::Revision revision = 0;  // the replica's revision when the mark was set; 0 if unset
   };
 
   store::Store& origin_;
-  std::mutex mutex_;             // guards the members below
+  std::mutex mutex_;             // guards excess_ and mark_
   std::int64_t excess_ = 0;      // bytes written in excess of kBytesPerChange per write
   Mark mark_;                    // the point up to which shorten_history() compacts next
   store::Revision dropped_ = 0;  // revision up to which drop_renewals() has compacted

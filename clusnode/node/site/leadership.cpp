@@ -85,10 +85,9 @@ std::optional<SlowLeader> find_slow_leader(const std::vector<net::Address>& memb
   return leader.successors.size() >= membership::majority_of(voters) ? std::optional(leader) : std::nullopt;
 }
 
-// During a transfer, etcd's leader accepts no writes until its successor has caught up, but gives up after the election
-// timeout, which is too soon on a slow link. A request for another successor restarts that timeout, so the requests
-// alternate between successors. Each needs its own connection, and all are opened first so that handshakes leave no
-// gaps.
+// Asks a slow etcd leader repeatedly to transfer its leadership. The leader accepts no writes until its successor has
+// caught up, but gives up after the election timeout, which is too soon on a slow link. Naming another successor
+// restarts that timeout, so the requests alternate. Each has its own connection, opened in advance to avoid gaps.
 Handover replace_leader(const SlowLeader& leader, const std::vector<net::Address>& members,
                         net::KeptConnections& kept) {
   constexpr std::chrono::milliseconds kBetweenRequests{250};

@@ -19,9 +19,9 @@ struct SlowLeader {
   std::vector<std::string> successors{};  // ids of the voters that answer promptly, the local member first
 };
 
-// Returns the etcd leader if it slows down a majority that is fast without it. Returns nothing if all members are slow,
-// as during a large write, or if only this machine's link to the leader is. Only the member with the lowest id in that
-// majority gets a result.
+// Returns the etcd leader if it is slow while a majority of the other members answers promptly. Returns nothing if all
+// members are slow, as during a large write, or if only this machine's link to the leader is. So that only one daemon
+// acts, only the prompt member with the lowest id gets a result.
 std::optional<SlowLeader> find_slow_leader(const std::vector<net::Address>& members, net::KeptConnections& kept);
 
 // The result of replace_leader(). NotNeeded means that a second check no longer found that leader slow.

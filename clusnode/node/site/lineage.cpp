@@ -20,7 +20,7 @@ store::Revision base_of(const std::string& site_id) {
 }
 
 std::string successor_of(const std::string& site_id, store::Revision known, Millis now_ms) {
-  // Margin for revisions that the old site may have reached since.
+  // If the clock is behind, add this margin for revisions that the old site may have reached since `known`.
   constexpr store::Revision kUnknownChanges = 10'000'000'000;
   const store::Revision least = std::max(known, base_of(site_id)), now_us = now_ms * 1'000;
   return first_id(site_id) + '-' + std::to_string(now_us > least ? now_us : least + kUnknownChanges);

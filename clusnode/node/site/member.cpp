@@ -18,8 +18,8 @@ namespace {
 
 std::string url_of(const std::string& host, std::uint16_t port) { return "https://" + net::text_of({host, port}); }
 
-// Starts etcd with a timer slack of 1 ms, which the child inherits. While any thread works, Go's runtime wakes every 20
-// microseconds, which is a quarter of all work in a quiet member.
+// Starts etcd with a timer slack of 1 ms to save CPU. Otherwise Go's runtime wakes every 20 microseconds while any
+// thread works, which is a quarter of a quiet member's load.
 pid_t spawn_with_lax_timers(const Command& command, int output) {
   constexpr unsigned long kSlack_ns = 1'000'000, kDefault = 0;
   ::prctl(PR_SET_TIMERSLACK, kSlack_ns);
@@ -123,7 +123,7 @@ Member::Member(const Command& command) {
   process_ = spawn_with_lax_timers(command, *input);
 }
 
-// Stops etcd, and kills it after a second. Killing an etcd member loses no data.
+// Stops etcd with SIGTERM, and kills it if it still runs after a second. Killing a member loses no committed data.
 Member::~Member() {
   if (process_ == 0) return;
   ::kill(process_, SIGTERM);

@@ -12,8 +12,8 @@ namespace clus::node {
 std::string peer_url(const Machine& machine);
 bool has_member_data(const Files& files);
 
-// Returns the etcd members' addresses for the daemon. The local member is reached through its Unix socket if its
-// version supports that: TLS would cost etcd twice, because its gateway also uses TLS internally.
+// Returns the addresses at which the daemon reaches the etcd members. Uses the local member's Unix socket if its
+// version supports that, to avoid TLS, which etcd's gateway would pay for twice.
 std::vector<net::Address> members_for_daemon(const Files& files, const Settings& settings, const Tls& tls);
 
 // Bootstrap options for a new etcd member. Only commands that create a member pass them, so a member that has lost its

@@ -92,8 +92,8 @@ class RebasedStore final : public store::Store {
  private:
   bool is_old(store::Revision revision) const { return revision > 0 && revision <= base_; }
 
-  // Converts a revision to the inner store's numbering. A revision from before the offset becomes 1, the empty store's
-  // revision, which is above a missing key's and below every existing key's.
+  // Converts a revision to the inner store's numbering. A revision from before the restore becomes 1, so that guards
+  // see it as newer than a missing key (0) and older than every existing key.
   store::Revision lower(store::Revision revision) const {
     return revision <= 0 ? revision : std::max<store::Revision>(revision - base_, 1);
   }

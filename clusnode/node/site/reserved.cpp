@@ -5,8 +5,8 @@
 
 namespace clus::node {
 
-// Returns the machines' names and addresses. Only a host name's first label is reserved, because a Network Name is a
-// single label.
+// Returns the machines' names and addresses, which no cluster resource may use. Only a host name's first label is
+// reserved, because a Network Name is a single label.
 runner::Reserved reserved_in(const Roster& roster) {
   runner::Reserved reserved;
   for (const Machine& machine : roster.machines) {

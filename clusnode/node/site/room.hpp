@@ -20,8 +20,8 @@ class Room {
   void measure();  // rereads the sizes of /run and of memory, which can change while the daemon runs
   void note_quota(std::int64_t bytes);
 
-  // Returns the capacity limit that this machine asks the others to respect. Returns nothing while /run is nearly full:
-  // the limit has not prevented that, and one unhealthy machine must not stop the site.
+  // Returns the limit on the state's size that this machine asks the others to respect. Returns nothing while /run is
+  // nearly full despite that limit, because one unhealthy machine must not stop the site.
   std::optional<Capacity> demand() const;
 
   // Records another machine's capacity limit. The limit still applies while that machine is down, until it leaves the
@@ -37,7 +37,7 @@ class Room {
  private:
   const Files files_;
   const std::string machine_;
-  mutable std::mutex mutex_;  // guards the members below
+  mutable std::mutex mutex_;  // guards the following fields
   Supplies supplies_;
   Capacity own_;
   bool is_run_short_ = false;

@@ -38,8 +38,8 @@ struct Roster {
   std::size_t wanted_voters = 3;
   std::vector<Machine> machines{};  // in the order in which they joined
 
-  // Machines of the sites that this site has replaced, each until a machine joins at its address. They are polled
-  // because they may have recovered separately.
+  // Machines of the sites that a restore or recovery has replaced with this one, until a machine joins at the same
+  // address. They are polled, because they may have recovered separately.
   std::vector<Machine> former{};
 
   const Machine* find(const std::string& name) const;  // ignores case; returns null if not found
@@ -66,9 +66,9 @@ inline constexpr char kRosterKey[] = "site";
 // Reads the site's list of machines. Fails with NotFound if it is missing, or DatabaseCorrupt if it is damaged.
 Result<Roster> read_roster(store::Store& store);
 
-// Updates the stored list of machines, and returns the result. `change` may be repeated, so it must be idempotent. A
-// removed machine loses its heartbeat key and interfaces, but keeps its lease and locks, because its runner may still
-// be active. Throws on failure.
+// Applies `change`, which must be idempotent, to the stored list of machines, and returns the result. A removed machine
+// loses its heartbeat key and interfaces, but keeps its lease and locks, because its resources may still run. Throws on
+// failure.
 Roster change_roster(store::Store& store, const std::function<void(Roster&)>& change);
 
 }  // namespace clus::node

@@ -20,7 +20,7 @@ class SiteClock final : public Clock {
   void follow(Millis now_ms, Millis utc_offset_ms);
 
   // Slews the site's time toward this machine's clock by 1 ms; the elected daemon calls it once a second. The time
-  // jumps only if that clock is stepped away from it, or differs by more than an hour.
+  // jumps only if a step of the machine's clock widens the gap, or the gap exceeds an hour.
   void lead();
 
  private:

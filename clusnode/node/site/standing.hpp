@@ -9,8 +9,8 @@
 
 namespace clus::node {
 
-// The list of machines that the daemon at a machine's address has returned. That daemon may belong to any site with the
-// same key.
+// One daemon's answer to ask_around(): the machine that was asked, and the machine list of its site, which may be any
+// site with the same key.
 struct Sighting {
   Machine machine{};
   Roster site{};

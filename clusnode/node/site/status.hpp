@@ -9,10 +9,9 @@
 
 namespace clus::node {
 
-// HTTP paths at which a daemon serves its status as JSON.
-inline constexpr char kStatusTarget[] = "/v1/status";  // responds with a SiteStatus
-inline constexpr char kReportTarget[] = "/v1/report";  // responds with the daemon's own Report
-inline constexpr char kRosterTarget[] = "/v1/roster";  // responds with the Roster, the list of machines
+inline constexpr char kStatusTarget[] = "/v1/status";  // HTTP path at which a daemon serves its SiteStatus as JSON
+inline constexpr char kReportTarget[] = "/v1/report";  // HTTP path at which a daemon serves its own Report
+inline constexpr char kRosterTarget[] = "/v1/roster";  // HTTP path at which a daemon serves the list of machines
 
 // A daemon's report about itself, made without contacting another machine.
 struct Report {
@@ -27,9 +26,9 @@ struct Report {
   Capacity demand{.bytes = 0};            // the size limit that this machine asks others to respect; 0 bytes if none
   std::vector<std::string> troubles{};    // the machine's problems, each with its remedy
 
-  // "wanted" if the machine has an allowlist, or else "none". Empty from an older daemon that supports no runner.
+  // "wanted" if the machine has an allowlist and so should run resources, or else "none". Empty from an older daemon.
   std::string runner{};
-  bool awaits_voters = false;  // the stored list of voters is out of date, and the keeper has yet to update it
+  bool awaits_voters = false;  // the elected daemon has yet to update the stored list of etcd voters
 };
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Report, id, started_ms, serves, revision, term, term_since_ms, time_ms,
                                                 utc_offset_ms, is_alive, demand, troubles, runner, awaits_voters)
@@ -45,7 +44,8 @@ struct MachineStatus {
   std::string cluster{};                // name of the cluster that the machine is a node of; empty if none or unknown
   std::string version{};                // the daemon's version, from its heartbeat key; empty if unknown
   std::vector<std::string> troubles{};  // why the machine is down or at risk, each with its remedy
-  std::string runner{};  // the runner's lease: "open" or "closed"; "none" without a runner; empty if unknown
+  // The state of the resource runner's lease: "open" or "closed"; "none" without a runner; empty if unknown.
+  std::string runner{};
 };
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(MachineStatus, name, address, votes, member, daemon, since_ms,
                                                 joined_ms, revision, cluster, version, troubles, runner)

@@ -11,8 +11,8 @@ model::SiteVoters stored_voters(store::Store& copy);  // returns an empty list i
 // Marks a voter as down in the stored list. Does nothing if the list is missing, or changes concurrently.
 void store_as_down(store::Store& site, const std::string& voter);
 
-// Returns whether the stored list of voters must be maintained: it exists already, or the site has a runner and all
-// daemons support the list.
+// Returns whether the list of etcd voters must be kept in the store: it exists already, or the site has a resource
+// runner and no daemon is too old for it.
 bool wants_stored_voters(store::Store& copy, const Roster& roster);
 
 // Returns whether the stored list of voters needs an update, because it differs from `roster` or has the machine `self`

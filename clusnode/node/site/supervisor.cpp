@@ -144,7 +144,7 @@ int run_member(const Files& files, const Settings& settings, const net::SiteKeys
 
   Supervisor supervisor(files, settings, keys);
   const timespec second{1, 0};
-  // Stop once the machine is removed, or its etcd would give a vote to the old machines of a replaced site.
+  // Run etcd only while the machine belongs to its site. After a restore, its vote could give the old site a majority.
   while (dismissal(files).empty()) {
     supervisor.look();
     if (::sigtimedwait(&ends, nullptr, &second) >= 0) break;

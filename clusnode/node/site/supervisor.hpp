@@ -33,9 +33,9 @@ class Supervisor {
   bool hears_leader() const;
 
   const Files& files_;
-  Settings settings_;  // includes the list of machines that the daemon last saved
+  Settings settings_;  // this machine's settings, with the latest saved list of machines
   const net::SiteKeys& keys_;
-  std::optional<PeerProxy> proxy_;  // only on a machine with several networks
+  std::optional<PeerProxy> proxy_;  // lets etcd reach its peers over other networks; only if the machine has several
   std::optional<Member> member_;
   Clock::time_point started_{}, next_start_{};
   std::chrono::seconds pause_{0};

@@ -54,8 +54,8 @@ std::vector<std::string> alarms_at(const net::Address& member) {
   return found;
 }
 
-// Returns the health findings of all clusters of machines. Read errors are ignored, because the rest of the status
-// explains them.
+// Returns the health findings of all clusters whose nodes are the site's machines. Ignores read errors, because the
+// rest of the status explains them.
 std::vector<ClusterFinding> findings_in(store::Store& copy, const Clock& clock) {
   SystemRandom random;
   const model::Context context{copy, random, clock};
@@ -178,7 +178,7 @@ Result<RunnerFacts> Survey::runner_facts(const std::string& machine, const std::
 
 SiteStatus Survey::status() {
   Status tried = propose_nothing(replica_.origin());
-  // Retry after an unknown outcome, as the library does for a program's write.
+  // Retry the test write if its response was lost, as the client library would.
   for (int again = 0; again < 2 && tried.error() == Error::OutcomeUnknown; ++again)
     tried = propose_nothing(replica_.origin());
   const std::string why_not = tried ? std::string() : in_words(tried.error());
@@ -235,7 +235,7 @@ SiteStatus Survey::look_around(net::KeptConnections* kept, std::vector<std::opti
 
   SiteStatus status{.site = known.roster.id, .seen_from = known.self.name};
   std::string term;
-  std::map<std::string, Millis> first_seen_ms;  // by Raft term: when any daemon first saw it
+  std::map<std::string, Millis> first_seen_ms;  // the earliest time at which any daemon saw each Raft term
   for (std::size_t i = 0; i < machines.size(); ++i) {
     const Machine& machine = machines[i];
     const auto told = reports[i].get();

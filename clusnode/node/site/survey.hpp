@@ -35,8 +35,8 @@ class Survey {
   Report report();
   std::string keeper();  // returns the elected daemon's machine; empty if unknown
 
-  // Queries all daemons and etcd members in parallel, and records which daemons are missing and their capacity limits.
-  // Takes a second if any does not answer.
+  // Returns the site's status by querying all daemons and etcd members in parallel. Also records their capacity limits,
+  // and since when a daemon is missing. Takes a second if any does not answer.
   SiteStatus look_around(net::KeptConnections* kept, std::vector<std::optional<Report>>* told_by_each = nullptr);
 
   // Returns the full status for `clusnode status`: tries a write, and then queries all machines over new connections.
@@ -61,7 +61,7 @@ class Survey {
   store::Replica& replica_;
   store::Store& copy_;
   Room& room_;
-  std::mutex mutex_;  // guards the members below
+  std::mutex mutex_;  // guards the following fields
   Settings settings_;
   std::string term_;
   Millis term_since_ms_ = started_ms_;

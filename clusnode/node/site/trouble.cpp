@@ -9,8 +9,7 @@ namespace {
 
 constexpr char kStartsAgain[] = " etcd then starts by itself.";
 
-// Returns the two places for etcd's error text: the first is writable while the disk is full, and the second while /run
-// is.
+// Returns the two files that can hold etcd's error text. They are on different file systems, in case one is full.
 std::array<Path, 2> trouble_files(const Files& files) {
   return {files.run() / "member.trouble", files.data() / "member.trouble"};
 }
@@ -40,7 +39,8 @@ std::string Trouble::text() const {
   return cause + (remedy.empty() ? "" : " " + remedy) + (evidence.empty() ? "" : " (" + evidence + ")");
 }
 
-// Operating system errors are matched first, because etcd reports them in the same messages as damaged data.
+// Maps etcd's last error message to a known cause. Matches operating system errors first, because etcd reports them in
+// the same messages as damaged data.
 std::optional<Trouble> diagnose(const std::string& last_words, const Files& files, const Settings& settings) {
   const auto says = [&](std::initializer_list<const char*> signs) {
     return std::any_of(signs.begin(), signs.end(),
@@ -112,7 +112,7 @@ void publish_trouble(const Files& files, const std::string& text) {
   for (const Path& file : trouble_files(files)) {
     try {
       if (!is_told) {
-        // Create the folder as private. The daemon opens it to programs later.
+        // Create the runtime folder as private; the daemon sets its final permissions later.
         if (!exists(file.parent_path())) make_folder(file.parent_path(), 0700);
         write_file(file, text, 0644);
         is_told = true;

@@ -11,7 +11,7 @@ struct Trouble {
   std::string cause{};     // summary of the failure, identical for each restart attempt
   std::string evidence{};  // the error message of etcd or the system
   std::string remedy{};
-  bool shows_with_leader = false;  // the failure recurs only once etcd hears from a leader
+  bool shows_with_leader = false;  // etcd fails only on contact with a leader, so running without one proves nothing
   bool needs_long_run = false;     // etcd may exit again after many seconds, so a short run proves nothing
 
   std::string text() const;
