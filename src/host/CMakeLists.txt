@@ -10,7 +10,7 @@ endif()
 find_package(Threads REQUIRED)
 clus_layer(host
   SOURCES channel_${system}.cpp find_program.cpp host.cpp process_${system}.cpp wire.cpp
-          contract/life.cpp contract/log_format.cpp contract/monitor.cpp contract/rules.cpp
+          contract/resource_machine.cpp contract/log_format.cpp contract/monitor.cpp contract/rules.cpp
   USES clus_base Threads::Threads
   HIDES clus_config)
 set_source_files_properties(find_program.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # clushost reads no configuration

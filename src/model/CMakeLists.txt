@@ -74,7 +74,8 @@ clus_model_room(hosting
   SOURCES answers.cpp group_history.cpp dll_resources.cpp dispatch.cpp dll_calls.cpp dll_types.cpp runners/dll.cpp
           assignments.cpp effects.cpp first_start.cpp group_events.cpp group_store.cpp hosting.cpp journal.cpp
           network_changes.cpp obstacles.cpp prospects.cpp reports.cpp rest.cpp settle.cpp reconcile.cpp runners/runner.cpp
-          migration.cpp site_witness.cpp wishes.cpp ${runner_sources} maintenance.cpp probe_verdict.cpp track_record.cpp
+          migration.cpp site_witness.cpp resource_specs.cpp ${runner_sources} maintenance.cpp
+          probe_verdict.cpp track_record.cpp
   USES clus_model_state)
 clus_model_room(faults
   SOURCES faults.cpp follow.cpp followed_name.cpp function_faults.cpp

@@ -44,7 +44,7 @@ std::string describe_failed_phase(const Failure& failure) {
 std::string describe_real_machine(model::Context context, const Failure& failure) {
   const auto presence = model::find_presence(context, failure.node);
   if (!presence || !presence->alive) return {};
-  const model::Objection objection = model::objection_to_joining(context, failure.node);
+  const model::Rejection objection = model::objection_to_joining(context, failure.node);
   return objection.status == failure.status ? objection.why : std::string();
 }
 

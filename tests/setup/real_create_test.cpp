@@ -23,7 +23,7 @@ class RealCreate : public RealTest {
   Texts addresses_of_name(const std::string& machine) {
     const auto asked = model::read_assignments(context_, shift(machine));
     for (const model::Assignment& assignment : asked->assignments)
-      if (assignment.wish.type == "Network Name") return assignment.wish.name.addresses;
+      if (assignment.spec.type == "Network Name") return assignment.spec.name.addresses;
     return {};
   }
 
@@ -41,7 +41,7 @@ class RealCreate : public RealTest {
   void fail_addresses(const std::function<bool(const std::string& machine, const model::Assignment&)>& where,
                       Error status) {
     start_ = [where, status](const std::string& machine, const model::Assignment& assignment, model::Answer& answer) {
-      if (assignment.wish.type != "Network Name" && where(machine, assignment))
+      if (assignment.spec.type != "Network Name" && where(machine, assignment))
         answer.report = {assignment.order, status, "Run clusnode allow on " + machine + "."};
       return true;
     };
@@ -187,7 +187,7 @@ TEST_F(RealCreate, an_address_that_comes_online_after_a_failover_is_no_warning) 
 
 TEST_F(RealCreate, a_name_that_fails_has_its_own_status) {
   start_ = [](auto&&, const model::Assignment& assignment, model::Answer& answer) {
-    if (assignment.wish.type == "Network Name")
+    if (assignment.spec.type == "Network Name")
       answer.report = {assignment.order, Error::AccessDenied, "No such name."};
     return true;
   };
@@ -218,7 +218,7 @@ TEST_F(RealCreate, the_address_of_the_other_site_is_offline_until_the_group_move
   publish("C", {on("eth0", "10.0.1.3")});
   fail_addresses(
       [](const std::string& machine, const model::Assignment& assignment) {
-        return (machine == "C") != (assignment.wish.network == "10.0.1.0/24");
+        return (machine == "C") != (assignment.spec.network == "10.0.1.0/24");
       },
       Error::NetworkNotFound);
   ASSERT_EQ(create_with({{"10.0.0.100", 24}, {"10.0.1.100", 24}}, recorder()), Error::None);
@@ -257,9 +257,9 @@ TEST_F(RealCreate, an_address_gets_the_real_subnet_around_it_or_no_network) {
 
 TEST_F(RealCreate, a_leased_address_is_the_one_that_the_runner_picks) {
   start_ = [](auto&&, const model::Assignment& assignment, model::Answer& answer) {
-    if (assignment.wish.type == "Network Name") return true;
-    EXPECT_EQ(assignment.wish.leased, "");
-    EXPECT_EQ(assignment.wish.network, "10.0.0.0/24");
+    if (assignment.spec.type == "Network Name") return true;
+    EXPECT_EQ(assignment.spec.leased, "");
+    EXPECT_EQ(assignment.spec.network, "10.0.0.0/24");
     answer.results["Address"] = "10.0.0.77";
     return true;
   };

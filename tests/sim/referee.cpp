@@ -56,7 +56,7 @@ void Referee::check_change(const RowChange& change) {
   check_is_known(change.id);
   const ResourceRow* const row = rows_.find(change.id);
   if (!row) return;
-  expect(!is_between_states(row->resource) || !row->errand.is_adopted, change.id, "is pending without an order");
+  expect(!is_between_states(row->resource) || !row->runner_state.is_adopted, change.id, "is pending without an order");
   const bool was_online = change.before.state == ResourceState::Online;
   if (is_online(change.id) && (!was_online || change.before.order != row->resource.order)) check_online(change, *row);
   if (rows_.newly_ordered(change)) check_order(change.id, *row);
@@ -96,7 +96,7 @@ void Referee::check_pledge(const std::string& id, const ResourceRow& row) {
   for (const faults::Fault& fault : lasting_faults_) {
     const bool is_about_it = fault.name == id || fault.name == blueprint_of(id).type;
     if (is_about_it && fault.step == step && fault.is_on("N" + std::to_string(order.node)))
-      expect(!pledges_success(row.errand.pledge), id, "escapes a fault");
+      expect(!pledges_success(row.runner_state.pledge), id, "escapes a fault");
   }
 }
 

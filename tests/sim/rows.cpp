@@ -41,13 +41,13 @@ std::vector<RowChange> Rows::follow() {
 
 RowChange Rows::take_resource(const std::string& id, const std::optional<model::Record>& row) {
   ResourceRow& known = resources_[id];
-  RowChange change{id, std::exchange(known.resource, {}), known.errand.pledge};
+  RowChange change{id, std::exchange(known.resource, {}), known.runner_state.pledge};
   if (!row) {
     resources_.erase(id);
     return change;
   }
   model::read_running(known.resource, *row);
-  known.errand = model::read_order(known.resource, *row);
+  known.runner_state = model::read_order(known.resource, *row);
   known.group_id = row->text(model::value::kGroup);
   return change;
 }

@@ -15,10 +15,10 @@ namespace clus::sim {
 
 struct ResourceRow {
   failover::Resource resource;  // without its settings
-  model::Errand errand;
+  model::RunnerState runner_state;
   std::string group_id;
 
-  bool is_simulated() const { return errand.runner.empty(); }
+  bool is_simulated() const { return runner_state.runner.empty(); }
 };
 
 struct GroupRow {

@@ -239,35 +239,35 @@ std::string cluster_id_for(model::Context context, const Settings& settings, con
   return host->cluster_id;
 }
 
-struct NamedWish {
+struct NamedSpec {
   std::string resource{};
-  model::Wish wish{};
+  model::ResourceSpec spec{};
 };
 
-std::vector<NamedWish> wishes_of_role(model::Context context, const std::string& cluster_id, const std::string& role) {
+std::vector<NamedSpec> specs_of_role(model::Context context, const std::string& cluster_id, const std::string& role) {
   const auto group = must(model::find_object(context, cluster_id, model::ObjectKind::Group, role));
   if (!group) throw Refusal("The cluster has no role " + shown(role) + ". \"clusctl role list\" lists them.");
-  std::vector<NamedWish> wishes;
+  std::vector<NamedSpec> specs;
   for (const auto& each : must(model::list_group(context, cluster_id, group->name, model::list::kGroupResources))) {
-    const auto wish = model::read_wish(context, cluster_id, each.id);
-    if (wish.error() != Error::InvalidRequest) wishes.push_back({each.name, must(wish)});
+    const auto spec = model::read_spec(context, cluster_id, each.id);
+    if (spec.error() != Error::InvalidRequest) specs.push_back({each.name, must(spec)});
   }
-  if (wishes.empty()) throw Refusal("The role " + shown(role) + " has no real resource, so it runs nothing.");
-  return wishes;
+  if (specs.empty()) throw Refusal("The role " + shown(role) + " has no real resource, so it runs nothing.");
+  return specs;
 }
 
-std::vector<NamedWish> wishes_for(const Files& files, const Settings& settings, const AllowOptions& options) {
+std::vector<NamedSpec> specs_for(const Files& files, const Settings& settings, const AllowOptions& options) {
   const auto site = open_site(files, settings);
   SystemRandom random;
   const SystemClock clock{};
   const model::Context context{*site, random, clock};
   const std::string cluster_id = cluster_id_for(context, settings, options.cluster);
-  if (options.is_role) return wishes_of_role(context, cluster_id, options.resource);
+  if (options.is_role) return specs_of_role(context, cluster_id, options.resource);
   const auto resource = must(model::find_object(context, cluster_id, model::ObjectKind::Resource, options.resource));
   if (!resource)
     throw Refusal("The cluster has no resource " + shown(options.resource) +
                   ". \"clusctl resource list\" lists them. For a role, add --role.");
-  return {{options.resource, must(model::read_wish(context, cluster_id, resource->name))}};
+  return {{options.resource, must(model::read_spec(context, cluster_id, resource->name))}};
 }
 
 // Copies the fencing setting (`ends_with_processes`) from an existing allowlist entry for the same unit, because start
@@ -401,18 +401,18 @@ void allow_resource(const Files& files, const AllowOptions& options) {
   const Settings settings = load_joined(files);
   const std::string& machine = settings.self.name;
   Rules rules = load_rules(files).rules;
-  const std::vector<NamedWish> wishes = wishes_for(files, settings, options);
+  const std::vector<NamedSpec> specs = specs_for(files, settings, options);
   Rules needs;
-  for (const auto& [resource, wish] : wishes) {
+  for (const auto& [resource, spec] : specs) {
     try {
-      add_all(needs, needs_of(runner::request_of(wish, reserved_in(settings.roster)), rules, options));
+      add_all(needs, needs_of(runner::request_of(spec, reserved_in(settings.roster)), rules, options));
     } catch (const Refusal& refusal) {
       throw Refusal((options.is_role ? "Resource " + shown(resource) + ": " : "") + refusal.what());
     }
   }
   require_fitting_options(needs, options);
   const bool is_new = add_all(rules, needs);
-  say("The " + (options.is_role ? "role" : wishes.front().wish.type) + ' ' + shown(options.resource) +
+  say("The " + (options.is_role ? "role" : specs.front().spec.type) + ' ' + shown(options.resource) +
       (is_new ? " needs:" : " is allowed on " + machine + " already."));
   show_rules(needs);
   for (const runner::Entry& entry : needs.entries) check_entry(entry);

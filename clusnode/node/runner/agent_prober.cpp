@@ -150,7 +150,7 @@ void AgentProber::read_agents(const std::vector<runner::Lock>& locks) {
   for (const runner::Lock& lock : locks) newest = std::max(newest, lock.revision);
   if (newest == newest_lock_ && boot_ms() < agents_due_ms_) return;
   agents_ = must(model::read_possible_assignments(site_.context(), shift_.machine));
-  std::erase_if(agents_, [](const model::Assignment& each) { return each.wish.type != "Generic Script"; });
+  std::erase_if(agents_, [](const model::Assignment& each) { return each.spec.type != "Generic Script"; });
   newest_lock_ = newest;
   agents_due_ms_ = boot_ms() + kBetweenAgentLists_ms;
   auto before = std::exchange(found_.by_resource, {});

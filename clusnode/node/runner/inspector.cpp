@@ -94,7 +94,7 @@ void Inspector::foresee_all(const std::vector<model::Assignment>& assignments, c
   for (const model::Assignment& assignment : assignments) {
     const auto [start, lingers] = foresee(assignment, reserved);
     if (start.status != Error::None) found.obstacles[assignment.resource_id] = start.why;
-    if (start.status == Error::FileNotFound && assignment.wish.type == "Generic Application")
+    if (start.status == Error::FileNotFound && assignment.spec.type == "Generic Application")
       without_files.push_back(&assignment);
     if (lingers) may_mount.insert(assignment.group_id);
     if (lingers && !has_watchdog) found.lingering.push_back(assignment.resource_id);

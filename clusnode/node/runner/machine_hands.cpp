@@ -4,7 +4,7 @@
 
 #include "base/log.hpp"
 #include "model/hosting/probe_verdict.hpp"
-#include "model/hosting/wishes.hpp"
+#include "model/hosting/resource_specs.hpp"
 #include "node/daemon/alive_key.hpp"
 #include "node/refusal.hpp"
 #include "node/runner/futures.hpp"
@@ -145,7 +145,7 @@ Result<runner::Hands::Claim> MachineHands::claim_lock(const model::Assignment& a
       return Claim{Kind::Refused, {Error::BadConfiguration, refusal.what()}};
     }
   }
-  holdings_.insert_or_assign(assignment.resource_id, Holding{grant, assignment.wish});
+  holdings_.insert_or_assign(assignment.resource_id, Holding{grant, assignment.spec});
   const auto obstacle = locks_.take(wanted, raw_ms());
   if (!obstacle) return obstacle.error();
   if (!*obstacle) return Claim{};
@@ -234,14 +234,14 @@ Status MachineHands::report(const model::Assignment& assignment, const runner::O
     answer.report.why += tools_.fencer.announce(assignment);
   model::Assignment as_started = assignment;
   if (const auto holding = holdings_.find(assignment.resource_id); holding != holdings_.end()) {
-    as_started.wish = holding->second.wish;
+    as_started.spec = holding->second.spec;
     const runner::Grant& grant = holding->second.grant;
     const auto* const address = std::get_if<runner::AddressGrant>(&grant.what);
     if (releases)
       answer.beside = [&](model::Transaction& tx) {
         runner::free_lock(tx, shift_, grant.lock, assignment.resource_id);
       };
-    else if (address != nullptr && outcome.status == Error::None && model::wants_lease(as_started.wish))
+    else if (address != nullptr && outcome.status == Error::None && model::wants_lease(as_started.spec))
       answer.results = {{"Address", address->address.text()}};
   }
   const Status answered = model::answer(site_.context(), shift_, as_started, answer);
@@ -265,7 +265,7 @@ void MachineHands::begin(const model::Assignment& assignment, runner::Call call)
 }
 
 bool MachineHands::has_alternative(const model::Assignment& assignment, const runner::Outcome& failure) {
-  if (failure.status != Error::AddressInUse || !model::wants_lease(assignment.wish)) return false;
+  if (failure.status != Error::AddressInUse || !model::wants_lease(assignment.spec)) return false;
   answered_ms_[holdings_.at(assignment.resource_id).grant.lock] = boot_ms();
   return true;
 }

@@ -77,7 +77,7 @@ class MachineHands final : public runner::Hands {
  private:
   struct Holding {
     runner::Grant grant;
-    model::Wish wish{};                  // the resource's properties when the allowlist permitted its start
+    model::ResourceSpec spec{};          // the resource's properties when the allowlist permitted its start
     std::optional<runner::Lock> left{};  // set if the lock belongs to an earlier lease, not to this one
     std::optional<StartInquiry> inquiry{};
     std::future<Status> release{};  // releases the lock in the background during the shutdown

@@ -65,12 +65,12 @@ struct PermissionCheck {
 
   Verdict lease(const Subnet& network) const {
     constexpr int kMostTries = 16'384;  // bounds the search, because a range may have 2^64 addresses
-    const auto had = Ip::parse(assignment.wish.leased);
+    const auto had = Ip::parse(assignment.spec.leased);
     bool has_any = false;
     const auto offer = [&](const Ip& address) -> std::optional<Grant> {
       if (why_reserved(address, network, reserved) != nullptr) return std::nullopt;
       has_any = true;
-      Grant offered = grant(address, network, address != had || !assignment.wish.follows_another);
+      Grant offered = grant(address, network, address != had || !assignment.spec.follows_another);
       if (is_taken(offered)) return std::nullopt;
       return offered;
     };
@@ -93,7 +93,7 @@ struct PermissionCheck {
   Verdict operator()(const AddressRequest& request) const {
     if (!request.fixed) return lease(request.network);
     if (!rules.permits(*request.fixed)) return not_allowed("the address " + request.fixed->text());
-    return grant(*request.fixed, request.network, !assignment.wish.follows_another);
+    return grant(*request.fixed, request.network, !assignment.spec.follows_another);
   }
 
   Verdict operator()(const NameRequest& request) const {
@@ -102,14 +102,14 @@ struct PermissionCheck {
       if (const auto flaw = flaw_unless_missing(rules.dns->key_file)) return Outcome{Error::AccessDenied, flaw->why};
     return Grant{.lock = "name/" + request.label,
                  .what = NameGrant{.label = request.label,
-                                   .addresses = permitted_addresses(rules, assignment.wish.name, reserved),
+                                   .addresses = permitted_addresses(rules, assignment.spec.name, reserved),
                                    .ttl_s = request.ttl_s,
                                    .dns = rules.dns,
                                    .owner = "clusapi-" + digest_of(assignment.cluster_id)}};
   }
 
   Verdict run_dll() const {
-    Verdict verdict = verdict_on_dll(rules, machine, assignment.wish.type);
+    Verdict verdict = verdict_on_dll(rules, machine, assignment.spec.type);
     if (auto* const granted = std::get_if<Grant>(&verdict)) {
       granted->lock = "dll/" + digest_of(assignment.resource_id);
       auto& dll = std::get<DllGrant>(granted->what);
@@ -122,7 +122,7 @@ struct PermissionCheck {
   Verdict operator()(const ProgramRequest& request) const {
     if (std::holds_alternative<DllEntry>(request.entry)) return run_dll();
     const Entry* const entry = rules.match(request.entry);
-    if (entry == nullptr) return not_allowed("a " + assignment.wish.type + " with these properties");
+    if (entry == nullptr) return not_allowed("a " + assignment.spec.type + " with these properties");
     if (!request.host_name.empty() && !rules.permits(request.host_name))
       return not_allowed("the host name " + request.host_name);
     Verdict verdict = grant_of(*entry);
@@ -144,7 +144,7 @@ class RootsFile final : public Permissions {
     look();
     if (!mistake_.empty()) return refusal_for_mistake();
     return std::visit(PermissionCheck{rules_, machine_, assignment, reserved, is_taken},
-                      request_of(assignment.wish, reserved));
+                      request_of(assignment.spec, reserved));
   }
 
   std::optional<NameGrant> judge(const model::HostName& name, const Reserved& reserved) override {

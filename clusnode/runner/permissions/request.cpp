@@ -12,14 +12,14 @@
 namespace clus::runner {
 namespace {
 
-std::string property(const model::Wish& wish, std::string_view name) {
-  for (const auto& [key, value] : wish.properties)
+std::string property(const model::ResourceSpec& spec, std::string_view name) {
+  for (const auto& [key, value] : spec.properties)
     if (same_folded(key, name)) return value;
   return {};
 }
 
-bool is_set(const model::Wish& wish, std::string_view flag) {
-  const std::string value = property(wish, flag);
+bool is_set(const model::ResourceSpec& spec, std::string_view flag) {
+  const std::string value = property(spec, flag);
   return !value.empty() && value != "0";
 }
 
@@ -33,10 +33,10 @@ Outcome never(const std::string& why) { return {Error::AccessDenied, why}; }
 
 // Builds the request of an address resource. The prefix length is always that of its cluster network: SubnetMask,
 // PrefixLength and OverrideAddressMatch cannot widen it.
-Request address_request(const model::Wish& wish, bool v6, const Reserved& reserved) {
-  const auto network = Subnet::parse(wish.network);
-  const auto address = Ip::parse(property(wish, "Address"));
-  const bool leases = is_set(wish, "EnableDhcp");
+Request address_request(const model::ResourceSpec& spec, bool v6, const Reserved& reserved) {
+  const auto network = Subnet::parse(spec.network);
+  const auto address = Ip::parse(property(spec, "Address"));
+  const bool leases = is_set(spec, "EnableDhcp");
   if (!leases) {
     if (!address || address->v6 != v6)
       return never(std::string("Its Address is not a numeric address for ") + (v6 ? "IPv6" : "IPv4") + ". Correct it.");
@@ -54,8 +54,8 @@ Request address_request(const model::Wish& wish, bool v6, const Reserved& reserv
   return AddressRequest{*network, address};
 }
 
-std::variant<std::string, Outcome> label_in(const model::Wish& wish, const Reserved& reserved) {
-  const auto label = label_of(wish.name.label);
+std::variant<std::string, Outcome> label_in(const model::ResourceSpec& spec, const Reserved& reserved) {
+  const auto label = label_of(spec.name.label);
   if (!label)
     return never(
         "Its network name is not a host name, which has up to 63 letters, digits and inner hyphens, not only digits, "
@@ -65,11 +65,11 @@ std::variant<std::string, Outcome> label_in(const model::Wish& wish, const Reser
   return *label;
 }
 
-Request name_request(const model::Wish& wish, const Reserved& reserved) {
+Request name_request(const model::ResourceSpec& spec, const Reserved& reserved) {
   constexpr std::uint32_t kLongestTtl_s = 0x7FFF'FFFF;  // the largest TTL that RFC 2181 allows
-  const auto label = label_in(wish, reserved);
+  const auto label = label_in(spec, reserved);
   if (const auto* refusal = std::get_if<Outcome>(&label)) return *refusal;
-  const std::string ttl = property(wish, "HostRecordTTL");
+  const std::string ttl = property(spec, "HostRecordTTL");
   std::uint32_t ttl_s = 0;
   std::from_chars(ttl.data(), ttl.data() + ttl.size(), ttl_s);
   return NameRequest{std::get<std::string>(label), std::min(ttl_s, kLongestTtl_s)};
@@ -80,39 +80,39 @@ Request program_request(const Entry& entry, const std::string& host_name = {}) {
   return ProgramRequest{entry, host_name};
 }
 
-Request application_request(const model::Wish& wish, const Reserved& reserved) {
-  ApplicationEntry entry{.command_line = property(wish, "CommandLine"),
-                         .uses_network_name = is_set(wish, "UseNetworkName"),
-                         .health_check = property(wish, kHealthCheckProperty)};
-  if (const std::string directory = property(wish, "CurrentDirectory"); !directory.empty()) entry.directory = directory;
+Request application_request(const model::ResourceSpec& spec, const Reserved& reserved) {
+  ApplicationEntry entry{.command_line = property(spec, "CommandLine"),
+                         .uses_network_name = is_set(spec, "UseNetworkName"),
+                         .health_check = property(spec, kHealthCheckProperty)};
+  if (const std::string directory = property(spec, "CurrentDirectory"); !directory.empty()) entry.directory = directory;
   if (!entry.uses_network_name) return program_request(entry);
-  if (wish.name.label.empty())
+  if (spec.name.label.empty())
     return never("It has UseNetworkName, but depends on no Network Name. Add that dependency, or clear the property.");
-  const auto label = label_in(wish, reserved);
+  const auto label = label_in(spec, reserved);
   if (const auto* refusal = std::get_if<Outcome>(&label)) return *refusal;
   return program_request(entry, std::get<std::string>(label));
 }
 
-Request script_request(const model::Wish& wish) {
+Request script_request(const model::ResourceSpec& spec) {
   constexpr char kPath[] = "ScriptFilepath";
-  AgentEntry entry{.path = property(wish, kPath), .parameters = wish.properties};
+  AgentEntry entry{.path = property(spec, kPath), .parameters = spec.properties};
   std::erase_if(entry.parameters, [&](const auto& each) { return same_folded(each.first, kPath); });
   return program_request(entry);
 }
 
 }  // namespace
 
-Request request_of(const model::Wish& wish, const Reserved& reserved) {
-  if (has_twins(wish.properties)) return never("Two of its private properties differ only in their case. Delete one.");
-  if (wish.type == "IP Address") return address_request(wish, false, reserved);
-  if (wish.type == "IPv6 Address") return address_request(wish, true, reserved);
-  if (wish.type == "Network Name") return name_request(wish, reserved);
-  if (wish.type == "Generic Application") return application_request(wish, reserved);
-  if (wish.type == "Generic Service")
-    return program_request(UnitEntry{full_unit_name(property(wish, "ServiceName")), property(wish, "StartupParameters"),
-                                     property(wish, kHealthCheckProperty)});
-  if (wish.type == "Generic Script") return script_request(wish);
-  if (model::find_standard_type(wish.type) == nullptr) return ProgramRequest{DllEntry{wish.type}};
+Request request_of(const model::ResourceSpec& spec, const Reserved& reserved) {
+  if (has_twins(spec.properties)) return never("Two of its private properties differ only in their case. Delete one.");
+  if (spec.type == "IP Address") return address_request(spec, false, reserved);
+  if (spec.type == "IPv6 Address") return address_request(spec, true, reserved);
+  if (spec.type == "Network Name") return name_request(spec, reserved);
+  if (spec.type == "Generic Application") return application_request(spec, reserved);
+  if (spec.type == "Generic Service")
+    return program_request(UnitEntry{full_unit_name(property(spec, "ServiceName")), property(spec, "StartupParameters"),
+                                     property(spec, kHealthCheckProperty)});
+  if (spec.type == "Generic Script") return script_request(spec);
+  if (model::find_standard_type(spec.type) == nullptr) return ProgramRequest{DllEntry{spec.type}};
   return never("No machine runs resources of its type.");
 }
 

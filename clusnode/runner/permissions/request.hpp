@@ -28,7 +28,7 @@ struct ProgramRequest {
 // What a resource asks to run: an address, a name or a program. An Outcome instead is an error that no allowlist entry
 // could fix; its message quotes no unvalidated property.
 using Request = std::variant<AddressRequest, NameRequest, ProgramRequest, Outcome>;
-Request request_of(const model::Wish& wish, const Reserved& reserved);
+Request request_of(const model::ResourceSpec& spec, const Reserved& reserved);
 
 // These return a clause that says why no resource may have the address or name, or null if it is not reserved.
 const char* why_reserved(const Ip& address, const Reserved& reserved);

@@ -31,16 +31,16 @@ bool Rules::permits(const std::string& label) const {
   return std::any_of(names.begin(), names.end(), [&](const auto& pattern) { return pattern.contains(label); });
 }
 
-const Entry* Rules::match(const Entry& wished) const {
+const Entry* Rules::match(const Entry& requested) const {
   for (const Entry& entry : entries)
-    if (have_same_properties(entry, wished)) return &entry;
+    if (have_same_properties(entry, requested)) return &entry;
   return nullptr;
 }
 
-std::optional<Entry> Rules::as_chosen(const Entry& wished) const {
-  if (const Entry* const known = match(wished)) return *known;
+std::optional<Entry> Rules::as_chosen(const Entry& requested) const {
+  if (const Entry* const known = match(requested)) return *known;
   for (const Entry& each : entries)
-    if (Entry twin = with_check_of(each, wished); have_same_properties(twin, wished)) return twin;
+    if (Entry twin = with_check_of(each, requested); have_same_properties(twin, requested)) return twin;
   return std::nullopt;
 }
 

@@ -19,12 +19,12 @@ struct Rules {
 
   bool permits(const Ip& address) const;
   bool permits(const std::string& label) const;
-  const Entry* match(const Entry& wished) const;  // returns the entry with the same properties, or null
-  std::set<std::string> units() const;            // the listed systemd units, except any whose name is refused
+  const Entry* match(const Entry& requested) const;  // returns the entry with the same properties, or null
+  std::set<std::string> units() const;               // the listed systemd units, except any whose name is refused
 
-  // Returns `wished` completed with root's settings, such as the user, from the allowlist entry that has the same
+  // Returns `requested` completed with root's settings, such as the user, from the allowlist entry that has the same
   // properties apart from the health check. Returns nothing if there is none.
-  std::optional<Entry> as_chosen(const Entry& wished) const;
+  std::optional<Entry> as_chosen(const Entry& requested) const;
 
   // Adds a range, pattern or entry to the allowlist, and returns whether that changed it.
   bool add(const AddressRange& range);

@@ -49,17 +49,17 @@ void Monitor::ask(Request request) {
   }
   const auto [place, is_new] = handles_.emplace(request.id, last_handle_ + 1);
   const Handle handle = place->second;
-  if (is_new) hosted_.emplace(++last_handle_, Hosted{Life(*this, handle, request.id)});
-  hosted_.at(handle).life.ask(std::move(request));
+  if (is_new) hosted_.emplace(++last_handle_, Hosted{ResourceMachine(*this, handle, request.id)});
+  hosted_.at(handle).machine.ask(std::move(request));
   advance_life(handle);
 }
 
 void Monitor::quit() {
   end_due_ = clock_.now() + kGraceMs;
   for (const auto& each : std::map(handles_)) {
-    Life& life = hosted_.at(each.second).life;
-    if (!life.is_offline()) life.ask({Verb::Terminate});
-    life.ask({Verb::Close});
+    ResourceMachine& machine = hosted_.at(each.second).machine;
+    if (!machine.is_offline()) machine.ask({Verb::Terminate});
+    machine.ask({Verb::Close});
     advance_life(each.second);
   }
 }
@@ -112,7 +112,7 @@ void Monitor::call(Call call) {
 
 void Monitor::enter(Call call) {
   call.number = ++last_call_;
-  const Millis limit = call.handle != 0 ? hosted_.at(call.handle).life.resource().deadlock_ms : deadlock_ms_;
+  const Millis limit = call.handle != 0 ? hosted_.at(call.handle).machine.resource().deadlock_ms : deadlock_ms_;
   const Millis due = clock_.now() + limit;
   send({News::Entered, call.number, call_in_words(call)});
   world_.call(call);
@@ -140,7 +140,7 @@ void Monitor::returned(std::uint64_t call, const Outcome& outcome) {
 
 void Monitor::free_lane(const Call& call, const Outcome& outcome) {
   if (call.handle != 0) {
-    hosted_.at(call.handle).life.returned(call.entry, outcome, clock_.now());
+    hosted_.at(call.handle).machine.returned(call.entry, outcome, clock_.now());
     advance_life(call.handle);
   } else if (call.entry == Entry::ResourceTypeControl) {
     type_of(call.type).is_in_control = false;
@@ -163,33 +163,33 @@ bool Monitor::extend(std::uint64_t call, Millis timeout_ms) {
   return true;
 }
 
-Life* Monitor::life_of(Handle handle, const char* callback) {
+ResourceMachine* Monitor::machine_of(Handle handle, const char* callback) {
   const auto found = hosted_.find(handle);
-  if (found != hosted_.end()) return &found->second.life;
+  if (found != hosted_.end()) return &found->second.machine;
   warn(0, Rule::WrongHandle,
        std::string("The DLL called ") + callback + " with a handle that does not belong to an open resource");
   return nullptr;
 }
 
 bool Monitor::report(Handle handle, const Report& report) {
-  Life* const life = life_of(handle, "SetResourceStatus");
-  if (!life) return false;
-  const bool goes_on = life->report(report, clock_.now());
+  ResourceMachine* const machine = machine_of(handle, "SetResourceStatus");
+  if (!machine) return false;
+  const bool goes_on = machine->report(report, clock_.now());
   advance_life(handle);
   return goes_on;
 }
 
 void Monitor::signal_failure(Handle handle, const std::string& why) {
-  Life* const life = life_of(handle, "SignalFailure or LostQuorumResource");
-  if (!life) return;
-  life->signal_failure(why);
+  ResourceMachine* const machine = machine_of(handle, "SignalFailure or LostQuorumResource");
+  if (!machine) return;
+  machine->signal_failure(why);
   advance_life(handle);
 }
 
 std::string Monitor::with_names(Handle handle, const std::string& text) const {
   const auto found = hosted_.find(handle);
   if (found == hosted_.end()) return printable(text);
-  const Resource& resource = found->second.life.resource();
+  const Resource& resource = found->second.machine.resource();
   return printable(resource.type + " \"" + resource.name + "\": " + text);
 }
 
@@ -216,10 +216,10 @@ void Monitor::note_duration(const Call& call, Millis took_ms) {
 void Monitor::advance_life(Handle handle) {
   Hosted& hosted = hosted_.at(handle);
   timers_.erase({hosted.due, handle});
-  hosted.due = hosted.life.advance(clock_.now());
+  hosted.due = hosted.machine.advance(clock_.now());
   if (hosted.due != kNever) timers_.emplace(hosted.due, handle);
-  if (!hosted.life.is_over()) return;
-  handles_.erase(hosted.life.id());
+  if (!hosted.machine.is_over()) return;
+  handles_.erase(hosted.machine.id());
   warned_.erase(handle);
   hosted_.erase(handle);
 }

@@ -1,17 +1,18 @@
 #pragma once
-// The logic of a resource host: starts resource types, routes requests to each resource's state machine (Life), times
-// the calls into the DLL, and formats log lines. The monitor has no thread and is not thread-safe.
+// The logic of a resource host: starts resource types, routes requests to each resource's state machine
+// (ResourceMachine), times the calls into the DLL, and formats log lines. The monitor has no thread and is not
+// thread-safe.
 #include <deque>
 #include <map>
 #include <set>
 
-#include "host/contract/life.hpp"
+#include "host/contract/resource_machine.hpp"
 
 namespace clus::host {
 
 inline constexpr Millis kBeatMs = 1'000;
 
-class Monitor : private Life::Outside {
+class Monitor : private ResourceMachine::Outside {
  public:
   // The actions that the monitor needs from its process: calling the DLL, sending messages and exiting. Implementations
   // must not call back into the monitor before returning.
@@ -60,7 +61,7 @@ class Monitor : private Life::Outside {
     bool is_in_control = false;
   };
   struct Hosted {
-    Life life;
+    ResourceMachine machine;
     Millis due = kNever;
   };
   struct Running {
@@ -82,7 +83,7 @@ class Monitor : private Life::Outside {
   void serve_type(const std::string& name);
   void serve_startups();
   void advance_life(Handle handle);
-  Life* life_of(Handle handle, const char* callback);
+  ResourceMachine* machine_of(Handle handle, const char* callback);
   std::string with_names(Handle handle, const std::string& text) const;
   Type& type_of(const std::string& name);
 

@@ -42,9 +42,9 @@ Status check_daemons(Context context) {
                          "\"simulated\" in the configuration of this program.");
 }
 
-Objection objection_to_joining(Context context, const std::string& machine) {
-  Objection objection;
-  const auto judge = [&](Transaction& tx) -> Objection {
+Rejection objection_to_joining(Context context, const std::string& machine) {
+  Rejection objection;
+  const auto judge = [&](Transaction& tx) -> Rejection {
     if (const auto arrived = tx.read(keys::arrived(machine)); arrived && !knows_real_clusters(*arrived))
       return {Error::IncompatibleVersions,
               "The clusnode of " + machine + " is too old for a real cluster. Upgrade and restart it."};
@@ -58,7 +58,7 @@ Objection objection_to_joining(Context context, const std::string& machine) {
     objection = judge(tx);
     return {};
   });
-  return read ? objection : Objection{Error::RpcServerUnavailable};
+  return read ? objection : Rejection{Error::RpcServerUnavailable};
 }
 
 Result<std::vector<std::string>> locks_of_machine(Context context, const std::string& machine) {

@@ -19,7 +19,7 @@ Status check_daemons(Context context);
 
 // Returns why a running machine cannot join a real cluster: IncompatibleVersions if its daemon is too old, or
 // NodeUnreachable if its lease has ended or it has not yet published its interfaces.
-Objection objection_to_joining(Context context, const std::string& machine);
+Rejection objection_to_joining(Context context, const std::string& machine);
 
 // Returns the names of the resource locks that a machine holds under its current lease, and thus which resources it
 // still runs.

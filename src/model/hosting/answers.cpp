@@ -10,8 +10,8 @@
 #include "model/hosting/journal.hpp"
 #include "model/hosting/maintenance.hpp"
 #include "model/hosting/reports.hpp"
+#include "model/hosting/resource_specs.hpp"
 #include "model/hosting/track_record.hpp"
-#include "model/hosting/wishes.hpp"
 #include "model/keys.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
@@ -70,7 +70,7 @@ void store_results(Transaction& tx, const Assignment& assignment, Record& row, c
   const Record before = tx.read(key).value_or(Record{kParameters, {}});
   Record parameters = before;
   for (const auto& [name, text] : results) {
-    const Property* const property = find_property(private_properties(assignment.wish.type), name);
+    const Property* const property = find_property(private_properties(assignment.spec.type), name);
     if (!property || property->writable) continue;
     if (same_name(name, kStatusDns))
       put_dns_status(row, static_cast<std::uint32_t>(decimal_in(text).value_or(0)));
@@ -86,12 +86,12 @@ void store_lease(Transaction& tx, const Assignment& assignment, const IpAddress&
   const std::string at = keys::reg_parameters(assignment.cluster_id, assignment.resource_id);
   const auto key = tx.read(keys::reg_resource(assignment.cluster_id, assignment.resource_id));
   auto parameters = tx.read(at);
-  Wishes wishes(tx, assignment.cluster_id);
-  if (!key || !parameters || !wants_lease(wishes.of(*key, 0))) return;
+  ResourceSpecs specs(tx, assignment.cluster_id);
+  if (!key || !parameters || !wants_lease(specs.of(*key, 0))) return;
   const Record before = *parameters;
   parameters->set_text("Address", ip_text(address));
   if (!address.v6) parameters->set_text("DhcpAddress", ip_text(address));
-  if (const auto subnet = wishes.subnet(before); subnet && !address.v6)
+  if (const auto subnet = specs.subnet(before); subnet && !address.v6)
     parameters->set_text("DhcpSubnetMask", netmask(subnet->prefix));
   if (*parameters != before) tx.write(at, *parameters);
 }
@@ -99,13 +99,13 @@ void store_lease(Transaction& tx, const Assignment& assignment, const IpAddress&
 // Records the node, and the address or name, with which a resource has started successfully.
 void note_taken(Transaction& tx, const Assignment& assignment, AssignmentRow& found, const PropertyTexts& results) {
   found.row.remove(kNeverStarted);
-  if (same_name(assignment.wish.type, "Network Name"))
-    put_taken(found.row, {{}, assignment.wish.name.label, found.node});
-  if (same_name(assignment.wish.type, "Generic Script")) put_taken(found.row, {.node = found.node});
-  if (!is_address_type(assignment.wish.type)) return;
-  const auto leased = wants_lease(assignment.wish) ? parse_ip(text_among(results, "Address")) : std::nullopt;
+  if (same_name(assignment.spec.type, "Network Name"))
+    put_taken(found.row, {{}, assignment.spec.name.label, found.node});
+  if (same_name(assignment.spec.type, "Generic Script")) put_taken(found.row, {.node = found.node});
+  if (!is_address_type(assignment.spec.type)) return;
+  const auto leased = wants_lease(assignment.spec) ? parse_ip(text_among(results, "Address")) : std::nullopt;
   if (leased) store_lease(tx, assignment, *leased);
-  put_taken(found.row, {leased ? ip_text(*leased) : text_among(assignment.wish.properties, "Address"), {}, found.node});
+  put_taken(found.row, {leased ? ip_text(*leased) : text_among(assignment.spec.properties, "Address"), {}, found.node});
 }
 
 // Sets a timeout property, unless it is already set. Returns the change in milliseconds, which can be negative.

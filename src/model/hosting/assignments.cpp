@@ -9,7 +9,7 @@
 #include "base/cause.hpp"
 #include "model/hosting/journal.hpp"
 #include "model/hosting/maintenance.hpp"
-#include "model/hosting/wishes.hpp"
+#include "model/hosting/resource_specs.hpp"
 #include "model/keys.hpp"
 #include "model/look.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
@@ -59,11 +59,11 @@ std::vector<std::string> all_providers_of(Transaction& tx, const Assignment& ass
   return all;
 }
 
-void complete_assignment(Transaction& tx, Wishes& wishes, failover::NodeNumber node, Assignment& assignment) {
+void complete_assignment(Transaction& tx, ResourceSpecs& specs, failover::NodeNumber node, Assignment& assignment) {
   const Record key = tx.read(keys::reg_resource(assignment.cluster_id, assignment.resource_id)).value_or(Record{});
   const PollIntervals intervals = poll_intervals(tx, assignment.cluster_id, key);
   assignment.name = key.text("Name");
-  assignment.wish = wishes.of(key, node);
+  assignment.spec = specs.of(key, node);
   assignment.looks_alive_ms = intervals.looks_alive_ms;
   assignment.is_alive_ms = intervals.is_alive_ms;
   assignment.pending_ms = number_of(key, ObjectKind::Resource, "PendingTimeout");
@@ -102,9 +102,9 @@ Assignments assignments_in(Transaction& tx, const std::string& cluster_id, const
                                  keys::reg_value(cluster_id, kResourceDependencies, id)});
   }
   tx.foresee(needed);
-  Wishes wishes(tx, cluster_id);
-  for (Assignment& assignment : found.assignments) complete_assignment(tx, wishes, node, assignment);
-  for (const auto& [id, label] : labels) found.names.push_back({label, wishes.host_name(id).addresses});
+  ResourceSpecs specs(tx, cluster_id);
+  for (Assignment& assignment : found.assignments) complete_assignment(tx, specs, node, assignment);
+  for (const auto& [id, label] : labels) found.names.push_back({label, specs.host_name(id).addresses});
   return found;
 }
 
@@ -161,8 +161,8 @@ Result<std::vector<Assignment>> read_possible_assignments(Context context, const
       for (const auto& [key, row] : tx.list(keys::run_resources(id)))
         if (is_real_resource(row))
           assignments.push_back({.cluster_id = id, .resource_id = id_at(key), .group_id = row.text(value::kGroup)});
-      Wishes wishes(tx, id);
-      for (Assignment& assignment : assignments) complete_assignment(tx, wishes, 0, assignment);
+      ResourceSpecs specs(tx, id);
+      for (Assignment& assignment : assignments) complete_assignment(tx, specs, 0, assignment);
       return assignments;
     });
     if (!found || !found->empty()) return found;
@@ -170,15 +170,15 @@ Result<std::vector<Assignment>> read_possible_assignments(Context context, const
   return std::vector<Assignment>();
 }
 
-Result<Wish> read_wish(Context context, const std::string& cluster_id, const std::string& resource_id) {
-  return look<Wish>(context, cluster_id, [&](Transaction& tx) -> Result<Wish> {
+Result<ResourceSpec> read_spec(Context context, const std::string& cluster_id, const std::string& resource_id) {
+  return look<ResourceSpec>(context, cluster_id, [&](Transaction& tx) -> Result<ResourceSpec> {
     const auto key = tx.read(keys::reg_resource(cluster_id, resource_id));
     const auto row = tx.read(keys::run_resource(cluster_id, resource_id));
     if (!key || !row) return refusal::kResourceGone;
     if (!is_real_resource(*row))
       return cause::keep(Error::InvalidRequest,
                          "Resource " + in_quotes(key->text("Name")) + " is simulated, so it runs nothing.");
-    return Wishes(tx, cluster_id).of(*key, 0);
+    return ResourceSpecs(tx, cluster_id).of(*key, 0);
   });
 }
 

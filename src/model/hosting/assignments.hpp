@@ -25,24 +25,24 @@ struct HostName {
 
 // The configuration with which a machine runs a real resource. Untrusted: anyone who may change the cluster controls
 // every field.
-struct Wish {
+struct ResourceSpec {
   std::string type{};            // the resource type, spelled as in standard_types.hpp
   PropertyTexts properties{};    // the writable private properties, including defaults
   HostName name{};               // this Network Name, or the one on which the resource depends
   std::string network{};         // an address resource's subnet, such as "10.0.0.0/24"; may be empty
   std::string leased{};          // the address that the resource last got through EnableDhcp
   bool follows_another = false;  // the resource last ran with this address on another node
-  bool operator==(const Wish&) const = default;
+  bool operator==(const ResourceSpec&) const = default;
 };
 
-// A real resource that this machine must start, monitor or stop. `wish` has its current configuration, but a running
+// A real resource that this machine must start, monitor or stop. `spec` has its current configuration, but a running
 // resource keeps the one with which it was started.
 struct Assignment {
   std::string cluster_id{}, resource_id{}, group_id{};
   std::string name{};                          // the resource's name, for the log only
   std::uint32_t order = 0;                     // the number of the resource's latest operation
   failover::Task task = failover::Task::None;  // the pending operation; None: the resource is online
-  Wish wish{};
+  ResourceSpec spec{};
   Millis looks_alive_ms = 0, is_alive_ms = 0;  // health check intervals; 0 disables the check
   Millis pending_ms = 0, deadlock_ms = 0;
   std::string waits_for{};                 // why the start is delayed; empty if it is not
@@ -72,7 +72,7 @@ Result<Assignments> read_assignments(Context context, const Shift& shift);
 Result<std::vector<Assignment>> read_possible_assignments(Context context, const std::string& machine);
 
 // Returns a real resource's configuration, independent of the node. Fails with InvalidRequest for a simulated resource.
-Result<Wish> read_wish(Context context, const std::string& cluster_id, const std::string& resource_id);
+Result<ResourceSpec> read_spec(Context context, const std::string& cluster_id, const std::string& resource_id);
 
 // Returns whether a resource exists and is online.
 Result<bool> is_online(Context context, const std::string& cluster_id, const std::string& resource_id);

@@ -7,10 +7,10 @@
 
 namespace clus::model {
 
-Runner& Dispatch::runner_of(const Errand& errand) {
-  auto& runner = runners_[errand.runner];
-  if (!runner && errand.runner == kDllRunner) runner = make_dll_runner(tx_, cluster_id_, runner_of({}));
-  if (!runner) runner = make_runner(errand.runner, tx_, cluster_id_);
+Runner& Dispatch::runner_of(const RunnerState& runner_state) {
+  auto& runner = runners_[runner_state.runner];
+  if (!runner && runner_state.runner == kDllRunner) runner = make_dll_runner(tx_, cluster_id_, runner_of({}));
+  if (!runner) runner = make_runner(runner_state.runner, tx_, cluster_id_);
   return *runner;
 }
 
@@ -18,16 +18,16 @@ Job Dispatch::job_of(const failover::Group& group, const failover::Resource& res
   return {group, resource, node, simulations_[group.id], world_.now_ms};
 }
 
-Errand Dispatch::errand_of(const std::string& resource_id) const {
-  const auto found = errands_.find(resource_id);
-  return found == errands_.end() ? Errand{} : found->second;
+RunnerState Dispatch::errand_of(const std::string& resource_id) const {
+  const auto found = runner_states_.find(resource_id);
+  return found == runner_states_.end() ? RunnerState{} : found->second;
 }
 
-void Dispatch::load(const std::string& resource_id, Errand errand) {
-  if (errand == Errand{})
-    errands_.erase(resource_id);
+void Dispatch::load(const std::string& resource_id, RunnerState runner_state) {
+  if (runner_state == RunnerState{})
+    runner_states_.erase(resource_id);
   else
-    errands_[resource_id] = std::move(errand);
+    runner_states_[resource_id] = std::move(runner_state);
 }
 
 void Dispatch::simulate(const std::string& group_id, faults::Simulation simulation) {
@@ -35,10 +35,10 @@ void Dispatch::simulate(const std::string& group_id, faults::Simulation simulati
 }
 
 void Dispatch::set_pledge(const std::string& resource_id, Pledge pledge) {
-  Errand& errand = errands_[resource_id];
-  in_rows_.try_emplace(resource_id, errand);
-  errand.pledge = std::move(pledge);
-  errand.is_adopted = false;
+  RunnerState& runner_state = runner_states_[resource_id];
+  in_rows_.try_emplace(resource_id, runner_state);
+  runner_state.pledge = std::move(pledge);
+  runner_state.is_adopted = false;
 }
 
 bool Dispatch::take_change(const std::string& resource_id) {
@@ -47,7 +47,7 @@ bool Dispatch::take_change(const std::string& resource_id) {
 }
 
 void Dispatch::deliver(const std::string& resource_id, failover::Report report) {
-  errands_[resource_id].pledge = {world_.now_ms, std::move(report)};
+  runner_states_[resource_id].pledge = {world_.now_ms, std::move(report)};
 }
 
 void Dispatch::finish(const failover::Group& group, const failover::Resource& resource) {
@@ -63,7 +63,7 @@ void Dispatch::send(const failover::Group& group, const failover::Resource& reso
   // Pass the operation to the resource's executor, unless the node is down: a command can arrive before advance()
   // handles the loss.
   Pledge pledge = node && node->up ? runner_of(errand_of(resource.id)).take(job_of(group, resource, *node)) : Pledge{};
-  if (pledge.report && pledge.at_ms <= world_.now_ms && !errands_.contains(resource.id)) {
+  if (pledge.report && pledge.at_ms <= world_.now_ms && !runner_states_.contains(resource.id)) {
     at_once_ = {&resource, std::move(pledge.report)};
     return;
   }
@@ -72,22 +72,22 @@ void Dispatch::send(const failover::Group& group, const failover::Resource& reso
 
 std::optional<failover::Report> Dispatch::receive(const failover::Group& group, const failover::Resource& resource) {
   if (at_once_.first == &resource) return std::exchange(at_once_, {}).second;
-  const Errand errand = errand_of(resource.id);
+  const RunnerState runner_state = errand_of(resource.id);
   const failover::Node* const node = world_.find(group.place.owner());
-  Pledge pledge = errand.pledge;
+  Pledge pledge = runner_state.pledge;
   if (!node || (!resource.order.is_open() && resource.state != ResourceState::Online)) {
     pledge = {};
   } else if (!resource.order.is_open()) {
-    pledge = runner_of(errand).watch(job_of(group, resource, *node), pledge);
-  } else if (errand.is_adopted) {  // an older library version began the operation: keep its due time
-    pledge = runner_of(errand).take(job_of(group, resource, *node));
+    pledge = runner_of(runner_state).watch(job_of(group, resource, *node), pledge);
+  } else if (runner_state.is_adopted) {  // an older library version began the operation: keep its due time
+    pledge = runner_of(runner_state).take(job_of(group, resource, *node));
     if (pledge.report) pledge.at_ms = resource.order.deadline_ms;
   } else if (!pledge.report && pledge.at_ms <= world_.now_ms) {  // an injected delay has ended, so the DLL may run it
     pledge = {};
   }
   std::optional<failover::Report> arrived;
   if (pledge.report && pledge.at_ms <= world_.now_ms) arrived = std::exchange(pledge, {}).report;
-  if (errand.is_adopted || pledge != errand.pledge) set_pledge(resource.id, std::move(pledge));
+  if (runner_state.is_adopted || pledge != runner_state.pledge) set_pledge(resource.id, std::move(pledge));
   return arrived;
 }
 
@@ -103,8 +103,8 @@ failover::Report Dispatch::migrate(const failover::Group& group, const failover:
 std::int64_t Dispatch::next_due(const failover::Group& group) const {
   std::int64_t next_ms = group.due_ms;
   for (const failover::Resource& resource : group.resources) {
-    const auto found = errands_.find(resource.id);
-    const std::int64_t at_ms = found == errands_.end() ? 0 : found->second.pledge.at_ms;
+    const auto found = runner_states_.find(resource.id);
+    const std::int64_t at_ms = found == runner_states_.end() ? 0 : found->second.pledge.at_ms;
     if (at_ms != 0 && (next_ms == 0 || at_ms < next_ms)) next_ms = at_ms;
   }
   return next_ms;

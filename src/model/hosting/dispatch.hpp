@@ -21,7 +21,7 @@ class Dispatch final : public failover::Mailbox {
   std::optional<failover::Report> receive(const failover::Group& group, const failover::Resource& resource) override;
 
   // Registers a resource's executor and scheduled result, as read from the store.
-  void load(const std::string& resource_id, Errand errand);
+  void load(const std::string& resource_id, RunnerState runner_state);
   // Sets the simulation settings, such as delays and injected faults, for a group's operations.
   void simulate(const std::string& group_id, faults::Simulation simulation);
 
@@ -38,7 +38,7 @@ class Dispatch final : public failover::Mailbox {
   failover::Report migrate(const failover::Group& group, const failover::Resource& resource, const failover::Node& to);
 
   // Returns the resource's executor and scheduled result, for storing in its row.
-  Errand errand_of(const std::string& resource_id) const;
+  RunnerState errand_of(const std::string& resource_id) const;
   // Returns whether the resource's scheduled result has changed since the last call, so that its row must be written.
   bool take_change(const std::string& resource_id);
 
@@ -46,7 +46,7 @@ class Dispatch final : public failover::Mailbox {
   std::int64_t next_due(const failover::Group& group) const;
 
  private:
-  Runner& runner_of(const Errand& errand);
+  Runner& runner_of(const RunnerState& runner_state);
   Job job_of(const failover::Group& group, const failover::Resource& resource, const failover::Node& node);
   void set_pledge(const std::string& resource_id, Pledge pledge);
 
@@ -54,12 +54,12 @@ class Dispatch final : public failover::Mailbox {
   const std::string cluster_id_;
   const failover::World& world_;
   std::map<std::string, std::unique_ptr<Runner>> runners_;
-  std::map<std::string, Errand> errands_;  // each resource's executor and scheduled result, by ID
+  std::map<std::string, RunnerState> runner_states_;  // each resource's executor and scheduled result, by ID
   std::map<std::string, faults::Simulation> simulations_;
   // The result of an operation that completed immediately, kept only in memory from send() until the following
   // receive().
   std::pair<const failover::Resource*, std::optional<failover::Report>> at_once_;
-  std::map<std::string, Errand> in_rows_;  // previous stored values of the changed entries of errands_
+  std::map<std::string, RunnerState> in_rows_;  // previous stored values of the changed entries of runner_states_
 };
 
 }  // namespace clus::model

@@ -94,7 +94,7 @@ class DllResourceReader {
     failover::Resource resource;
     read_settings(resource, key);
     read_running(resource, row);
-    const Errand errand = read_order(resource, row);
+    const RunnerState runner_state = read_order(resource, row);
 
     DllResource dll_resource{.name = resource.name, .type = resource.type, .group_id = row.text(value::kGroup)};
     dll_resource.group_name = record(keys::reg_group(cluster_id_, dll_resource.group_id)).text("Name");
@@ -116,7 +116,7 @@ class DllResourceReader {
     dll_resource.destination = place.target();
     if (place.is_moving()) dll_resource.leaves_for = place.memory().reason;
     dll_resource.order = resource.order;
-    dll_resource.is_held_back = errand.pledge.at_ms != 0;
+    dll_resource.is_held_back = runner_state.pledge.at_ms != 0;
     dll_resource.is_online = resource.state == ResourceState::Online;
     dll_resource.may_run = failover::is_active(resource);
     return dll_resource;
@@ -150,11 +150,11 @@ Status prolong_order(Context context, const std::string& cluster_id, const std::
     if (!row) return {};
     failover::Resource resource;
     read_running(resource, *row);
-    const Errand errand = read_order(resource, *row);
+    const RunnerState runner_state = read_order(resource, *row);
     if (!resource.order.is_open() || resource.order.number != order || resource.order.deadline_ms == 0) return {};
     // Extend only the operation's deadline. The group's timer still fires at the old one, which is harmless.
     resource.order.deadline_ms = context.clock.now() + 2 * kHostLead_ms;
-    write_order(*row, resource, errand);
+    write_order(*row, resource, runner_state);
     tx.write(key, *row);
     return {};
   });

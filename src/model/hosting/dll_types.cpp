@@ -82,11 +82,11 @@ void change_each(Hosting& hosting, const std::string& group_id, const std::set<s
 // Calls `visit` for as many groups with resources of the event's types as fit in this transaction. Returns whether all
 // are done.
 template <class Visit>
-bool visit_portion(Transaction& tx, const std::string& cluster_id, GroupEvent& event, const Visit& visit) {
-  Portion portion(tx, event);
+bool visit_batch(Transaction& tx, const std::string& cluster_id, GroupEvent& event, const Visit& visit) {
+  GroupBatch batch(tx, event);
   for (const auto& [group_id, ids] : resources_by_group(tx, cluster_id, event.types)) {
     if (event.has_passed(group_id)) continue;
-    if (!portion.take(group_id)) return false;
+    if (!batch.take(group_id)) return false;
     visit(group_id, ids);
   }
   return true;
@@ -197,7 +197,7 @@ Status forget_dll(Context context, const std::string& cluster_id, const std::str
 }
 
 bool apply_loss_of_supervisor(Transaction& tx, Hosting& hosting, const std::string& cluster_id, GroupEvent& event) {
-  return visit_portion(tx, cluster_id, event, [&](const std::string& group_id, const std::set<std::string>& ids) {
+  return visit_batch(tx, cluster_id, event, [&](const std::string& group_id, const std::set<std::string>& ids) {
     change_each(hosting, group_id, ids, [&](const failover::Resource& each) {
       if (failover::is_active(each)) hosting.dispatch().deliver(each.id, report_without_dll(each));
     });
@@ -207,7 +207,7 @@ bool apply_loss_of_supervisor(Transaction& tx, Hosting& hosting, const std::stri
 // Switches the resources of the event's types to a new executor, such as a DLL instead of the simulation. They are
 // reset to Offline, and start again if their desired state is online.
 bool apply_change_of_runner(Transaction& tx, Hosting& hosting, const std::string& cluster_id, GroupEvent& event) {
-  return visit_portion(tx, cluster_id, event, [&](const std::string& group_id, const std::set<std::string>& ids) {
+  return visit_batch(tx, cluster_id, event, [&](const std::string& group_id, const std::set<std::string>& ids) {
     for (const std::string& id : ids) {
       const std::string key = keys::run_resource(cluster_id, id);
       Record row = tx.read(key).value_or(Record{});

@@ -16,9 +16,9 @@ namespace clus::model {
 namespace {
 
 // Returns the status with which a simulated resource's pending start will end, or None if no start is pending.
-Error outcome_of_pending_start(const failover::Resource& resource, const Errand& errand) {
-  if (resource.state != ResourceState::OnlinePending || !errand.runner.empty()) return Error::None;
-  const Pledge& pledge = errand.pledge;
+Error outcome_of_pending_start(const failover::Resource& resource, const RunnerState& runner_state) {
+  if (resource.state != ResourceState::OnlinePending || !runner_state.runner.empty()) return Error::None;
+  const Pledge& pledge = runner_state.pledge;
   return pledge.report && pledge.at_ms <= resource.order.deadline_ms ? pledge.report->status : Error::Timeout;
 }
 

@@ -116,7 +116,7 @@ bool Hosting::apply(GroupEvent& event) {
 bool Hosting::for_each_place(GroupEvent& event) {
   const std::string prefix = keys::run_groups(cluster_id_);
   PlaceChanges changes(tx_, cluster_id_);
-  Portion portion(tx_, event);
+  GroupBatch batch(tx_, event);
   for (auto& [key, row] : changes.concerned_by(event)) {
     const std::string id = key.substr(prefix.size());
     if (event.has_passed(id)) continue;
@@ -124,7 +124,7 @@ bool Hosting::for_each_place(GroupEvent& event) {
     failover::Place place = before;
     const bool needs_look = event.applied_ahead.contains(id) || changes.apply(event, id, row, place);
     if (!needs_look && place == before) continue;
-    if (!portion.take(id)) return false;
+    if (!batch.take(id)) return false;
     write_place(row, place);
     if (needs_look)
       look_soon(id, row, event.simulation ? &*event.simulation : nullptr);

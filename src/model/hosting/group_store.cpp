@@ -124,14 +124,14 @@ void GroupStore::load_resources(Group& group, std::vector<std::string> ids) {
     resource.is_locked = is_locked_by(faults_.all(), resource.id, resource.type);
     const Record running = tx_.read(rows[ids.size() + i]).value_or(Record{});
     read_running(resource, running);
-    Errand errand = read_order(resource, running);
-    if (errand.is_adopted) resource.order.node = group.place.owner();
+    RunnerState runner_state = read_order(resource, running);
+    if (runner_state.is_adopted) resource.order.node = group.place.owner();
     // A real cluster's witness mirrors an etcd voter, so its failure must not move the group.
     if (resource.id == witness && has_site_votes(tx_, cluster_id_)) {
-      errand.runner = kVoterRunner;
+      runner_state.runner = kVoterRunner;
       resource.action = failover::RestartAction::None;
     }
-    dispatch_.load(resource.id, std::move(errand));
+    dispatch_.load(resource.id, std::move(runner_state));
     resource.is_witness = resource.id == witness;
     if (resource.is_witness) resource.wanted = !is_stopped_witness(running);
   }
@@ -209,11 +209,11 @@ bool GroupStore::save(Group& group) {
   Group& before = stored_.at(group.id);
   for (std::size_t i = 0; i < group.resources.size(); ++i) {
     Resource& resource = group.resources[i];
-    const Errand errand = dispatch_.errand_of(resource.id);
-    if (!needs_order_number(resource, errand)) resource.order.number = before.resources[i].order.number;
+    const RunnerState runner_state = dispatch_.errand_of(resource.id);
+    if (!needs_order_number(resource, runner_state)) resource.order.number = before.resources[i].order.number;
     const bool is_new_order = resource.order.is_open() && resource.order.number != before.resources[i].order.number;
-    if (is_new_order && errand.runner == kDllRunner) resource.order.deadline_ms += kHostLead_ms;
-    if (is_new_order && errand.runner == kMachineRunner && resource.order.task == failover::Task::Terminate)
+    if (is_new_order && runner_state.runner == kDllRunner) resource.order.deadline_ms += kHostLead_ms;
+    if (is_new_order && runner_state.runner == kMachineRunner && resource.order.task == failover::Task::Terminate)
       resource.order.deadline_ms += time_for_dependents(group, i);
     if (dispatch_.take_change(resource.id) || before.resources[i] != resource)
       save_row(resource, before.resources[i].state);

@@ -43,11 +43,11 @@ std::string words_of_need(const Need& need) {
   return "a resource of type " + types;
 }
 
-struct NodeObjection {
+struct NodeRejection {
   std::string reason, remedy;  // both are empty if the node is eligible
 };
 
-NodeObjection objection_of_node(const failover::Group& group, const failover::World& world,
+NodeRejection objection_of_node(const failover::Group& group, const failover::World& world,
                                 const failover::Node& node) {
   if (const failover::Resource* const bar = failover::resource_that_bars(group, node.number))
     return {node.name + " is not a possible owner of resource " + in_quotes(bar->name) + ".", "add a possible owner"};
@@ -159,7 +159,7 @@ std::string why_not_on(const failover::Group& group, const failover::World& worl
   std::string reasons, remedies;
   for (const failover::Node& each : world.nodes) {
     if (node != 0 && each.number != node) continue;
-    const NodeObjection objection = objection_of_node(group, world, each);
+    const NodeRejection objection = objection_of_node(group, world, each);
     if (objection.reason.empty()) continue;
     reasons += " " + objection.reason;
     if (remedies.find(objection.remedy) == std::string::npos)

@@ -45,7 +45,7 @@ bool close_to_released_libraries(Record& cluster) { return put_mark(cluster, kHa
 
 void open_to_released_libraries(Record& cluster) { (void)put_mark(cluster, kHasRunners, false); }
 
-bool hide_from_released_libraries(Record& cluster, bool hides) { return put_mark(cluster, kHidden, hides); }
+bool hide_from_older_versions(Record& cluster, bool hides) { return put_mark(cluster, kHidden, hides); }
 
 Result<Record> standing_cluster(Transaction& tx, const std::string& cluster_id) {
   auto cluster = tx.read(keys::cluster(cluster_id));

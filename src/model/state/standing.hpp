@@ -21,7 +21,7 @@ void open_to_released_libraries(Record& cluster);
 
 // Hides a cluster from older library versions, or reveals it again. They see a hidden cluster as merely reserved, while
 // stage_of() keeps returning Complete. Returns whether `cluster` changed.
-bool hide_from_released_libraries(Record& cluster, bool hides);
+bool hide_from_older_versions(Record& cluster, bool hides);
 
 // The kind of setup call in progress, stored as the value `Kind` of a row in attempts/.
 enum class AttemptKind : std::uint32_t { Create = 1, Add = 2, Destroy = 3 };

@@ -241,8 +241,8 @@ TEST_F(Answers, a_lease_is_stored_indexed_and_asked_for_again) {
   EXPECT_EQ(find_holder(context_, *parse_ip("10.0.0.77"))->value_or(AddressHolder{}).resource_id, id);
   ASSERT_EQ(move_group(context_, cluster_, group_, {.node = 2}).error(), Error::IoPending);
   obey(n1_);
-  EXPECT_EQ(assignment(n2_, id).wish.leased, "10.0.0.77");
-  EXPECT_TRUE(assignment(n2_, id).wish.follows_another);
+  EXPECT_EQ(assignment(n2_, id).spec.leased, "10.0.0.77");
+  EXPECT_TRUE(assignment(n2_, id).spec.follows_another);
 }
 
 TEST_F(Answers, results_are_read_only_properties_of_one_run) {

@@ -14,10 +14,11 @@ class ReadAssignments : public RealCluster {
 TEST_F(ReadAssignments, a_start_is_the_assignment_of_the_owner_alone_and_stays_one_while_it_is_online) {
   ASSERT_EQ(set(app_, "servicename", "nginx"), Error::None);
   const Assignment start = start_app();
-  const Wish wish{"Generic Service", {{"ServiceName", "nginx"}, {"StartupParameters", ""}, {"UseNetworkName", "0"}}};
+  const ResourceSpec spec{"Generic Service",
+                          {{"ServiceName", "nginx"}, {"StartupParameters", ""}, {"UseNetworkName", "0"}}};
   EXPECT_EQ(start,
             (Assignment{
-                cluster_, app_, group_, "App", 1, Task::Start, wish, 5'000, 60'000, 180'000, 300'000, {}, 0, 30'000}));
+                cluster_, app_, group_, "App", 1, Task::Start, spec, 5'000, 60'000, 180'000, 300'000, {}, 0, 30'000}));
   EXPECT_TRUE(assignments(n2_).assignments.empty());
   EXPECT_TRUE(assignments({"N1", "earlier", true}).assignments.empty());
   EXPECT_FALSE(*is_online(context_, cluster_, app_));
@@ -31,7 +32,7 @@ TEST_F(ReadAssignments, other_types_are_simulated) {
   const std::string share = add("Share", "File Server");
   EXPECT_EQ(online_resource(context_, cluster_, share, {}).error(), Error::None);
   EXPECT_EQ(assignment(n1_, share).order, 0U);
-  EXPECT_EQ(read_wish(context_, cluster_, share).error(), Error::InvalidRequest);
+  EXPECT_EQ(read_spec(context_, cluster_, share).error(), Error::InvalidRequest);
 }
 
 TEST_F(ReadAssignments, only_a_script_has_further_properties) {
@@ -43,8 +44,8 @@ TEST_F(ReadAssignments, only_a_script_has_further_properties) {
     values.set_number("ScriptFilepath", 7);
   });
   const PropertyTexts all{{"ScriptFilepath", ""}, {"hosts", "a\nb"}, {"port", "80"}, {"state", "/run/x"}};
-  EXPECT_EQ(*read_wish(context_, cluster_, script), (Wish{"Generic Script", all}));
-  EXPECT_FALSE(read_wish(context_, cluster_, app_)->properties.contains("state"));
+  EXPECT_EQ(*read_spec(context_, cluster_, script), (ResourceSpec{"Generic Script", all}));
+  EXPECT_FALSE(read_spec(context_, cluster_, app_)->properties.contains("state"));
 }
 
 TEST_F(ReadAssignments, a_program_has_the_name_on_which_it_depends_through_others) {
@@ -53,7 +54,7 @@ TEST_F(ReadAssignments, a_program_has_the_name_on_which_it_depends_through_other
   ASSERT_EQ(set(name, "Name", "web"), Error::None);
   for (const auto& [id, on] : {std::pair(name, address), {disk, name}, {app_, disk}})
     ASSERT_TRUE(add_dependency(context_, cluster_, id, on));
-  EXPECT_EQ(read_wish(context_, cluster_, app_)->name, (HostName{"web", {"10.0.0.60"}}));
+  EXPECT_EQ(read_spec(context_, cluster_, app_)->name, (HostName{"web", {"10.0.0.60"}}));
 }
 
 TEST_F(ReadAssignments, a_move_keeps_the_name_and_spares_the_probe) {
@@ -62,8 +63,8 @@ TEST_F(ReadAssignments, a_move_keeps_the_name_and_spares_the_probe) {
   EXPECT_TRUE(assignments(n2_).assignments.empty());
   EXPECT_EQ(obey(n1_), 2);
   EXPECT_EQ(assignments(n3_).names, cluster_name_);
-  EXPECT_EQ(assignment(n2_, address_).wish.network, "10.0.0.0/24");
-  EXPECT_TRUE(assignment(n2_, address_).wish.follows_another);
+  EXPECT_EQ(assignment(n2_, address_).spec.network, "10.0.0.0/24");
+  EXPECT_TRUE(assignment(n2_, address_).spec.follows_another);
 }
 
 TEST_F(ReadAssignments, what_was_offline_by_wish_has_no_name_and_is_probed) {
@@ -72,7 +73,7 @@ TEST_F(ReadAssignments, what_was_offline_by_wish_has_no_name_and_is_probed) {
   EXPECT_TRUE(assignments(n3_).names.empty());
   ASSERT_EQ(online_group(context_, cluster_, plan_.core_group_id, {.node = 2}).error(), Error::IoPending);
   EXPECT_EQ(assignment(n2_, address_).task, Task::Start);
-  EXPECT_FALSE(assignment(n2_, address_).wish.follows_another);
+  EXPECT_FALSE(assignment(n2_, address_).spec.follows_another);
 }
 
 TEST_F(ReadAssignments, a_new_address_counts_from_the_next_start_and_is_probed) {
@@ -80,7 +81,7 @@ TEST_F(ReadAssignments, a_new_address_counts_from_the_next_start_and_is_probed) 
   EXPECT_EQ(assignments(n3_).names, cluster_name_);
   ASSERT_EQ(move_group(context_, cluster_, plan_.core_group_id, {.node = 2}).error(), Error::IoPending);
   obey(n1_);
-  EXPECT_FALSE(assignment(n2_, address_).wish.follows_another);
+  EXPECT_FALSE(assignment(n2_, address_).spec.follows_another);
   obey(n2_);
   EXPECT_EQ(assignments(n3_).names, (std::vector<HostName>{{"C1", {"10.0.0.51"}}}));
 }

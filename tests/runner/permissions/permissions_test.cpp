@@ -11,27 +11,27 @@
 namespace clus::runner {
 namespace {
 
-using model::Wish;
+using model::ResourceSpec;
 
 Ip ip(const char* text) { return Ip::parse(text).value(); }
 
-Wish address_wish(const std::string& address, const std::string& network = "10.0.0.0/24") {
+ResourceSpec address_spec(const std::string& address, const std::string& network = "10.0.0.0/24") {
   const bool v6 = network.find(':') != std::string::npos;
   return {.type = v6 ? "IPv6 Address" : "IP Address", .properties = {{"Address", address}}, .network = network};
 }
 
-Wish lease_wish(const std::string& leased = {}, const std::string& network = "10.0.0.0/24") {
-  Wish wish = address_wish(leased, network);
-  wish.properties["EnableDhcp"] = "1";
-  wish.leased = leased;
-  return wish;
+ResourceSpec lease_spec(const std::string& leased = {}, const std::string& network = "10.0.0.0/24") {
+  ResourceSpec spec = address_spec(leased, network);
+  spec.properties["EnableDhcp"] = "1";
+  spec.leased = leased;
+  return spec;
 }
 
-Wish name_wish(const std::string& label, const std::vector<std::string>& addresses = {"10.0.0.20"}) {
+ResourceSpec name_spec(const std::string& label, const std::vector<std::string>& addresses = {"10.0.0.20"}) {
   return {.type = "Network Name", .properties = {{"HostRecordTTL", "300"}}, .name = {label, addresses}};
 }
 
-Wish wish_for(const Entry& entry) {
+ResourceSpec spec_for(const Entry& entry) {
   if (const auto* application = std::get_if<ApplicationEntry>(&entry))
     return {.type = "Generic Application",
             .properties = {{"CommandLine", application->command_line},
@@ -41,14 +41,14 @@ Wish wish_for(const Entry& entry) {
   if (const auto* unit = std::get_if<UnitEntry>(&entry))
     return {.type = "Generic Service",
             .properties = {{"ServiceName", unit->unit}, {"StartupParameters", unit->parameters}}};
-  Wish wish{.type = "Generic Script", .properties = std::get<AgentEntry>(entry).parameters};
-  wish.properties["ScriptFilepath"] = std::get<AgentEntry>(entry).path;
-  return wish;
+  ResourceSpec spec{.type = "Generic Script", .properties = std::get<AgentEntry>(entry).parameters};
+  spec.properties["ScriptFilepath"] = std::get<AgentEntry>(entry).path;
+  return spec;
 }
 
-Wish with(Wish wish, const std::string& name, const std::string& value) {
-  wish.properties[name] = value;
-  return wish;
+ResourceSpec with(ResourceSpec spec, const std::string& name, const std::string& value) {
+  spec.properties[name] = value;
+  return spec;
 }
 
 class RootsFileTest : public testing::Test {
@@ -61,28 +61,28 @@ class RootsFileTest : public testing::Test {
     rules.add(NamePattern::parse(pattern).value());
     save();
   }
-  Wish allow(const Entry& entry) {
+  ResourceSpec allow(const Entry& entry) {
     rules.add(entry);
     save();
-    return wish_for(entry);
+    return spec_for(entry);
   }
 
-  Verdict judge(const Wish& wish) {
-    assignment.wish = wish;
+  Verdict judge(const ResourceSpec& spec) {
+    assignment.spec = spec;
     return permissions->judge(assignment, reserved,
                               [this](const Grant& grant) { return all_taken || taken.contains(grant.lock); });
   }
-  Outcome refusal(const Wish& wish) {
-    const Verdict verdict = judge(wish);
+  Outcome refusal(const ResourceSpec& spec) {
+    const Verdict verdict = judge(spec);
     return std::holds_alternative<Outcome>(verdict) ? std::get<Outcome>(verdict) : Outcome{};
   }
-  std::uint32_t status(const Wish& wish) { return to_win32(refusal(wish).status); }
-  std::string lock(const Wish& wish) {
-    return status(wish) == 0 ? std::get<Grant>(judge(wish)).lock : refusal(wish).why;
+  std::uint32_t status(const ResourceSpec& spec) { return to_win32(refusal(spec).status); }
+  std::string lock(const ResourceSpec& spec) {
+    return status(spec) == 0 ? std::get<Grant>(judge(spec)).lock : refusal(spec).why;
   }
   template <class T>
-  T granted(const Wish& wish) {
-    return std::get<T>(std::get<Grant>(judge(wish)).what);
+  T granted(const ResourceSpec& spec) {
+    return std::get<T>(std::get<Grant>(judge(spec)).what);
   }
 
   OwnFolder top;
@@ -96,82 +96,82 @@ class RootsFileTest : public testing::Test {
 };
 
 TEST_F(RootsFileTest, AnAddressLiesInARangeAndInItsNetwork) {
-  EXPECT_EQ(lock(address_wish("10.0.0.20")), "address/10.0.0.20");
-  EXPECT_EQ(status(address_wish("10.0.0.22")), 0U);
+  EXPECT_EQ(lock(address_spec("10.0.0.20")), "address/10.0.0.20");
+  EXPECT_EQ(status(address_spec("10.0.0.22")), 0U);
   for (const char* text : {"10.0.0.19", "10.0.0.23", "", "10.0.0.20 ", "web", "::ffff:10.0.0.20"})
-    EXPECT_EQ(status(address_wish(text)), 5U) << text;
-  EXPECT_EQ(status(with(address_wish("10.0.0.20", "10.0.1.0/24"), "OverrideAddressMatch", "1")), 5045U);
-  EXPECT_EQ(status(address_wish("10.0.0.20", "")), 5045U);
-  EXPECT_EQ(granted<AddressGrant>(with(address_wish("10.0.0.20"), "SubnetMask", "128.0.0.0")).subnet.prefix, 24U);
+    EXPECT_EQ(status(address_spec(text)), 5U) << text;
+  EXPECT_EQ(status(with(address_spec("10.0.0.20", "10.0.1.0/24"), "OverrideAddressMatch", "1")), 5045U);
+  EXPECT_EQ(status(address_spec("10.0.0.20", "")), 5045U);
+  EXPECT_EQ(granted<AddressGrant>(with(address_spec("10.0.0.20"), "SubnetMask", "128.0.0.0")).subnet.prefix, 24U);
 }
 
 TEST_F(RootsFileTest, SomeAddressesAreNobodysWhateverTheRanges) {
   allow("0.0.0.0/0");
   allow("::/0");
-  const Wish wishes[] = {address_wish("10.0.0.1"),
-                         address_wish("10.0.0.0"),
-                         address_wish("10.0.0.255"),
-                         address_wish("127.0.0.2", "127.0.0.0/8"),
-                         address_wish("224.0.0.5", "224.0.0.0/24"),
-                         address_wish("fd00:0::1", "fd00::/64"),
-                         address_wish("fd00::", "fd00::/64"),
-                         address_wish("::1", "::/64"),
-                         address_wish("ff02::5", "ff02::/64"),
-                         address_wish("::ffff:10.0.0.1", "::/64")};
-  for (const Wish& wish : wishes) {
-    EXPECT_EQ(status(wish), 5U) << wish.properties.at("Address");
-    EXPECT_EQ(refusal(wish).why.find("clusnode allow"), std::string::npos);
+  const ResourceSpec specs[] = {address_spec("10.0.0.1"),
+                                address_spec("10.0.0.0"),
+                                address_spec("10.0.0.255"),
+                                address_spec("127.0.0.2", "127.0.0.0/8"),
+                                address_spec("224.0.0.5", "224.0.0.0/24"),
+                                address_spec("fd00:0::1", "fd00::/64"),
+                                address_spec("fd00::", "fd00::/64"),
+                                address_spec("::1", "::/64"),
+                                address_spec("ff02::5", "ff02::/64"),
+                                address_spec("::ffff:10.0.0.1", "::/64")};
+  for (const ResourceSpec& spec : specs) {
+    EXPECT_EQ(status(spec), 5U) << spec.properties.at("Address");
+    EXPECT_EQ(refusal(spec).why.find("clusnode allow"), std::string::npos);
   }
-  EXPECT_EQ(status(address_wish("10.0.0.2", "10.0.0.2/31")), 0U);
-  EXPECT_EQ(lock(address_wish("FD00:0:0::0A", "fd00::/64")), "address/fd00::a");
+  EXPECT_EQ(status(address_spec("10.0.0.2", "10.0.0.2/31")), 0U);
+  EXPECT_EQ(lock(address_spec("FD00:0:0::0A", "fd00::/64")), "address/fd00::a");
 }
 
 TEST_F(RootsFileTest, OnlyAnAddressThatHasMovedIsNotProbed) {
-  for (Wish wish : {address_wish("10.0.0.21"), lease_wish("10.0.0.21")}) {
-    EXPECT_TRUE(granted<AddressGrant>(wish).probes);
-    wish.follows_another = true;
-    EXPECT_FALSE(granted<AddressGrant>(wish).probes);
+  for (ResourceSpec spec : {address_spec("10.0.0.21"), lease_spec("10.0.0.21")}) {
+    EXPECT_TRUE(granted<AddressGrant>(spec).probes);
+    spec.follows_another = true;
+    EXPECT_FALSE(granted<AddressGrant>(spec).probes);
   }
-  Wish moved = lease_wish("10.0.0.99");
+  ResourceSpec moved = lease_spec("10.0.0.99");
   moved.follows_another = true;
   EXPECT_TRUE(granted<AddressGrant>(moved).probes);
 }
 
 TEST_F(RootsFileTest, ALeaseIsTheOldAddressOrTheFirstFreeOne) {
-  EXPECT_EQ(lock(lease_wish()), "address/10.0.0.20");
-  EXPECT_EQ(lock(lease_wish("10.0.0.22")), "address/10.0.0.22");
-  EXPECT_EQ(lock(lease_wish("10.0.0.99")), "address/10.0.0.20");
+  EXPECT_EQ(lock(lease_spec()), "address/10.0.0.20");
+  EXPECT_EQ(lock(lease_spec("10.0.0.22")), "address/10.0.0.22");
+  EXPECT_EQ(lock(lease_spec("10.0.0.99")), "address/10.0.0.20");
   taken = {"address/10.0.0.20", "address/10.0.0.22"};
-  EXPECT_EQ(lock(lease_wish("10.0.0.22")), "address/10.0.0.21");
+  EXPECT_EQ(lock(lease_spec("10.0.0.22")), "address/10.0.0.21");
   all_taken = true;
-  EXPECT_EQ(status(lease_wish()), 5057U);
-  EXPECT_TRUE(refusal(lease_wish("10.0.0.20", "10.0.1.0/24")).why.ends_with("clusnode allow --addresses FIRST-LAST"));
+  EXPECT_EQ(status(lease_spec()), 5057U);
+  EXPECT_TRUE(refusal(lease_spec("10.0.0.20", "10.0.1.0/24")).why.ends_with("clusnode allow --addresses FIRST-LAST"));
 }
 
 TEST_F(RootsFileTest, ALeaseOfAHugeRangeSkipsWhatIsReservedAndComesToAnEnd) {
   allow("fd00::/8");
-  EXPECT_EQ(lock(lease_wish("fd00::1", "fd00::/64")), "address/fd00::2");
+  EXPECT_EQ(lock(lease_spec("fd00::1", "fd00::/64")), "address/fd00::2");
   all_taken = true;
-  EXPECT_EQ(status(lease_wish("", "fd00::/64")), 5057U);
+  EXPECT_EQ(status(lease_spec("", "fd00::/64")), 5057U);
 }
 
 TEST_F(RootsFileTest, ANameIsOneLabelOfAPatternAndNoMachines) {
-  EXPECT_EQ(lock(name_wish("WEB-1")), "name/web-1");
-  EXPECT_EQ(status(name_wish("aweb")), 5U);
+  EXPECT_EQ(lock(name_spec("WEB-1")), "name/web-1");
+  EXPECT_EQ(status(name_spec("aweb")), 5U);
   allow("10.0.0.1", "*");
   for (const std::string label :
        {"n1", "Web9", "LocalHost", "web.example.org", "web x", "web\n", "web*", "web-", "12", ""}) {
-    EXPECT_EQ(status(name_wish(label)), 5U) << label;
-    EXPECT_FALSE(permissions->judge(name_wish(label).name, reserved)) << label;
+    EXPECT_EQ(status(name_spec(label)), 5U) << label;
+    EXPECT_FALSE(permissions->judge(name_spec(label).name, reserved)) << label;
   }
-  EXPECT_EQ(status(name_wish(std::string(64, 'w'))), 5U);
+  EXPECT_EQ(status(name_spec(std::string(64, 'w'))), 5U);
 }
 
 TEST_F(RootsFileTest, ANameHasOnlyPermittedAddresses) {
   allow("10.0.0.1");
-  const Wish wish = name_wish("web", {"10.0.0.1", "10.0.0.99", "10.0.0.21", "10.0.0.20 other"});
-  EXPECT_EQ(granted<NameGrant>(wish).addresses, std::vector{ip("10.0.0.21")});
-  EXPECT_EQ(permissions->judge(wish.name, reserved).value().addresses, std::vector{ip("10.0.0.21")});
+  const ResourceSpec spec = name_spec("web", {"10.0.0.1", "10.0.0.99", "10.0.0.21", "10.0.0.20 other"});
+  EXPECT_EQ(granted<NameGrant>(spec).addresses, std::vector{ip("10.0.0.21")});
+  EXPECT_EQ(permissions->judge(spec.name, reserved).value().addresses, std::vector{ip("10.0.0.21")});
   EXPECT_FALSE(permissions->judge(model::HostName{"web", {"10.0.0.99"}}, reserved));
   EXPECT_FALSE(permissions->judge(model::HostName{"other", {"10.0.0.21"}}, reserved));
 }
@@ -179,14 +179,14 @@ TEST_F(RootsFileTest, ANameHasOnlyPermittedAddresses) {
 TEST_F(RootsFileTest, ANameGoesToRootsServerUnlessOthersCanChangeTheKey) {
   rules.dns = DnsServer{.address = ip("10.0.0.2"), .zone = "z", .key_file = top.file("key", "", 0600)};
   save();
-  const auto grant = granted<NameGrant>(name_wish("web"));
+  const auto grant = granted<NameGrant>(name_spec("web"));
   EXPECT_EQ(grant.dns.value().zone, "z");
   EXPECT_EQ(grant.ttl_s, 300U);
   assignment.cluster_id = "another\" one";
-  EXPECT_NE(granted<NameGrant>(name_wish("web")).owner, grant.owner);
-  EXPECT_TRUE(label_of(granted<NameGrant>(name_wish("web")).owner));
+  EXPECT_NE(granted<NameGrant>(name_spec("web")).owner, grant.owner);
+  EXPECT_TRUE(label_of(granted<NameGrant>(name_spec("web")).owner));
   top.file("key", "", 0660);
-  EXPECT_EQ(status(name_wish("web")), 5U);
+  EXPECT_EQ(status(name_spec("web")), 5U);
 }
 
 TEST_F(RootsFileTest, AnApplicationRunsAsItsEntrySays) {
@@ -205,38 +205,38 @@ TEST_F(RootsFileTest, WhatAnEntryNamesMustBeThereAndRootsAtEachStart) {
   EXPECT_EQ(status(allow(AgentEntry{top / "none"})), 2U);
   EXPECT_EQ(status(allow(ApplicationEntry{.command_line = "sleep", .user = "no-such-user"})), 1332U);
   EXPECT_EQ(status(allow(ApplicationEntry{program, top.folder("shared", 01777)})), 5U);
-  for (const Wish& wish : {allow(ApplicationEntry{program}), allow(AgentEntry{program})}) {
+  for (const ResourceSpec& spec : {allow(ApplicationEntry{program}), allow(AgentEntry{program})}) {
     top.file("program", "", 0755);
-    EXPECT_EQ(status(wish), 0U);
+    EXPECT_EQ(status(spec), 0U);
     top.file("program", "", 0775);
-    EXPECT_EQ(status(wish), 5U);
+    EXPECT_EQ(status(spec), 5U);
   }
 }
 
 TEST_F(RootsFileTest, TheHostNameOfAnApplicationIsAPermittedName) {
-  Wish wish = allow(ApplicationEntry{program, "/", true});
-  EXPECT_EQ(granted<ApplicationGrant>(wish).host_name, "web");
+  ResourceSpec spec = allow(ApplicationEntry{program, "/", true});
+  EXPECT_EQ(granted<ApplicationGrant>(spec).host_name, "web");
   for (const char* label : {"other", "web9", "web.x", ""}) {
-    wish.name.label = label;
-    EXPECT_EQ(status(wish), 5U) << label;
+    spec.name.label = label;
+    EXPECT_EQ(status(spec), 5U) << label;
   }
 }
 
 TEST_F(RootsFileTest, AUnitHasOneLockWithAndWithoutItsSuffix) {
-  const Wish wish = allow(UnitEntry{"nginx.service", "-q"});
-  EXPECT_EQ(lock(wish), "unit/nginx.service");
-  EXPECT_EQ(lock(with(wish, "ServiceName", "nginx")), "unit/nginx.service");
-  EXPECT_EQ(granted<ServiceGrant>(wish).parameters, "-q");
+  const ResourceSpec spec = allow(UnitEntry{"nginx.service", "-q"});
+  EXPECT_EQ(lock(spec), "unit/nginx.service");
+  EXPECT_EQ(lock(with(spec, "ServiceName", "nginx")), "unit/nginx.service");
+  EXPECT_EQ(granted<ServiceGrant>(spec).parameters, "-q");
 }
 
 TEST_F(RootsFileTest, AnAgentGetsItsParametersAsRootSpellsThem) {
   allow(AgentEntry{program, {{"state", "x"}}});
-  const Wish wish = wish_for(AgentEntry{program, {{"STATE", "x"}}});
-  EXPECT_EQ(granted<ScriptGrant>(wish).parameters, (model::PropertyTexts{{"state", "x"}}));
+  const ResourceSpec spec = spec_for(AgentEntry{program, {{"STATE", "x"}}});
+  EXPECT_EQ(granted<ScriptGrant>(spec).parameters, (model::PropertyTexts{{"state", "x"}}));
   for (const char* name : {"state", "scriptfilepath", "more"})
     for (const std::string& value : {std::string(), std::string("x"), program})
-      EXPECT_EQ(status(with(wish, name, value)), 5U) << name << '=' << value;
-  EXPECT_EQ(status(wish_for(AgentEntry{program})), 5U);
+      EXPECT_EQ(status(with(spec, name, value)), 5U) << name << '=' << value;
+  EXPECT_EQ(status(spec_for(AgentEntry{program})), 5U);
 }
 
 TEST_F(RootsFileTest, AnAgentLingersByDefaultAndIsFoundByItsLock) {
@@ -266,30 +266,30 @@ TEST_F(RootsFileTest, ARefusalEndsWithACommandThatIsSafeToPaste) {
                                                       {"a\nb", "1234-abcd"}};
   for (const auto& [name, word] : rows) {
     assignment.name = name;
-    EXPECT_EQ(refusal(wish_for(ApplicationEntry{"b; c"})).why,
+    EXPECT_EQ(refusal(spec_for(ApplicationEntry{"b; c"})).why,
               "Root has not allowed a Generic Application with these properties on n1. To allow it, run as root on n1: "
               "clusnode allow " +
                   word);
   }
   assignment.resource_id = "'";
-  EXPECT_TRUE(refusal(address_wish("10.0.0.99")).why.ends_with("clusnode allow RESOURCE"));
+  EXPECT_TRUE(refusal(address_spec("10.0.0.99")).why.ends_with("clusnode allow RESOURCE"));
 }
 
 TEST_F(RootsFileTest, AFileThatIsWrongOpenOrGonePermitsNothingUntilItIsMended) {
   rules.watchdog = Watchdog{top.file("stand-in", "", 0600), 5'000};
-  const Wish wish = address_wish("10.0.0.20");
+  const ResourceSpec spec = address_spec("10.0.0.20");
   const std::pair<std::function<void()>, const char*> damages[] = {
       {[&] { top.file("resources.json", "{\"format\": 1,\n\"x\": 1}", 0644); }, "line 2: x is not a known key"},
       {[&] { top.file("resources.json", text_of(rules), 0664); }, "Other users can write"},
       {[&] { std::filesystem::remove(top / "resources.json"); }, "clusnode allow Web"}};
   for (const auto& [damage, why] : damages) {
     save();
-    EXPECT_EQ(status(wish), 0U);
+    EXPECT_EQ(status(spec), 0U);
     EXPECT_EQ(permissions->watchdog().value().timeout_ms, 5'000);
     damage();
-    EXPECT_EQ(status(wish), 5U);
-    EXPECT_NE(refusal(wish).why.find(why), std::string::npos) << refusal(wish).why;
-    EXPECT_FALSE(permissions->judge(name_wish("web").name, reserved));
+    EXPECT_EQ(status(spec), 5U);
+    EXPECT_NE(refusal(spec).why.find(why), std::string::npos) << refusal(spec).why;
+    EXPECT_FALSE(permissions->judge(name_spec("web").name, reserved));
     EXPECT_FALSE(permissions->watchdog());
   }
 }
@@ -301,8 +301,8 @@ std::string random_text(std::mt19937& random) {
   return text;
 }
 
-Wish changed_at_random(Wish wish, std::mt19937& random) {
-  const auto property = std::next(wish.properties.begin(), static_cast<int>(random() % wish.properties.size()));
+ResourceSpec changed_at_random(ResourceSpec spec, std::mt19937& random) {
+  const auto property = std::next(spec.properties.begin(), static_cast<int>(random() % spec.properties.size()));
   std::string& value = property->second;
   const std::size_t at = random() % value.size();
   if (property->first == "UseNetworkName") {
@@ -316,12 +316,12 @@ Wish changed_at_random(Wish wish, std::mt19937& random) {
   } else if (how == 3) {
     value += std::string(1, '\0') + random_text(random);
   } else {
-    wish.properties.erase(property);
+    spec.properties.erase(property);
   }
-  return wish;
+  return spec;
 }
 
-TEST_F(RootsFileTest, NoWishThatDiffersFromAnEntryIsGranted) {
+TEST_F(RootsFileTest, NoSpecThatDiffersFromAnEntryIsGranted) {
   for (unsigned seed = 1; seed <= 60; ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
     std::mt19937 random(seed);
@@ -329,10 +329,10 @@ TEST_F(RootsFileTest, NoWishThatDiffersFromAnEntryIsGranted) {
                              UnitEntry{"u" + std::to_string(seed) + ".service", random_text(random)},
                              AgentEntry{program, {{"p", random_text(random)}, {"q", random_text(random)}}}};
     rules.entries.clear();
-    const Wish wish = allow(entries[seed % std::size(entries)]);
-    ASSERT_EQ(status(wish), 0U) << refusal(wish).why;
+    const ResourceSpec spec = allow(entries[seed % std::size(entries)]);
+    ASSERT_EQ(status(spec), 0U) << refusal(spec).why;
     for (int round = 0; round < 40; ++round) {
-      const Wish changed = changed_at_random(wish, random);
+      const ResourceSpec changed = changed_at_random(spec, random);
       ASSERT_EQ(status(changed), 5U) << testing::PrintToString(changed.properties);
     }
   }
@@ -341,7 +341,7 @@ TEST_F(RootsFileTest, NoWishThatDiffersFromAnEntryIsGranted) {
 TEST_F(RootsFileTest, AHealthCheckIsOnlyTheOneThatRootHasAllowedAndKeepsTheLock) {
   const std::string url = "http://localhost:8080/well";
   for (Entry entry : {Entry(UnitEntry{"nginx.service"}), Entry(ApplicationEntry{top.file("server")})}) {
-    const Wish plain = allow(entry), checked = with(plain, "healthcheckurl", url);
+    const ResourceSpec plain = allow(entry), checked = with(plain, "healthcheckurl", url);
     const Grant before = std::get<Grant>(judge(plain));
     EXPECT_FALSE(before.health_check);
     EXPECT_EQ(text_of(Rules{.entries = {entry}}).find("health_check"), std::string::npos);

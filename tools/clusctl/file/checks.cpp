@@ -70,7 +70,7 @@ void check_settings(const Object& object, Scope scope, Settings& settings) {
   const Place& place = object.place_of(scope == Scope::Common ? "properties" : "private");
   for (auto& [folded, setting] : std::exchange(settings, {})) {
     const Place at = place.member(setting.name, setting.line);
-    if (Objection objection = judge(object, scope, setting); !objection.what.empty()) refuse(at, objection.what);
+    if (Rejection objection = judge(object, scope, setting); !objection.what.empty()) refuse(at, objection.what);
     put(settings, std::move(setting));
   }
 }

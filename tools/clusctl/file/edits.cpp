@@ -87,7 +87,7 @@ void define(const Call& call, Object object, Objects& all) {
   object.members = call.texts("--group");
   for (const std::string& word : call.texts("--set")) {
     Setting setting = setting_of_json(call, word);
-    if (const Objection objection = judge(object, Scope::Common, setting); !objection.what.empty())
+    if (const Rejection objection = judge(object, Scope::Common, setting); !objection.what.empty())
       refuse({}, setting.name + " " + objection.what);
     put(object.common, std::move(setting));
   }

@@ -69,7 +69,7 @@ Table table_of(const Object& object, Scope scope) {
   return kind == ObjectKind::Resource ? clus::model::private_properties(object.type) : Table();
 }
 
-Objection objection_to_unknown(const Object& object, Scope scope, const Setting& setting) {
+Rejection objection_to_unknown(const Object& object, Scope scope, const Setting& setting) {
   if (scope == Scope::Private) {
     if (setting.name.empty() || setting.data.empty()) return {"has no name or no bytes, and a property needs both"};
     const bool is_raw = setting.type != REG_BINARY && in_one_line(json_of(setting)).starts_with("{\"binary\"");
@@ -82,7 +82,7 @@ Objection objection_to_unknown(const Object& object, Scope scope, const Setting&
   return {"is not a common property of this library" + (meant.empty() ? "; is it a private one?" : meant), true};
 }
 
-Objection objection_to_name(const Object& object, Scope scope, const clus::model::Property& property) {
+Rejection objection_to_name(const Object& object, Scope scope, const clus::model::Property& property) {
   const std::string_view name = property.name;
   if (scope == Scope::Private && name == "MaintenanceMode")
     return {"is runtime state, which a cluster file cannot contain"};
@@ -99,7 +99,7 @@ Objection objection_to_name(const Object& object, Scope scope, const clus::model
   return {property.writable || is_fact(name) ? "" : "is read-only"};
 }
 
-Objection objection_to_value(const clus::model::Property& property, Setting& setting) {
+Rejection objection_to_value(const clus::model::Property& property, Setting& setting) {
   const auto type = static_cast<std::uint32_t>(clus::model::type_of(property.format));
   const Names texts = type == REG_DWORD && setting.type == REG_SZ ? texts_in(setting.data) : Names();
   if (const auto named = texts.empty() ? std::nullopt : clus::read_named_number(property.name, texts[0])) {
@@ -130,13 +130,13 @@ Objection objection_to_value(const clus::model::Property& property, Setting& set
 
 }  // namespace
 
-Objection judge(const Object& object, Scope scope, Setting& setting) {
+Rejection judge(const Object& object, Scope scope, Setting& setting) {
   if (object.sort == Sort::Cluster && scope == Scope::Common && clus::same_folded(setting.name, "DynamicQuorum"))
     setting.name = "DynamicQuorumEnabled";  // two names of one property
   const auto* property = clus::model::find_property(table_of(object, scope), setting.name);
   if (!property) return objection_to_unknown(object, scope, setting);
   setting.name = property->name;
-  Objection objection = objection_to_name(object, scope, *property);
+  Rejection objection = objection_to_name(object, scope, *property);
   return objection.what.empty() ? objection_to_value(*property, setting) : objection;
 }
 
@@ -201,7 +201,8 @@ void drop_unset_resiliency(Object& cluster, const Names& set) {
   });
 }
 
-// Clusters on Windows may retry sooner than their RestartPeriod, and an update may bring a property to an older release.
+// Clusters on Windows may retry sooner than their RestartPeriod, and an update may bring a property to an older
+// release.
 bool goes_by_registry(std::string_view name) {
   if (is_of_resiliency(name)) return true;  // only there can it be unset
   return is_fact(name) || name == "RetryPeriodOnFailure" || clus::release_that_introduced(name) != nullptr;

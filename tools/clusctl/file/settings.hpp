@@ -7,13 +7,13 @@ namespace clusctl::file {
 enum class Scope { Common, Private };
 
 // Why a file cannot have a property.
-struct Objection {
+struct Rejection {
   std::string what;        // empty: it can
   bool is_a_loss = false;  // else the file says it in another way, or it only tells a state
 };
 
 // Also gives the setting the name and the type that its table has.
-Objection judge(const Object& object, Scope scope, Setting& setting);
+Rejection judge(const Object& object, Scope scope, Setting& setting);
 
 // Returns a setting without bytes if no table has the property.
 Setting default_setting(const Object& object, Scope scope, const std::string& name);

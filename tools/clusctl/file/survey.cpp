@@ -134,7 +134,7 @@ class Survey {
   void keep(Object& object, Scope scope, const Settings& told, bool tells_losses) {
     for (const auto& [folded, original] : told) {
       Setting setting = original;
-      const Objection objection = judge(object, scope, setting);
+      const Rejection objection = judge(object, scope, setting);
       if (objection.what.empty())
         put(scope == Scope::Common ? object.common : object.own, std::move(setting));
       else if (objection.is_a_loss && tells_losses && lost_properties_.insert(folded).second)

@@ -44,14 +44,14 @@ class MachineRunner final : public Runner {
   Pledge take(const Job& job) override {
     if (!shift_of(tx_, job.node.name)) return {job.now_ms, report_without_runner(job.resource, job.node.name)};
     if (job.resource.order.task != failover::Task::Start) return {};
-    Objection objection = objection_to_address(job.resource);
+    Rejection objection = objection_to_address(job.resource);
     if (objection.status == Error::None) objection = objection_to_link(job);
     if (objection.status == Error::None) return {};
     return {job.now_ms, failover::Report{job.resource.order.number, objection.status, std::move(objection.why)}};
   }
 
   Pledge watch(const Job& job, const Pledge& pledge) override {
-    Objection objection = pledge.report ? Objection{} : objection_to_link(job);
+    Rejection objection = pledge.report ? Rejection{} : objection_to_link(job);
     if (objection.status == Error::None) return pledge;
     return {job.now_ms, failover::Report{job.resource.order.number, objection.status, std::move(objection.why)}};
   }
@@ -59,17 +59,17 @@ class MachineRunner final : public Runner {
  private:
   // Returns the error for an address whose link the cluster knows to be down. The machine itself cannot detect a port
   // that drops all traffic.
-  Objection objection_to_link(const Job& job) {
+  Rejection objection_to_link(const Job& job) {
     if (!failover::lacks_link(job.resource, job.node.number)) return {};
     return addresses_.failed_link(job.resource.id, job.node.number);
   }
 
   // Returns why an IP address cannot start, if anything. Checking here makes a duplicate address fail instead of
   // waiting for the address's lock. An address without a Network property is checked by the machine instead.
-  Objection objection_to_address(const failover::Resource& resource) {
+  Rejection objection_to_address(const failover::Resource& resource) {
     if (!is_address_type(resource.type)) return {};
     const auto parameters = tx_.read(keys::reg_parameters(cluster_id_, resource.id));
-    return parameters && !parameters->text("Network").empty() ? addresses_.objection(resource.id) : Objection{};
+    return parameters && !parameters->text("Network").empty() ? addresses_.objection(resource.id) : Rejection{};
   }
 
   Transaction& tx_;
@@ -93,11 +93,11 @@ bool apply_loss_of_runner(Transaction& tx, Hosting& hosting, const std::string& 
   const std::string machine = found ? found->name : std::string();
   // Nothing to do if the machine holds a lease again: it then reports its resources' results itself.
   if (shift_of(tx, machine)) return true;
-  Portion portion(tx, event);
+  GroupBatch batch(tx, event);
   for (const auto& [key, row] : groups_of_node(tx, cluster_id, event.node())) {
     const std::string id = key.substr(key.rfind('/') + 1);
     if (event.has_passed(id)) continue;
-    if (!portion.take(id)) return false;
+    if (!batch.take(id)) return false;
     auto group = hosting.load(id);
     if (!group) continue;
     for (const failover::Resource& each : group->resources)

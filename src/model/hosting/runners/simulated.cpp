@@ -85,7 +85,7 @@ class SimulatedRunner final : public Runner {
   // applies.
   Pledge watch(const Job& job, const Pledge& pledge) override {
     if (is_address_type(job.resource.type) && !is_on_standby(job)) {
-      Objection outage = network_objection(job);
+      Rejection outage = network_objection(job);
       if (outage.status != Error::None) return pledge_after(0, job, outage.status, std::move(outage.why));
     }
     if (faults_.all().empty()) return pledge.report ? pledge : Pledge{};
@@ -142,8 +142,8 @@ class SimulatedRunner final : public Runner {
     return effect_of_scenario(job, step, faults_.meet([&](const Fault& fault) { return concerns(fault, job, step); }));
   }
 
-  Objection network_objection(const Job& job) {
-    const Objection absent = addresses_.other_subnet(job.resource.id, job.node.number, job.node.name);
+  Rejection network_objection(const Job& job) {
+    const Rejection absent = addresses_.other_subnet(job.resource.id, job.node.number, job.node.name);
     return absent.status != Error::None || faults_.all().empty() ? absent
                                                                  : addresses_.outage(job.resource.id, job.node.number);
   }
@@ -177,7 +177,7 @@ class SimulatedRunner final : public Runner {
     if (!effect.has_outcome() && is_address_type(job.resource.type)) {
       const auto has_it = [&](const AddressHolder& holder) { return has_address(job.group, holder); };
       addresses_.begin_start(id);
-      Objection objection = addresses_.objection(id, has_it);
+      Rejection objection = addresses_.objection(id, has_it);
       if (objection.status == Error::None) objection = network_objection(job);
       if (objection.status != Error::None) return pledge_after(0, job, objection.status, std::move(objection.why));
       addresses_.lease(id, has_it);

@@ -13,22 +13,22 @@ class VoterRunner final : public Runner {
   VoterRunner(Transaction& tx, std::string cluster_id) : tx_(tx), cluster_id_(std::move(cluster_id)) {}
 
   Pledge take(const Job& job) override {
-    return report(job, job.resource.order.task == failover::Task::Start ? objection(job) : Objection{});
+    return report(job, job.resource.order.task == failover::Task::Start ? objection(job) : Rejection{});
   }
 
   Pledge watch(const Job& job, const Pledge&) override {
-    Objection found = objection(job);
+    Rejection found = objection(job);
     return found.status == Error::None ? Pledge{} : report(job, std::move(found));
   }
 
  private:
-  static Pledge report(const Job& job, Objection objection) {
+  static Pledge report(const Job& job, Rejection objection) {
     return {job.now_ms, failover::Report{job.resource.order.number, objection.status, std::move(objection.why)}};
   }
 
-  Objection objection(const Job& job) {
+  Rejection objection(const Job& job) {
     const auto votes = SiteVotes::read(tx_, cluster_id_);
-    return votes ? votes->objection_to_online(job.resource.id) : Objection{};
+    return votes ? votes->objection_to_online(job.resource.id) : Rejection{};
   }
 
   Transaction& tx_;

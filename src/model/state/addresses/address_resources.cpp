@@ -38,7 +38,7 @@ bool fits(const Subnet& subnet, const IpAddress& address) {
   return address != subnet.network || host_numbers(subnet.network, subnet.prefix).first == 0;
 }
 
-Objection lacks(const std::string& property) {
+Rejection lacks(const std::string& property) {
   return {Error::InvalidParameter, "It has no valid " + property + ". Set this private property."};
 }
 
@@ -152,7 +152,7 @@ bool AddressResources::is_usable(const Record& resource, const Record& parameter
   return fits(*network.subnet, *address);
 }
 
-Objection AddressResources::objection(const std::string& resource_id, const IsOnline& is_online) {
+Rejection AddressResources::objection(const std::string& resource_id, const IsOnline& is_online) {
   const auto resource = tx_.read(keys::reg_resource(cluster_id_, resource_id));
   if (!resource || !is_address_type(resource->text("Type"))) return {};
   const Record parameters = tx_.read(keys::reg_parameters(cluster_id_, resource_id)).value_or(Record{});
@@ -208,7 +208,7 @@ std::optional<std::vector<std::uint32_t>> AddressResources::nodes_lacking(
   return nodes;
 }
 
-Objection AddressResources::outage(const std::string& resource_id, std::uint32_t node) {
+Rejection AddressResources::outage(const std::string& resource_id, std::uint32_t node) {
   if (!links_) links_.emplace(tx_, cluster_id_);
   if (links_->all_work()) return {};
   const Network* const network = network_on(resource_id, node);
@@ -222,7 +222,7 @@ std::vector<std::uint32_t> AddressResources::nodes_off_network(const std::string
       .value_or(std::vector<std::uint32_t>());
 }
 
-Objection AddressResources::other_subnet(const std::string& resource_id, std::uint32_t node,
+Rejection AddressResources::other_subnet(const std::string& resource_id, std::uint32_t node,
                                          const std::string& node_name) {
   if (members_.is_known_on_all(node_name)) return {};
   const Network* const network = network_on(resource_id, node);
@@ -239,7 +239,7 @@ std::optional<std::vector<std::uint32_t>> AddressResources::nodes_without_link(c
   });
 }
 
-Objection AddressResources::failed_link(const std::string& resource_id, std::uint32_t node) {
+Rejection AddressResources::failed_link(const std::string& resource_id, std::uint32_t node) {
   const Network* const network = network_on(resource_id, node);
   if (!network) return {};
   const auto all = members_.failed_on(network->id);

@@ -14,7 +14,7 @@
 namespace clus::model {
 
 // The reason why a resource cannot work. The status Error::None means that there is no problem.
-struct Objection {
+struct Rejection {
   Error status = Error::None;
   std::string why{};  // explanation and remedy for the user, in whole sentences
 };
@@ -34,17 +34,17 @@ class AddressResources {
   // - InvalidParameter: the address or mask is missing, malformed or of another subnet.
   // - NetworkNotFound: the resource names no existing network, or the network allows no client access.
   // - AddressInUse: a node or an online resource of any cluster has the address, or no address is left to lease.
-  Objection objection(const std::string& resource_id, const IsOnline& is_online = {});
+  Rejection objection(const std::string& resource_id, const IsOnline& is_online = {});
 
   // Returns ERROR_NETWORK_NOT_AVAILABLE if an injected fault has taken down the network of an address resource on
   // `node`.
-  Objection outage(const std::string& resource_id, std::uint32_t node);
+  Rejection outage(const std::string& resource_id, std::uint32_t node);
 
   // Returns the nodes that have no interface on the network of an address resource.
   std::vector<std::uint32_t> nodes_off_network(const std::string& resource_id);
 
   // Returns ERROR_NETWORK_NOT_AVAILABLE if `node` has no interface on the network of an address resource.
-  Objection other_subnet(const std::string& resource_id, std::uint32_t node, const std::string& node_name);
+  Rejection other_subnet(const std::string& resource_id, std::uint32_t node, const std::string& node_name);
 
   // Returns the nodes of a real cluster that have no working interface on the network of an address resource. Returns
   // nothing if the resource names no existing network.
@@ -52,7 +52,7 @@ class AddressResources {
 
   // Returns ERROR_NETWORK_NOT_AVAILABLE if, in a real cluster, all interfaces of `node` on the network of an address
   // resource have failed.
-  Objection failed_link(const std::string& resource_id, std::uint32_t node);
+  Rejection failed_link(const std::string& resource_id, std::uint32_t node);
 
   // Validates changed private properties of an address resource. Rejects only a malformed address or mask, an unknown
   // network, or an address in use; the other checks wait until the resource starts.

@@ -94,14 +94,14 @@ void Backlog::write() {
   if (!cluster) return;
   const bool has_to_run = is_real(*cluster) && has_quorum(tx_, cluster_id_);
   const bool hides = !has_to_run && std::any_of(events_.begin(), events_.end(), ends_what_runs);
-  if (hide_from_released_libraries(*cluster, hides)) tx_.write(keys::cluster(cluster_id_), *cluster);
+  if (hide_from_older_versions(*cluster, hides)) tx_.write(keys::cluster(cluster_id_), *cluster);
 }
 
 bool is_full(const Transaction& tx) { return tx.has_written(1); }
 
 bool is_overfull(const Transaction& tx) { return tx.has_written(2); }
 
-bool Portion::take(const std::string& group_id) {
+bool GroupBatch::take(const std::string& group_id) {
   if (!std::exchange(is_empty_, false) && is_full(tx_)) return false;
   event_.applied_until = group_id;
   return true;

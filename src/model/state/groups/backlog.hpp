@@ -56,9 +56,9 @@ bool is_overfull(const Transaction& tx);
 
 // The batch of groups to which one transaction applies a cluster-wide event, such as a node loss. Takes groups in id
 // order, and always at least one.
-class Portion {
+class GroupBatch {
  public:
-  Portion(const Transaction& tx, GroupEvent& event) : tx_(tx), event_(event) {}
+  GroupBatch(const Transaction& tx, GroupEvent& event) : tx_(tx), event_(event) {}
 
   // Adds the group to the batch, and records the event as applied up to this group. Returns false if the transaction is
   // full.

@@ -106,7 +106,7 @@ std::string SiteVotes::voter_of_witness() const {
   return witness.empty() ? witness : voter_of(witness);
 }
 
-Objection SiteVotes::objection_to_choice(const std::string& resource_id) const {
+Rejection SiteVotes::objection_to_choice(const std::string& resource_id) const {
   // Accept the witness if it represents an etcd voter, or if the number of voters is odd. With an odd number, the
   // witness has no vote, as on Windows.
   if (!voter_of(resource_id).empty() || voters_.all.size() % 2 != 0) return {};
@@ -115,7 +115,7 @@ Objection SiteVotes::objection_to_choice(const std::string& resource_id) const {
               kAddVoter};
 }
 
-Objection SiteVotes::objection_to_online(const std::string& resource_id) const {
+Rejection SiteVotes::objection_to_online(const std::string& resource_id) const {
   const std::string voter = voter_of(resource_id);
   if (voter.empty() || voters_.is_up(voter)) return objection_to_choice(resource_id);
   return {Error::NodeUnreachable,
@@ -183,7 +183,7 @@ Status check_quorum_choice(Transaction& tx, const std::string& cluster_id) {
                        "A real cluster needs a majority of its site's voters, so the witness cannot decide alone. "
                        "Use node and witness majority.");
   }
-  const Objection objection = votes->objection_to_choice(witness);
+  const Rejection objection = votes->objection_to_choice(witness);
   return objection.status == Error::None ? Status() : cause::keep(objection.status, objection.why);
 }
 

@@ -63,9 +63,9 @@ class SiteVotes {
   std::string voter_of_witness() const;
 
   // Rejects the resource as the witness if it has no etcd voter to represent, and the number of voters is even.
-  Objection objection_to_choice(const std::string& resource_id) const;
+  Rejection objection_to_choice(const std::string& resource_id) const;
   // Returns why the resource cannot be online as the witness, for example because the voter that it represents is down.
-  Objection objection_to_online(const std::string& resource_id) const;
+  Rejection objection_to_online(const std::string& resource_id) const;
 
   // Returns whether the cluster keeps running if `machine` fails: another node is up, and the voters keep their
   // majority.

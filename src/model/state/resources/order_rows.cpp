@@ -42,8 +42,8 @@ void put_pledge(Record& row, const Pledge& pledge) {
 
 }  // namespace
 
-Errand read_order(failover::Resource& resource, const Record& row) {
-  Errand errand{row.text(kRunnerValue), pledge_in(row)};
+RunnerState read_order(failover::Resource& resource, const Record& row) {
+  RunnerState runner_state{row.text(kRunnerValue), pledge_in(row)};
   const failover::Order order{row.number(kOrderNumber), static_cast<Task>(row.number(kOrderTask)),
                               row.number(kOrderNode), time_in(row, kDeadline)};
   resource.order = {order.number};
@@ -52,22 +52,22 @@ Errand read_order(failover::Resource& resource, const Record& row) {
   // library versions restart resources without clearing the Stuck flag.
   resource.is_stuck =
       has_failed && row.number(kStuck) != 0 && time_in(row, value::kStateSince) <= resource.last_failure.at_ms;
-  const bool is_timely = !errand.runner.empty() || resource.due_ms == end_of(order, errand.pledge);
+  const bool is_timely = !runner_state.runner.empty() || resource.due_ms == end_of(order, runner_state.pledge);
   if (fits_state(order.task, resource.state) && is_timely) {
     resource.order = order;
     resource.due_ms = 0;
-    return errand;
+    return runner_state;
   }
-  if (order.is_open() || resource.state != ResourceState::Online) errand.pledge = {};
+  if (order.is_open() || resource.state != ResourceState::Online) runner_state.pledge = {};
   if (!failover::is_pending(resource.state)) {
     if (!has_failed) resource.due_ms = 0;
-    return errand;
+    return runner_state;
   }
   const Task task = resource.state == ResourceState::OnlinePending ? Task::Start : Task::Stop;
   resource.order = {order.number + 1, task, 0, std::max<std::int64_t>(resource.due_ms, 1)};
   resource.due_ms = 0;
-  errand.is_adopted = true;
-  return errand;
+  runner_state.is_adopted = true;
+  return runner_state;
 }
 
 failover::Resource running_in(const Record& row) {
@@ -77,16 +77,16 @@ failover::Resource running_in(const Record& row) {
   return resource;
 }
 
-void write_order(Record& row, const failover::Resource& resource, const Errand& errand) {
+void write_order(Record& row, const failover::Resource& resource, const RunnerState& runner_state) {
   const failover::Order& order = resource.order;
   put_number(row, kOrderNumber, order.number);
   put_number(row, kOrderTask, static_cast<std::uint32_t>(order.task));
   put_number(row, kOrderNode, order.node);
   put_time(row, kDeadline, order.deadline_ms);
   put_number(row, kStuck, resource.is_stuck ? 1 : 0);
-  put_pledge(row, errand.pledge);
-  if (order.is_open() && errand.runner.empty()) put_time(row, value::kDue, end_of(order, errand.pledge));
-  if (errand.runner == kMachineRunner) forget_what_has_ended(row, resource);
+  put_pledge(row, runner_state.pledge);
+  if (order.is_open() && runner_state.runner.empty()) put_time(row, value::kDue, end_of(order, runner_state.pledge));
+  if (runner_state.runner == kMachineRunner) forget_what_has_ended(row, resource);
 }
 
 bool is_pledged_online(const Record& row) {

@@ -23,22 +23,22 @@ struct Pledge {
 };
 
 // Who executes a resource's starts and stops (a machine, a resource DLL or the simulation), and any simulated result.
-struct Errand {
+struct RunnerState {
   std::string runner{};  // "machine" or "dll"; empty if the resource is simulated
   Pledge pledge{};
   bool is_adopted = false;  // the pending start or stop was begun by an older library version
-  bool operator==(const Errand&) const = default;
+  bool operator==(const RunnerState&) const = default;
 };
 
 inline constexpr char kRunnerValue[] = "Runner";
 
 // Reads a resource's pending start or stop from its row into `resource`, and returns who executes it. Call this after
 // read_running().
-Errand read_order(failover::Resource& resource, const Record& row);
+RunnerState read_order(failover::Resource& resource, const Record& row);
 // Returns a resource with the state and pending start or stop from its run-time row, and with default settings.
 failover::Resource running_in(const Record& row);
 // Stores a resource's pending start or stop, and any simulated result, in its row. Call this after write_running().
-void write_order(Record& row, const failover::Resource& resource, const Errand& errand);
+void write_order(Record& row, const failover::Resource& resource, const RunnerState& runner_state);
 
 // Returns whether a group runs on `node`. Returns false if the group was lost with that node and has not been placed
 // again, even if the node is back.
@@ -48,8 +48,8 @@ inline bool runs_on(const failover::Place& place, failover::NodeNumber node) {
 
 // Returns whether the sequence number of the resource's last start or stop must be stored, because a late result may
 // still refer to it. Omitting the number saves rewriting resource rows in an instant simulated move.
-inline bool needs_order_number(const failover::Resource& resource, const Errand& errand) {
-  return resource.order.is_open() || !errand.runner.empty() || errand.pledge.report.has_value();
+inline bool needs_order_number(const failover::Resource& resource, const RunnerState& runner_state) {
+  return resource.order.is_open() || !runner_state.runner.empty() || runner_state.pledge.report.has_value();
 }
 
 // Returns whether a simulated resource is OnlinePending, and its start is scheduled to succeed.

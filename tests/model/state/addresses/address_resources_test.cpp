@@ -9,7 +9,7 @@ class AddressResource : public Networked {
  protected:
   // "87: It has no ..."
   std::string objection_to(const std::string& resource_id) {
-    Objection found;
+    Rejection found;
     EXPECT_TRUE(inspect(context_, {std::string(keys::kSeq), keys::seq(id_)}, [&](Transaction& tx) {
       found = AddressResources(tx, id_).objection(resource_id);
       return Status();

@@ -1,4 +1,4 @@
-#include "host/contract/life.hpp"
+#include "host/contract/resource_machine.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -27,13 +27,15 @@ std::string name_of(Reported state) {
 
 }  // namespace
 
-std::string Life::about(const std::string& what) const { return what + " of \"" + printable(resource_.name) + "\""; }
+std::string ResourceMachine::about(const std::string& what) const {
+  return what + " of \"" + printable(resource_.name) + "\"";
+}
 
-void Life::answer(std::uint64_t request, const Answer& answer) {
+void ResourceMachine::answer(std::uint64_t request, const Answer& answer) {
   if (request != 0) outside_.send({.news = News::Answered, .number = request, .answer = answer});
 }
 
-void Life::call(Call call) {
+void ResourceMachine::call(Call call) {
   if (call.entry != Entry::Terminate) running_ = call.entry;
   call.handle = handle_;
   call.name = resource_.name;
@@ -41,7 +43,7 @@ void Life::call(Call call) {
   outside_.call(std::move(call));
 }
 
-void Life::ask(Request request) {
+void ResourceMachine::ask(Request request) {
   const bool is_settled = state_ != State::Closed && running_ != Entry::Close;
   if (request.verb == Verb::Terminate) cancel_queued(queue_.size());
   if (request.verb == Verb::Terminate && is_settled)
@@ -50,7 +52,7 @@ void Life::ask(Request request) {
     queue_.push_back(std::move(request));
 }
 
-void Life::cancel_queued(std::size_t before) {
+void ResourceMachine::cancel_queued(std::size_t before) {
   std::deque<Request> kept;
   for (std::size_t i = 0; i < queue_.size(); ++i) {
     if (i < before && is_transition(queue_[i]))
@@ -61,7 +63,7 @@ void Life::cancel_queued(std::size_t before) {
   queue_.swap(kept);
 }
 
-Millis Life::advance(Millis now) {
+Millis ResourceMachine::advance(Millis now) {
   while (step(now)) continue;
   if (is_pending()) return pending_due();
   if (state_ != State::Online || running_) return kNever;
@@ -69,7 +71,7 @@ Millis Life::advance(Millis now) {
 }
 
 // Takes one step of the state machine. Returns whether another step may be possible right away.
-bool Life::step(Millis now) {
+bool ResourceMachine::step(Millis now) {
   if (state_ == State::Terminating) return step_terminating();
   if (is_pending() && now >= pending_due()) {
     fail(Error::Timeout, about(transition()) + " reported no new checkpoint within its PendingTimeout of " +
@@ -94,7 +96,7 @@ bool Life::step(Millis now) {
   return true;
 }
 
-void Life::serve(Request request) {
+void ResourceMachine::serve(Request request) {
   if (state_ == State::Closed && request.verb != Verb::Open)
     return answer(request.number, {Error::ResourceNotFound, "The resource is not open in its resource host."});
   switch (request.verb) {
@@ -146,7 +148,7 @@ void Life::serve(Request request) {
   }
 }
 
-void Life::returned(Entry entry, const Outcome& outcome, Millis now) {
+void ResourceMachine::returned(Entry entry, const Outcome& outcome, Millis now) {
   if (entry == Entry::Terminate) {
     is_in_terminate_ = false;
     return;
@@ -165,11 +167,11 @@ void Life::returned(Entry entry, const Outcome& outcome, Millis now) {
 }
 
 // Returns the time at which PendingTimeout expires, or kNever while the Online or Offline entry point has not returned.
-Millis Life::pending_due() const {
+Millis ResourceMachine::pending_due() const {
   return running_ == Entry::Online || running_ == Entry::Offline ? kNever : progressed_ + resource_.pending_ms;
 }
 
-void Life::transition_returned(Entry entry, const Outcome& outcome, Millis now) {
+void ResourceMachine::transition_returned(Entry entry, const Outcome& outcome, Millis now) {
   const Error status = outcome.answer.status;
   if (state_ == State::Terminating) {
     needs_terminate_ = true;  // call Terminate again: Online or Offline may have started work after the first call
@@ -185,7 +187,7 @@ void Life::transition_returned(Entry entry, const Outcome& outcome, Millis now) 
     arrive(now);
 }
 
-bool Life::report(const Report& report, Millis now) {
+bool ResourceMachine::report(const Report& report, Millis now) {
   // Tell the DLL's worker thread to exit, because Terminate waits for it.
   if (state_ == State::Terminating) return false;
   if (!is_pending()) {
@@ -205,7 +207,7 @@ bool Life::report(const Report& report, Millis now) {
   return state_ != State::Terminating;
 }
 
-void Life::take_checkpoint(const Report& report, Millis now) {
+void ResourceMachine::take_checkpoint(const Report& report, Millis now) {
   if (report.state != (state_ == State::Starting ? Reported::OnlinePending : Reported::OfflinePending))
     outside_.warn(handle_, Rule::WrongState, "It reported " + name_of(report.state) + " after " + transition());
   if (checkpoint_ == report.checkpoint)
@@ -216,7 +218,7 @@ void Life::take_checkpoint(const Report& report, Millis now) {
   outside_.send({.news = News::Progressed, .text = id_});
 }
 
-void Life::conclude(const Report& report, Millis now) {
+void ResourceMachine::conclude(const Report& report, Millis now) {
   if (report.state == (state_ == State::Starting ? Reported::Online : Reported::Offline)) return arrive(now);
   if (report.state == Reported::Online || report.state == Reported::Offline || report.state == Reported::Unknown)
     outside_.warn(handle_, Rule::WrongState, "It reported " + name_of(report.state) + " after " + transition());
@@ -228,7 +230,7 @@ void Life::conclude(const Report& report, Millis now) {
                    (report.code != 0 ? " with " + error_in_words(from_win32(report.code)) : "") + ".");
 }
 
-void Life::arrive(Millis now) {
+void ResourceMachine::arrive(Millis now) {
   has_ended_ = state_ == State::Stopping;
   state_ = has_ended_ ? State::Offline : State::Online;
   last_check_ = last_is_alive_ = event_due_ = now;
@@ -236,15 +238,15 @@ void Life::arrive(Millis now) {
   answer(std::exchange(asked_, 0), {});
 }
 
-Millis Life::looks_alive_due() const {
+Millis ResourceMachine::looks_alive_due() const {
   return event_ != 0 || resource_.looks_alive_ms <= 0 ? kNever : last_check_ + resource_.looks_alive_ms;
 }
 
-Millis Life::is_alive_due() const {
+Millis ResourceMachine::is_alive_due() const {
   return resource_.is_alive_ms <= 0 ? kNever : last_is_alive_ + resource_.is_alive_ms;
 }
 
-bool Life::step_checks(Millis now) {
+bool ResourceMachine::step_checks(Millis now) {
   if (event_ != 0 && now >= event_due_) {
     is_suspect_ = outside_.is_signalled(event_) || is_suspect_;
     event_due_ = now + kEventPollMs;
@@ -256,7 +258,7 @@ bool Life::step_checks(Millis now) {
   return running_.has_value();
 }
 
-void Life::check_returned(Entry entry, bool is_alive, Millis now) {
+void ResourceMachine::check_returned(Entry entry, bool is_alive, Millis now) {
   last_check_ = now;
   if (entry == Entry::IsAlive) {
     if (!is_alive) return fail(Error::ResourceFailed, about("IsAlive") + " returned FALSE.");
@@ -267,11 +269,11 @@ void Life::check_returned(Entry entry, bool is_alive, Millis now) {
   if (is_alive) answer(std::exchange(asked_, 0), {});
 }
 
-void Life::signal_failure(const std::string& why) {
+void ResourceMachine::signal_failure(const std::string& why) {
   if (state_ == State::Online || is_pending()) fail(Error::ResourceFailed, about("The DLL") + " " + why + ".");
 }
 
-void Life::fail(Error status, const std::string& why) {
+void ResourceMachine::fail(Error status, const std::string& why) {
   if (state_ == State::Online && asked_ == 0)
     deferred_notices_.push_back({.news = News::Failed, .text = id_, .answer = {status, why}});
   terminate({status, why});
@@ -279,14 +281,14 @@ void Life::fail(Error status, const std::string& why) {
 
 // Begins terminating the resource. A request in progress, such as Online, gets the result `verdict` after the DLL's
 // Terminate has returned.
-void Life::terminate(const Answer& verdict) {
+void ResourceMachine::terminate(const Answer& verdict) {
   if (asked_ != 0)
     deferred_notices_.push_back({.news = News::Answered, .number = std::exchange(asked_, 0), .answer = verdict});
   state_ = State::Terminating;
   needs_terminate_ = true;
 }
 
-bool Life::step_terminating() {
+bool ResourceMachine::step_terminating() {
   if (is_in_terminate_) return false;
   if (std::exchange(needs_terminate_, false)) {
     is_in_terminate_ = true;

@@ -1,6 +1,6 @@
 #pragma once
-// Life is the state machine of one resource in its host. It decides which entry point to call next, and interprets the
-// results. It has no thread and no clock.
+// ResourceMachine is the state machine of one resource in its host. It decides which entry point to call next, and
+// interprets the results. It has no thread and no clock.
 //
 //            Open              Online               success
 //   Closed -------> Offline ----------> Starting ----------------> Online <-- LooksAlive, IsAlive, the event
@@ -27,10 +27,10 @@ inline constexpr Millis kEventPollMs = 100;
 // Interval of IsAlive calls while the DLL's failure event stays signalled.
 inline constexpr Millis kFalseAlarmMs = 1'000;
 
-class Life {
+class ResourceMachine {
  public:
   // The actions that the state machine needs from its host: calling the DLL, and sending messages and warnings.
-  // Implementations must not call back into Life before returning.
+  // Implementations must not call back into ResourceMachine before returning.
   class Outside {
    public:
     virtual ~Outside() = default;
@@ -40,7 +40,8 @@ class Life {
     virtual bool is_signalled(Event event) = 0;
   };
 
-  Life(Outside& outside, Handle handle, std::string id) : outside_(outside), handle_(handle), id_(std::move(id)) {}
+  ResourceMachine(Outside& outside, Handle handle, std::string id)
+      : outside_(outside), handle_(handle), id_(std::move(id)) {}
 
   // ask() submits a request, such as Online or a control code, for this resource. Call advance() after each of these
   // four inputs.

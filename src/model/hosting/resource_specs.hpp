@@ -1,5 +1,6 @@
 #pragma once
-// Builds the configuration (Wish) with which a machine runs each real resource, from its properties and dependencies.
+// Builds the configuration (ResourceSpec) with which a machine runs each real resource, from its properties and
+// dependencies.
 #include <map>
 #include <optional>
 #include <string>
@@ -12,12 +13,12 @@
 namespace clus::model {
 
 // Builds the run configurations of one cluster's real resources within one transaction. Caches networks and names.
-class Wishes {
+class ResourceSpecs {
  public:
-  Wishes(Transaction& tx, const std::string& cluster_id);
+  ResourceSpecs(Transaction& tx, const std::string& cluster_id);
 
   // Returns the configuration for running the resource with the registry key `key` on `node`, or on any node if 0.
-  Wish of(const Record& key, failover::NodeNumber node);
+  ResourceSpec of(const Record& key, failover::NodeNumber node);
 
   // Returns the DNS label and addresses of the Network Name resource `id`.
   const HostName& host_name(const std::string& id);
@@ -30,7 +31,7 @@ class Wishes {
   Record parameters_of(const std::string& id);
   std::string type_name(const std::string& id);
 
-  void add_address(Wish& wish, const Record& parameters, const Record& row, failover::NodeNumber node);
+  void add_address(ResourceSpec& spec, const Record& parameters, const Record& row, failover::NodeNumber node);
   std::string label_to_take(const std::string& id);
   bool is_in_other_subnet(const std::string& id, const Record& row);
   std::vector<std::string> addresses_below(const std::string& id);
@@ -51,6 +52,6 @@ class Wishes {
 std::string text_among(const PropertyTexts& texts, const std::string& name);
 
 // Returns whether an address resource lets the machine choose its address, instead of naming a fixed one.
-bool wants_lease(const Wish& wish);
+bool wants_lease(const ResourceSpec& spec);
 
 }  // namespace clus::model

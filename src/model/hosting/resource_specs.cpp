@@ -1,4 +1,4 @@
-#include "model/hosting/wishes.hpp"
+#include "model/hosting/resource_specs.hpp"
 
 #include "base/contains.hpp"
 #include "base/health_check.hpp"
@@ -74,39 +74,39 @@ bool is_expected_online(const Record& row) {
 
 }  // namespace
 
-Wishes::Wishes(Transaction& tx, const std::string& cluster_id)
+ResourceSpecs::ResourceSpecs(Transaction& tx, const std::string& cluster_id)
     : tx_(tx), cluster_id_(cluster_id), graph_(tx, cluster_id, kResourceDependencies), addresses_(tx, cluster_id) {}
 
-Record Wishes::row_of(const std::string& id) {
+Record ResourceSpecs::row_of(const std::string& id) {
   return tx_.read(keys::run_resource(cluster_id_, id)).value_or(Record{});
 }
 
-Record Wishes::parameters_of(const std::string& id) {
+Record ResourceSpecs::parameters_of(const std::string& id) {
   return tx_.read(keys::reg_parameters(cluster_id_, id)).value_or(Record{});
 }
 
-std::string Wishes::type_name(const std::string& id) {
+std::string ResourceSpecs::type_name(const std::string& id) {
   return tx_.read(keys::reg_resource(cluster_id_, id)).value_or(Record{}).text("Type");
 }
 
-Wish Wishes::of(const Record& key, failover::NodeNumber node) {
+ResourceSpec ResourceSpecs::of(const Record& key, failover::NodeNumber node) {
   const std::string& id = key.name;
   const StandardType* const type = find_standard_type(key.text("Type"));
   const Record parameters = parameters_of(id);
-  Wish wish{.type = type ? type->name : key.text("Type")};
-  wish.properties =
-      property_texts(PrivateValues(tx_, cluster_id_, ObjectKind::Resource, key), parameters, wish.type == kScriptType);
+  ResourceSpec spec{.type = type ? type->name : key.text("Type")};
+  spec.properties =
+      property_texts(PrivateValues(tx_, cluster_id_, ObjectKind::Resource, key), parameters, spec.type == kScriptType);
   if (const Value* const check = parameters.find(kHealthCheckProperty);
-      check && (wish.type == "Generic Service" || wish.type == "Generic Application"))
-    wish.properties[kHealthCheckProperty] = property_text(*check);
-  if (is_address_type(wish.type))
-    add_address(wish, parameters, row_of(id), node);
-  else if (const std::string name = wish.type == kNameType ? id : name_below(id, 0); !name.empty())
-    wish.name = host_name(name);
-  return wish;
+      check && (spec.type == "Generic Service" || spec.type == "Generic Application"))
+    spec.properties[kHealthCheckProperty] = property_text(*check);
+  if (is_address_type(spec.type))
+    add_address(spec, parameters, row_of(id), node);
+  else if (const std::string name = spec.type == kNameType ? id : name_below(id, 0); !name.empty())
+    spec.name = host_name(name);
+  return spec;
 }
 
-std::optional<Subnet> Wishes::subnet(const Record& parameters) {
+std::optional<Subnet> ResourceSpecs::subnet(const Record& parameters) {
   if (!networks_) {
     networks_.emplace();
     for (auto& stored : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Network)))
@@ -118,13 +118,14 @@ std::optional<Subnet> Wishes::subnet(const Record& parameters) {
   return std::nullopt;
 }
 
-void Wishes::add_address(Wish& wish, const Record& parameters, const Record& row, failover::NodeNumber node) {
+void ResourceSpecs::add_address(ResourceSpec& spec, const Record& parameters, const Record& row,
+                                failover::NodeNumber node) {
   const std::string address = parameters.text("Address");
   if (const auto network = subnet(parameters))
-    wish.network = ip_text(network->network) + '/' + std::to_string(network->prefix);
-  if (wish.type == "IP Address" && wants_lease(wish)) wish.leased = address;
+    spec.network = ip_text(network->network) + '/' + std::to_string(network->prefix);
+  if (spec.type == "IP Address" && wants_lease(spec)) spec.leased = address;
   const Taken taken = taken_in(row);
-  wish.follows_another = node != 0 && taken.node != 0 && taken.node != node && taken.address == address;
+  spec.follows_another = node != 0 && taken.node != 0 && taken.node != node && taken.address == address;
 }
 
 std::string text_among(const PropertyTexts& texts, const std::string& name) {
@@ -132,16 +133,16 @@ std::string text_among(const PropertyTexts& texts, const std::string& name) {
   return found == texts.end() ? std::string() : found->second;
 }
 
-bool wants_lease(const Wish& wish) {
-  if (wish.type == "IP Address") return text_among(wish.properties, "EnableDhcp") != "0";
+bool wants_lease(const ResourceSpec& spec) {
+  if (spec.type == "IP Address") return text_among(spec.properties, "EnableDhcp") != "0";
   // An IPv6 Address has no EnableDhcp. An empty Address, or the bare network prefix, requests a dynamic address.
-  const std::string address = text_among(wish.properties, "Address");
-  return address.empty() || parse_ip(address) == parse_ip(wish.network.substr(0, wish.network.find('/')));
+  const std::string address = text_among(spec.properties, "Address");
+  return address.empty() || parse_ip(address) == parse_ip(spec.network.substr(0, spec.network.find('/')));
 }
 
 // Returns the DNS label for a Network Name's next start. After the cluster is renamed, that is the pending new name,
 // because DnsName changes only once the resource is online.
-std::string Wishes::label_to_take(const std::string& id) {
+std::string ResourceSpecs::label_to_take(const std::string& id) {
   const Record parameters = parameters_of(id);
   const std::string name = parameters.text("Name"), dns = parameters.text("DnsName");
   if (dns.empty()) return parameters.text("Name");
@@ -151,14 +152,14 @@ std::string Wishes::label_to_take(const std::string& id) {
   return is_renamed ? coming : dns;
 }
 
-bool Wishes::is_in_other_subnet(const std::string& id, const Record& row) {
+bool ResourceSpecs::is_in_other_subnet(const std::string& id, const Record& row) {
   const Record group = tx_.read(keys::run_group(cluster_id_, row.text(value::kGroup))).value_or(Record{});
   return contains(addresses_.nodes_off_network(id), group.number(value::kOwner));
 }
 
 // Returns the IP addresses for a Network Name: those of its providers that are online or about to be, or else those of
 // all its providers.
-std::vector<std::string> Wishes::addresses_below(const std::string& id) {
+std::vector<std::string> ResourceSpecs::addresses_below(const std::string& id) {
   std::vector<std::string> running, others;
   const std::vector<std::string> providers = graph_.providers(id);
   for (const std::string& provider : providers) {
@@ -173,7 +174,7 @@ std::vector<std::string> Wishes::addresses_below(const std::string& id) {
   return running.empty() ? others : running;
 }
 
-const HostName& Wishes::host_name(const std::string& id) {
+const HostName& ResourceSpecs::host_name(const std::string& id) {
   const auto [known, is_new] = names_.try_emplace(id);
   if (!is_new) return known->second;
   const Record row = row_of(id);
@@ -184,7 +185,7 @@ const HostName& Wishes::host_name(const std::string& id) {
 
 // Returns the ID of a Network Name on which the resource depends, preferring a direct provider, or an empty string.
 // Tolerates dependency cycles, which registry writes can create.
-std::string Wishes::name_below(const std::string& id, int depth) {
+std::string ResourceSpecs::name_below(const std::string& id, int depth) {
   const auto [known, is_new] = providers_.try_emplace(id);
   if (!is_new || depth == kDeepestName) return known->second;
   const std::vector<std::string> providers = graph_.providers(id);
