@@ -216,7 +216,9 @@ void give_back_faults(Transaction& tx, const std::string& cluster_id, const std:
     for (const faults::Fault& fault : *list) by_number[fault.number] = fault;
   std::vector<faults::Fault> all;
   for (auto& [number, fault] : by_number) {
-    fault.id.clear();  // the next cluster will have different object IDs, so match the target by name
+    // The next cluster will have different object IDs, so match the target by name. The `id` of a function fault holds
+    // its conditions instead.
+    if (fault.kind != faults::Kind::Function) fault.id.clear();
     all.push_back(std::move(fault));
   }
   early.replace(std::move(all));
