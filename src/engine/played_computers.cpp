@@ -10,10 +10,7 @@
 #endif
 
 namespace clus::engine {
-namespace {
 
-// Returns the calling thread's ID. Entries are keyed by ID, because with MinGW a thread_local variable would outlive
-// the library.
 std::uintptr_t calling_thread() {
 #if defined(_WIN32)
   return GetCurrentThreadId();
@@ -21,8 +18,6 @@ std::uintptr_t calling_thread() {
   return pthread_self();
 #endif
 }
-
-}  // namespace
 
 PlayedComputers::Role::Role(PlayedComputers& all, std::optional<std::string> computer) : all_(all) {
   const std::lock_guard lock(all.mutex_);

@@ -9,6 +9,10 @@
 
 namespace clus::engine {
 
+// Returns the calling thread's ID. Entries are keyed by ID, because with MinGW a thread_local variable would outlive
+// the library.
+std::uintptr_t calling_thread();
+
 // Records which computer each thread pretends to run on. Thread-safe.
 class PlayedComputers {
   struct Entry {

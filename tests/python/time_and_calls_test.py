@@ -163,6 +163,8 @@ class Calls(WithWeb):
         self.cluster.node_down("N2")
         self.cluster.request("connect as", {"computer": "N2"})
         self.assertFalse(self.api.OpenCluster(None))
+        self.cluster.request("connect directly")
+        self.assertFalse(self.api.OpenCluster(None))
 
     def test_requests_have_limits(self):
         for arguments, told in (({"node": "x" * (8 << 20)}, "8 MiB"), (dict.fromkeys(map(str, range(300))), "members"),

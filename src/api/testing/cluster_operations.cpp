@@ -257,7 +257,7 @@ Result<Json> tell_revision(const TestRequest& request) {
 }
 
 Result<Json> connect_as(const TestRequest& request) {
-  request.session.role =
+  request.session.roles[{engine::calling_thread(), false}] =
       std::make_unique<engine::PlayedComputers::Role>(request.engine().played_computers(), request.text("computer"));
   return empty_reply({});
 }

@@ -5,9 +5,11 @@
 // from which tools/write-test-interface generates the manual page. Raise CLUSAPI_TEST_VERSION once per release. Never
 // change what a released version already offers.
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "api/testing/arguments.hpp"
@@ -28,7 +30,8 @@ struct Session {
   void* handle = nullptr;                    // the HCLUSTEST handle of this session
   std::shared_ptr<engine::Engine> buffer{};  // in-memory engine that holds changes until "store flush"
   std::optional<model::Draft> draft{};       // set if `buffer` started as a copy of the existing store
-  std::unique_ptr<engine::PlayedComputers::Role> role{};
+  // The last "connect as" (false) and "connect directly" (true) of each thread.
+  std::map<std::pair<std::uintptr_t, bool>, std::unique_ptr<engine::PlayedComputers::Role>> roles{};
   // Set by "computer attach". Registers this process as running on a simulated computer.
   std::unique_ptr<store::Owners::Hold> program{};
   // The resource DLLs that this session hosts. Declared last, so that it is destroyed before the members that it uses.

@@ -77,7 +77,7 @@ Result<Json> check_leniency(const TestRequest& request) {
 }
 
 Result<Json> connect_directly(const TestRequest& request) {
-  request.session.role =
+  request.session.roles[{engine::calling_thread(), true}] =
       std::make_unique<engine::PlayedComputers::Role>(request.engine().played_computers(), std::nullopt);
   return Json::object();
 }
