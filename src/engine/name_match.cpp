@@ -226,4 +226,10 @@ std::shared_ptr<const model::ClusterView> settled_view(Engine& engine, model::Vi
   return views.last();
 }
 
+void settle_all_clusters(Engine& engine) {
+  if (const auto ids = model::list_clusters(engine.model()))
+    for (const std::string& id : *ids) settled_view(engine, *engine.views(id));
+  cause::forget();
+}
+
 }  // namespace clus::engine

@@ -48,4 +48,7 @@ std::string loopback_address_of(const std::string& host_name);
 // Applies the cluster's expired timers, and returns its state, even without quorum. Null if the state is unreadable.
 std::shared_ptr<const model::ClusterView> settled_view(Engine& engine, model::ViewCache& views);
 
+// Applies the due timers of every cluster, and ignores errors.
+void settle_all_clusters(Engine& engine);
+
 }  // namespace clus::engine

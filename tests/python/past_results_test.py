@@ -1,5 +1,6 @@
 """What has happened stays as it happened, whatever is set later, and the history names its true cause."""
 import ctypes
+import time
 import unittest
 
 from clusapi import HCHANGE, NOTIFY_FILTER_AND_TYPE, constants, errors
@@ -62,6 +63,22 @@ class Past(unittest.TestCase):
         self.assertEqual("N2", self.owner("G"))
         self.lab.run("cluster set ResiliencyDefaultPeriod=0")
         self.assertNotEqual("N2", self.owner("G"))
+
+    def test_a_failed_creation_keeps_the_conditions_of_a_fault(self):
+        self.begin(nodes=[], name="C1")
+        self.lab.run("--cluster C1 fault add --function MoveClusterGroup --object Web --error ERROR_INVALID_STATE",
+                     "--cluster C1 fault add --call create --phase CreateGroups --times 1")
+        self.assertNotEqual(0, self.lab.code("cluster create C1 --node N1,N2,N3"))
+        self.assertIn('"Web"', self.lab.ctl("--cluster", "C1", "fault", "list"))
+
+    def test_the_history_has_what_became_due_while_no_program_ran(self):
+        for read, expected in ((lambda: "failed while" in self.lab.ctl("group", "history", "Web"), True),
+                               (lambda: self.lab.request("fault check"), [])):
+            self.begin(*ROLE, "wait settled", "resource set 'Web Service' LooksAlivePollInterval=500",
+                       "fault add --resource 'Web Service' --at health --times 1", instant=False)
+            time.sleep(1)
+            self.assertEqual(expected, read())
+            self.doCleanups()
 
     def test_a_port_reports_the_end_of_an_isolation_that_changes_nothing_else(self):
         self.begin(*MACHINE, "cluster set ResiliencyDefaultPeriod=3600", "group online G N2", "node down N2",

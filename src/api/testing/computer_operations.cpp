@@ -8,6 +8,7 @@
 #include "api/testing/named_computer.hpp"
 #include "base/cause.hpp"
 #include "base/log.hpp"
+#include "engine/name_match.hpp"
 #include "faults/conditions.hpp"
 #include "model/cluster/computers.hpp"
 #include "model/keys.hpp"
@@ -46,10 +47,7 @@ Result<Json> read_reply(const TestRequest& request, const std::function<Json(mod
   // Roll back any unfinished CreateCluster or similar call whose process has died. Ignore errors, because this process
   // may have only read access.
   (void)setup::recover(request.engine().setup());
-  // Apply the due timers of all clusters, because a reboot proceeds by timers.
-  if (const auto ids = model::list_clusters(request.engine().model()))
-    for (const std::string& id : *ids) (void)request.engine().look(*request.engine().views(id));
-  cause::forget();
+  engine::settle_all_clusters(request.engine());  // a reboot proceeds by timers
   Json reply;
   const Status done =
       model::inspect(request.engine().model(), {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) -> Status {

@@ -11,6 +11,7 @@
 #include "base/error_names.hpp"
 #include "base/text.hpp"
 #include "engine/faults.hpp"
+#include "engine/name_match.hpp"
 #include "engine/stored_faults.hpp"
 #include "faults/json.hpp"
 #include "faults/phases.hpp"
@@ -275,6 +276,7 @@ Result<Json> tell_fault_hits(const TestRequest& request) {
 }
 
 Result<Json> check_fault_hits(const TestRequest& request) {
+  engine::settle_all_clusters(request.engine());
   const auto history = model::read_fault_history(request.engine().model().store);
   if (!history) return history.error();
   ArrayReply warnings;

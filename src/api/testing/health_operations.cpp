@@ -1,6 +1,7 @@
 // Test operations that report a cluster's health, a group's history, and the nodes' paths to shared disks.
 #include "api/testing/operation.hpp"
 #include "base/cause.hpp"
+#include "engine/name_match.hpp"
 #include "model/health.hpp"
 #include "model/hosting/group_history.hpp"
 #include "model/look.hpp"
@@ -49,6 +50,7 @@ Result<Json> tell_group_history(const TestRequest& request) {
   if (const auto newest = engine.model().store.catch_up(); !newest) return newest.error();
   const auto id = engine.find(request.cluster);
   if (!id) return id.error();
+  engine::settled_view(engine, *engine.views(*id));
   const auto group = model::find_object(engine.model(), *id, model::ObjectKind::Group, request.text("group"));
   if (!group) return group.error();
   if (!*group)

@@ -3,6 +3,7 @@
 
 #include "api/testing/operation.hpp"
 #include "base/cause.hpp"
+#include "engine/name_match.hpp"
 #include "model/cluster/declared_membership.hpp"
 #include "model/keys.hpp"
 #include "model/state/nodes/membership_rows.hpp"
@@ -45,6 +46,7 @@ Json shown_membership(model::Transaction& tx, const std::string& id) {
 Result<Json> show_membership(const TestRequest& request) {
   const auto id = request.engine().find(request.cluster);
   if (!id) return id.error();
+  engine::settled_view(request.engine(), *request.engine().views(*id));
   Json shown;
   const Status read = model::inspect(request.engine().model(), {model::keys::seq(*id)}, [&](model::Transaction& tx) {
     shown = shown_membership(tx, *id);
