@@ -15,7 +15,7 @@ clus_layer(node
           site/diagnosis.cpp site/etcd_admin.cpp site/history_limiter.cpp site/etcd_output.cpp site/etcd_program.cpp
           site/etcd_version.cpp site/lineage.cpp site/member.cpp site/rebased_store.cpp site/room.cpp
           site/roster.cpp site/shift_rows.cpp site/site_clock.cpp site/standing.cpp site/status.cpp
-          site/stored_voters.cpp site/supervisor.cpp site/survey.cpp site/trouble.cpp site/voters.cpp
+          site/stored_voters.cpp site/supervisor.cpp site/survey.cpp site/etcd_failure.cpp site/voters.cpp
           daemon/leader_watch.cpp site/leadership.cpp
           metrics/exporter.cpp metrics/exposition.cpp metrics/listening.cpp
   USES clus_config clus_store_etcd clus_net_tls deps::json

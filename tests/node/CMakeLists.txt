@@ -8,7 +8,7 @@ clus_test(node_tests
           site/diagnosis_test.cpp site/history_limiter_test.cpp site/etcd_program_test.cpp site/etcd_version_test.cpp
           site/lineage_test.cpp site/member_test.cpp site/rebased_store_test.cpp site/roster_test.cpp site/shift_rows_test.cpp
           site/site_clock_test.cpp site/standing_test.cpp site/status_test.cpp site/supervisor_test.cpp
-          site/trouble_test.cpp site/voters_test.cpp
+          site/etcd_failure_test.cpp site/voters_test.cpp
           site/fallback_addresses_test.cpp site/peer_proxy_test.cpp site/reserved_test.cpp
   USES clus_node clus_keeper clus_runner_permissions clus_store_service)
 

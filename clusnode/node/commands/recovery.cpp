@@ -13,11 +13,11 @@
 #include "node/commands/steps.hpp"
 #include "node/site/backup.hpp"
 #include "node/site/etcd_admin.hpp"
+#include "node/site/etcd_failure.hpp"
 #include "node/site/etcd_program.hpp"
 #include "node/site/lineage.hpp"
 #include "node/site/standing.hpp"
 #include "node/site/status.hpp"
-#include "node/site/trouble.hpp"
 #include "node/site/voters.hpp"
 
 namespace clus::node {

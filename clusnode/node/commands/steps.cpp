@@ -8,11 +8,11 @@
 #include "net/server/http_server.hpp"
 #include "node/host/programs.hpp"
 #include "node/site/etcd_admin.hpp"
+#include "node/site/etcd_failure.hpp"
 #include "node/site/etcd_program.hpp"
 #include "node/site/fallback_addresses.hpp"
 #include "node/site/lineage.hpp"
 #include "node/site/standing.hpp"
-#include "node/site/trouble.hpp"
 #include "store/etcd/etcd_store.hpp"
 
 namespace clus::node {

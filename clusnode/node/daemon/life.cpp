@@ -11,10 +11,10 @@
 #include "node/host/system_user.hpp"
 #include "node/refusal.hpp"
 #include "node/site/etcd_admin.hpp"
+#include "node/site/etcd_failure.hpp"
 #include "node/site/standing.hpp"
 #include "node/site/status.hpp"
 #include "node/site/supervisor.hpp"
-#include "node/site/trouble.hpp"
 #include "runner/processes/priority.hpp"
 
 namespace clus::node {

@@ -10,8 +10,8 @@
 
 #include "base/log.hpp"
 #include "node/refusal.hpp"
+#include "node/site/etcd_failure.hpp"
 #include "node/site/etcd_program.hpp"
-#include "node/site/trouble.hpp"
 
 namespace clus::node {
 namespace {

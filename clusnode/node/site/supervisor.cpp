@@ -78,7 +78,7 @@ void Supervisor::start(Clock::time_point now) {
     member_.emplace(prepare_member(files_, settings_, keys_, {}, proxy_ ? proxy_->port() : 0));
     started_ = now;
   } catch (const std::exception& e) {
-    report_trouble(diagnose(e.what(), files_, settings_).value_or(Trouble{.cause = e.what()}));
+    report_trouble(diagnose(e.what(), files_, settings_).value_or(EtcdFailure{.cause = e.what()}));
     pause(now);
   }
 }
@@ -114,7 +114,7 @@ void Supervisor::pause(Clock::time_point now) {
   pause_ = std::clamp(2 * pause_, std::chrono::seconds(1), kLongestRestartPause);
 }
 
-void Supervisor::report_trouble(const Trouble& trouble) {
+void Supervisor::report_trouble(const EtcdFailure& trouble) {
   if (member_trouble(files_) != trouble.text()) publish_trouble(files_, trouble.text());
   if (!trouble_ || trouble_->cause != trouble.cause) log::error(trouble.text());
   trouble_ = trouble;

@@ -4,9 +4,9 @@
 #include <chrono>
 #include <optional>
 
+#include "node/site/etcd_failure.hpp"
 #include "node/site/member.hpp"
 #include "node/site/peer_proxy.hpp"
-#include "node/site/trouble.hpp"
 
 namespace clus::node {
 
@@ -28,7 +28,7 @@ class Supervisor {
   void see_end(Clock::time_point now);
   void see_running(Clock::time_point now);
   void pause(Clock::time_point now);
-  void report_trouble(const Trouble& trouble);
+  void report_trouble(const EtcdFailure& trouble);
   std::vector<net::Address> members() const;  // returns the etcd members; empty if the certificates cannot be loaded
   bool hears_leader() const;
 
@@ -40,7 +40,7 @@ class Supervisor {
   Clock::time_point started_{}, next_start_{};
   std::chrono::seconds pause_{0};
   int ends_ = 0;  // consecutive exits of etcd without a long run in between
-  std::optional<Trouble> trouble_;
+  std::optional<EtcdFailure> trouble_;
 };
 
 // Runs the etcd member without a daemon, for its systemd unit, until SIGTERM, SIGINT or the machine's removal from the

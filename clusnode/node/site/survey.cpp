@@ -12,10 +12,10 @@
 #include "node/refusal.hpp"
 #include "node/site/diagnosis.hpp"
 #include "node/site/etcd_admin.hpp"
+#include "node/site/etcd_failure.hpp"
 #include "node/site/history_limiter.hpp"
 #include "node/site/shift_rows.hpp"
 #include "node/site/stored_voters.hpp"
-#include "node/site/trouble.hpp"
 
 namespace clus::node {
 namespace {

@@ -7,7 +7,7 @@
 
 namespace clus::node {
 
-struct Trouble {
+struct EtcdFailure {
   std::string cause{};     // summary of the failure, identical for each restart attempt
   std::string evidence{};  // the error message of etcd or the system
   std::string remedy{};
@@ -18,11 +18,11 @@ struct Trouble {
 };
 
 // Returns the known failure that matches etcd's last error message, if any.
-std::optional<Trouble> diagnose(const std::string& last_words, const Files& files, const Settings& settings);
+std::optional<EtcdFailure> diagnose(const std::string& last_words, const Files& files, const Settings& settings);
 
 // Returns the diagnosis for an etcd that keeps exiting. `ending` describes the last exit, with etcd's last message.
-Trouble crash_loop(const std::string& ending, const Files& files, const Settings& settings);
-Trouble missing_data(const Files& files, const Settings& settings);
+EtcdFailure crash_loop(const std::string& ending, const Files& files, const Settings& settings);
+EtcdFailure missing_data(const Files& files, const Settings& settings);
 
 // Writes why etcd is not running to a file, for other processes. An empty `text` removes the file. Never throws.
 void publish_trouble(const Files& files, const std::string& text);

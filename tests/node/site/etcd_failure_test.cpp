@@ -1,5 +1,5 @@
 // The lines are as etcd 3.4 and 3.5 print them, without their times and places.
-#include "node/site/trouble.hpp"
+#include "node/site/etcd_failure.hpp"
 
 #include "played_etcd.hpp"
 
@@ -44,7 +44,7 @@ TEST_F(Troubles, with_a_flag_name_the_flag_and_not_the_usage) {
   EtcdOutput output;
   EXPECT_NE(output.take("flag provided but not defined: -pre-vote"), "");
   for (const char* line : {"Usage:", "  etcd [flags]", "\t"}) EXPECT_EQ(output.take(line), "");
-  EXPECT_TRUE(says(diagnose(output.last_words(), files_, settings_).value_or(Trouble{}).text(), "-pre-vote"));
+  EXPECT_TRUE(says(diagnose(output.last_words(), files_, settings_).value_or(EtcdFailure{}).text(), "-pre-vote"));
 }
 
 TEST_F(Troubles, do_not_include_a_repeated_compaction) {

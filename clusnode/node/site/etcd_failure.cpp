@@ -1,4 +1,4 @@
-#include "node/site/trouble.hpp"
+#include "node/site/etcd_failure.hpp"
 
 #include <algorithm>
 #include <array>
@@ -35,13 +35,13 @@ std::string way_to_new_data(const Settings& settings) {
 
 }  // namespace
 
-std::string Trouble::text() const {
+std::string EtcdFailure::text() const {
   return cause + (remedy.empty() ? "" : " " + remedy) + (evidence.empty() ? "" : " (" + evidence + ")");
 }
 
 // Maps etcd's last error message to a known cause. Matches operating system errors first, because etcd reports them in
 // the same messages as damaged data.
-std::optional<Trouble> diagnose(const std::string& last_words, const Files& files, const Settings& settings) {
+std::optional<EtcdFailure> diagnose(const std::string& last_words, const Files& files, const Settings& settings) {
   const auto says = [&](std::initializer_list<const char*> signs) {
     return std::any_of(signs.begin(), signs.end(),
                        [&](const char* sign) { return last_words.find(sign) != std::string::npos; });
@@ -50,49 +50,50 @@ std::optional<Trouble> diagnose(const std::string& last_words, const Files& file
   const Machine& self = settings.self;
   // The patterns omit the first letter, because Go's error texts are in lower case and C's are capitalized.
   if (says({"o space left on device", "isk quota exceeded"}))
-    return Trouble{"The disk of " + data + " is full.", last_words,
-                   std::string("Free up at least 200 MB there.") + kStartsAgain};
+    return EtcdFailure{"The disk of " + data + " is full.", last_words,
+                       std::string("Free up at least 200 MB there.") + kStartsAgain};
   if (says({"ead-only file system", "nput/output error"}))
-    return Trouble{"The disk of " + data + " fails, or cannot be written.", last_words,
-                   std::string("Repair its file system, and mount it for writing.") + kStartsAgain};
+    return EtcdFailure{"The disk of " + data + " fails, or cannot be written.", last_words,
+                       std::string("Repair its file system, and mount it for writing.") + kStartsAgain};
   if (says({"address already in use"}))
-    return Trouble{"Another program uses an etcd port, " + std::to_string(self.client_port()) + " or " +
-                       std::to_string(self.peer_port()) + ".",
-                   last_words, std::string("Find it with \"ss -ltnp\", and stop it.") + kStartsAgain};
+    return EtcdFailure{"Another program uses an etcd port, " + std::to_string(self.client_port()) + " or " +
+                           std::to_string(self.peer_port()) + ".",
+                       last_words, std::string("Find it with \"ss -ltnp\", and stop it.") + kStartsAgain};
   if (says({"cannot assign requested address"}))
-    return Trouble{"This machine does not have the address " + settings.listen + ", on which etcd is to listen.",
-                   last_words,
-                   "Give it that address, or correct \"listen\" in " + files.settings().string() +
-                       " and run \"clusnode stop\" and \"clusnode start\"."};
+    return EtcdFailure{"This machine does not have the address " + settings.listen + ", on which etcd is to listen.",
+                       last_words,
+                       "Give it that address, or correct \"listen\" in " + files.settings().string() +
+                           " and run \"clusnode stop\" and \"clusnode start\"."};
   if (says({"permission denied"}) && !says({"listen tcp"}))
-    return Trouble{"etcd may not use its files in " + data + ".", last_words,
-                   "Give them to the user who runs the daemon: \"chown -R USER " + data + "\"." + kStartsAgain};
+    return EtcdFailure{"etcd may not use its files in " + data + ".", last_words,
+                       "Give them to the user who runs the daemon: \"chown -R USER " + data + "\"." + kStartsAgain};
   if (says({"permanently removed"}))
-    return Trouble{"This machine was removed from its site.",
-                   {},
-                   "\"clusnode leave\" clears it, so that it can join again.",
-                   true};
+    return EtcdFailure{"This machine was removed from its site.",
+                       {},
+                       "\"clusnode leave\" clears it, so that it can join again.",
+                       true};
   if (says({"Was the raft log corrupted, truncated, or lost"}))
-    return Trouble{
+    return EtcdFailure{
         "The etcd data lacks changes that this machine acknowledged. It was rolled back, for example to a virtual "
         "machine snapshot.",
         {},
         way_to_new_data(settings),
         true};
   if (says({"invalid downgrade", "cannot be downgraded", "incompatible with current running cluster"}))
-    return Trouble{"The program " + settings.etcd + " is an older etcd than the site runs, which cannot be downgraded.",
-                   last_words, std::string("Install the newer etcd again.") + kStartsAgain};
+    return EtcdFailure{
+        "The program " + settings.etcd + " is an older etcd than the site runs, which cannot be downgraded.",
+        last_words, std::string("Install the newer etcd again.") + kStartsAgain};
   if (says({"flag provided but not defined"}))
-    return Trouble{"The program " + settings.etcd + " is an etcd that this clusnode does not know.", last_words,
-                   "Install the etcd that the machine had before, or upgrade clusnode."};
+    return EtcdFailure{"The program " + settings.etcd + " is an etcd that this clusnode does not know.", last_words,
+                       "Install the etcd that the machine had before, or upgrade clusnode."};
   if (says({"wal: ", "walpb: ", "snap: ", "proto: ", "crc mismatch", "invalid database", "checksum error", "freepages",
             "already freed", "invalid page type", "failed to recover v3 backend", "fatal error: fault"}))
-    return Trouble{"The etcd data in " + files.member_data().string() + " is damaged.", last_words,
-                   way_to_new_data(settings)};
+    return EtcdFailure{"The etcd data in " + files.member_data().string() + " is damaged.", last_words,
+                       way_to_new_data(settings)};
   return std::nullopt;
 }
 
-Trouble crash_loop(const std::string& ending, const Files& files, const Settings& settings) {
+EtcdFailure crash_loop(const std::string& ending, const Files& files, const Settings& settings) {
   return {
       .cause = "etcd keeps exiting.",
       .evidence = ending,
@@ -101,7 +102,7 @@ Trouble crash_loop(const std::string& ending, const Files& files, const Settings
       .needs_long_run = true};
 }
 
-Trouble missing_data(const Files& files, const Settings& settings) {
+EtcdFailure missing_data(const Files& files, const Settings& settings) {
   return {"The data of this machine's etcd member is missing in " + files.member_data().string() + ".",
           {},
           way_to_new_data(settings)};
