@@ -31,17 +31,48 @@ bool is_wanted(const ValidationTest& test, const ValidationRequest& request) {
   return (request.included.empty() || is_among(test, request.included)) && !is_among(test, request.ignored);
 }
 
-// A computer with only the leftovers of a cluster has none.
-std::optional<Handle> cluster_of_any(const Texts& nodes) {
-  for (const DWORD wanted : {ClusterStateRunning, ClusterStateNotRunning})
-    for (const std::string& each : nodes) {
-      DWORD state = 0;
-      if (GetNodeClusterState(wide_name(each).c_str(), &state) != ERROR_SUCCESS || state != wanted) continue;
-      if (state == ClusterStateRunning ||
-          test_request({}, "computer show", {{"name", each}}).at("membership") != "Stale")
-        return Handle(nullptr, CLUS_OBJECT_CLUSTER, each);
+// Returns the computers that are nodes of a cluster, those with a running cluster service first. A computer with only
+// the leftovers of a cluster is no node.
+Texts clustered_among(const Texts& computers) {
+  Texts running, stopped;
+  for (const std::string& each : computers) {
+    DWORD state = 0;
+    if (GetNodeClusterState(wide_name(each).c_str(), &state) != ERROR_SUCCESS) continue;
+    if (state == ClusterStateRunning) running.push_back(each);
+    if (state == ClusterStateNotRunning &&
+        test_request({}, "computer show", {{"name", each}}).at("membership") != "Stale")
+      stopped.push_back(each);
+  }
+  running.insert(running.end(), stopped.begin(), stopped.end());
+  return running;
+}
+
+struct FoundCluster {
+  std::optional<Handle> handle;  // if it runs
+  std::string name;
+};
+
+// The tests examine computers, so a node that does not serve its cluster is no obstacle. Source: Microsoft's remedy for
+// event 1177, a loss of quorum, is to run the network tests.
+FoundCluster cluster_of_any(const Texts& computers) {
+  const Texts nodes = clustered_among(computers);
+  if (nodes.empty()) return {};
+  try {
+    const Handle cluster(nullptr, CLUS_OBJECT_CLUSTER, nodes.front());
+    return {cluster, client::name_of_cluster(cluster.cluster())};
+  } catch (const Error&) {
+    const nlohmann::json name = test_request({}, "computer show", {{"name", nodes.front()}}).at("cluster");
+    if (name.is_null()) throw;
+    const nlohmann::json stored = test_request(name, "cluster show", {});
+    if (stored.at("quorum") == false) return {std::nullopt, name};
+    std::string serving;
+    for (const auto& each : stored.at("nodes")) {
+      if (each.at("state") != int{ClusterNodeUp} && each.at("state") != int{ClusterNodePaused}) continue;
+      if (model::name_key(each.at("name").get<std::string>()) == model::name_key(nodes.front())) throw;
+      serving = each.at("name");
     }
-  return std::nullopt;
+    return {Handle(nullptr, CLUS_OBJECT_CLUSTER, serving), name};
+  }
 }
 
 Texts with_running_nodes(Texts nodes, const Handle& cluster) {
@@ -98,7 +129,8 @@ Texts choose_storage(Examined& it, const ValidationRequest& request) {
     const std::string key = storage_key(given), subject = std::string(type) + " '" + printable(given) + "' ";
     const auto resource = it.cluster ? find_storage(*it.cluster, type, key) : std::nullopt;
     if (!resource && std::ranges::count(unclustered, key, storage_key) == 0)
-      untested.push_back(subject + "was not tested, because the nodes do not share it.");
+      untested.push_back(subject + "was not tested, because " +
+                         (it.is_stopped() ? "the cluster is not running." : "the nodes do not share it."));
     else if (resource && !request.includes_used_storage && is_used_by_role(*resource))
       untested.push_back(subject + "was not tested, because it is in use. Take it offline, or use -Force.");
     else
@@ -111,9 +143,10 @@ Texts choose_storage(Examined& it, const ValidationRequest& request) {
   return untested;
 }
 
-Examined examine(const Caller& caller, const std::optional<Handle>& cluster, const Texts& nodes) {
-  Examined it{cluster, test_request(cluster ? client::name_of_cluster(cluster->cluster()) : "", "computer validate",
-                                    {{"names", nodes}, {"existing", cluster.has_value()}, {"checkNames", true}})};
+Examined examine(const Caller& caller, const FoundCluster& cluster, const Texts& nodes) {
+  Examined it{cluster.handle, cluster.name,
+              test_request(cluster.name, "computer validate",
+                           {{"names", nodes}, {"existing", !cluster.name.empty()}, {"checkNames", true}})};
   if (!it.findings.value("administrator", true))
     caller.refuse(Leniency{"validation-rights"}, ERROR_ACCESS_DENIED,
                   "You do not have administrative privileges on the server '" + nodes.front() + "'.",
@@ -180,11 +213,10 @@ Validation validate(const Caller& caller, std::optional<Handle> cluster, const V
   if (cluster && done.nodes.empty()) done.nodes = sorted_names(cluster->list(CLUSTER_ENUM_NODE));
   if (done.nodes.empty()) refuse_argument("Name the nodes or the cluster to validate.");
   done.nodes = test_request({}, "computer resolve", {{"names", done.nodes}}).get<Texts>();
-  if (!cluster) {
-    cluster = cluster_of_any(done.nodes);
-    if (cluster) done.nodes = with_running_nodes(done.nodes, *cluster);
-  }
-  Examined it = examine(caller, cluster, done.nodes);
+  const FoundCluster found =
+      cluster ? FoundCluster{cluster, client::name_of_cluster(cluster->cluster())} : cluster_of_any(done.nodes);
+  if (!cluster && found.handle) done.nodes = with_running_nodes(done.nodes, *found.handle);
+  Examined it = examine(caller, found, done.nodes);
   require_feature(caller, it);
   done.unexamined = choose_storage(it, request);
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <functional>
-#include <iterator>
 
 #include "base/contains.hpp"
 #include "base/text.hpp"
@@ -20,7 +19,20 @@ TestFinding finding_of(TestOutcome if_any, Texts problems) {
   return {problems.empty() ? TestOutcome::Success : if_any, std::move(problems)};
 }
 
-TestFinding not_run(const char* why = "The nodes are not in a cluster.") { return {TestOutcome::NotRun, {why}}; }
+TestFinding not_run(const char* why) { return {TestOutcome::NotRun, {why}}; }
+
+TestFinding needs_cluster(const Examined& it) {
+  return not_run(it.is_stopped() ? "The cluster is not running." : "The nodes are not in a cluster.");
+}
+
+nlohmann::json ask_cluster(const Examined& it, const char* operation) {
+  return test_request(it.cluster_name, operation, {});
+}
+
+// Returns a list of the cluster's stored state, which needs no quorum.
+nlohmann::json stored_list(const Examined& it, const char* list) {
+  return test_request(it.cluster_name, "cluster show", {{"with", Texts{list}}}).at(list);
+}
 
 Texts problems_with(const Examined& it, const char* subject) {
   Texts problems;
@@ -42,7 +54,7 @@ using Describe = std::function<std::string(const Handle&)>;
 
 TestFinding of_each_object(const Examined& it, TestOutcome if_any, DWORD listed, CLUSTER_CONTROL_OBJECT kind,
                            const Describe& describe) {
-  if (!it.cluster) return not_run();
+  if (!it.cluster) return needs_cluster(it);
   Texts lines;
   for (const std::string& name : sorted_names(it.cluster->list(listed)))
     if (const auto each = it.cluster->try_open(kind, name))
@@ -57,7 +69,7 @@ TestFinding list_groups(const Examined& it) {
 }
 
 TestFinding list_networks(const Examined& it) {
-  if (!it.cluster) return not_run();
+  if (!it.cluster) return needs_cluster(it);
   Texts lines;
   for (const Network& each : networks_of(*it.cluster)) lines.push_back(each.name + ": " + each.subnet.text() + '.');
   return {TestOutcome::Success, lines};
@@ -74,7 +86,8 @@ CLUSTER_RESOURCE_STATE state_of(const Handle& resource) {
 }
 
 TestFinding check_quorum(const Examined& it) {
-  if (!it.cluster) return not_run();
+  if (it.is_stopped()) return {TestOutcome::Warning, {"The cluster " + it.cluster_name + " has no quorum."}};
+  if (!it.cluster) return needs_cluster(it);
   Texts problems = quorum_warnings(*it.cluster);
   const auto witness = it.cluster->try_open(CLUS_OBJECT_RESOURCE, witness_of(*it.cluster));
   if (witness && state_of(*witness) != ClusterResourceOnline)
@@ -91,18 +104,19 @@ std::string problem_of_resource(const Handle& resource) {
   return "The resource " + resource.name() + (state == ClusterResourceFailed ? " has failed." : " is pending.");
 }
 
-// The list of resources omits the shared volumes.
+// The list of resources may or may not have the shared volumes.
 TestFinding check_resources(const Examined& it) {
-  if (!it.cluster) return not_run();
+  if (!it.cluster) return needs_cluster(it);
   Texts problems;
   for (const DWORD listed : {DWORD{CLUSTER_ENUM_RESOURCE}, DWORD{CLUSTER_ENUM_SHARED_VOLUME_RESOURCE}})
-    std::ranges::move(
-        of_each_object(it, TestOutcome::Warning, listed, CLUS_OBJECT_RESOURCE, problem_of_resource).details,
-        std::back_inserter(problems));
+    for (const std::string& each :
+         of_each_object(it, TestOutcome::Warning, listed, CLUS_OBJECT_RESOURCE, problem_of_resource).details)
+      if (!contains(problems, each)) problems.push_back(each);
   return finding_of(TestOutcome::Warning, std::move(problems));
 }
 
 TestFinding check_nodes(const Examined& it) {
+  if (it.is_stopped()) return {TestOutcome::Warning, {"No node is up, because the cluster is not running."}};
   if (!it.cluster) return of_each_computer(it, [](const ComputerFacts&) { return std::string("in no cluster"); });
   return of_each_object(it, TestOutcome::Warning, CLUSTER_ENUM_NODE, CLUS_OBJECT_NODE, [](const Handle& node) {
     const CLUSTER_NODE_STATE state = GetClusterNodeState(node.node());
@@ -143,11 +157,8 @@ TestFinding list_computers(const Examined& it) {
 }
 
 std::size_t network_count(const Examined& it) {
+  if (it.is_stopped()) return stored_list(it, "networks").size();
   return it.cluster ? it.cluster->list(CLUSTER_ENUM_NETWORK).size() : it.findings.at("networks").size();
-}
-
-nlohmann::json ask_cluster(const Examined& it, const char* operation) {
-  return test_request(client::name_of_cluster(it.cluster->cluster()), operation, {});
 }
 
 // Returns the simulated computers that answer, whether or not their cluster service runs.
@@ -171,9 +182,9 @@ CLUSTER_NETINTERFACE_STATE state_of_interface(const Handle& adapter) {
   return GetClusterNetInterfaceState(adapter.as<HNETINTERFACE>());
 }
 
-bool has_fault(const Examined& it, const Handle& adapter) {
+bool has_fault(const Examined& it, const std::string& interface_name) {
   return std::ranges::any_of(ask_cluster(it, "fault list"), [&](const nlohmann::json& each) {
-    return each.at("kind") == "interface" && each.at("name") == adapter.name();
+    return each.at("kind") == "interface" && each.at("name") == interface_name;
   });
 }
 
@@ -182,9 +193,13 @@ std::string why_disconnected(const Examined& it, const Handle& adapter) {
   const CLUSTER_NETINTERFACE_STATE state = state_of_interface(adapter);
   if (state == ClusterNetInterfaceStateUnknown) return unknown_state(adapter);
   const bool has_failed = state == ClusterNetInterfaceUnavailable
-                              ? is_tested(it, Properties(adapter).text("Node")) && has_fault(it, adapter)
+                              ? is_tested(it, Properties(adapter).text("Node")) && has_fault(it, adapter.name())
                               : state == ClusterNetInterfaceFailed;
   return has_failed ? "The interface " + adapter.name() + " has failed." : "";
+}
+
+bool answers(const std::string& address) {
+  return test_request({}, "computer status", {{"name", address}}).at("answers").get<bool>();
 }
 
 std::string why_unreachable(const Examined& it, const Handle& adapter) {
@@ -194,9 +209,7 @@ std::string why_unreachable(const Examined& it, const Handle& adapter) {
   const Properties values(adapter);
   if (state == ClusterNetInterfaceUnavailable) {
     const std::string address = values.text("Address");
-    if (address.empty() || !is_tested(it, values.text("Node")) ||
-        test_request({}, "computer status", {{"name", address}}).at("answers").get<bool>())
-      return {};
+    if (address.empty() || !is_tested(it, values.text("Node")) || answers(address)) return {};
   }
   return "The interface " + adapter.name() + " cannot be reached on the network " + values.text("Network") + '.';
 }
@@ -207,8 +220,25 @@ Texts problems_of_interfaces(const Examined& it, const Describe& describe) {
       .details;
 }
 
+// A stopped cluster reports no interfaces, so these come from the adapters of the tested computers.
+Texts problems_of_adapters(const Examined& it, bool checks_reach) {
+  Texts problems;
+  for (const std::string& node : tested_nodes(it)) {
+    const nlohmann::json adapters = test_request({}, "computer show", {{"name", node}}).at("adapters");
+    for (const auto& each : adapters.items()) {
+      const std::string name = node + " - " + each.key(), address = each.value().value("address", "");
+      if (checks_reach && !address.empty() && !answers(address))
+        problems.push_back("The interface " + name + " cannot be reached.");
+      else if (has_fault(it, name))
+        problems.push_back("The interface " + name + " has failed.");
+    }
+  }
+  return problems;
+}
+
 TestFinding check_addresses(const Examined& it) {
   if (TestFinding routes = check_routes(it); !routes.details.empty()) return routes;
+  if (it.is_stopped()) return finding_of(TestOutcome::Warning, problems_of_adapters(it, false));
   return finding_of(TestOutcome::Warning,
                     problems_of_interfaces(it, [&](const Handle& each) { return why_disconnected(it, each); }));
 }
@@ -216,7 +246,7 @@ TestFinding check_addresses(const Examined& it) {
 // Both sides of a split answer a workstation, but not each other.
 Texts problems_of_split(const Examined& it) {
   Texts problems;
-  if (!it.cluster || it.computers.empty()) return problems;
+  if (it.cluster_name.empty() || it.computers.empty()) return problems;
   bool has_other_side = false;
   const nlohmann::json membership = ask_cluster(it, "membership show");
   for (const auto& each : membership.at("nodes")) {
@@ -235,13 +265,34 @@ TestFinding check_communication(const Examined& it) {
   if (!it.silent.empty()) return {TestOutcome::Failure, it.silent};
   if (Texts split = problems_of_split(it); !split.empty()) return {TestOutcome::Failure, std::move(split)};
   if (TestFinding routes = check_routes(it); !routes.details.empty()) return routes;
-  Texts problems = problems_of_interfaces(it, [&](const Handle& each) { return why_unreachable(it, each); });
+  Texts problems = it.is_stopped()
+                       ? problems_of_adapters(it, true)
+                       : problems_of_interfaces(it, [&](const Handle& each) { return why_unreachable(it, each); });
   if (network_count(it) == 1)
     problems.emplace_back("The nodes have one network only, which is a single point of failure.");
   return finding_of(TestOutcome::Warning, std::move(problems));
 }
 
+// The disks of a stopped cluster cannot be opened, so their stored faults tell which paths are lost.
+Texts path_faults(const Examined& it) {
+  Texts problems;
+  for (const auto& each : ask_cluster(it, "fault list")) {
+    if (each.at("at") != "path") continue;
+    const std::string disk = each.at("kind") == "type" ? "the shared disks" : each.at("name").get<std::string>();
+    for (const std::string& node : each.at("nodes").empty() ? tested_nodes(it) : each.at("nodes").get<Texts>())
+      if (is_tested(it, node)) problems.push_back("The node " + node + " has no path to " + disk + '.');
+  }
+  return problems;
+}
+
+std::size_t clustered_disk_count(const Examined& it) {
+  if (!it.is_stopped()) return it.cluster ? resources_of_type(*it.cluster, kDiskType).size() : 0;
+  const auto is_disk = [](const nlohmann::json& each) { return same_folded(each.value("type", ""), kDiskType); };
+  return static_cast<std::size_t>(std::ranges::count_if(stored_list(it, "resources"), is_disk));
+}
+
 Texts lost_paths(const Examined& it) {
+  if (it.is_stopped()) return path_faults(it);
   Texts problems;
   if (!it.cluster) return problems;
   for (const auto& [disk, nodes] : disks_without_path(*it.cluster, tested_nodes(it)))
@@ -256,8 +307,7 @@ Texts lost_paths(const Examined& it) {
 
 TestFinding list_disks(const Examined& it) {
   if (it.chosen_storage && it.chosen_storage->empty()) return not_run("None of the named storage can be tested.");
-  const std::size_t count =
-      std::max(it.findings.at("disks").size(), it.cluster ? resources_of_type(*it.cluster, kDiskType).size() : 0);
+  const std::size_t count = std::max(it.findings.at("disks").size(), clustered_disk_count(it));
   if (count == 0 && !it.chosen_storage) return not_run("No disk is visible to several nodes.");
   if (Texts problems = lost_paths(it); !problems.empty()) return {TestOutcome::Warning, std::move(problems)};
   return {TestOutcome::Success, it.chosen_storage.value_or(Texts{"Shared disks: " + std::to_string(count) + '.'})};

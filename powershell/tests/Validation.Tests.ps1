@@ -58,6 +58,39 @@ Describe 'validation' {
         Get-Finding --cluster LAB | Should -Not -BeLike 'Validate Network*'
     }
 
+    It 'examines the computers of a stopped cluster, and finds <Fault>' -ForEach @(
+        @{ Fault = 'no other fault'; Cause = { }; Found = @() }
+        @{ Fault = 'a network that is down'; Cause = { Get-ClusterNetwork Back | Add-VirtualClusterFault }; Found = 'Validate Network Communication: Warning' }
+        @{ Fault = 'a failed interface'; Cause = { Get-Interface N2 | Add-VirtualClusterFault }
+            Found = 'Validate IP Configuration: Warning', 'Validate Network Communication: Warning' }
+        @{ Fault = 'a lost path'; Cause = { $lab.Run('fault', 'add', '--resource=Data', '--at=path', '--node=N3') }
+            Found = 'List Disks: Warning', 'List Potential Cluster Disks: Warning' }
+    ) {
+        $null = & $Cause
+        Stop-Cluster -Force
+        @(Get-Finding --cluster LAB --node 'N1,N2,N3') | Should -Be (@('Validate Quorum Configuration: Warning', 'List Nodes: Warning') + $Found)
+    }
+
+    It 'writes a report after the networks have cost the quorum' {
+        $null = $lab.Run('fault', 'add', '--network=Back'), $lab.Run('fault', 'add', '--network=Front')
+        Test-Cluster -Node N1, N2, N3 -Include Network -WarningVariable said | Should -Exist
+        "$said" | Should -BeLike '*HadFailures*'
+    }
+
+    It 'examines a stopped node of a running cluster in strict mode' {
+        Remove-VirtualClusterFixture
+        $lab = New-VirtualClusterFixture -Path $TestDrive/lab.json -ComputerName N1 -Instant -Strict
+        $null = Stop-ClusterNode N3
+        $null = Test-Cluster -Node N3 -Include 'List Nodes' -WarningVariable said
+        "$said" | Should -BeLike '*ClusterConditionallyApproved*'
+    }
+
+    It 'lists a failed shared volume once' {
+        Stop-ForGood Data
+        $tests = ((clusctl cluster validate --json --include 'Validate Resource Status') -join '' | ConvertFrom-Json).tests
+        $tests.details | Should -Be 'The resource Data has failed.'
+    }
+
     It 'does not approve a state that it cannot read' {
         $null = Add-VirtualClusterFault -Function GetClusterNetInterfaceState -ErrorCode 5
         $null = Test-Cluster -Include Network -WarningVariable said

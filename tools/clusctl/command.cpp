@@ -100,6 +100,13 @@ std::vector<std::string> Call::list(const std::string& option) const {
   return names;
 }
 
+std::vector<std::string> Call::filled_list(const std::string& option) const {
+  std::vector<std::string> items = list(option);
+  if (!items.empty() || !has(option)) return items;
+  const Option* const known = find_option(command->options, option);
+  throw WrongUsage{option + (known && known->value == "NODE" ? " names no node" : " is empty"), command->words};
+}
+
 unsigned long Call::number(const std::string& option, unsigned long otherwise, unsigned long least) const {
   constexpr unsigned long kMost = 0x7FFFFFFE;
   if (!has(option)) return otherwise;

@@ -79,6 +79,8 @@ class Call {
   std::string text(const std::string& option) const;                // the last one; empty without
   std::vector<std::string> texts(const std::string& option) const;  // all
   std::vector<std::string> list(const std::string& option) const;   // all; several may stand in one word, with commas
+  // Returns list(), but refuses an option that is given without an item, as by a variable that a script has not set.
+  std::vector<std::string> filled_list(const std::string& option) const;
   unsigned long number(const std::string& option, unsigned long otherwise, unsigned long least = 0) const;
 
   struct Given {

@@ -1,5 +1,6 @@
 // The command `cluster validate`.
 #include "actions.hpp"
+#include "clusters.hpp"
 #include "messages.hpp"
 #include "print.hpp"
 #include "task_options.hpp"
@@ -33,7 +34,8 @@ void print_validation(const tasks::Validation& done) {
 }  // namespace
 
 int validate_cluster(const Call& call) {
-  const tasks::ValidationRequest request{call.list("--node"), call.list("--include"), call.list("--ignore")};
+  const tasks::ValidationRequest request{call.filled_list("--node"), call.filled_list("--include"),
+                                         call.list("--ignore")};
   if (call.has("--list")) {
     const Json all = records_of_tests(tasks::list_tests(request));
     if (call.has("--json"))
@@ -42,8 +44,9 @@ int validate_cluster(const Call& call) {
       print_table({{"Category", "category"}, {"Test", "name"}, {"Description", "description"}}, all);
     return kDone;
   }
-  const auto cluster =
-      request.nodes.empty() || !call.cluster.empty() ? std::optional(open_cluster(call.cluster)) : std::nullopt;
+  // Named nodes lead to their own cluster, also if that has no quorum.
+  const bool opens = request.nodes.empty() || (!call.cluster.empty() && cluster_without_quorum(call.cluster).empty());
+  const auto cluster = opens ? std::optional(open_cluster(call.cluster)) : std::nullopt;
   const tasks::Validation done = tasks::validate(task_caller(), cluster, request);
   for (const std::string& each : done.unexamined) warn(each);
   if (call.has("--json"))
