@@ -148,6 +148,8 @@ Json perform_task(const std::string& task, const Request& it) {
   if (task == "cluster create") return answer_new_cluster(it);
   if (task == "validate") return answer_validation(it);
   if (task == "wait") return answer_wait(it);
+  if (task == "group check owner")
+    return warning_of_other_owner(it.cluster().open(CLUS_OBJECT_GROUP, it.text("group")), it.text("node"));
   if (task == "role add") return answer_new_role(it);
   if (task == "vm add")
     return add_virtual_machine(it.caller, it.cluster(),

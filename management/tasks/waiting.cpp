@@ -4,6 +4,8 @@
 #include <set>
 #include <thread>
 
+#include "base/text.hpp"
+
 namespace clus::tasks {
 namespace {
 
@@ -41,6 +43,16 @@ Error await_with(const Caller& caller, const Handle& object, DWORD goal, const s
   };
   wait_until(caller, is_done, limit);
   return outcome;
+}
+
+// Returns the explanation after a space, if the library has one.
+std::string last_move_of(const Handle& group) {
+  const auto explain = CLUS_FIND_FUNCTION(ClusapiGetExplanation);
+  const auto read = [&](WCHAR* buffer, DWORD* cch) {
+    return explain(group.group(), CLUSAPI_EXPLAIN_LAST_MOVE, nullptr, buffer, cch);
+  };
+  std::string text;
+  return explain && client::read_text(text, read) == ERROR_SUCCESS ? ' ' + text : "";
 }
 
 }  // namespace
@@ -92,6 +104,16 @@ Error await_outcome(const Caller& caller, const Handle& object, DWORD goal, Wait
 Error await_rest(const Caller& caller, const Handle& object, DWORD goal, WaitLimit limit) {
   const bool has_providers = object.kind() == CLUS_OBJECT_RESOURCE && goal == CLUSAPI_GOAL_ONLINE;
   return await_with(caller, object, goal, has_providers ? with_all_providers(object) : std::vector{object}, limit);
+}
+
+std::string warning_of_other_owner(const Handle& group, const std::string& node) try {
+  const std::string owner = client::group_state(group.group()).second;
+  if (same_folded(owner, node) || is_on_its_way(group)) return {};
+  const std::string wanted = group.open(CLUS_OBJECT_NODE, node).name();
+  if (same_folded(owner, wanted)) return {};
+  return "Group \"" + group.name() + "\" is on " + owner + ", not on " + wanted + '.' + last_move_of(group);
+} catch (const Error&) {
+  return {};  // the change itself has succeeded
 }
 
 }  // namespace clus::tasks

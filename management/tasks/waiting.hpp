@@ -28,4 +28,8 @@ bool is_on_its_way(const Handle& group);
 Error await_outcome(const Caller& caller, const Handle& object, DWORD goal, WaitLimit limit = {});
 Error await_rest(const Caller& caller, const Handle& object, DWORD goal, WaitLimit limit = {});
 
+// Returns a warning, with the reason of the last move, if a group has settled on another node than the one that was
+// asked for. Empty: the group is on that node, is still on its way, or cannot be read.
+std::string warning_of_other_owner(const Handle& group, const std::string& node);
+
 }  // namespace clus::tasks

@@ -33,14 +33,9 @@ void warn_if_failed(HGROUP group) {
 }
 
 bool warn_if_elsewhere(const Handle& group, const std::string& node) {
-  if (clus::tasks::is_on_its_way(group)) return false;
-  const std::string owner = clus::client::group_state(group.group()).second;
-  if (same_name(owner, node)) return false;
-  const std::string wanted = open_node(group.cluster(), node).name();
-  if (same_name(owner, wanted)) return false;
-  const auto move = explanation_of(group.group(), CLUSAPI_EXPLAIN_LAST_MOVE);
-  warn("Group \"" + group.name() + "\" is on " + owner + ", not on " + wanted + '.' + (move ? ' ' + move->text : ""));
-  return true;
+  const std::string warning = clus::tasks::warning_of_other_owner(group, node);
+  if (!warning.empty()) warn(warning);
+  return !warning.empty();
 }
 
 std::string time_in_utc(std::int64_t unix_ms) {

@@ -13,8 +13,7 @@ namespace clusctl {
 // Prints the last failure on standard error if the group is Failed.
 void warn_if_failed(HGROUP group);
 
-// Warns, with the reason of its last move, if a group has settled on another node than the one that was asked for.
-// `node` is a name or an ID. Returns whether there was a warning.
+// Warns if a group has settled on another node than the one that was asked for. Returns whether there was a warning.
 bool warn_if_elsewhere(const Handle& group, const std::string& node);
 
 struct Explanation {

@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "base/text.hpp"
+#include "tasks/waiting.hpp"
 
 namespace clus::cim {
 
@@ -117,6 +118,17 @@ void Connection::warn_of_incomplete_move(const std::string& method, DWORD code, 
                 {"call", method},
                 {"reason", "Role \"" + group + "\" has not moved."},
                 {"remedy", "Handle the error of a role that stays on its node."}});
+}
+
+void Connection::advise_of_other_owner(const std::string& method, const Handle& group, const std::string& node) {
+  const std::string reason = tasks::warning_of_other_owner(group, node);
+  if (reason.empty()) return;
+  test_request(opened_by_, "warning add",
+               {{"code", 0},
+                {"call", method},
+                {"reason", reason},
+                {"remedy", "Check the owner after a move."},
+                {"advisory", true}});
 }
 
 void Connection::set_service(const std::string& node, bool runs) {

@@ -43,6 +43,7 @@ class Connection {
   // These functions use clusapi's test interface, because the cluster API has no equivalent.
   bool fails_incomplete_moves();
   void warn_of_incomplete_move(const std::string& method, DWORD code, const std::string& group);
+  void advise_of_other_owner(const std::string& method, const Handle& group, const std::string& node);
   void set_service(const std::string& node, bool runs);
 
   std::vector<Failure> failures;  // errors of the instances that were skipped because they could not be read

@@ -44,9 +44,10 @@ DWORD begin_move(MethodCall& call, HGROUP group, const char* parameter) {
 void move_group(MethodCall& call, const Handle& group, const char* parameter) {
   const DWORD goal = call.connection.fails_incomplete_moves() ? CLUSAPI_GOAL_MOVED : CLUSAPI_GOAL_SETTLED;
   call.await(begin_move(call, group.group(), parameter), group, goal);
-  if (goal == CLUSAPI_GOAL_MOVED) return;
-  if (const DWORD outcome = ClusapiGetOutcome(group.group(), CLUSAPI_GOAL_MOVED);
-      outcome != ERROR_SUCCESS && outcome != ERROR_IO_PENDING)
+  const DWORD outcome = ClusapiGetOutcome(group.group(), CLUSAPI_GOAL_MOVED);
+  if (outcome == ERROR_SUCCESS && !call.text(parameter).empty())
+    call.connection.advise_of_other_owner(call.method.name, group, call.text(parameter));
+  else if (outcome != ERROR_SUCCESS && outcome != ERROR_IO_PENDING && goal != CLUSAPI_GOAL_MOVED)
     call.connection.warn_of_incomplete_move(call.method.name, outcome, call.subject->name);
 }
 

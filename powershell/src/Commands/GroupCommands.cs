@@ -24,6 +24,8 @@ public abstract class GroupStateCommand : ClusterObjectCommand
 
     private protected abstract Goal Goal { get; }
 
+    private protected virtual string? Destination => null;
+
     private protected override void Process(Connection connection, ClusterObject? input)
     {
         foreach (var group in Targets(connection, input is ClusterResource resource ? resource.OwnerGroup : input, Kinds.Group, Name))
@@ -32,10 +34,12 @@ public abstract class GroupStateCommand : ClusterObjectCommand
             {
                 using var handle = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, group.Key));
                 var goesOn = Win32.CheckStarted(Act(connection, handle));
-                if (Goal == Goal.Moved) WaitForMove(connection, handle, Wait); // one that is complete at once may have come back
-                else if (goesOn) WaitFor(connection, handle, Goal, Wait);
+                var hasLeft = Goal == Goal.Moved && WaitForMove(connection, handle, Wait); // a move that is complete at once may have come back
+                if (Goal != Goal.Moved && goesOn) WaitFor(connection, handle, Goal, Wait);
                 if (Goal != Goal.Offline) connection.FollowRename();
-                WriteObject(One(connection, Kinds.Group, group.Key));
+                var now = One(connection, Kinds.Group, group.Key);
+                if (hasLeft) WarnOfOtherOwner(connection, now, Destination);
+                WriteObject(now);
             });
         }
     }
@@ -101,6 +105,8 @@ public abstract class MoveGroupCommand : GroupStateCommand
 
     private protected override Goal Goal => Goal.Moved;
 
+    private protected override string? Destination => Node;
+
     private protected virtual string? Why => null;
 
     /// <summary>A property list with a value for each resource type that has options.</summary>
@@ -141,6 +147,8 @@ public sealed class MoveClusterVirtualMachineRoleCommand : MoveGroupCommand
 
     [Parameter(ValueFromPipelineByPropertyName = true)]
     public Guid VMId { get; set; }
+
+    private protected override string? Destination => Cancel ? null : Node;
 
     private protected override byte[] Options => PropertyList.Write(new[]
     {

@@ -73,12 +73,17 @@ public sealed class SuspendClusterNodeCommand : NodeCommand
         using var target = TargetNode is null ? null : Win32.Check(ClusApi.OpenClusterNode(connection.Handle, TargetNode));
         var drain = Drain || ForceDrain || TargetNode != null;
         var flags = (ForceDrain ? 0 : StayOnError) | (AvoidPlacement ? NoPlacement : 0) | (RetryDrainOnFailure ? RetryOnFailure : 0);
+        var drained = TargetNode != null && Wait ? GroupsOf(connection, node) : [];
         Win32.CheckStarted(ClusApi.PauseClusterNodeEx2(handle, drain ? 1 : 0, drain ? flags : flags & NoPlacement, target ?? NodeHandle.None, Reason));
         if (drain && Wait && Await(connection, handle, Goal.Drained, NoLimit) is { IsHopeless: true } outcome)
         {
             // For Windows, a drain is complete even if a role does not start on its new node.
             if (GroupsOf(connection, node).Count > 0) ReportStay(connection, outcome);
             else WriteWarning(outcome.Cause ?? Win32.Describe(outcome.Code));
+        }
+        else
+        {
+            drained.ForEach(group => WarnOfOtherOwner(connection, group, TargetNode));
         }
 
         WriteAgain(connection, node);

@@ -130,7 +130,7 @@ public sealed class MoveClusterSharedVolumeCommand : ClusterObjectCommand
                 var group = One(connection, Kinds.Resource, volume.Key).OwnerGroup;
                 using var handle = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, group.Key));
                 Win32.CheckStarted(MoveGroupCommand.Move(connection, handle, Node, 0, Reason));
-                WaitForMove(connection, handle, Wait);
+                if (WaitForMove(connection, handle, Wait)) WarnOfOtherOwner(connection, group, Node);
                 WriteObject(One(connection, Kinds.SharedVolume, volume.Key));
             });
         }

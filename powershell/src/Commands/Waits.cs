@@ -24,9 +24,20 @@ public abstract partial class ClusterCommand
         WriteWarning(cause);
     }
 
-    private protected void WaitForMove(Connection connection, GroupHandle group, int seconds)
+    /// <summary>Returns false if the role has stayed on its node, which it reports.</summary>
+    private protected bool WaitForMove(Connection connection, GroupHandle group, int seconds)
     {
-        if (Await(connection, group, Goal.Moved, seconds) is { IsHopeless: true } outcome) ReportFailedMove(connection, group, outcome);
+        if (Await(connection, group, Goal.Moved, seconds) is not { IsHopeless: true } outcome) return true;
+        ReportFailedMove(connection, group, outcome);
+        return false;
+    }
+
+    /// <summary>Warns if a role has settled on another node than the one that was asked for, if any.</summary>
+    private protected void WarnOfOtherOwner(Connection connection, ClusterGroup group, string? node)
+    {
+        if (node is null) return;
+        var warning = new ClusterTask(connection, this).Run("group check owner", ("group", group.Key), ("node", node)).Value;
+        if (warning.Length > 0) WriteWarning(warning);
     }
 
     private protected virtual void ReportFailedMove(Connection connection, GroupHandle group, Outcome outcome) => ReportStay(connection, outcome);

@@ -116,7 +116,9 @@ instant_group_tries_all_nodes_in_one_call() {
   does resource create App --group Web --type 'Generic Service'
   does resource set App RestartDelay=170000
   prints 1 fault add --resource App --node N1,N2,N3,N4,N5,N6
-  does group online Web N1
+  ctl group online Web N1
+  expect_code 0
+  expect_err 'is on N7, not on N1'
   is group Web --on N7
   does group offline Web
   does resource set App RestartThreshold=4294967295
