@@ -5,7 +5,7 @@ add_executable(clusctl
   dll_hosting.cpp environment.cpp examples.cpp failure.cpp fault_actions.cpp
   fault_options.cpp
   fault_store_actions.cpp forming.cpp group_actions.cpp help.cpp node_actions.cpp object_actions.cpp objects.cpp
-  messages.cpp explanations.cpp
+  messages.cpp explanations.cpp object_ids.cpp unused_options.cpp
   print.cpp properties.cpp quorum_actions.cpp records.cpp relations.cpp resource_actions.cpp run.cpp
   scenario_warnings.cpp session.cpp show_actions.cpp states.cpp stored_faults.cpp
   error_file.cpp progress.cpp suggest.cpp text.cpp wait.cpp

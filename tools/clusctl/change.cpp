@@ -2,6 +2,7 @@
 
 #include <cstdio>
 
+#include "clusters.hpp"
 #include "failure.hpp"
 #include "text.hpp"
 #include "wait.hpp"
@@ -20,6 +21,16 @@ int finish_change(const Call& call, HCLUSTER cluster, DWORD result, const std::v
   else if (goes_on)
     std::puts("pending");
   return kDone;
+}
+
+int finish_fault(const Call& call) {
+  if (!call.has("--wait")) return kDone;
+  try {
+    return finish_change(call, open_cluster(call.cluster).cluster(), ERROR_SUCCESS, {}, [] { return true; });
+  } catch (const Failure&) {
+    if (cluster_without_quorum(call.cluster).empty()) throw;
+    return kDone;
+  }
 }
 
 void tell_stored() { std::puts("stored: it takes effect when the resource comes online again"); }

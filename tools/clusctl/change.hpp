@@ -14,6 +14,9 @@ namespace clusctl {
 int finish_change(const Call& call, HCLUSTER cluster, DWORD result, const std::vector<std::string>& groups,
                   const std::function<bool()>& reached);
 
+// With --wait, waits until the groups have reacted to a fault. A cluster that has no quorum has nothing to wait for.
+int finish_fault(const Call& call);
+
 // Says that something is stored, and when it takes effect.
 void tell_stored();
 

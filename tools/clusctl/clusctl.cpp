@@ -11,11 +11,13 @@
 #include "health.hpp"
 #include "help.hpp"
 #include "messages.hpp"
+#include "object_ids.hpp"
 #include "program_version.h"
 #include "sandbox/sandbox.hpp"
 #include "scenario_warnings.hpp"
 #include "session.hpp"
 #include "text.hpp"
+#include "unused_options.hpp"
 
 namespace clusctl {
 namespace {
@@ -49,7 +51,8 @@ int perform(const CommandLine& line) {
   if (line.call.command->carries || action == complete || action == completion) return action(line.call);
   advise_of_wine_path();
   const ScenarioWarnings warnings(ScenarioWarnings::Of::Command);
-  return action(line.call);
+  advise_of_unused_options(line.call);
+  return action(with_names_for_ids(line.call));
 }
 
 int run(const std::vector<std::string>& arguments) {

@@ -6,6 +6,7 @@
 #include "session.hpp"
 #include "text.h"
 #include "text.hpp"
+#include "unused_options.hpp"
 
 namespace clusctl {
 namespace {
@@ -45,6 +46,8 @@ int create_cluster(const Call& call) {
       static_cast<DWORD>(call.has("--distributed") ? CLUSTER_MGMT_POINT_RESTYPE_DNN : CLUSTER_MGMT_POINT_RESTYPE_AUTO),
       defaults_asked_for(call)};
   if (wanted.nodes.empty()) throw WrongUsage{"--node is missing", call.command->words};
+  if (!call.has("--windows-defaults"))
+    advise_if_given(call, "--ignore-network", "only --windows-defaults adds addresses");
   try {
     if (is_terminal(stdout))
       form_on_terminal(wanted);

@@ -46,11 +46,11 @@ Json description_in_options(const Call& call) {
   for (const std::string key : {"domain", "release", "feature"})
     if (call.has("--" + key)) description[key] = call.text("--" + key);
   for (const std::string& text : call.texts("--adapter")) add_adapter_option(call, text, description["adapters"]);
-  if (const auto disks = call.list("--disk"); !disks.empty())
+  if (const auto disks = call.filled_list("--disk"); !disks.empty())
     description["disks"] = disks.size() == 1 && disks.front() == "none" ? Json::array() : Json(disks);
   if (call.has("--processors")) description["processors"] = call.number("--processors", 0);
   if (call.has("--memory")) description["memoryMb"] = call.number("--memory", 0);
-  if (const auto features = call.list("--features"); !features.empty())
+  if (const auto features = call.filled_list("--features"); !features.empty())
     description["features"] = features.size() == 1 && features.front() == "none" ? Json::array() : Json(features);
   if (call.has("--reset")) description["reset"] = true;
   return description;

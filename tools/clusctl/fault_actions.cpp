@@ -1,6 +1,5 @@
 #include "actions.hpp"
 #include "change.hpp"
-#include "clusters.hpp"
 #include "progress.hpp"
 #include "session.hpp"
 
@@ -21,15 +20,17 @@ void cause_fault_at_once(const Call& call, const char* operation, const Json& ar
   }
 }
 
-int wait_if_asked(const Call& call) {
-  if (!call.has("--wait")) return kDone;
-  return finish_change(call, open_cluster(call.cluster).cluster(), ERROR_SUCCESS, {}, [] { return true; });
-}
-
 // A fault happens at once; what follows from it takes its time.
 int cause_fault(const Call& call, const char* operation, const Json& arguments) {
   cause_fault_at_once(call, operation, arguments);
-  return wait_if_asked(call);
+  return finish_fault(call);
+}
+
+// Unlike the wait after a fault, the wait after a repair fails if the cluster still has no quorum.
+int repair_fault(const Call& call, const char* operation, const Json& arguments) {
+  cause_fault_at_once(call, operation, arguments);
+  if (!call.has("--wait")) return kDone;
+  return finish_change(call, open_cluster(call.cluster).cluster(), ERROR_SUCCESS, {}, [] { return true; });
 }
 
 }  // namespace
@@ -41,18 +42,17 @@ int lose_node(const Call& call) {
 int bring_node_back(const Call& call) {
   Json arguments = {{"node", call.word(0)}, {"force", call.has("--force")}};
   if (call.has("--clear-quarantine")) arguments["clearQuarantine"] = true;
-  return cause_fault(call, "node up", arguments);
+  return repair_fault(call, "node up", arguments);
 }
 
 int split_cluster(const Call& call) {
-  cause_fault_at_once(call, "cluster split", Json::object({{"nodes", call.words}}));
-  return cluster_without_quorum(call.cluster).empty() ? wait_if_asked(call) : kDone;
+  return cause_fault(call, "cluster split", Json::object({{"nodes", call.words}}));
 }
 
-int heal_cluster(const Call& call) { return cause_fault(call, "cluster heal", Json::object()); }
+int heal_cluster(const Call& call) { return repair_fault(call, "cluster heal", Json::object()); }
 
 int cut_quorum(const Call& call) { return cause_fault(call, "quorum cut", Json::object()); }
 
-int restore_quorum(const Call& call) { return cause_fault(call, "quorum restore", {{"force", call.has("--force")}}); }
+int restore_quorum(const Call& call) { return repair_fault(call, "quorum restore", {{"force", call.has("--force")}}); }
 
 }  // namespace clusctl

@@ -64,7 +64,7 @@ int finish_faults(const Call& call, const std::vector<Fault>& changed) {
   };
   if (!call.has("--wait") || std::none_of(changed.begin(), changed.end(), acts_at_once)) return kDone;
   std::fflush(stdout);
-  return finish_change(call, open_cluster(call.cluster).cluster(), ERROR_SUCCESS, {}, [] { return true; });
+  return finish_fault(call);
 }
 
 }  // namespace

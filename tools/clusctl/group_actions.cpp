@@ -82,15 +82,12 @@ int group_owners(const Call& call) {
     std::erase_if(owners, [&](const auto& each) { return same_name(each, name); });
   };
   const bool changes = call.has("--set") || call.has("--add") || call.has("--remove") || call.has("--clear");
-  if (call.has("--set") || call.has("--clear")) owners = call.list("--set");
-  for (const auto& name : call.list("--add")) {
+  if (call.has("--set") || call.has("--clear")) owners = node_names(cluster.cluster(), call.list("--set"));
+  for (const auto& name : node_names(cluster.cluster(), call.list("--add"))) {
     drop(name);
     owners.push_back(name);
   }
-  for (const auto& name : call.list("--remove")) {
-    open_node(cluster.cluster(), name);  // says when there is none
-    drop(name);
-  }
+  for (const auto& name : node_names(cluster.cluster(), call.list("--remove"))) drop(name);
   if (changes) {
     prefer(cluster.cluster(), group.group(), owners);
   } else if (call.has("--json")) {

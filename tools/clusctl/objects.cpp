@@ -112,6 +112,11 @@ Handle open_object(HCLUSTER cluster, Kind kind, const std::string& name) try {
 
 Handle open_node(HCLUSTER cluster, const std::string& name) { return open_object(cluster, Kind::Node, name); }
 
+std::vector<std::string> node_names(HCLUSTER cluster, std::vector<std::string> words) {
+  for (std::string& each : words) each = open_node(cluster, each).name();
+  return words;
+}
+
 Handle open_group(HCLUSTER cluster, const std::string& name) { return open_object(cluster, Kind::Group, name); }
 
 Handle open_resource(HCLUSTER cluster, const std::string& name) { return open_object(cluster, Kind::Resource, name); }

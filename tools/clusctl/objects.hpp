@@ -34,6 +34,9 @@ Handle open_group(HCLUSTER cluster, const std::string& name);
 Handle open_resource(HCLUSTER cluster, const std::string& name);
 Handle open_network(HCLUSTER cluster, const std::string& name);
 
+// Returns the names of these nodes as the cluster spells them. Fails as open_node() does.
+std::vector<std::string> node_names(HCLUSTER cluster, std::vector<std::string> words);
+
 // Returns nothing after any failure.
 std::optional<Handle> open_if_possible(HCLUSTER cluster, Kind kind, const std::string& name);
 

@@ -149,6 +149,21 @@ std::string warning_of_change(const Assignment& wanted, const Property& stored, 
          "; --as text stores a string";
 }
 
+// The cluster registry has fewer types than a property list, so a signed number can read back as another value.
+std::vector<std::string> warnings_of_lost_types(const Target& target,
+                                                const std::vector<codec::ListedProperty>& written) {
+  const std::string list = codec::write_property_list(written);
+  const std::vector<Property> stored = read_properties(target, Which::Private);
+  std::vector<std::string> warnings;
+  for (const Property& wanted : decode_properties(list.data(), list.size(), false))
+    for (const Property& each : stored)
+      if (same_name(each.name, wanted.name) && each.format != wanted.format && text_of(each) != text_of(wanted))
+        warnings.push_back(wanted.name + '=' + text_of(wanted) + " reads back as the " + word_of_format(each.format) +
+                           ' ' + text_of(each) + ", because the cluster registry has no type " +
+                           word_of_format(wanted.format));
+  return warnings;
+}
+
 }  // namespace
 
 std::string warning_of_near_miss(const std::string& resource_type, const std::string& name) {
@@ -203,6 +218,8 @@ bool set_properties(const Target& target, Which which, const std::vector<std::st
   if (result != ERROR_RESOURCE_PROPERTIES_STORED) check(result);
   for (const auto& each : warnings)
     if (!each.empty()) warn(each);
+  if (which == Which::Private && stated)
+    for (const auto& each : warnings_of_lost_types(target, all)) warn(each);
   return result == ERROR_SUCCESS;
 }
 

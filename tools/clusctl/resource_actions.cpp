@@ -1,7 +1,7 @@
-#include <algorithm>
 #include <cstdio>
 
 #include "actions.hpp"
+#include "base/contains.hpp"
 #include "change.hpp"
 #include "failure.hpp"
 #include "print.hpp"
@@ -128,19 +128,13 @@ int move_resource(const Call& call) {
 int resource_owners(const Call& call) {
   const Handle cluster = open_cluster(call.cluster);
   const Handle resource = open_resource(cluster.cluster(), call.word(0));
-  const std::vector<std::string> wanted = call.list("--set");
-  std::vector<std::string> unwanted = call.list("--remove");
-  for (const char* option : {"--set", "--add", "--remove"}) {
-    for (const auto& node : call.list(option)) open_node(cluster.cluster(), node);  // before anything is changed
-  }
+  std::vector<std::string> wanted = node_names(cluster.cluster(), call.filled_list("--set"));
+  for (const auto& node : node_names(cluster.cluster(), call.list("--add"))) wanted.push_back(node);
+  std::vector<std::string> unwanted = node_names(cluster.cluster(), call.list("--remove"));
   for (const auto& node : wanted) let_run_on(cluster.cluster(), resource.resource(), node);
-  for (const auto& node : call.list("--add")) let_run_on(cluster.cluster(), resource.resource(), node);
-  if (!wanted.empty()) {
-    for (const auto& node : possible_owners(resource.resource())) {
-      const bool stays =
-          std::any_of(wanted.begin(), wanted.end(), [&](const auto& each) { return same_name(each, node); });
-      if (!stays) unwanted.push_back(node);
-    }
+  if (call.has("--set")) {
+    for (const auto& node : possible_owners(resource.resource()))
+      if (!clus::contains(wanted, node) && !clus::contains(unwanted, node)) unwanted.push_back(node);
   }
   for (const auto& node : unwanted) {
     check(RemoveClusterResourceNode(resource.resource(), open_node(cluster.cluster(), node).node()));

@@ -19,6 +19,7 @@
 #include "session.hpp"
 #include "text.h"
 #include "text.hpp"
+#include "unused_options.hpp"
 extern "C" {
 #include "error_text.h"
 }
@@ -34,15 +35,13 @@ void warn_of_unguarded_powershell(const Call& call) {
         "simulated. Add its parent folder to PSModulePath.");
 }
 
-void advise_of_unused_options(const Call& call) {
-  const bool creates = call.has("--from") || !call.list("--node").empty();
-  for (const std::string option : {"--ip", "--windows-defaults", "--cluster"})
-    if (!creates && call.has(option))
-      advise(option + " has no effect, because only --node and --from create a cluster.");
-  for (const Option& option : call.command->options)
-    for (const std::string& value : option.repeated ? std::vector<std::string>() : call.texts(option.name))
-      if (value != call.text(option.name))
-        advise(option.name + ' ' + for_shell(value) + " has no effect, because only the last one counts.");
+void advise_of_unused_run_options(const Call& call) {
+  if (!call.has("--from") && call.list("--node").empty()) {
+    advise_if_given(call, "--node", "it names no node");
+    for (const char* option : {"--ip", "--windows-defaults", "--cluster"})
+      advise_if_given(call, option, "only --node and --from create a cluster");
+  }
+  advise_of_unused_options(call);
 }
 
 }  // namespace
@@ -68,7 +67,7 @@ int run_in_own_folder(const Call& call, const StartCommand& start) {
   if (!find_own_function("ClusapiGetErrorCause"))
     throw Failure{kFailed, "clusctl loaded the clusapi.dll of Windows, which manages production clusters",
                   "Copy the DLLs of the package into the folder of clusctl.exe."};
-  advise_of_unused_options(call);
+  advise_of_unused_run_options(call);
   hold_signals();
   leave_trace_to_command();
   if (call.has("--instant")) set_variable("CLUSAPI_INSTANT", "1");

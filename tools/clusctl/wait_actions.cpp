@@ -6,6 +6,7 @@
 
 #include "clusters.hpp"
 #include "failure.hpp"
+#include "object_ids.hpp"
 #include "properties.hpp"
 #include "records.hpp"
 #include "state_names.h"
@@ -106,15 +107,15 @@ bool has_fitting_owner(const Call& call, HCLUSTER cluster, const std::string& ow
 }
 
 int wait_for_state(const Call& call) {
-  for (const char* option : {"--on", "--not-on"})  // as by a variable that a script has not set
-    if (call.has(option) && call.list(option).empty())
-      throw WrongUsage{std::string(option) + " names no node", call.command->words};
+  for (const char* option : {"--on", "--not-on"}) call.filled_list(option);  // before the wait
   const KindInfo& kind = info(call.command->kind);
   const std::string wanted = state_asked_for(call), what = std::string("The ") + kind.noun + " \"" + call.word(0) + '"';
   return wait_in_cluster(call, [&](HCLUSTER cluster) -> std::string {
     Json object;
     try {
-      object = read_object(cluster, call.command->kind, call.word(0));
+      const bool is_node = call.command->kind == Kind::Node;  // a node with this ID may appear during the wait
+      object =
+          read_object(cluster, call.command->kind, is_node ? node_name_for(call.cluster, call.word(0)) : call.word(0));
     } catch (const Failure& failed) {
       if (!has_gone(failed.code) || (wanted != kGone && !call.has("--appear"))) throw;
       return wanted == kGone ? "" : what + " does not exist.";

@@ -127,6 +127,7 @@ clusctl_tests(faults_test.sh
     add_of_an_isolated_node_names_the_fault
     move_that_ends_in_a_failure_warns_of_it
     group_that_ends_on_another_node_warns_of_it
+    wait_after_a_fault_that_costs_the_quorum_succeeds
     health_fault_fails_what_is_online)
 
 clusctl_tests(run_test.sh
@@ -170,6 +171,11 @@ clusctl_tests(typing_test.sh
     what_get_prints_is_set_as_the_same_value
     option_that_is_set_to_false_is_off
     id_may_have_its_braces
+    id_replaces_the_name_of_a_node_and_of_listed_groups
+    empty_list_is_neither_all_nor_dropped
+    option_without_effect_is_told
+    owners_are_set_and_added_at_once
+    number_that_reads_back_differently_warns
   NATIVE_CASES
     script_with_the_line_ends_of_windows_works
     names_in_a_hint_can_be_pasted

@@ -297,6 +297,17 @@ group_that_ends_on_another_node_warns_of_it() {
   expect_err 'from N3 to N2, because'
 }
 
+wait_after_a_fault_that_costs_the_quorum_succeeds() {
+  begin_online
+  does cluster set DynamicQuorum=0
+  does node down N2 --wait
+  does node down N1 --wait
+  does wait quorum Lost --timeout 0
+  does quorum restore --wait
+  prints 1 fault add --network 'Cluster Network 1' --wait
+  does wait quorum Lost --timeout 0
+}
+
 add_of_an_isolated_node_names_the_fault() {
   begin_online
   prints 1 fault add --network 'Cluster Network 1' --node N3

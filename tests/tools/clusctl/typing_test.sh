@@ -21,7 +21,7 @@ private() { does group set Role --private "$@"; }
 type_of_a_value_can_be_stated() {
   begin
   private --as text Port=1433
-  private --as long Offset=-5
+  private --as long Offset=5
   private --as qword Size=5000000000
   private --as binary Key=0042
   private --as expand Path=%TEMP%
@@ -73,6 +73,68 @@ option_that_is_set_to_false_is_off() {
   for no in false No 0; do fails ERROR_DIR_NOT_EMPTY group delete Role "--force=$no"; done
   refused "$clusctl" group delete Role --force=maybe
   does group delete Role --force=true
+}
+
+id_replaces_the_name_of_a_node_and_of_listed_groups() {
+  does cluster create C1 --node N1,N2,N3
+  does group create Web --owner 3,1
+  does group create Db
+  does group owners Web --remove 3 --add 2
+  prints $'N1\nN2' group owners Web
+  does group online Web 2 --wait
+  does wait group Web Offline --on 2 --timeout 0
+  ctl wait node 2 Gone --timeout 0
+  expect_code 2
+  does node down 3
+  does wait node N3 Down --timeout 0
+  fails 'There is no node "9"' node show 9
+
+  ctl group show Db --json
+  local id
+  id=$(sed -n 's/.*"id": "\(.*\)".*/\1/p' "$out")
+  does group needs Web "$id"
+  does rule define Near --type SameNode --group "{$id}"
+  ctl export
+  expect_out '"needs": ["Db"]'
+  expect_out '"groups": ["Db"]'
+}
+
+empty_list_is_neither_all_nor_dropped() {
+  does cluster create C1 --node N1,N2
+  local command
+  for command in 'cluster validate --node' 'cluster validate --include' 'network create Back 10.9.0.0/24 --node' \
+    'computer set N1 --disk' 'computer set N1 --features' 'resource owners Unused --set'; do
+    [[ $command != resource* ]] || does resource create Unused --group 'Cluster Group' --type 'Generic Service'
+    # shellcheck disable=SC2086  # its words
+    ctl $command ''
+    expect_code 64
+    expect_err "${command##* } "
+  done
+}
+
+option_without_effect_is_told() {
+  ctl cluster create C1 --node N1,N2 --ignore-network 10.9.0.0/24
+  expect_err '--ignore-network has no effect'
+  ctl role create Web --service first --service second
+  expect_err 'only the last one counts'
+  ctl role online Web --timeout 5s
+  expect_code 0
+  expect_err '--timeout has no effect'
+}
+
+owners_are_set_and_added_at_once() {
+  does cluster create C1 --node N1,N2,N3
+  does role create Web --service web --owner N1
+  does resource owners 'Web Service' --set n1 --add N2 --remove N3
+  prints $'N1\nN2' resource owners 'Web Service'
+}
+
+number_that_reads_back_differently_warns() {
+  does cluster create C1 --node N1
+  does cluster set --private --as long Up=5
+  ctl cluster set --private --as long Down=-5
+  expect_code 0
+  expect_err 'Down=-5 reads back as the dword 4294967291'
 }
 
 id_may_have_its_braces() {

@@ -123,7 +123,7 @@ int create_network(const Call& call) {
   return edit(call, [&](Object& wanted, HCLUSTER) {
     Object network{Sort::Network, call.word(0)};
     network.subnet = canonical_text(Sort::Network, "subnet", call.word(1));
-    network.on_nodes = call.list("--node");
+    network.on_nodes = call.filled_list("--node");
     for (const Object& each : wanted.networks)
       if (each.subnet == network.subnet) refuse({}, "Network \"" + each.name + "\" already has this subnet.");
     wanted.networks.push_back(std::move(network));
