@@ -70,7 +70,7 @@ public sealed class FaultOptions
     /// <summary>How often it triggers. The default is until it is cleared.</summary>
     public int? Times { get; set; }
 
-    /// <summary>It triggers only on these nodes.</summary>
+    /// <summary>It triggers only on these nodes. An empty list is refused.</summary>
     public IReadOnlyList<string>? Nodes { get; set; }
 
     /// <summary>It triggers only in the program with this file name.</summary>
@@ -116,7 +116,7 @@ public sealed class FaultOptions
         [
             ("kind", targets[0].Kind), ("name", targets[0].Name), ("phase", Phase), ("at", At?.ToString()), ("error", (uint?)Error),
             ("hang", Hang), ("lostReply", LostReply), ("delayMs", Delay is null ? null : milliseconds(Delay)),
-            ("times", Times), ("nodes", Nodes), ("program", Program), ("object", ObjectName), ("code", ControlCode), ("nth", Nth),
+            ("times", Times), ("node", Nodes), ("program", Program), ("object", ObjectName), ("code", ControlCode), ("nth", Nth),
             ("exact", Exact ? true : null),
         ];
     }

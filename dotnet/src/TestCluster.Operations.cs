@@ -46,8 +46,11 @@ public partial class TestCluster
     public string PrivateProperty(string kind, string name, string property) => ReadProperty(kind, name, property, "--private");
 
     /// <summary>Waits until such an object has a state, as "clusctl wait" does. The default is Online or Up.</summary>
-    public void Wait(string kind, string name, string? state = null, WaitOptions? options = null) =>
+    public void Wait(string kind, string name, string? state = null, WaitOptions? options = null)
+    {
+        if (options is { IsOnSetEmpty: true }) Warn("On names no node, so the wait accepts any owner.");
         Run(["wait", kind, .. (options ?? new()).Arguments(), "--", name, .. IfAny(state)]);
+    }
 
     /// <summary>Waits until no group is pending, moving or about to be restarted.</summary>
     public void Settle() => Run("wait", "settled");

@@ -280,7 +280,7 @@ public partial class TestCluster : IDisposable
         // After a file with only computers, an applied file keeps its own name, which --cluster would replace.
         var name = follows && options.File != null && arguments.Contains("apply") ? "" : Name;
         var run = new ClusctlRun(NativeFiles.FindClusctl(), name.Length == 0 ? arguments : ["--cluster", name, .. arguments], bypassesFaults);
-        if (run.ExitCode != 0) throw new ClusctlException(run.ExitCode, run.Error);
+        if (run.ExitCode != 0) throw new ClusctlException(run.ExitCode, run.Failure);
         // A later command may create what the scenario names, so Dispose checks that.
         foreach (var warning in run.Warnings.Where(each => each.Topic != "scenario")) Warn(warning.Text);
         return run.Output;

@@ -58,7 +58,7 @@ struct ClusterOptions {
 
 // The options of `clusctl wait`.
 struct WaitOptions {
-  std::vector<std::string> on{}, not_on{};  // owners
+  std::vector<std::string> on{}, not_on{};  // owners; an empty list sets no condition
   bool appear = false;
   std::chrono::milliseconds timeout = std::chrono::minutes(1);
 };
@@ -147,7 +147,7 @@ inline std::string OutputOf(const std::string& line) {
 #endif
   std::string output;
   for (int letter = 0; pipe && (letter = std::fgetc(pipe)) != EOF;) output += static_cast<char>(letter);
-  if (!pipe || finish(pipe) != 0) throw std::runtime_error("This command failed: " + line);
+  if (!pipe || finish(pipe) != 0) throw std::runtime_error(output + "This command failed: " + line);
   return output;
 }
 

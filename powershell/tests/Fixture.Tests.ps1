@@ -14,6 +14,22 @@ Describe 'The fixture' {
         $env:CLUSAPI_STATE_DIR | Should -Be $before
     }
 
+    It 'never takes an empty list of nodes for all in silence' {
+        $cluster = New-VirtualClusterFixture -Instant -ComputerName N1
+        $cluster.AddGroup('Web', 'N1')
+        { $cluster.AddFault(@{ Resource = 'Web'; Nodes = [string[]] @() }) } | Should -Throw '*needs the name of a node*'
+        $cluster.Wait('group', 'Web', 'Online', @{ NotOn = @() })
+        $cluster.Warnings | Should -BeNullOrEmpty
+        $cluster.Wait('group', 'Web', 'Online', @{ On = @() })
+        $cluster.Warnings | Should -BeLike '*any owner*'
+    }
+
+    It 'throws the report of a bad health' {
+        $cluster = New-VirtualClusterFixture -Instant -ComputerName N1
+        $cluster.NodeDown('N3')
+        { $cluster.Run('health') } | Should -Throw '*WARNING*N3*'
+    }
+
     It 'keeps a quarantined node down after Stop-ClusterNode' {
         $cluster = New-VirtualClusterFixture -Instant -Strict -ComputerName N1
         $null = $cluster.Request('membership set', '{"nodes": [{"name": "N3", "service": "Started", "quarantined": true}]}')

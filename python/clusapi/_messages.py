@@ -19,9 +19,11 @@ def _with_hint(message: Dict[str, Any], key: str) -> str:
     return f"{message[key]}\nHint: {message['hint']}" if "hint" in message else str(message[key])
 
 
-def error_of(status: int, said: str) -> Exception:
+def error_of(status: int, said: str, output: str = "") -> Exception:
     messages = [_message(line) for line in said.splitlines()]
     text = "\n".join(_with_hint(each, "text") for each in messages)
+    if output.strip() and not any(each["level"] == "error" for each in messages):  # the status is a command's result
+        return RuntimeError(f"{text}\n{output}".strip())
     if status == 2:
         return TimeoutError(text)
     if status == 64:

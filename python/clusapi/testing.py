@@ -63,10 +63,13 @@ def _find_clusctl(api: Library) -> str:
 
 
 def _options(**values: Any) -> List[str]:
-    """Returns the options of clusctl: True is a flag, a list repeats its option, and None or False leaves it out."""
+    """Returns the options of clusctl: True is a flag, a list repeats its option, and None or False leaves it out.
+
+    An empty list becomes an empty value, which clusctl refuses where it would mean all.
+    """
     words = []
     for name, value in values.items():
-        for each in value if isinstance(value, (list, tuple)) else [value]:
+        for each in (value or [""]) if isinstance(value, (list, tuple)) else [value]:
             option = "--" + name.replace("_", "-")
             if each is not None and each is not False:
                 words += [option] if each is True else [option, str(int(each) if isinstance(each, int) else each)]
@@ -222,6 +225,7 @@ class Cluster:
         self.handle = HCLUSTER()
         self._name: str = name or ("" if file else "C1")
         self._follows: bool = False
+        self._ids: Dict[str, str] = {}  # by the names that the clusters had at the start
         self._has_file: bool = bool(file)
         self._clusctl = _find_clusctl(self.api)
         self._is_temporary = folder is None
@@ -244,10 +248,12 @@ class Cluster:
             if file:
                 self.ctl("apply", *defaults, "--", os.fspath(file))
             elif nodes:
-                self._set_up("cluster", "create", *defaults, *_options(node=nodes, ip=addresses), "--", self.name)
-            if (file or nodes) and self.request("cluster list"):  # a file may have only computers
+                members = _options(node=nodes, ip=addresses or None)
+                self._set_up("cluster", "create", *defaults, *members, "--", self.name)
+            if (file or nodes) and (created := self.request("cluster list")):  # a file may have only computers
                 opened = self.request("test open")
                 self.name, self.handle = opened["name"], HCLUSTER(opened["handle"])
+                self._ids = {each["name"]: each["id"] for each in created}
             elif not name:
                 self._name, self._follows = "C1", True
             if windows_defaults and not self.handle:
@@ -367,6 +373,7 @@ class Cluster:
         """Runs a command of clusctl on this cluster, and returns what it prints.
 
         Raises ClusterError for a Win32 code, TimeoutError for a wait, ValueError for wrong usage, or RuntimeError.
+        If the output is a negative result, as that of `health` can be, the RuntimeError contains it.
         Its warnings become a ClusterWarning each.
         """
         return self._run_and_warn(words, {})
@@ -389,7 +396,7 @@ class Cluster:
                               capture_output=True, encoding="utf-8", errors="replace", check=False,
                               env={**os.environ, "CLUSAPI_STATE_DIR": str(self.folder), **_QUIET, **variables})
         if done.returncode != 0:
-            raise error_of(done.returncode, done.stderr)
+            raise error_of(done.returncode, done.stderr, done.stdout)
         return done
 
     def json(self, *words: str) -> Any:
@@ -464,7 +471,10 @@ class Cluster:
     def wait(self, kind: str, name: str, state: Optional[str] = None, *, on: Names = (), not_on: Names = (),
              appear: bool = False, timeout_ms: Optional[int] = None) -> None:
         """Waits until such an object has a state, as `clusctl wait` does. The default is Online or Up."""
-        options = _options(on=on, not_on=not_on, appear=appear, timeout=timeout_ms)
+        if on == []:
+            self._warn(["on names no node, so the wait accepts any owner"])
+        options = _options(on=None if on in ((), []) else on, not_on=None if not_on in ((), []) else not_on,
+                           appear=appear, timeout=timeout_ms)
         self.ctl("wait", kind, *options, "--", name, *([state] if state else []))
 
     def settle(self, timeout_ms: Optional[int] = None) -> None:
@@ -560,10 +570,11 @@ class Cluster:
         return Fault(self, int(self.ctl("fault", "add", *words)))
 
     def faults(self) -> List[Dict[str, Any]]:
-        """Returns the faults that are not used up."""
+        """Returns the faults that are not used up, also after the cluster was renamed."""
         try:
             return list(self.request("fault list"))
         except ClusterError as error:
-            if error.winerror != errors.RPC_S_SERVER_UNAVAILABLE:  # there is no cluster yet
+            if error.winerror != errors.RPC_S_SERVER_UNAVAILABLE:  # no cluster has that name
                 raise
-            return []
+        renamed = [each["name"] for each in self.request("cluster list") if each["id"] == self._ids.get(self.name)]
+        return list(self._request(renamed[0], "fault list", None)) if renamed else []

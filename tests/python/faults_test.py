@@ -82,8 +82,26 @@ class FaultsOfFunctions(unittest.TestCase):
         with self.cluster.fault(function="OpenClusterGroup") as fault:
             self.assertEqual(0, self.api.SetClusterName(self.cluster.handle, "C9"))
             self.assertEqual([False], self.opens("Web"))
-            self.assertEqual(1, fault.hits)
-        self.assertEqual([True], self.opens("Web"))
+            self.assertEqual((1, True), (fault.hits, fault.is_stored()))
+        self.assertEqual(([True], False), (self.opens("Web"), fault.is_stored()))
+
+    def test_empty_list_of_nodes_is_never_all(self):
+        for nodes in [], ():
+            with self.assertRaisesRegex(ValueError, "needs the name of a node"):
+                self.cluster.fault(resource="Web", node=nodes)
+        with self.assertRaisesRegex(ValueError, "needs the name of a node"):
+            self.cluster.request("fault add", {"resource": "Web", "nodes": []})
+        self.assertEqual([], self.cluster.faults())
+        with self.assertWarnsRegex(ClusterWarning, "any owner"):
+            self.cluster.wait("group", "Web", on=[], not_on=[])
+
+    def test_bad_health_raises_its_report(self):
+        self.cluster.node_down("N3")
+        with self.assertRaisesRegex(RuntimeError, "N3"):
+            self.cluster.json("health")
+        self.cluster.fault(resource="Web", at="health")
+        with self.assertRaisesRegex(RuntimeError, "CRITICAL"):
+            self.cluster.ctl("health")
 
     def test_block_ends_a_fault_that_waits_under_another_name(self):
         self.cluster.name = "NEXT"

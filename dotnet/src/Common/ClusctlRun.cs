@@ -51,6 +51,9 @@ internal sealed class ClusctlRun
     /// <summary>All that it has written to standard error, for people.</summary>
     internal string Error => string.Join("\n", messages.Select(each => each.Member("text") + (each.Member("hint") is { } hint ? "\nHint: " + hint : "")));
 
+    /// <summary>Why it failed. A command such as "health" says that only in its output.</summary>
+    internal string Failure => messages.Exists(each => each.Member("level") == "error") ? Error : $"{Error}\n{Output}".Trim();
+
     /// <summary>The Win32 code of the call that has failed; 0 if there is none.</summary>
     internal uint Code => messages.Select(each => uint.TryParse(each.Member("code"), out var code) ? code : 0).LastOrDefault(code => code != 0);
 
