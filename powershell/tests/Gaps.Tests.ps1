@@ -46,6 +46,12 @@ Describe 'the last warning' -Skip:$IsWindows -Tag 'most of these gaps exist only
         @{ Script = 'Get-WinEvent System -FilterXPath "*[System[EventID=1069 or Level=1]]"'; Gap = 'Get-WinEvent IDs other than 1069/1205/1135/1177/1641' }
         @{ Script = 'Get-WinEvent System -FilterXPath "*[System[EventID=1069 and Task=3]]"'; Gap = 'Get-WinEvent Task' }
         @{ Script = 'Test-Path \\HV2\logs'; Gap = 'shares (\\computer\name)' }
+        @{ Script = 'Test-Path \logs'; Gap = 'the root of the current drive (\ is the host''s)' }
+        @{ Script = 'Invoke-Command $session { Push-Location /; Pop-Location }'; Gap = 'the root of the current drive (\ is the host''s)' }
+        @{ Script = '$own = $env:ProgramFiles; Invoke-Command $session { Test-Path $using:own }'; Gap = 'a path into the folders of HV1 in a session on HV2' }
+        @{ Script = 'Copy-Item script.ps1 $env:TEMP -ToSession $session'; Gap = 'a path into the folders of HV1 in a session on HV2' }
+        @{ Script = 'Test-Path (Get-VM).HardDrives[0].Path'; Gap = 'the file of a virtual machine''s disk' }
+        @{ Script = 'Get-ChildItem "$((Get-VM).Path)\Virtual Hard Disks"'; Gap = 'the file of a virtual machine''s disk' }
         @{ Script = '1 | tee C:\out'; Gap = 'tee with a Windows path' }
         @{ Script = '[IO.File]::ReadAllText("C:\Windows\win.ini")'; Gap = 'C: in .NET methods' }
         @{ Script = 'Invoke-Command $session { 1 > C:\one }; Copy-Item C:\one . -FromSession $session'; Gap = 'a file on C: in a copy between sessions' }
@@ -109,6 +115,10 @@ Describe 'the last warning' -Skip:$IsWindows -Tag 'most of these gaps exist only
         'Get-CimInstance Win32_OperatingSystem | Out-String; Get-VM | Get-Member | Out-String; (Get-VM).Where({ $_ })'
         'Import-Module hyper-v, FailoverClusters; Get-Module Own | Where-Object Name -Like O*'
         '1 > C:\own.txt; Copy-Item C:\own.txt C:\Windows -ToSession $session'
+        'Invoke-Command $session { Test-Path $env:TEMP; Push-Location C:\; Pop-Location }; Test-Path "$($lab.Folder)/computers/HV2/C"'
+        '$shared = Convert-Path C:\ClusterStorage; Invoke-Command $session { Test-Path $using:shared }'
+        'Test-Path "C:\VMs\Virtual Hard Disks\Free.vhdx"; Test-Path "C:\VMs\Virtual Hard Disks"'
+        '$disk = New-Item (Get-VM).HardDrives[0].Path -Force; Get-Item $disk; Remove-Item $disk'
         'Get-Service clus*; Get-Service | Where-Object Name -EQ ClusSvc'
         'Get-WinEvent System -FilterXPath "*[System[(EventID=1069 or EventID=1135) and Level=2]]"'
         'function Get-Disk { }; Get-Command Get-Disk, Get-Cluster, sort'

@@ -17,7 +17,7 @@ public sealed class LookupListener : EventListener
     private static readonly Lazy<LookupListener> Instance = new(() => new LookupListener());
     private static readonly ConditionalWeakTable<EngineIntrinsics, SystemDrive> Drives = new();
     private static readonly HashSet<string> NounsOfPaths =
-        ["Item", "ChildItem", "ItemProperty", "ItemPropertyValue", "Path", "Location", "Content", "File", "Csv", "Clixml", "Transcript"];
+        ["Item", "ChildItem", "ItemProperty", "ItemPropertyValue", "Path", "Location", "Content", "File", "FileHash", "Csv", "Clixml", "Transcript"];
 
     private static volatile bool actsAlways;
 

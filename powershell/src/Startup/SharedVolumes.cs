@@ -2,11 +2,11 @@ using System;
 using System.Diagnostics;
 using System.IO;
 using System.Linq;
-using System.Text.RegularExpressions;
+using static Microsoft.FailoverClusters.PowerShell.Startup.ClusterLists;
 
 namespace Microsoft.FailoverClusters.PowerShell.Startup;
 
-/// <summary>Keeps C:\ClusterStorage in step with the cluster. It asks clusctl, because the script may not have loaded the library. Threads: any.</summary>
+/// <summary>Keeps C:\ClusterStorage in step with the cluster. Threads: any.</summary>
 internal static class SharedVolumes
 {
     // A change that is due is stored only when somebody looks at the cluster.
@@ -49,24 +49,6 @@ internal static class SharedVolumes
             each => Member(each, "name").Equals(computer, StringComparison.OrdinalIgnoreCase) && Member(each, "state") is not ("Up" or "Paused"));
         return [.. volumes.Where(each => isDown || Member(each, "state") != "Online").Select(each => Member(each, "folder"))];
     }
-
-    /// <summary>Returns the JSON of each object, or null if clusctl fails.</summary>
-    private static string[]? List(string kind)
-    {
-        var clusctl = Path.Combine(Path.GetDirectoryName(typeof(SharedVolumes).Assembly.Location), "clusctl");
-        using var listing = Process.Start(new ProcessStartInfo(clusctl, $"{kind} list --json")
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            Environment = { ["CLUSAPI_TRACE"] = "", ["CLUSCTL_BYPASS_FAULTS"] = "1" },
-        });
-        listing.BeginErrorReadLine();
-        var objects = Regex.Split(listing.StandardOutput.ReadToEnd(), @"(?m)^  \{$").Skip(1).ToArray();
-        listing.WaitForExit();
-        return listing.ExitCode == 0 ? objects : null;
-    }
-
-    private static string Member(string json, string name) => Regex.Unescape(Regex.Match(json, $"\"{name}\": \"(.+)\"").Groups[1].Value);
 
     private static string? StampOfStore()
     {

@@ -6,31 +6,73 @@ using System.Text.RegularExpressions;
 
 namespace Microsoft.FailoverClusters.PowerShell.Startup;
 
-/// <summary>Records where a path in the Windows folders of a node does not behave as on Windows.</summary>
+/// <summary>Records where a path of a script on a simulated computer does not behave as on Windows.</summary>
 internal static class WatchedPaths
 {
+    // The readers report each virtual machine's disk in this folder.
+    private const string FolderOfDisks = "Virtual Hard Disks";
+
     /// <summary>Runs before a cmdlet uses the path.</summary>
     internal static void Examine(string command, string path)
     {
-        if (NodeFolders.Root is not { } root || PartsBelow(root, path) is not { } parts) return;
+        if (NodeFolders.Root is not { } root || Resolve(path) is not { } full) return;
+        if (PartsBelow(root, full) is not { } parts)
+        {
+            ExamineOutsideDrive(root, path, full);
+            return;
+        }
+
+        if (MissesDiskOfMachine(command, parts, full)) Gaps.NoteMissing("the file of a virtual machine's disk");
         if (parts.Length > 0 && SameName(parts[0], TestFolder.SharedStorage))
         {
             var volume = parts.ElementAtOrDefault(1) ?? (command == "Get-ChildItem" ? "*" : "");
-            var isWildcard = volume.IndexOfAny(['*', '?']) >= 0;
-            var pattern = new WildcardPattern(isWildcard ? volume.Replace("[", "`[") : WildcardPattern.Escape(volume), WildcardOptions.IgnoreCase);
-            if (Array.Exists(SharedVolumes.ListInaccessible(root), pattern.IsMatch)) Gaps.NoteMissing("the folder of a CSV that is not accessible");
+            if (Array.Exists(SharedVolumes.ListInaccessible(root), PatternOf(volume).IsMatch)) Gaps.NoteMissing("the folder of a CSV that is not accessible");
         }
 
         // A copy from a session asks for such a path itself, and has a gap of its own.
         if (!Regex.IsMatch(path, @"^C:/\P{Ll}*$")) TestFolder.Try(() => NoteOtherCase(root, parts));
     }
 
-    private static string[]? PartsBelow(string root, string path)
+    // On Windows, both kinds of path would stay on the drive of the computer that uses them.
+    private static void ExamineOutsideDrive(string root, string path, string full)
+    {
+        var isInSession = TestFolder.Variable(ComputerModule.SessionVariable) != null;
+        if (full.StartsWith("/", StringComparison.Ordinal) && (Regex.IsMatch(path, @"^\\(?!\\)") || (isInSession && full == "/")))
+        {
+            Gaps.NoteMissing(@"the root of the current drive (\ is the host's)");
+        }
+
+        var computers = Path.GetDirectoryName(Path.GetDirectoryName(root));
+        if (isInSession && PartsBelow(computers, full) is { Length: > 1 } parts && parts[1] == "C" && parts.ElementAtOrDefault(2) != TestFolder.SharedStorage)
+        {
+            Gaps.NoteMissing($"a path into the folders of {parts[0]} in a session on {Path.GetFileName(Path.GetDirectoryName(root))}");
+        }
+    }
+
+    // A test can create the file itself.
+    private static bool MissesDiskOfMachine(string command, string[] parts, string full)
+    {
+        var at = Array.FindLastIndex(parts, each => SameName(each, FolderOfDisks));
+        if (at < 0 || at < parts.Length - 2 || command is "New-Item" or "Set-Content" or "Add-Content" or "Out-File" || File.Exists(full)) return false;
+        var file = parts.ElementAtOrDefault(at + 1) ?? (command == "Get-ChildItem" ? "*" : "");
+        var folder = at == parts.Length - 1 ? full : Path.GetDirectoryName(full);
+        var pattern = PatternOf(file);
+        bool IsMissing(string disk) => pattern.IsMatch(disk) && !File.Exists(Path.Combine(folder, disk));
+        return file.Length > 0 && (ClusterLists.List("resource") ?? []).Where(each => ClusterLists.Member(each, "type") == "Virtual Machine")
+            .Any(each => IsMissing(Regex.Replace(ClusterLists.Member(each, "name"), "^Virtual Machine ", "") + ".vhdx"));
+    }
+
+    private static WildcardPattern PatternOf(string name) =>
+        new(name.IndexOfAny(['*', '?']) >= 0 ? name.Replace("[", "`[") : WildcardPattern.Escape(name), WildcardOptions.IgnoreCase);
+
+    private static string[]? PartsBelow(string folder, string full) =>
+        (full + '/').StartsWith(folder + '/', StringComparison.Ordinal) ? full.Substring(folder.Length).Split(['/'], StringSplitOptions.RemoveEmptyEntries) : null;
+
+    private static string? Resolve(string path)
     {
         try
         {
-            var full = ComputerModule.Engine?.SessionState.Path.GetUnresolvedProviderPathFromPSPath(path) + '/';
-            return full.StartsWith(root + '/', StringComparison.Ordinal) ? full.Substring(root.Length).Split(['/'], StringSplitOptions.RemoveEmptyEntries) : null;
+            return ComputerModule.Engine?.SessionState.Path.GetUnresolvedProviderPathFromPSPath(path);
         }
         catch (Exception invalid) when (invalid is RuntimeException or ArgumentException or InvalidOperationException or NotSupportedException)
         {

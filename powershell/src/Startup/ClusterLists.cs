@@ -1,0 +1,28 @@
+using System.Diagnostics;
+using System.IO;
+using System.Linq;
+using System.Text.RegularExpressions;
+
+namespace Microsoft.FailoverClusters.PowerShell.Startup;
+
+/// <summary>Lists the objects of the local cluster. It asks clusctl, because the script may not have loaded the library.</summary>
+internal static class ClusterLists
+{
+    /// <summary>Returns the JSON of each object, or null if clusctl fails.</summary>
+    internal static string[]? List(string kind)
+    {
+        var clusctl = Path.Combine(Path.GetDirectoryName(typeof(ClusterLists).Assembly.Location), "clusctl");
+        using var listing = Process.Start(new ProcessStartInfo(clusctl, $"{kind} list --json")
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+            Environment = { ["CLUSAPI_TRACE"] = "", ["CLUSCTL_BYPASS_FAULTS"] = "1" },
+        });
+        listing.BeginErrorReadLine();
+        var objects = Regex.Split(listing.StandardOutput.ReadToEnd(), @"(?m)^  \{$").Skip(1).ToArray();
+        listing.WaitForExit();
+        return listing.ExitCode == 0 ? objects : null;
+    }
+
+    internal static string Member(string json, string name) => Regex.Unescape(Regex.Match(json, $"\"{name}\": \"(.+)\"").Groups[1].Value);
+}
