@@ -1,21 +1,21 @@
 #pragma once
-// Merges the findings of all runs by their cause. Pure.
+// Groups the findings of all test runs by root cause, so that one bug is reported once. Pure.
 //
-// Each id is represented by its most telling run: the undisturbed one, or else one in which a single call fails. It joins
-// an earlier cause if
-//   - that run also has a finding of that cause, as when a null handle is passed on and the result is then wrong. A leak
-//     only joins the leaks of the same run, and what happens without a disturbance stays apart
-//   - or it has the same symptoms. An outage also fails later calls, so there one common symptom is enough.
-// A doubt that would join a finding is dropped.
+// Each finding ID is represented by its clearest run: the run without a fault, or else a run in which a single call
+// fails. The finding joins an earlier cause in two cases:
+//   - Its run also has a finding of that cause, as when a null handle is passed on and the result is then wrong.
+//   - Both have the same kind and symptoms. If the fault can affect several calls, one common symptom is enough.
+// A leak joins only the leaks of its own run, and nothing joins a cause that occurs without a fault. A doubtful
+// finding that would join a definite finding is dropped.
 #include "explore/trial.hpp"
 
 namespace clusctl::explore {
 
-// It points into the trials.
+// One bug, with the finding and the run that represent it. The pointers refer to the trials passed to causes_in().
 struct Cause {
   const Finding* finding;
   const Trial* trial;
-  std::vector<const Finding*> others{};  // one for each further id
+  std::vector<const Finding*> others{};  // the merged findings, one for each additional finding ID
   std::set<const Trial*> runs{};
 };
 

@@ -51,7 +51,7 @@ int explore_one(const Call& call) {
   const Trial trial = explore_only(call);
   const bool has_happened = trial.disturbed || trial.disturbance == kUndisturbed;
   if (call.has("--json")) {
-    std::puts("");  // the output of the command may end within a line
+    std::puts("");  // start the JSON on a new line, even if the program's output lacks a final newline
     print_json_line(json_of(trial));
   } else if (!trial.interrupted) {
     for (const auto* list : {&trial.findings, &trial.doubts}) {
@@ -81,7 +81,7 @@ int explore_command(const Call& call) {
     std::ofstream file(system_path(path_of(call.text("--junit"))), std::ios::binary);
     if (!(file << text).flush()) throw Failure{kFailed, "Cannot write " + for_shell(call.text("--junit")), {}};
   };
-  write_junit({});  // fails early, and leaves no report of an earlier exploration
+  write_junit({});  // fail early if the file is not writable, and erase any earlier report
   const Exploration exploration = explore_all(call);
   if (call.has("--json"))
     print_json_line(report_as_json(exploration));

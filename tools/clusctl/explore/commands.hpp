@@ -1,12 +1,12 @@
 #pragma once
-// `clusctl explore`: runs a program again and again, with one disturbance each. docs/guides/testing.md
+// `clusctl explore` runs a program many times, and injects one fault into each run. See docs/guides/explore.md.
 #include <vector>
 
 #include "command.hpp"
 
 namespace clusctl::explore {
 
-// Adds the command behind `run`, whose options it takes too.
+// Inserts the `explore` command after `run` in the command table. `explore` inherits the options of `run`.
 void add_command(std::vector<Command>& all);
 
 }  // namespace clusctl::explore

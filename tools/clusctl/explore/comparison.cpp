@@ -15,7 +15,7 @@ constexpr char kLostAlarm[] = "the command loses its alarm after an error",
                kWrongCluster[] = "the command succeeds, but leaves the cluster wrong or incomplete",
                kWrongOutput[] = "the command hides an error, and succeeds with a different result";
 
-// What a disturbance does to the cluster decides what can be compared after it.
+// The effect of an injected fault on the cluster, which decides what can still be compared with a fault-free run.
 enum class Impact { None, FailsSetup, FailsStart, FailsDrain, FailsReboot, ChangesStates, ChangesSettings };
 
 Impact impact_of(const std::string& name) {
@@ -28,7 +28,7 @@ Impact impact_of(const std::string& name) {
   return name == kDeleted ? Impact::ChangesSettings : Impact::ChangesStates;
 }
 
-// Windows does these in normal operation.
+// Returns whether the injected fault `name` also occurs on a healthy Windows cluster, so programs should cope with it.
 bool is_routine(const std::string& name) {
   return name == clus::config::kPending || name == clus::config::kBufferGrows || name == clus::config::kDeleted;
 }
@@ -51,7 +51,8 @@ bool only_counts_up(const ChangedRecord& record) {
   });
 }
 
-// A line that changes much counts as one that is missing and one that is added.
+// Returns whether an alarm value in the output, such as "CRITICAL", has turned into a value such as "OK". Also checks
+// missing lines against added lines, because a heavily changed line appears as such a pair.
 bool has_replaced_alarm(const OutputChange& change) {
   std::set<std::string> gone;
   for (const OutputRecord& each : change.missing) gone.merge(names_of_alarms(each.values));
@@ -83,7 +84,7 @@ class Comparison {
     if (auto found = judge_cluster()) return found;
     if (auto found = judge_actions()) return found;
     if (impact_ == Impact::FailsReboot) return judge_return();
-    // After a lost reply it is true that the change "already exists".
+    // Skip the output comparison after a lost reply, because a retry may then truthfully print "already exists".
     return impact_ == Impact::None && name_ != clus::config::kLostReply ? judge_output() : std::nullopt;
   }
 
@@ -125,7 +126,8 @@ class Comparison {
     for (const auto& [symptom, sentence] : found) note(symptom, sentence);
   }
 
-  // The others can put a role on a node at the last moment, or give the program a reason for other steps.
+  // Returns whether the program's shutdowns can be compared with the baseline after this fault. Faults that move or
+  // delete roles or fail nodes may put a role on a node at the last moment, or justify different steps.
   bool leaves_roles_in_place() const {
     return (impact_ != Impact::ChangesStates && impact_ != Impact::ChangesSettings) || name_ == clus::config::kPending;
   }
@@ -138,10 +140,11 @@ class Comparison {
     return std::nullopt;
   }
 
-  // After a lost reply or a failed operation, a further restart may be the remedy.
+  // Returns a finding if, unlike the baseline runs, the program omits or adds a shutdown, or takes a role offline.
   std::optional<Finding> judge_actions() {
     if (!leaves_roles_in_place()) return std::nullopt;
     note_all(omitted_shutdowns(trial_, undisturbed_));
+    // Report extra actions, except after a lost reply or a failed start, reboot or setup, which a restart may remedy.
     if ((impact_ == Impact::None && name_ != clus::config::kLostReply) || impact_ == Impact::FailsDrain)
       for (const Action each : {Action::Shutdown, Action::Offline})
         note_all(further_actions(each, trial_, undisturbed_));
@@ -202,7 +205,8 @@ class Comparison {
       }
     }
     if (differences_.empty()) return std::nullopt;
-    // A program may only mean to begin an operation. The user's check knows what it promises.
+    // The program may intend only to start an operation, and not to wait for it. So if the user's --check has passed
+    // and no API call has newly failed, a later failure of the operation is only doubtful.
     if (criteria_.has_check && new_codes_.empty() &&
         (impact_ == Impact::FailsStart || impact_ == Impact::FailsDrain || impact_ == Impact::FailsReboot))
       return doubtful(wrong_result("an operation of the command fails later, but the check passes"));
@@ -223,7 +227,8 @@ class Comparison {
     for (const OutputRecord& each : change.missing) note(each.shown, "Its output lacks: " + each.shown);
   }
 
-  // Further records are no difference: a program may tell that it retries.
+  // Judges how the program's output differs from the baseline. Added lines alone are no finding, because a program may
+  // log its retries.
   std::optional<Finding> judge_output() {
     const OutputChange change = change_of(&Observation::output);
     if (!change.loses_something()) {
@@ -256,7 +261,8 @@ class Comparison {
     const OutputChange errors = change_of(&Observation::errors);
     const bool is_unhandled = has_unhandled_error(errors);
     if (reports || (!is_unhandled && !(errors.added.empty() && errors.changed.empty()))) {
-      // One run does not tell whether a usual line only varies, as by a process ID. A doubt leads to a further run.
+      // With a single baseline run, a changed line on stderr may be an error report or just vary, as by a process ID.
+      // Return a doubtful finding, which triggers a second baseline run.
       if (!states_result && !reports && undisturbed_.size() < 2 && !usual_.seen.errors.empty())
         return doubtful(found, "the command prints less, and its standard error may differ in every run");
       if (!states_result) return std::nullopt;

@@ -1,10 +1,11 @@
 #pragma once
-// Judges a disturbed run by the undisturbed runs. Pure. docs/guides/explore.md has the rules as tables.
+// Judges a run with an injected fault by comparing it with the baseline runs, which have no fault. Pure.
+// docs/guides/explore.md has the rules as tables. The checks come in this order:
 //
-// Harm that the program has done on its way counts whatever it says afterwards: see conduct.hpp.
-// A run claims success if it exits with 0, and prints none of the user's failure texts. Evidence against that claim
-// comes first, and no message excuses it: an alarm that is lost, or a cluster that differs by more than the disturbance
-// explains. Only then does output count, where words decide between a finding, a doubt and a proper report.
+// 1. Harmful actions, such as a reboot under a running role, count whatever the exit status is (conduct.hpp).
+// 2. A run claims success if it exits with 0 and prints no --failure-text. That claim is false, whatever else the run
+//    prints, if a monitor's alarm disappears or if the final cluster differs by more than the fault explains.
+// 3. Changed output is a finding, doubtful or correct, depending on whether the program reports the error.
 #include <optional>
 
 #include "explore/trial.hpp"
@@ -12,20 +13,22 @@
 namespace clusctl::explore {
 
 struct Criteria {
-  Lines failure_texts{};  // how the program reports a failure; empty: wording.hpp guesses
+  Lines failure_texts{};  // texts by which the program reports a failure; if empty, wording.hpp guesses
   std::optional<int> expected_status{};
   bool has_check = false;
   std::int64_t now_s = 0;
 };
 
-// Returns whether the verdict needs undisturbed runs.
+// Returns whether the trial must be compared with baseline runs, which have no injected fault, to be judged.
 bool needs_comparison(const Trial& trial);
 
-// Returns a finding, which may be doubtful. What varies among the undisturbed runs does not count.
+// Compares a trial with the baseline runs, and returns a finding, possibly doubtful, if the trial misbehaves. Ignores
+// whatever varies among the baseline runs.
 std::optional<Finding> compare(const Trial& trial, const std::vector<Trial>& undisturbed, const Criteria& criteria);
 
-// Returns a finding if the command fails without a disturbance, because its disturbed runs then prove nothing. A nonzero
-// status may be an alarm, and is only doubtful, if no call has failed, and if errors lead to another status.
+// Returns a finding if the program fails even without an injected fault, because the other runs then prove nothing. A
+// nonzero exit status may be a monitor's intended alarm, so the finding is only doubtful if no API call failed and some
+// other run exits with a different status (`has_other_status`).
 std::optional<Finding> failure_of_undisturbed(const Trial& first, bool has_other_status, const Criteria& criteria);
 
 }  // namespace clusctl::explore

@@ -1,34 +1,35 @@
 #pragma once
-// What a program did to computers and roles, and how that differs from its undisturbed runs. Pure.
+// Records a program's disruptive actions on computers and roles, and compares them between runs. Pure.
 //
-//   Shutdown      it shut down or restarted a computer
-//   Interruption  it did that, or stopped the cluster service, under a running role
-//   Offline       it took a running role offline that it had not created itself
-//   Overlap       it took a node down while one that it had restarted was not ready again
+//   Shutdown      shut down or restarted a computer
+//   Interruption  shut down a node, or stopped its cluster service, under a running role
+//   Offline       took a running role offline that the program had not created
+//   Overlap       took a node down while a node that the program had restarted was not ready again
 //
-// Only the program's calls count, so a disturbance never appears here. comparison.cpp chooses the actions to compare.
+// Only the program's own calls count, never an injected fault. comparison.cpp chooses the actions to compare.
 //
-// No comparison shows harm that the program does in every run. So an undisturbed run also lists its own harm, once for
-// each topic and place. It is only doubtful, because the program may be meant to do it.
+// A comparison cannot reveal harm that occurs in every run. So the run without a fault also lists its own harmful
+// actions, once per kind and call site. These findings are only doubtful, because the harm may be intended.
 #include "explore/trial.hpp"
 
 namespace clusctl::explore {
 
 using Action = Observation::Action;
 
-// Takes the "action" lines of a journal, in their order.
+// Builds a run's list of disruptive actions, such as reboots, from the library's log records, taken in order.
 class Conduct {
  public:
   void take(const Json& record, Trial& trial);
 
  private:
-  std::set<std::string> created_roles_;  // folded
+  std::set<std::string> created_roles_;  // case-folded names of the roles that the program has created
 };
 
-// Each returns sentences by symptom: for what the run has done and no undisturbed run has, or the reverse. Shutdowns and
-// interruptions also differ by their number.
+// Sentences that describe how the actions of two runs differ, each under a key that identifies the difference.
 using ActionDifferences = std::map<std::string, std::string>;
+// Returns the actions of kind `action` that the trial performs more often than every baseline run.
 ActionDifferences further_actions(Action action, const Trial& trial, const std::vector<Trial>& undisturbed);
+// Returns the shutdowns that the trial performs less often than every baseline run.
 ActionDifferences omitted_shutdowns(const Trial& trial, const std::vector<Trial>& undisturbed);
 
 }  // namespace clusctl::explore

@@ -7,7 +7,7 @@
 namespace clusctl::explore {
 namespace {
 
-// Under Wine, a Linux clusctl sees exceptions, too.
+// Formats a signal number or a Windows exception code. Linux needs both, because the program may run under Wine.
 std::string fatal_event_text(std::uint32_t code) {
   char text[32];
   std::snprintf(text, sizeof text, code <= UINT8_MAX ? "signal %u" : "exception 0x%08X", code);
@@ -22,8 +22,8 @@ std::string crash_of_any_process(const Journal& journal) {
   return journal.has_aborted ? "a process is terminated by abort()" : "";
 }
 
-// The user's options come last, and so prevail.
 void make_runtimes_abort(Variables& variables) {
+  // Append the user's own sanitizer options last, so that they take precedence.
   for (const char* name : {"ASAN_OPTIONS", "UBSAN_OPTIONS", "TSAN_OPTIONS", "MSAN_OPTIONS"})
     variables[name] = "abort_on_error=1:halt_on_error=1:" + clus::config::variable_called(name);
   variables["GOTRACEBACK"] = "crash";
@@ -31,11 +31,12 @@ void make_runtimes_abort(Variables& variables) {
 
 #if defined(_WIN32)
 
-// A program may exit with an HRESULT, but then its libraries are told. A sanitizer terminates its process with 3.
 std::string crash_of(int status, bool, const Journal& journal) {
   constexpr std::uint32_t kFailureBit = 0x80000000, kBreakpoint = 0x80000003, kFailFast = 0x80131623,
                           kOfDotnet = 0xE0434352, kOfVisualCpp = 0xE06D7363, kAbort = 3;
   const auto code = static_cast<std::uint32_t>(status);
+  // A status such as an HRESULT or 3 (a sanitizer's abort) may also be an ordinary exit code. It counts as a crash only
+  // if some process ended without notifying the cluster library.
   const bool is_terminated = journal.processes_without_exit > journal.unloads;
   if (journal.has_aborted || (is_terminated && code == kAbort)) return "abort()";
   const bool is_exception = code >> 16 == 0xC000 || code == kBreakpoint || code == kFailFast || code == kOfDotnet ||
@@ -45,9 +46,10 @@ std::string crash_of(int status, bool, const Journal& journal) {
 
 #else
 
-// A shell passes the end of its child on as such a status. But so does a program that exits with a Win32 code.
 std::string crash_of(int status, bool is_signal, const Journal& journal) {
   constexpr int kSignalBase = 128;
+  // A shell reports a child's fatal signal as status 128 + N, but a program may also exit with such a Win32 code. So
+  // rule out a crash if no signal was seen and every process that used the API exited normally.
   if (!is_signal && journal.processes_without_exit == 0) return {};
   for (const int signal : {SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGKILL, SIGSEGV})
     if (status == kSignalBase + signal) return "signal " + std::to_string(signal);

@@ -1,17 +1,18 @@
 #pragma once
-// Tells a crash from an exit with an error.
+// Distinguishes a crash of the program under test from an ordinary exit with an error status.
 #include "environment.hpp"
 #include "explore/journal.hpp"
 
 namespace clusctl::explore {
 
-// Sanitizers and Go exit with 1 or 2 after a crash. This adds the variables by which they abort instead.
+// Adds environment variables that make sanitizers and the Go runtime abort on a crash. By default they exit with 1 or
+// 2, which looks like an ordinary error.
 void make_runtimes_abort(Variables& variables);
 
-// Returns how a program has crashed; empty: the status is an exit code.
+// Returns how the program crashed, such as "signal 11", or an empty string if `status` is an ordinary exit code.
 std::string crash_of(int status, bool is_signal, const Journal& journal);
 
-// Returns a sentence about the first process that has called the API and crashed; empty: there is none.
+// Describes the first crashed process among those that called the cluster API. Returns an empty string if none crashed.
 std::string crash_of_any_process(const Journal& journal);
 
 }  // namespace clusctl::explore

@@ -83,8 +83,8 @@ class Explorer {
     return call_.number("--timeout", first.milliseconds >= kFirstTimeout_ms ? kFirstTimeout_ms : fitting);
   }
 
-  // The undisturbed run had the computer to itself. If a finding does not repeat, the next run that has it is tried
-  // while the budget lasts.
+  // Confirms each new finding by repeating its run alone, to rule out load from parallel runs as the cause. If the
+  // finding does not recur, tries the next run that has it, while the time budget lasts.
   void confirm_findings() {
     std::set<std::string> confirmed, repeated;
     const auto has_news = [&](const Trial& trial) {
@@ -93,7 +93,7 @@ class Explorer {
     for (Trial& trial : result_.trials) {
       if (held_signal()) is_interrupted_ = true;
       if (is_interrupted_) return;
-      runs_.judge(trial);  // there may be further undisturbed runs by now
+      runs_.judge(trial);  // judge again, because more baseline runs may exist by now
       const bool is_late = is_over();
       std::erase_if(trial.findings, [&](const Finding& each) {
         return !repeated.insert(each.id).second && is_late && !confirmed.contains(each.id);
@@ -102,17 +102,18 @@ class Explorer {
         if (has_doubtful_result(trial) && !knows_what_varies_ && !is_late) judge_by_further_run(trial);
       };
       try {
-        resolve_doubt();  // it may become a finding, which is then repeated
+        resolve_doubt();  // a doubtful result may become a finding that needs confirming
         if (trial.disturbance != kUndisturbed && has_news(trial)) repeat_alone(trial);
         resolve_doubt();
-      } catch (const Failure&) {  // its findings stand as they are
+      } catch (const Failure&) {  // a repeated run gave no result, so keep the original findings
         has_broken_run_ = true;
       }
       for (const Finding& each : trial.findings) confirmed.insert(each.id);
     }
   }
 
-  // An undisturbed run before and one after tell what changes with the time of day.
+  // Adds another baseline run and judges the trial again. Baseline runs before and after the trial reveal which output
+  // changes with the time of day.
   void judge_by_further_run(Trial& trial) {
     runs_.add_undisturbed();
     knows_what_varies_ = true;
@@ -146,7 +147,7 @@ class Explorer {
       Trial trial;
       try {
         trial = runs_.start(disturbances[index], timeout_ms_, slot);
-      } catch (const Failure&) {  // its output is shown; the findings of the others still count
+      } catch (const Failure&) {  // start() has printed the run's output; carry on with the other runs
         has_broken_run_ = true;
         continue;
       }

@@ -1,14 +1,16 @@
 #pragma once
-// Learns the calls of a command, disturbs them in parallel runs, and repeats each finding alone.
+// Drives `clusctl explore`: records the API calls of a program, injects faults into those calls in parallel runs, and
+// confirms each finding by repeating its run alone.
 #include "command.hpp"
 #include "explore/report.hpp"
 
 namespace clusctl::explore {
 
-// Throws a Failure if a trial cannot be run, or if the command never calls the library.
+// Runs the program with each planned fault, and returns all results. Throws a Failure if a run without a fault yields
+// no result, or if the program never calls the cluster API.
 Exploration explore_all(const Call& call);
 
-// Does the one run of --only, and the undisturbed ones that its verdict needs.
+// Performs the single run that --only selects, plus any baseline runs that are needed to judge it.
 Trial explore_only(const Call& call);
 
 }  // namespace clusctl::explore

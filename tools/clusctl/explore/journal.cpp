@@ -16,7 +16,7 @@ void Journal::follow() {
   for (std::string line; position_ < size && std::getline(stream, line) && !stream.eof();) {
     position_ += static_cast<std::int64_t>(line.size()) + 1;
     if (const Json record = Json::parse(line, nullptr, false); record.is_object())
-      take(record);  // else its writer was killed
+      take(record);  // only valid records get here; a killed process may leave a malformed line
   }
 }
 
@@ -25,7 +25,7 @@ void Journal::take(const Json& record) {
   const auto note = [&](std::vector<Finding>& all, const char* kind, const char* member, const char* before,
                         const char* after) {
     const std::string function = record.value(member, "");
-    if (!function.empty() && known_.insert(kind + function + place.dump()).second)
+    if (!function.empty() && known_findings_.insert(kind + function + place.dump()).second)
       all.push_back({kind, before + function + after, {function, place}});
   };
   note(leaks, "leak", "opened_by", "a handle from ", " is leaked");
@@ -62,13 +62,14 @@ void Journal::take(const Json& record) {
   }
 }
 
-// Of the calls in one loop, every run has to name the same. Their written counts differ by a factor of two at most.
 Finding Journal::hang() const {
   constexpr std::size_t kLoop = 4;
   Finding found{"hang", "the command does not exit", last_call_};
   const auto last = entries_.find(place_of_last_call());
   if (last == entries_.end()) return found;
   found.details = {"Its last call is " + called_name(last_call_) + "."};
+  // Blame the first call of the loop in key order, so that every run names the same call. The library logs large counts
+  // only at powers of two, so the counts within one loop may differ by a factor of two.
   for (const auto& [key, entry] : entries_) {
     if (last->second.first < kLoop || entry.first * 2 < last->second.first) continue;
     found.site = entry.second;

@@ -1,6 +1,6 @@
 #pragma once
-// Follows what the processes of a run write to its journal: config/exploration.hpp.
-// A trial's run owns it, and calls it in the main thread. What it is given outlives it.
+// Reads the journal, a file in which the cluster library logs what the program under test does during one run.
+// config/exploration.hpp defines the format. For the main thread only.
 #include "explore/conduct.hpp"
 #include "explore/plan.hpp"
 #include "explore/trial.hpp"
@@ -9,31 +9,32 @@ namespace clusctl::explore {
 
 class Journal {
  public:
-  // Fills in the trial, but for its findings.
+  // Prepares to read the log file in `folder` into `trial`, which must outlive this object.
   Journal(const std::string& folder, Trial& trial);
 
-  // Takes the lines that are new.
+  // Processes the lines that were appended to the journal file since the last call.
   void follow();
 
-  // Returns the finding for a command that does not exit, at the call that it repeats or has made last.
+  // Returns a "hang" finding, located at the API call that the program keeps repeating, or else at its last call.
   Finding hang() const;
 
   bool has_calls() const { return !last_call_.function.empty(); }
 
   struct Process {
     std::string program;
-    std::uint32_t fatal = 0;  // the signal or exception that has ended it
+    std::uint32_t fatal = 0;  // the signal or exception code that ended the process; 0 if none
   };
-  std::vector<Process> processes;  // that have called the API
+  std::vector<Process> processes;
 
   std::string place_of_last_call() const { return last_call_.function + last_call_.place.dump(); }
 
   Plan plan;
-  Json disturbance;  // its record; null until its call comes
+  Json disturbance;  // the record of the injected fault; null until the program reaches the chosen call
   std::vector<Finding> leaks, misuses;
-  int processes_without_exit = 0, unloads = 0;  // one that has unloaded the library cannot note its exit
+  // A process that has unloaded the cluster library cannot log its exit, so it counts in both numbers.
+  int processes_without_exit = 0, unloads = 0;
   bool has_aborted = false;
-  std::size_t spins = 0;  // the highest count
+  std::size_t spins = 0;  // highest count of a failing API call's retries without a pause
 
  private:
   void take(const Json& record);
@@ -42,11 +43,13 @@ class Journal {
   Trial& trial_;
   std::int64_t position_ = 0;
   std::size_t snapshots_ = 0;
-  std::map<std::uint64_t, std::size_t> newest_processes_;  // by id, which the system reuses
+  // Maps a process ID, which the system may reuse, to its latest index in `processes`.
+  std::map<std::uint64_t, std::size_t> newest_processes_;
   Conduct conduct_;
   CallSite last_call_;
-  std::map<std::string, std::pair<std::size_t, CallSite>> entries_;  // since the disturbance
-  std::set<std::string> known_;                                      // findings
+  // Number of calls per function and call site, counted since the fault was injected.
+  std::map<std::string, std::pair<std::size_t, CallSite>> entries_;
+  std::set<std::string> known_findings_;
 };
 
 }  // namespace clusctl::explore

@@ -13,7 +13,7 @@
 namespace clusctl::explore {
 namespace {
 
-// Throws std::out_of_range at the end of its bytes.
+// A cursor that reads little-endian data from a byte range. Reading past the end throws std::out_of_range.
 class ImageBytes {
  public:
   explicit ImageBytes(std::string_view bytes = {}) : left_(bytes) {}
@@ -40,7 +40,7 @@ class ImageBytes {
     return value;
   }
 
-  // A signed number is returned in two's complement.
+  // Reads a LEB128 number, in two's complement if signed.
   std::uint64_t leb128(bool is_signed = false) {
     std::uint64_t value = 0;
     for (std::uint64_t weight = 1;; weight <<= 7) {
@@ -74,16 +74,16 @@ class PeImage {
     base_ = has_32_bits_ ? optional.at(28).number(4) : optional.at(24).number(8);
     for (std::uint64_t count = header.at(2).number(2); count > 0; --count) {
       const ImageBytes entry = rest.take(kSectionBytes);
-      starts_.push_back(entry.at(12).number(4));
+      section_starts_.push_back(entry.at(12).number(4));
       if (const std::string name = entry.at(0).take(8).text(); name.starts_with('/'))
-        long_named_[strings_.at(std::strtoul(name.c_str() + 1, nullptr, 10)).text()] =
+        long_named_sections_[strings_.at(std::strtoul(name.c_str() + 1, nullptr, 10)).text()] =
             file.at(entry.at(20).number(4)).take(std::min(entry.at(8).number(4), entry.at(16).number(4)));
     }
   }
 
   std::uint64_t base() const { return base_; }
   ImageBytes section(const std::string& name) const {
-    return long_named_.contains(name) ? long_named_.at(name) : ImageBytes();
+    return long_named_sections_.contains(name) ? long_named_sections_.at(name) : ImageBytes();
   }
 
   std::string function_at(std::uint64_t offset) const {
@@ -94,8 +94,8 @@ class PeImage {
       const ImageBytes symbol = left.take(kSymbolBytes);
       left.take(symbol.at(17).number(1) * kSymbolBytes);
       const auto index = static_cast<std::size_t>(symbol.at(12).number(2) - 1);
-      if (symbol.at(14).number(2) != kFunction || index >= starts_.size()) continue;
-      const std::uint64_t start = starts_[index] + symbol.at(8).number(4);
+      if (symbol.at(14).number(2) != kFunction || index >= section_starts_.size()) continue;
+      const std::uint64_t start = section_starts_[index] + symbol.at(8).number(4);
       if (start > offset || start < nearest) continue;
       nearest = start;
       name = symbol.at(0).number(4) != 0 ? symbol.at(0).take(8).text() : strings_.at(symbol.at(4).number(4)).text();
@@ -107,13 +107,13 @@ class PeImage {
   static constexpr std::uint64_t kSymbolBytes = 18;
 
   ImageBytes symbols_, strings_;
-  std::map<std::string, ImageBytes> long_named_;  // sections
-  std::vector<std::uint64_t> starts_;             // of all sections
+  std::map<std::string, ImageBytes> long_named_sections_;
+  std::vector<std::uint64_t> section_starts_;
   std::uint64_t base_ = 0;
   bool has_32_bits_ = false;
 };
 
-// That of one compilation unit.
+// The DWARF line number table of one compilation unit.
 class LineTable {
  public:
   LineTable(const PeImage& image, ImageBytes unit) : image_(image), version_(unit.number(2)) {
@@ -147,7 +147,7 @@ class LineTable {
     bool ends_sequence = false;
   };
 
-  // Executes one instruction. Returns whether it completes a row.
+  // Executes one instruction of the DWARF line program. Returns whether it completes a row.
   bool step(Row& row) {
     constexpr std::uint64_t kExtended = 0, kCopy = 1, kAdvancePc = 2, kAdvanceLine = 3, kSetFile = 4, kConstAddPc = 8,
                             kFixedAdvancePc = 9, kEndSequence = 1, kSetAddress = 2;
@@ -189,8 +189,8 @@ class LineTable {
     for (std::string name = header_.text(); !name.empty(); name = header_.text()) folders.push_back(name);
     for (std::string name = header_.text(); !name.empty(); name = header_.text()) {
       files.push_back(in_folder(folders, header_.leb128(), name));
-      header_.leb128();  // its time
-      header_.leb128();  // its size
+      header_.leb128();  // skip the file's modification time
+      header_.leb128();  // skip the file's size
     }
     return files;
   }

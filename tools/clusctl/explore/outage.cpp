@@ -7,7 +7,7 @@ namespace clusctl::explore {
 std::chrono::milliseconds Outage::length() const {
   constexpr std::chrono::seconds kWithoutNodes{2}, kWithoutConnection{5};
   if (!since_) return {};
-  if (keeps_node_away()) return timeout_ / 2;
+  if (keeps_node_away()) return run_timeout_ / 2;
   return journal_.disturbance.contains("nodes") ? kWithoutNodes : kWithoutConnection;
 }
 
@@ -22,16 +22,17 @@ void Outage::undo() {
   if (done.is_null() || std::exchange(is_undone_, true)) return;
   std::error_code ignored;
   std::filesystem::remove(system_path(folder_.path() + clus::config::kOutageFile), ignored);
-  const std::string state = done.value("folder", "");  // that of a fixture may be gone
+  const std::string state = done.value("folder", "");  // the cluster's data folder; a test may have deleted it
   if (!std::filesystem::exists(system_path(state), ignored)) return;
-  // This process may be bound to another state folder. A refusal means that the node waits for others, or that the
-  // command has done this meanwhile.
+  // Runs clusctl on the affected cluster, in a child process because this process may be bound to other cluster state.
+  // Failure is harmless: the node may be waiting for quorum, or the program may already have repaired it.
   const auto run = [&](Lines words) {
     words.insert(words.begin(), {"--cluster", done.value("cluster", "")});
     const Variables variables{{"CLUSAPI_STATE_DIR", state}, {"CLUSAPI_TRACE", ""}};
     return folder_.run_clusctl(std::move(words), variables, folder_.path() + "/explore.undo") == 0;
   };
-  // A fault that has kept a node away is consumed. If it is still there, the program may want that node to be off.
+  // Clear the injected faults, and then restart the failed nodes. Exception: a reboot fault that can still be cleared
+  // never triggered, so the program may have shut that node down on purpose.
   bool has_cleared = false;
   for (const Json& number : done.at("faults")) has_cleared = run({"fault", "clear", number.dump()});
   if (!has_cleared || !keeps_node_away())

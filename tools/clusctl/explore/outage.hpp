@@ -1,8 +1,8 @@
 #pragma once
-// Ends a disturbance that cuts the program off from its cluster, because a correct program may wait for that. It does
-// not end while the program retries without a pause.
-// A node that stays away after its reboot gets much longer, so that a program that does not wait for it is done by then.
-// A trial's run owns it, and calls it in the main thread. What it is given outlives it.
+// Ends an injected outage after a few seconds, because a correct program may wait for the cluster to return. The outage
+// continues while the program retries without a pause, so that a busy loop shows up as a hang. A node whose reboot was
+// made to fail stays down much longer, so that a program that does not wait for the node exits first.
+// Main thread only. The folder and the journal must outlive the object.
 #include <chrono>
 #include <optional>
 
@@ -16,7 +16,7 @@ using Clock = std::chrono::steady_clock;
 class Outage {
  public:
   Outage(const OwnStateFolder& folder, const Journal& journal, std::chrono::milliseconds timeout)
-      : folder_(folder), journal_(journal), timeout_(timeout) {}
+      : folder_(folder), journal_(journal), run_timeout_(timeout) {}
 
   bool lasts() const {
     return !is_undone_ && journal_.disturbance.is_object() && journal_.disturbance.value("cut_off", false);
@@ -24,10 +24,10 @@ class Outage {
   void end_if_due();
   bool has_brought_node_back() const { return is_undone_ && keeps_node_away(); }
 
-  // Returns how long it lasts for a program that pauses; zero if there has been none.
+  // Returns how long the outage lasts if the program pauses between retries, or zero if no outage has begun.
   std::chrono::milliseconds length() const;
 
-  // Undoes any disturbance that has happened: starts exactly the nodes that it has failed, and clears its faults.
+  // Reverts the injected fault, if any: restores the connection, clears stored faults and restarts failed nodes.
   void undo();
 
  private:
@@ -35,9 +35,9 @@ class Outage {
 
   const OwnStateFolder& folder_;
   const Journal& journal_;
-  const std::chrono::milliseconds timeout_;  // of the run
+  const std::chrono::milliseconds run_timeout_;
   std::optional<Clock::time_point> since_;
-  std::size_t spins_ = 0;  // at that time
+  std::size_t spins_ = 0;  // the program's last known count of retries without a pause
   bool is_undone_ = false;
 };
 

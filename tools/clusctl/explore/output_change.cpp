@@ -29,7 +29,7 @@ std::string key_of_record(const OutputRecord& record, const VaryingValues& varyi
   return key;
 }
 
-// Returns, for each length of records, the positions that vary in any of them.
+// Groups the records by their number of values, and returns for each group the positions that vary in any record.
 std::map<std::size_t, VaryingValues> varying_by_length(const std::vector<UsualRecord>& usual) {
   std::map<std::size_t, VaryingValues> all;
   for (const UsualRecord& each : usual) {
@@ -39,9 +39,10 @@ std::map<std::size_t, VaryingValues> varying_by_length(const std::vector<UsualRe
   return all;
 }
 
-// Removes the records that match from `seen`, and returns the usual ones that have found none.
-// In a table of counters, each row may vary in its own pattern. The values that never vary select the few to try.
+// Removes from `seen` each record that matches a baseline record, and returns the baseline records without a match.
 std::vector<UsualRecord*> remove_matches(std::vector<UsualRecord>& usual, LeftRecords& seen) {
+  // Find the value positions that vary between runs. Indexing records by the other positions leaves few candidates to
+  // try, even in a large table of counters.
   auto ever_varying = varying_by_length(usual);
   const auto label_of = [&](const OutputRecord& record) {
     return key_of_record(record, ever_varying[record.values.size()]);
@@ -73,7 +74,7 @@ std::vector<OutputValue> values_not_in(const OutputRecord& other, const OutputRe
   return left;
 }
 
-// Returns 0 for records that are about different things.
+// Returns a similarity score that grows with the number of shared values, or 0 if the records are unrelated.
 std::size_t likeness(const OutputRecord& a, const OutputRecord& b) {
   if (a.values.size() > 2 * b.values.size() || b.values.size() > 2 * a.values.size()) return 0;
   const std::size_t shared = a.values.size() - values_not_in(b, a).size();
@@ -82,7 +83,8 @@ std::size_t likeness(const OutputRecord& a, const OutputRecord& b) {
   return has_same_names || has_same_label || 2 * shared >= std::max(a.values.size(), b.values.size()) ? shared + 1 : 0;
 }
 
-// Most output keeps its order, so a short search is enough, and long output takes linear time.
+// Removes and returns the record of `seen` that is most similar to `record`, if any. Searches only the first few
+// records, because most output keeps its order, and long output must take linear time.
 std::optional<OutputRecord> take_most_alike(LeftRecords& seen, const OutputRecord& record) {
   constexpr int kSearched = 64;
   auto best = seen.end(), each = seen.begin();
@@ -91,7 +93,8 @@ std::optional<OutputRecord> take_most_alike(LeftRecords& seen, const OutputRecor
     if (const std::size_t found = likeness(record, *each); found > most) {
       most = found;
       best = each;
-      if (most >= record.values.size() && each->values.size() == record.values.size()) break;  // one value differs
+      // Stop at a record that differs in at most one value, which is close enough.
+      if (most >= record.values.size() && each->values.size() == record.values.size()) break;
     }
   }
   if (best == seen.end()) return std::nullopt;

@@ -1,8 +1,8 @@
 #pragma once
-// Compares the output of a disturbed run with that of the undisturbed ones, value by value. Pure.
+// Compares the output of a run with an injected fault against the baseline runs, value by value. Pure.
 //
-// The order of records does not count, but their number does. A value that differs among the undisturbed runs matches
-// anything, and a record that only some of them have may be missing.
+// The order of records (lines, rows or JSON objects) is ignored, but their number counts. A value that differs among
+// the baseline runs matches anything, and a record that only some baseline runs print may be missing.
 #include "explore/output_values.hpp"
 
 namespace clusctl::explore {
@@ -13,13 +13,15 @@ struct ChangedRecord {
 };
 
 struct OutputChange {
-  std::vector<ChangedRecord> changed;  // they have the same fields or label, or half of their words
+  // Pairs of similar records that differ in some values. Similar records share their field names, their first word, or
+  // half of their values.
+  std::vector<ChangedRecord> changed;
   OutputRecords missing, added;
 
   bool loses_something() const { return !changed.empty() || !missing.empty(); }
 };
 
-// `usual` has at least one run.
+// Returns how the output `seen` differs from the baseline outputs `usual`, of which there must be at least one.
 OutputChange compare_output(OutputRecords seen, std::vector<OutputRecords> usual);
 
 }  // namespace clusctl::explore

@@ -21,7 +21,8 @@ std::size_t leading(std::string_view text, const char* letters) {
   return std::min(text.find_first_not_of(letters), text.size());
 }
 
-// Returns how much of the text has the form, or 0. In it, 9 is a digit, and 0 is one that may be missing.
+// Returns the length of the prefix of `text` that matches the pattern `form`, or 0. In the pattern, 9 stands for a
+// digit, and 0 for an optional digit.
 std::size_t length_of_form(std::string_view text, std::string_view form) {
   std::size_t at = 0;
   for (const char wanted : form) {
@@ -40,7 +41,8 @@ std::size_t length_of_moment(std::string_view text, std::int64_t now_s) {
   for (const char* form : {"9999-99-99T99:99:99.900000000", "9999-99-99T99:99:99", "9999-99-99", "9999/99/99",
                            "90/90/9999", "90.90.9999", "90:99:99.900000000", "90:99:99,999", "90:99:99", "90:99"})
     if (const std::size_t length = length_of_form(text, form); length != 0)
-      return length_of_form(text.substr(length), ":9000") == 0 ? length : 0;  // or it is an address
+      // If a colon and more digits follow, the text is not a time but something like a MAC address.
+      return length_of_form(text.substr(length), ":9000") == 0 ? length : 0;
   const std::size_t digits = leading(text, kDecimalDigits);
   if (digits < kEpochDigits || (digits - kEpochDigits) % 3 != 0) return 0;
   std::int64_t seconds = 0;
@@ -97,7 +99,7 @@ Lines fields_of_row(const std::string& line, char separator) {
   return fields;
 }
 
-// Takes the events of the JSON parser. A tree that keeps the order of its members would take quadratic time to build.
+// SAX handler that turns a JSON document into records. Building an order-preserving tree would take quadratic time.
 class JsonRecords {
  public:
   explicit JsonRecords(std::int64_t now_s) : now_s_(now_s) {}
@@ -128,13 +130,14 @@ class JsonRecords {
 
   bool end_object() {
     OutputRecord& record = records.emplace_back(std::move(levels_.back().record));
-    std::ranges::sort(record.values, {}, &OutputValue::name);  // a hash table has another order in each process
+    // Sort by key, because a program that prints a hash table may order the keys differently in each run.
+    std::ranges::sort(record.values, {}, &OutputValue::name);
     name_ = std::move(levels_.back().path);
     levels_.pop_back();
     return true;
   }
 
-  OutputRecords records;  // some are empty
+  OutputRecords records;  // the parsed records, including empty ones
 
  private:
   struct Level {
@@ -151,7 +154,7 @@ class JsonRecords {
 
   const std::int64_t now_s_;
   std::vector<Level> levels_;
-  std::string name_;  // of the next value
+  std::string name_;  // dotted key path of the next JSON value
 };
 
 class RecordReader {
@@ -169,7 +172,7 @@ class RecordReader {
     if (!record.values.empty()) records_.push_back(std::move(record));
   }
 
-  // A word without a letter or a digit is layout, such as the rule below a heading.
+  // Parses the next line as plain words. Drops words without a letter or digit, such as the rule below a heading.
   void take_text() {
     OutputRecord record{lines_[next_++], {}};
     const std::string line = without_times(record.shown, now_s_);
@@ -183,7 +186,8 @@ class RecordReader {
     add(std::move(record));
   }
 
-  // An indented document ends at its next line that is not indented.
+  // Parses a JSON document that starts at the next line, and returns whether there is one. A multi-line document ends
+  // at its next unindented line.
   bool take_json() {
     std::string text = lines_[next_];
     if (!text.starts_with('{') && !text.starts_with('[')) return false;
@@ -197,7 +201,8 @@ class RecordReader {
     return true;
   }
 
-  // A heading has only names, and no space after a separator, as a sentence would.
+  // Parses a CSV table that starts at the next line, and returns whether there is one. The header row must consist of
+  // names, with no space after a separator, which distinguishes it from a sentence.
   bool take_table() {
     const auto is_name = [](const std::string& field) {
       return !field.empty() && is_word_letter(field[0]) && field.find_first_of("0123456789=:") == std::string::npos;
@@ -238,7 +243,8 @@ std::string take_wide_line(std::string_view& bytes, bool is_big_endian) {
   return clus::to_utf8(line).value_or("");
 }
 
-// UTF-16 has a zero after each ASCII character, and so after its line feed.
+// Guesses whether `bytes` starts with a UTF-16LE line: by a byte order mark, or by a zero byte after the first
+// character or after the line feed.
 bool begins_wide_line(std::string_view bytes) {
   if (bytes.starts_with("\xFF\xFE") || (bytes.size() > 1 && bytes[1] == 0)) return true;
   const std::size_t end = bytes.find('\n');

@@ -1,11 +1,11 @@
 #pragma once
-// Splits the output of a program into values, so that their layout does not count. Pure.
+// Splits a program's output into records of named values, so that comparisons ignore the layout. Pure.
 //
-//   JSON   a record for each object, whether compact, indented or one on each line. A value is named by its member
-//   CSV    a record for each row. A value is named by its column
-//   text   a record for each line, and a value for each word. It is named by the word before it
+//   JSON   one record per object, whether compact, indented or JSON Lines. A value is named by its key
+//   CSV    one record per row. A value is named by its column
+//   text   one record per line, and one value per word. A value is named by the preceding word
 //
-// Dates, times of day and durations are masked. Nothing else is: an address or a version is a value like any other.
+// Dates, times of day and durations are masked. Addresses and versions are compared like any other value.
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -16,20 +16,21 @@ namespace clusctl::explore {
 
 struct OutputValue {
   std::string name, text;
-  bool is_field = false;  // the name is that of a member or a column
+  bool is_field = false;  // `name` is a JSON key or CSV column, rather than the preceding word
 };
 
 struct OutputRecord {
   std::string shown;
-  std::vector<OutputValue> values;  // at least one
+  std::vector<OutputValue> values;  // never empty in the result of records_in()
 };
 
 using OutputRecords = std::vector<OutputRecord>;
 
-// A number is a time, too, if it is within a day of `now_s`, the seconds since 1970, or of a finer count.
+// Parses output lines into records, and masks times. A number also counts as a time if it is a Unix timestamp, in
+// seconds or a finer unit, within a day of `now_s`.
 OutputRecords records_in(const Lines& lines, std::int64_t now_s);
 
-// Converts UTF-8 and UTF-16, also both in one stream, to lines of UTF-8 without colours. Empty lines are left out.
+// Decodes UTF-8, UTF-16 or a mix of both into UTF-8 lines. Drops ANSI colour codes and empty lines.
 Lines decoded_lines(std::string_view bytes);
 
 }  // namespace clusctl::explore

@@ -2,7 +2,7 @@
 
 #if defined(_WIN32)
 #include <windows.h>
-// It needs that header first.
+// dbghelp.h must come after windows.h.
 #include <dbghelp.h>
 #else
 #include <fcntl.h>
@@ -37,7 +37,7 @@ std::string offset_text(std::uint64_t offset) {
 
 constexpr char kNoSymbolizer[] = "Findings have no lines, because dbghelp.dll cannot be loaded.";
 
-// Loaded on demand, because only an exploration with findings needs it.
+// Looks up the source location of an offset in a module. Loads dbghelp.dll on first use.
 std::optional<SourcePlace> symbolize(const std::string& file, std::uint64_t offset) {
   static const HMODULE library = LoadLibraryExW(L"dbghelp.dll", nullptr, LOAD_LIBRARY_SEARCH_SYSTEM32);
   if (library == nullptr) return std::nullopt;
@@ -50,7 +50,7 @@ std::optional<SourcePlace> symbolize(const std::string& file, std::uint64_t offs
   const DWORD64 base =
       CLUS_DBGHELP(SymLoadModuleExW)(session, nullptr, wide(file).c_str(), nullptr, 0x1000'0000, 0, nullptr, 0);
   SourcePlace place;
-  struct {  // MinGW lacks SYMBOL_INFO_PACKAGEW
+  struct {  // replaces SYMBOL_INFO_PACKAGEW, which MinGW lacks
     SYMBOL_INFOW si;
     WCHAR name[MAX_SYM_NAME + 1];
   } symbol{};
@@ -89,9 +89,11 @@ std::optional<std::string> output_of_program(const std::vector<std::string>& com
   return text;
 }
 
-// Both programs print the function, and then FILE:LINE, with question marks for what is unknown.
+// Looks up the source location of an offset in a module, or returns nothing if no addr2line is installed. The tool
+// prints the function and then FILE:LINE, with question marks for unknown parts.
 std::optional<SourcePlace> symbolize(const std::string& file, std::uint64_t offset) {
-  for (const char* program : {"llvm-addr2line", "addr2line"}) {  // binutils 2.40 misnames some included files
+  // Prefer LLVM's tool, because addr2line of binutils 2.40 misnames some included files.
+  for (const char* program : {"llvm-addr2line", "addr2line"}) {
     const auto output = output_of_program({program, "-f", "-C", "-e", file, offset_text(offset)});
     if (!output) continue;
     std::istringstream lines(*output);
@@ -108,7 +110,7 @@ std::optional<SourcePlace> symbolize(const std::string& file, std::uint64_t offs
 
 #endif
 
-// A program under Wine names its files by the drives of its prefix.
+// Converts a module's path to a native path. On Linux, maps the drive letters that a program under Wine reports.
 std::filesystem::path path_of_module(std::string file) {
 #if !defined(_WIN32)
   if (file.size() > 2 && file[1] == ':') {
@@ -158,9 +160,9 @@ SourcePlace Places::source_of(const Json& place, bool reads_mingw) {
              found && !found->caller.empty() ? *found : SourcePlace{name_of_file(file) + '+' + offset_text(offset)};
 }
 
-// The author of a script has not called the functions behind a cmdlet or a query, nor written the script host.
 void Places::locate(Finding& finding) {
   SourcePlace source = source_of(finding.site.place, true);
+  // For a WMI request without a source file, omit the location: it would point into the script host, not the script.
   if (finding.site.place.contains("operation") && source.file.empty()) source = {};
   const std::string line = line_of(source);
   finding.place = source.caller + (source.caller.empty() || line.empty() ? "" : ", ") + source.file + line;

@@ -1,7 +1,6 @@
 #pragma once
-// Turns the places of calls into functions, files and lines: by DbgHelp on Windows, and by addr2line elsewhere.
-// Programs of MinGW are read by mingw_symbols.hpp on both.
-// Runs owns it, and calls it under its mutex: neither the cache nor DbgHelp is thread-safe.
+// Resolves the call sites of findings to functions, files and lines. Uses DbgHelp on Windows, addr2line elsewhere, and
+// mingw_symbols.hpp for MinGW programs. Not thread-safe, because neither the cache nor DbgHelp is.
 #include "explore/mingw_symbols.hpp"
 #include "explore/trial.hpp"
 
@@ -9,7 +8,7 @@ namespace clusctl::explore {
 
 class Places {
  public:
-  // Gives the finding its `place` and its `id`, which is KIND:FUNCTION:CALLER:FILE:LINE without the unknown parts.
+  // Sets the finding's source location and its ID, which is KIND:FUNCTION:CALLER:FILE:LINE without the unknown parts.
   void locate(Finding& finding);
 
  private:

@@ -9,13 +9,15 @@ namespace clusctl::explore {
 namespace {
 
 constexpr std::size_t kFirstCalls = 3;
-constexpr std::size_t kPolls = 2;  // how often a program polls depends on time, so a later poll would not come again
+// How many repetitions of a call for one object get faults. Later polls depend on timing, and might not recur.
+constexpr std::size_t kPolls = 2;
 
 std::string thread_of(const Json& call) { return call.at("process").dump() + '/' + call.at("thread").dump(); }
 
 DWORD error_of(const Json& call) { return call.contains("error") ? call.at("error").at("value").get<DWORD>() : 0; }
 
-// A script gets no progress callback. To it, each other phase of a creation fails like one of these.
+// Returns whether a fault is worth trying on a script. Scripts get no progress callback, so to them the failures of
+// most CreateCluster phases look alike, and only five are tried.
 bool is_distinct_for_script(const clus::config::Disturbance& disturbance) {
   constexpr std::string_view kPhases[] = {"ValidateNodeState", "StartingClusSvc", "NodeUp", "FormingCluster",
                                           "ClusterGroupOnline"};
@@ -26,7 +28,8 @@ bool is_distinct_for_script(const clus::config::Disturbance& disturbance) {
 
 }  // namespace
 
-// A program that leaves much room to spare is not disturbed.
+// Returns whether the call passes a buffer of about the size that a preceding size query returned. Only such calls get
+// the "buffer-grows" fault. Also remembers the size if this call is itself a size query.
 bool Plan::follows_size_request(const Json& call) {
   constexpr std::size_t kSpare = 8;
   if (!call.contains("capacity")) return false;
@@ -37,14 +40,15 @@ bool Plan::follows_size_request(const Json& call) {
   return follows;
 }
 
-// To a cmdlet that only reads, the other outages look like a lost connection.
+// Plans a fault for the cmdlet that made the API call, unless a script would see it as a duplicate.
 void Plan::choose_for_cmdlet(const Json& call, const clus::config::Disturbance& disturbance) {
   using namespace clus::config;
   const std::string& name = disturbance.name;
   const bool changes = call.at("changes");
+  // Skip faults that add nothing: scripts never see buffers, and to a read every outage looks like a lost connection.
   if (name == kBufferGrows || (!changes && (name == kQuorumLost || name == kNodeRestarts))) return;
   if (!is_distinct_for_script(disturbance)) return;
-  Cmdlet& cmdlet = cmdlets_[call.at("place").dump()];
+  Cmdlet& cmdlet = cmdlets_by_place_[call.at("place").dump()];
   const std::string kind = changes ? name + disturbance.function + call.value("control_code", "") : name;
   if (cmdlet.known.insert(kind).second)
     (changes ? cmdlet.at_changes : cmdlet.at_reads).push_back(disturbance.text());
@@ -54,7 +58,7 @@ void Plan::choose_for_cmdlet(const Json& call, const clus::config::Disturbance& 
 
 void Plan::learn(const Json& call) {
   const std::string function = call.at("function"), object = call.at("object");
-  std::string& last_function = last_functions_[thread_of(call)];
+  std::string& last_function = last_function_by_thread_[thread_of(call)];
   const std::string its_class = function + ' ' + call.value("control_code", "") + ' ' + std::to_string(error_of(call)) +
                                 ' ' + last_function + call.at("place").dump();
   last_function = function;
@@ -79,7 +83,7 @@ void Plan::learn(const Json& call) {
     const auto [row, is_new] = rows_.emplace(its_class + ':' += name, chosen_.size());
     if (is_new) chosen_.emplace_back();
     if (!is_new && (name == clus::config::kConnectionLost || name == clus::config::kNodeRestarts))
-      continue;  // it reaches the later calls
+      continue;  // plan an outage only at the first of similar calls, since it also hits the later calls
     std::vector<std::string>& chosen = chosen_[row->second];
     if (chosen.size() > kFirstCalls) chosen.pop_back();
     chosen.push_back(clus::config::Disturbance{function, number, name, object}.text());
@@ -88,11 +92,11 @@ void Plan::learn(const Json& call) {
 
 std::vector<std::string> Plan::disturbances() const {
   std::vector<std::string> all;
-  for (const auto& [place, cmdlet] : cmdlets_)
+  for (const auto& [place, cmdlet] : cmdlets_by_place_)
     for (const auto& [kind, text] : cmdlet.at_last_changes) all.push_back(text);
-  for (const auto& [place, cmdlet] : cmdlets_)
+  for (const auto& [place, cmdlet] : cmdlets_by_place_)
     all.insert(all.end(), cmdlet.at_changes.begin(), cmdlet.at_changes.end());
-  for (const auto& [place, cmdlet] : cmdlets_)
+  for (const auto& [place, cmdlet] : cmdlets_by_place_)
     if (cmdlet.at_changes.empty()) all.insert(all.end(), cmdlet.at_reads.begin(), cmdlet.at_reads.end());
   for (std::size_t round = 0; round <= kFirstCalls; ++round)
     for (const auto& chosen : chosen_)

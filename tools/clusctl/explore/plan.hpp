@@ -1,5 +1,5 @@
 #pragma once
-// Chooses the disturbances for the calls of an undisturbed run.
+// Chooses which faults to inject at which API calls, from the calls that the program made in a run without faults.
 #include <map>
 #include <set>
 #include <string>
@@ -10,38 +10,41 @@
 
 namespace clusctl::explore {
 
-// Calls are of one class if they agree in their place, their function, their control code, their error and the function
-// before them. Of each class the first few calls and the last one are disturbed.
+// Builds the list of faults to try, and limits it for programs that repeat calls.
 //
-// A script cannot tell which call of a cmdlet has failed. So a cmdlet gets each disturbance once for each function by
-// which it changes the cluster, or else once in all. In a loop, its last change is made to fail, too: an error that
-// the script ignores in an earlier pass may just make the next pass fail.
+// Calls form one class if they have the same call site, function, control code, error and preceding function. Only the
+// first few calls and the last call of each class get faults.
+//
+// A PowerShell script cannot see which API call within a cmdlet failed. So a cmdlet gets each fault once per function
+// by which it changes the cluster, or just once if it only reads. In a loop, the cmdlet's last change is also made to
+// fail, because an error that the script ignores in an earlier pass may merely make the next pass fail.
 class Plan {
  public:
-  // Takes the calls of the journal in their order.
+  // Considers one recorded API call for fault injection. Pass the calls in the order in which they were made.
   void learn(const Json& call);
 
-  // Returns texts for --only. Changes by cmdlets come first, and then the first call of every class, for a short budget.
+  // Returns the chosen faults in the syntax of --only, with the most useful first, in case the time budget runs out.
   std::vector<std::string> disturbances() const;
 
  private:
   struct Cmdlet {
     std::vector<std::string> at_changes, at_reads;
     std::set<std::string> known;
-    std::map<std::string, std::string> at_last_changes;  // by the entry of `known`
+    std::map<std::string, std::string> at_last_changes;  // faults for a loop's last pass, by kind
   };
 
   bool follows_size_request(const Json& call);
   void choose_for_cmdlet(const Json& call, const clus::config::Disturbance& disturbance);
 
-  std::map<std::string, std::size_t> counts_;          // of calls, by function and object
-  std::map<std::string, std::size_t> repeats_;         // of calls, by class and object
-  std::map<std::string, std::string> last_functions_;  // by thread
-  std::map<std::string, std::size_t> asked_sizes_;     // by thread, function and handle
+  std::map<std::string, std::size_t> counts_;   // number of calls, by function and object
+  std::map<std::string, std::size_t> repeats_;  // number of similar calls so far, per object
+  std::map<std::string, std::string> last_function_by_thread_;
+  // Buffer size that the latest size query returned, by thread, function and handle.
+  std::map<std::string, std::size_t> asked_sizes_;
   std::set<std::string> listed_names_;
-  std::map<std::string, std::size_t> rows_;  // in `chosen_`, by class and name of the disturbance
+  std::map<std::string, std::size_t> rows_;  // index into `chosen_`, by kind of call and fault name
   std::vector<std::vector<std::string>> chosen_;
-  std::map<std::string, Cmdlet> cmdlets_;  // by place
+  std::map<std::string, Cmdlet> cmdlets_by_place_;
 };
 
 }  // namespace clusctl::explore

@@ -15,7 +15,8 @@ namespace clusctl::explore {
 namespace {
 
 #if defined(_WIN32)
-// Command Prompt sets PROMPT. It has only double quotes, and its escape works only outside them.
+// Quotes a word for PowerShell, or for cmd.exe if PROMPT is set. cmd.exe has only double quotes,
+// and its escape character ^ works only outside them.
 std::string quoted_word(const std::string& word) {
   if (clus::config::variable_called("PROMPT").empty()) return for_shell(word);
   std::string text = "\"";
@@ -28,7 +29,7 @@ std::string quoted_word(const std::string& word) {
   return text;
 }
 #else
-// A report has no control characters, so they are escaped as $'...' does it.
+// Quotes a word for the shell. Uses $'...' escapes for control characters, which the report must not contain.
 std::string quoted_word(const std::string& word) {
   if (one_line(word) == word) return for_shell(word);
   std::string text = "$'";
@@ -53,7 +54,8 @@ std::string shell_word(const std::string& word) {
 std::string repeating_command(const Exploration& exploration, const Trial& trial) {
   std::string line = "clusctl explore --only " + shell_word(trial.disturbance);
   for (const auto& word : exploration.options) line += ' ' + shell_word(word);
-  // One run alone cannot tell that its status is no alarm.
+  // When reproducing a run that failed without a fault, expect status 0. Otherwise the repeated run might accept the
+  // nonzero status as a monitor's intended alarm.
   if (trial.disturbance == kUndisturbed && trial.status != 0 && has_kind(trial, {"error"}) &&
       std::ranges::count(exploration.options, "--expect-status") == 0)
     line += " --expect-status 0";
@@ -70,7 +72,8 @@ bool is_clean_error(const Exploration& exploration, const Trial& trial) {
 }
 
 void print_clean_errors(const Exploration& exploration) {
-  std::map<std::pair<std::string, int>, std::vector<std::string>> names;  // of disturbances, by function and status
+  // Names of the injected faults, by called function and exit status.
+  std::map<std::pair<std::string, int>, std::vector<std::string>> names;
   for (const Trial& trial : exploration.trials) {
     const auto disturbance = clus::config::Disturbance::from_text(trial.disturbance);
     if (!disturbance || !is_clean_error(exploration, trial)) continue;
@@ -106,7 +109,7 @@ Lines explanation_with_output(const Cause& cause) {
   return lines;
 }
 
-// It fits on a screen of 24 lines.
+// Prints the totals and one line per finding. Truncates the list to fit a screen of 24 lines.
 void print_summary(const Exploration& exploration, const Causes& causes) {
   constexpr std::size_t kListed = 16, kWidest = 110;
   const auto& trials = exploration.trials;
@@ -173,7 +176,7 @@ std::string for_xml(const std::string& text) {
   for (const char letter : one_line(text)) {
     const bool is_markup = std::string_view("<>&\"").find(letter) != std::string_view::npos;
     escaped += is_markup ? "&#" + std::to_string(letter) + ';' : std::string(1, letter);
-    // XML has no U+FFFE and U+FFFF. They become U+FFFD.
+    // Replace U+FFFE and U+FFFF, which XML forbids, with U+FFFD.
     if (escaped.ends_with("\xEF\xBF\xBE") || escaped.ends_with("\xEF\xBF\xBF")) escaped.back() = '\xBD';
   }
   return escaped;
@@ -229,7 +232,6 @@ Json report_as_json(const Exploration& exploration) {
           {"unconfirmed", exploration.unconfirmed}};
 }
 
-// A run is a test case. Only one run fails for each finding.
 std::string report_as_junit(const Exploration& exploration) {
   const std::vector<Cause> findings = causes_in(exploration.trials).findings;
   std::string cases;

@@ -1,5 +1,5 @@
 #pragma once
-// What an exploration has found, for people and for build servers.
+// Formats the results of `clusctl explore` as text, JSON or JUnit XML.
 #include <string>
 #include <vector>
 
@@ -8,30 +8,31 @@
 namespace clusctl::explore {
 
 struct Exploration {
-  std::vector<Trial> trials;          // the undisturbed one first
-  std::vector<std::string> left_out;  // disturbances
-  std::string why_left_out;           // the end of a sentence
-  bool is_broken_off = false;         // not by the budget
-  std::vector<std::string> options;   // with which each trial has run, but for --only
+  std::vector<Trial> trials;          // all runs, starting with the run without a fault
+  std::vector<std::string> left_out;  // planned faults that were not tried
+  std::string why_left_out;           // completes the sentence "Skipped, because ..."
+  bool is_broken_off = false;         // a signal, a broken run or late input spoiled the results
+  std::vector<std::string> options;   // command-line options that reproduce a run, except --only
   std::vector<std::string> command;
   bool has_input = false;
-  Lines unconfirmed;  // findings that did not repeat
+  Lines unconfirmed;  // descriptions of findings that did not recur when their run was repeated
 };
 
-// Returns a text of --only in words.
+// Turns an argument of --only into a phrase such as "pending at call 1 of MoveClusterGroup".
 std::string described(const std::string& disturbance);
 
-// The same, but with the cmdlet or the request of WMI in place of a function behind it.
+// Describes the trial's injected fault. Names the cmdlet or WMI request, if any, instead of the API function behind it.
 std::string described(const Trial& trial);
 
-// Findings with one cause count once.
+// Returns the number of findings, counting those with the same root cause once.
 std::size_t count_findings(const Exploration& exploration);
 
-// Returns the indented lines that follow the first one of a finding.
+// Returns the indented lines that the report prints below a finding's headline: details, source location and ID.
 Lines explanation_of(const Finding& finding);
 
 void print_report(const Exploration& exploration);
 Json report_as_json(const Exploration& exploration);
+// Returns JUnit XML with one test case per run. Of several runs with the same finding, only one counts as failed.
 std::string report_as_junit(const Exploration& exploration);
 
 }  // namespace clusctl::explore

@@ -12,7 +12,8 @@
 namespace clusctl::explore {
 namespace {
 
-// Lines that are not messages, such as the end of the log, appear only if the trial has no result.
+// Prints the JSON messages of a child clusctl as this process's own warnings and errors. Also prints the other lines,
+// such as the end of the log, unless `only_warnings` is set.
 void pass_on_messages(const Lines& lines, bool only_warnings) {
   for (const std::string& line : lines) {
     const Json message = Json::parse(line, nullptr, false);
@@ -102,11 +103,12 @@ void Runs::locate_and_filter(Trial& trial) {
   }
 }
 
-// A failed check has already said that the result is wrong, and a crash or a hang leaves none.
 void Runs::judge(Trial& trial) {
   auto& findings = trial.findings;
   std::erase_if(findings, [](const Finding& each) { return each.kind == "wrong-result"; });
   trial.doubts = trial.harm;
+  // Skip the comparison after a failed --check, which already shows a wrong result, and after a crash or hang, which
+  // leave no result.
   const bool is_compared = !undisturbed_.empty() && !call_.has("--workload") && !trial.is_settled &&
                            !has_kind(trial, {"check", "crash", "hang"});
   if (auto found = is_compared ? compare(trial, undisturbed_, criteria_) : std::nullopt) {

@@ -1,5 +1,6 @@
 #pragma once
-// Starts trials and judges them. Each is a process, `clusctl explore --only`, because a process has one state folder.
+// Starts and judges the runs of the program under test. Each run is a child `clusctl explore --only`, because a process
+// can use only one folder of simulated cluster state.
 #include <mutex>
 
 #include "command.hpp"
@@ -10,11 +11,12 @@
 
 namespace clusctl::explore {
 
-// Tells such a process that it works for another clusctl, and names the file of its input.
+// Environment variable that marks a clusctl as a worker of a parent `clusctl explore`. Its value is the path of the
+// file with the program's standard input.
 inline constexpr const char* kTrialVariable = "CLUSCTL_TRIAL_INPUT";
 inline constexpr const char* kInterrupted = "clusctl was interrupted";
 
-// Returns the options that decide how a trial goes, as the words of a command line. --timeout is not among them.
+// Returns the user's command-line options that must be passed on to each run. Excludes --only and --timeout.
 std::vector<std::string> options_of_trial(const Call& call);
 
 class Runs {
@@ -23,22 +25,24 @@ class Runs {
 
   std::string input_file() const { return folder_.path() + "/input"; }
 
-  // Runs one trial to its end. Throws a Failure if it has no result. Threads: any, each with a `slot` of its own.
+  // Runs the program with the given fault and waits for the result. Throws a Failure if there is no result. Concurrent
+  // callers must pass different values of `slot`, which selects the output file.
   Trial start(const std::string& disturbance, unsigned long timeout_ms, std::size_t slot = 0,
               bool shows_warnings = false) const;
 
-  // Runs the command without a disturbance, and compares with that from now on. It comes before any start().
+  // Runs the program without a fault, and adds the result to the baseline runs that judge() compares with. Must not run
+  // concurrently with start().
   const Trial& add_undisturbed(bool shows_warnings = false);
   void forget_undisturbed() { undisturbed_.clear(); }
 
-  // Completes the findings, and drops those that the user has turned off. May be repeated.
-  // Threads: any, but not during add_undisturbed() or forget_undisturbed().
+  // Compares the trial with the baseline runs, locates its findings in the source, and drops suppressed findings. May
+  // be called again for the same trial. Thread-safe, except during add_undisturbed() or forget_undisturbed().
   void judge(Trial& trial);
 
-  // Gives the first trial a finding if the command fails without a disturbance.
+  // Adds a finding to the first trial, the baseline run, if the program fails even without an injected fault.
   void judge_undisturbed(std::vector<Trial>& trials);
 
-  // Does both for an undisturbed trial without others, whose nonzero status may therefore be an alarm.
+  // Judges the single fault-free run of `--only none`, whose nonzero exit status may be an intended alarm.
   void judge_alone(Trial& trial);
 
   void warn_of_unused_suppressions() const;
@@ -49,10 +53,11 @@ class Runs {
 
   const Call& call_;
   Criteria criteria_;
-  const OwnStateFolder folder_;  // holds the output of the trials, and ends them if this process is killed
+  // Holds the output files of the runs. Its cleanup also ends their processes if this process is killed.
+  const OwnStateFolder folder_;
   const MergedGaps gaps_{folder_.path()};
   std::vector<Trial> undisturbed_;
-  std::mutex mutex_;  // of the following
+  std::mutex mutex_;  // guards places_ and used_suppressions_
   Places places_;
   std::set<std::string> used_suppressions_;
 };

@@ -8,7 +8,9 @@ ServiceRounds::Period ServiceRounds::period() const {
 }
 
 void ServiceRounds::step() {
-  constexpr int kUndisturbedRounds = 2;  // the second one shows the calls that follow a piece of work
+  // Rounds that must pass if no fault is injected. The second round reveals the API calls that the service makes after
+  // it has handled a piece of work.
+  constexpr int kUndisturbedRounds = 2;
   if (!journal_.has_calls()) return;
   if (end_of_round_ && period_of_round_ == period()) {
     if (period() == Period::During) return;

@@ -1,7 +1,8 @@
 #pragma once
-// Exercises a command that does not exit. Each round runs the workload once, and polls the check for a while. A service
-// may miss what happens before it is ready or during an outage, so only a round that begins afterward has to pass.
-// A trial's run owns it, and calls it in the main thread. What it is given outlives it.
+// Tests a long-running service in rounds. Each round runs the --workload command once, and then polls the --check
+// command for a while. A service may miss work before it is ready or during an outage, so only a round that begins
+// afterward has to pass.
+// For the main thread only. The journal and the outage must outlive the object.
 #include <functional>
 
 #include "explore/outage.hpp"
@@ -10,19 +11,19 @@ namespace clusctl::explore {
 
 class ServiceRounds {
  public:
-  // `passes` runs the line of an option.
+  // `passes` runs the shell command given for "--workload" or "--check", and returns whether it succeeded.
   ServiceRounds(const Journal& journal, Outage& outage, std::function<bool(const char* option)> passes)
       : journal_(journal), outage_(outage), passes_(std::move(passes)) {}
 
-  // Runs the workload or the check, if one is due. Called between looks at the service and its journal.
+  // Runs the workload or the check command, if either is due. Call it periodically while the service runs.
   void step();
 
   int round() const { return round_; }
   bool has_recovered() const { return has_recovered_; }
-  bool has_failed_workload() const { return has_failed_workload_; }  // in the last round
+  bool has_failed_workload() const { return has_failed_workload_; }  // whether the latest workload command failed
 
  private:
-  enum class Period { Before, During, After };  // the disturbance
+  enum class Period { Before, During, After };  // timing relative to the injected fault and its outage
   Period period() const;
 
   const Journal& journal_;

@@ -25,7 +25,8 @@ namespace {
 
 [[noreturn]] void fail_to_use(const std::string& file) { throw Failure{kFailed, "Cannot use " + for_shell(file), {}}; }
 
-// Returns how many bytes it has read without waiting: 0 at the end or from a terminal, nothing if more may come.
+// read_ready_input() reads standard input without blocking, and returns the byte count. It returns 0 at the end of
+// input or for a terminal, and nothing if no data is ready yet.
 #if defined(_WIN32)
 std::optional<std::size_t> read_ready_input(std::span<char> block) {
   const HANDLE input = GetStdHandle(STD_INPUT_HANDLE);
@@ -97,7 +98,7 @@ void Capture::echo(std::FILE* to) {
   for (char block[4'096]; echoed < size && stream.read(block, sizeof block).gcount() > 0; echoed += stream.gcount()) {
     std::string text(block, static_cast<std::size_t>(stream.gcount()));
 #if defined(_WIN32)
-    std::erase(text, '\r');  // the stream adds its own
+    std::erase(text, '\r');  // avoid doubled CRs, because the text-mode stream adds its own
 #endif
     std::fwrite(text.data(), 1, text.size(), to);
   }

@@ -1,6 +1,6 @@
 #pragma once
-// The standard streams of explored commands. They are files, so that every run gets the same input and nothing blocks.
-// A Redirection replaces the stream of this whole process, so no other thread may print or start a program meanwhile.
+// Connects the standard streams of the program under test to files, so that every run gets the same input and no pipe
+// can block.
 #include <cstdint>
 #include <cstdio>
 #include <string>
@@ -10,7 +10,8 @@ namespace clusctl::explore {
 
 using Lines = std::vector<std::string>;
 
-// While it lives, a process that is started reads from the file, or appends to it.
+// Redirects a standard stream to or from a file for this object's lifetime, so that child processes inherit the file.
+// Output is appended. This affects the whole process, so no other thread may print or start a program meanwhile.
 class Redirection {
  public:
   enum Stream { kInput, kOutput, kErrors };
@@ -21,25 +22,25 @@ class Redirection {
 
  private:
   Stream stream_;
-  std::intptr_t before_ = -1;  // a descriptor or a HANDLE
+  std::intptr_t before_ = -1;  // the original stream, as a file descriptor or HANDLE
 };
 
-// Returns the lines that are not empty, within the last so many bytes, as decoded_lines() does.
+// Returns the non-empty lines in the last `most_bytes` bytes of the file, converted to UTF-8.
 Lines read_lines(const std::string& file, std::int64_t most_bytes);
 
-// A file that a command writes.
+// A file that captures one output stream of a child process.
 struct Capture {
   std::string file;
   std::int64_t echoed = 0;
 
-  void echo(std::FILE* to);  // what is new
+  void echo(std::FILE* to);  // prints the bytes that were appended to the file since the last call
 };
 
-// Appends the standard input to a file, if any has arrived. Returns whether it has. A build server may leave a pipe
-// open without writing to it, so this never waits for the first byte. Throws a Failure if the input does not end.
+// Appends all of the standard input to `file`, and returns whether there was any. Never waits for the first byte,
+// because a CI server may leave a pipe open without writing to it. Throws a Failure after 10 seconds or 64 MiB.
 bool save_input(const std::string& file);
 
-// Returns whether there is more of it, and discards a byte.
+// Returns whether more standard input has arrived since save_input(). Consumes one byte of that input.
 bool has_late_input();
 
 }  // namespace clusctl::explore

@@ -52,7 +52,8 @@ std::string name_of_disturbance(const Trial& trial) {
 }
 
 bool fails_one_call(const std::string& name) {
-  const bool is_error = name == clus::fold_case(name);  // such as ERROR_ACCESS_DENIED
+  // An all-uppercase fault name, such as ERROR_ACCESS_DENIED, denotes an injected Win32 error.
+  const bool is_error = name == clus::fold_case(name);
   return is_error || name == clus::config::kLostReply || name == clus::config::kBufferGrows;
 }
 

@@ -1,5 +1,6 @@
 #pragma once
-// The result of one run of the command, with one disturbance or none.
+// A *trial* is one run of the program under test, with at most one injected fault, called a *disturbance*. The
+// *undisturbed* runs are the baseline with which the others are compared. This header holds a trial's results.
 #include <map>
 #include <set>
 #include <string>
@@ -14,79 +15,81 @@ inline constexpr const char* kUndisturbed = "none";
 inline constexpr unsigned long kFirstTimeout_ms = 60'000;
 
 struct CallSite {
-  std::string function;  // of the API; empty: there is no call
-  Json place;            // see config/exploration.hpp
+  std::string function;  // name of the API function; empty if no call is involved
+  Json place;            // the caller's code location, in the format of config/exploration.hpp
 };
 
 inline bool is_cmdlet(const Json& place) { return place.is_object() && place.value("cmdlet", false); }
 
-// Returns what the author of the program has called: a cmdlet, a request of WMI, or else the function.
+// Returns the name of what the program's author called: the cmdlet, the WMI request, or else the API function.
 std::string called_name(const CallSite& site);
 
 struct Finding {
-  std::string kind;  // one of finding_kinds()
+  std::string kind;  // such as "crash" or "leak"; see finding_kinds()
   std::string text;
   CallSite site{};
   Lines details{};
-  std::set<std::string> symptoms{};  // by which causes.hpp recognizes it at other places
+  // Observed effects, by which causes.hpp recognizes the same bug at other call sites.
+  std::set<std::string> symptoms{};
   bool is_doubtful = false;
-  std::string topic{};  // a part of the id that tells apart the kinds of harm at one place
+  std::string topic{};  // kind of harmful action, such as "lost-quorum"; becomes part of the ID
 
-  // From Places::locate():
-  std::string id{};  // equal findings have the same
+  std::string id{};  // identifies the finding across runs; set by Places::locate()
   std::string place{}, short_place{};
-  std::string earlier_id{};  // as 0.3.0 wrote it, for --suppress
+  std::string earlier_id{};  // the ID in the format of release 0.3.0, which --suppress still accepts
 };
 
 std::vector<std::string> finding_kinds();
 
-// What a run is compared by.
+// The observed behavior of one run, which is compared with that of the runs without an injected fault.
 struct Observation {
   struct Fact {
-    std::string kind, value;  // see the operation "test snapshot"
+    std::string kind, value;  // one cluster property; `kind` is "state", "setting" or "hash"
   };
-  // What the program did on its way: see conduct.hpp.
+  // Kinds of disruptive action by the program under test, such as a reboot; see conduct.hpp.
   enum class Action { Shutdown, Interruption, Offline, Overlap };
-  using Actions = std::map<std::pair<Action, std::string>, Lines>;  // by computer or role; a sentence for each time
+  // Maps an action and its computer or role to sentences that describe the occurrences.
+  using Actions = std::map<std::pair<Action, std::string>, Lines>;
 
   Lines output, errors;
   Actions actions;
-  std::map<std::string, Fact> facts;                         // of the clusters at the end, by subject
-  std::set<std::pair<std::string, std::uint32_t>> failures;  // functions with their errors
+  std::map<std::string, Fact> facts;                         // final cluster state, by subject such as "node N1 in C1"
+  std::set<std::pair<std::string, std::uint32_t>> failures;  // API functions that failed, with their error codes
   bool has_retried = false, has_made_changes = false;
-  bool has_outwaited = false;  // a node that stayed away was brought back, because the program still ran
+  bool has_outwaited = false;  // the program waited until a node whose reboot had failed was restored
 
   void add_facts(const Json& snapshot, const std::string& suffix = {});
 };
 
 struct Trial {
   std::string disturbance;
-  bool disturbed = false;  // its call has come, and it was possible
+  bool disturbed = false;  // the program reached the chosen call, and the fault was injected
   bool interrupted = false;
-  int status = 0;  // of the command
+  int status = 0;  // exit status of the program under test
   unsigned long milliseconds = 0;
   std::vector<Finding> findings, doubts;
-  CallSite site;  // of the disturbance
+  CallSite site;  // the call at which the fault was injected
   Lines last_output;
   Observation seen;
-  bool is_settled = false;  // no further undisturbed run can change its verdict, so `seen` is dropped
+  bool is_settled = false;  // the comparison with the baseline is final, so `seen` has been cleared
 
-  // Only of an undisturbed run:
+  // Number of recorded API calls. This field and those below are set only in a run without a fault.
   std::size_t calls = 0;
-  bool truncated = false;  // there were more
+  bool truncated = false;  // a process made more API calls than are recorded
   std::vector<std::string> disturbances;
-  std::vector<Finding> harm;  // see conduct.hpp
+  std::vector<Finding> harm;  // harmful actions in a run without a fault; see conduct.hpp
 };
 
 bool has_kind(const Trial& trial, std::initializer_list<std::string_view> kinds);
 
 std::string name_of_disturbance(const Trial& trial);
 
-// Returns whether a disturbance of that name affects neither the cluster nor any later call.
+// Returns whether the injected fault `name` affects only the result of one call, and not the cluster or later calls.
 bool fails_one_call(const std::string& name);
 
-// The first is for users. The other two pass a whole trial between processes.
+// Returns the trial in the JSON format that `--only --json` prints for users.
 Json json_of(const Trial& trial);
+// Serializes a trial for another clusctl process, which restores it with trial_of().
 Json whole_json_of(const Trial& trial);
 Trial trial_of(const Json& json);
 

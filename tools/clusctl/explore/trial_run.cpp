@@ -17,9 +17,10 @@
 namespace clusctl::explore {
 namespace {
 
-constexpr std::int64_t kCompared = 16 << 20;  // bytes of each stream
+constexpr std::int64_t kCompared = 16 << 20;  // most bytes of stdout, and of stderr, that are compared between runs
 
-// Sanitizers and runtimes name the cause at the beginning of a long report.
+// Appends the `first` leading and `last` trailing lines to `excerpt`. The leading lines matter for stderr, where
+// sanitizers and runtimes name the cause at the start of a long report.
 void add_excerpt(Lines& excerpt, const Lines& lines, std::size_t first, std::size_t last) {
   constexpr std::size_t kLongest = 300;
   for (std::size_t i = 0; i < lines.size(); ++i) {
@@ -117,7 +118,8 @@ class TrialRun {
 
   bool is_workload_broken() const { return service_->has_failed_workload() && trial_.disturbance == kUndisturbed; }
 
-  // A service that exits with an error has reported it, and is left to its supervisor.
+  // Adds a "recovery" finding if the service stopped handling work, or exited. An exit with an error status after an
+  // injected fault is acceptable, because a service manager would restart the service.
   void judge_service() {
     if (trial_.interrupted) return;
     if (is_workload_broken()) {
@@ -158,7 +160,7 @@ class TrialRun {
     if (trial_.status == 0) trial_.seen.add_facts(Session().request("test snapshot"));
   }
 
-  // Runs the shell line of an option.
+  // Runs the shell command that the user gave for `option` (--check or --workload), and returns whether it succeeded.
   bool passes(const char* option) {
     std::error_code ignored;
     std::filesystem::remove(system_path(of_line_.file), ignored);
@@ -197,7 +199,7 @@ class TrialRun {
 
   const Call& call_;
   const OwnStateFolder& folder_;
-  Variables variables_;  // of the command, the workload and the check
+  Variables variables_;  // environment of the program, the workload and the check
   Trial& trial_;
   const Echo echo_;
   const std::chrono::milliseconds timeout_{call_.number("--timeout", kFirstTimeout_ms)};
@@ -207,7 +209,7 @@ class TrialRun {
   Outage outage_{folder_, journal_, timeout_};
   std::optional<ServiceRounds> service_;
   bool is_late_ = false, is_line_late_ = false;
-  bool is_done_ = false;  // the service is no longer needed
+  bool is_done_ = false;  // the service's test is over, so kill the service
 };
 
 constexpr char kInputVariable[] = "CLUSCTL_SANDBOX_INPUT", kEchoVariable[] = "CLUSCTL_SANDBOX_ECHO";
@@ -217,7 +219,7 @@ Trial run_trial_in_sandbox(const Call& call, const std::string& input, Echo echo
   put_variable(kEchoVariable, echo == Echo::On ? "1" : "");
   const sandbox::Outcome outcome = sandbox::repeat_inside(call, input);
   const Json result = Json::parse(outcome.result, nullptr, false);
-  if (!result.is_object())  // the process inside has said why
+  if (!result.is_object())  // the clusctl inside the sandbox has already printed the reason
     throw Failure{outcome.status != 0 ? outcome.status : kFailed, "The run in the sandbox failed.", {}};
   if (result.contains("wrongUsage")) throw WrongUsage{result.value("wrongUsage", ""), call.command->words};
   return trial_of(result);
@@ -241,7 +243,7 @@ Trial run_trial(const Call& call, const std::string& input, Echo echo) {
   if (sandbox::is_needed(call)) return run_trial_in_sandbox(call, input, echo);
   Trial trial;
   trial.disturbance = call.text("--only");
-  trial.interrupted = true;  // unless the command is reached
+  trial.interrupted = true;  // stays set if a signal ends the setup before the program starts
   trial.status = run_in_own_folder(call, [&](const OwnStateFolder& folder, const Variables& variables) {
     trial.interrupted = false;
     TrialRun(call, folder, variables, trial, echo).perform(input);

@@ -1,5 +1,5 @@
 #pragma once
-// Runs the command once in this process.
+// Performs one run of the program under test, as a child of this process.
 #include "command.hpp"
 #include "explore/trial.hpp"
 
@@ -7,11 +7,11 @@ namespace clusctl::explore {
 
 enum class Echo { Off, On };
 
-// Does what `explore --only` asks for, in a new state folder. A process can do so once. The command reads the file
-// `input` if that exists.
+// Runs the program on new simulated clusters with the fault that --only names. Call it at most once per process. The
+// file `input`, if it exists, becomes the program's standard input.
 Trial run_trial(const Call& call, const std::string& input, Echo echo);
 
-// With --sandbox, run_trial() gives each trial a new sandbox. This is its other half, in there.
+// Performs the run inside the sandbox of --sandbox, and passes the result to the clusctl outside.
 int run_trial_for_outside(const Call& call);
 
 }  // namespace clusctl::explore

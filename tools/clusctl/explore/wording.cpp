@@ -11,7 +11,7 @@ namespace {
 
 using Vocabulary = std::initializer_list<std::string_view>;
 
-// Returns the words in capitals, each between spaces.
+// Splits the text into uppercase words, each surrounded by spaces. Also splits camelCase.
 std::string spaced_words(const std::string& text) {
   std::string words = " ";
   unsigned char before = 0;
@@ -41,14 +41,15 @@ bool means_nothing(const std::string& text) {
   return std::ranges::find(all, clus::fold_case(text)) != all.end();
 }
 
-// Leaves out words that are denied, as in "no errors" and "failed: 0".
+// Returns the words of the values in uppercase, without negated words such as those in "no errors" and "failed: 0".
 std::string stated_words(const std::vector<OutputValue>& values) {
   std::string text;
   for (std::size_t i = 0; i < values.size(); ++i) {
     const OutputValue& each = values[i];
     const bool is_denied =
         (!each.name.empty() && means_nothing(each.name)) || (i + 1 < values.size() && values[i + 1].text == "0");
-    const bool is_status = each.text == clus::fold_case(each.text);  // as in "OK - 0 nodes"
+    // Always keep an uppercase status word: in "OK - 0 nodes", the 0 does not negate "OK".
+    const bool is_status = each.text == clus::fold_case(each.text);
     if (each.is_field || is_status || !is_denied) text += each.text + ' ';
   }
   return spaced_words(text);
@@ -69,7 +70,7 @@ bool is_count(const std::string& text) {
   return !text.empty() && text.find_first_not_of("0123456789") == std::string::npos;
 }
 
-// In "OK: 0 down", the number is no flag.
+// Returns whether the value is a flag named like "ok" or "healthy", rather than a count as in "OK: 0 down".
 bool is_health_flag(const OutputValue& value) {
   const std::string name = spaced_words(value.name);
   return has_any_of(name, {" OK ", " HEALTHY "}) && !has_any_of(name, {" NOT "}) && !has_failure_word(name) &&
@@ -81,7 +82,8 @@ bool is_alarm(const OutputValue& value) {
   return has_failure_word(spaced_words(value.text)) || is_one_of(value.text, {"DOWN", "DEGRADED"});
 }
 
-// Not so in "not OK", "2 ok", "healthy: false" or "cannot tell whether it is OK".
+// Returns whether the value says that all is well. That is not the case in "not OK", "2 ok", "healthy: false" or
+// "cannot tell whether it is OK".
 bool is_all_clear(const OutputValue& value, bool follows_failure, bool is_last) {
   if (is_health_flag(value)) return is_one_of(value.text, {"TRUE", "YES", "1"});
   if (!is_one_of(value.text, {"OK", "HEALTHY", "PASSED"})) return false;
@@ -138,11 +140,11 @@ bool replaces_alarm(const std::set<std::string>& alarms, const std::vector<Outpu
   return false;
 }
 
-// PowerShell 7 begins with "Verb-Noun:", and Windows PowerShell with "Verb-Noun :". "SQL-A:" is a computer.
 bool is_unhandled_error(const std::string& line) {
   const std::string command = line.substr(0, line.find_first_of(" :"));
   const std::size_t dash = command.find('-');
   const auto is_capital = [&](std::size_t at) { return std::isupper(static_cast<unsigned char>(command[at])) != 0; };
+  // Match "Verb-Noun:" (PowerShell 7) and "Verb-Noun :" (Windows PowerShell), but no computer name such as "SQL-A:".
   return dash != std::string::npos && is_capital(0) && std::islower(static_cast<unsigned char>(command[1])) != 0 &&
          is_capital(dash + 1) && command != "Write-Error" && command.find('.') == std::string::npos &&
          line.find(':') <= command.size() + 1;

@@ -1,28 +1,31 @@
 #pragma once
-// Guesses what English output means. Pure. A guess never excuses an exit status or a cluster: see comparison.hpp.
+// Heuristics that guess whether a program's English output reports a failure or says that all is well. A guessed error
+// report never excuses a wrong exit status or cluster state; see comparison.hpp.
 #include <set>
 
 #include "explore/output_values.hpp"
 
 namespace clusctl::explore {
 
-// Returns whether values name a failure or one of its codes. "errors: 0" does not, and "success: false" does.
+// Returns whether the output values report a failure or mention one of the error `codes`. For example, "success: false"
+// reports a failure, and "errors: 0" does not.
 bool names_failure(const std::vector<OutputValue>& values, const std::set<std::uint32_t>& codes = {});
 
-// Leaves out a code that only equals a new count, as when "groups: 6" becomes "groups: 5". A 0 may have been a code.
+// Returns the error `codes` without those that merely equal a changed count, as when "groups: 6" (`gone`) becomes
+// "groups: 5" (`come`). A value that was 0 is not taken for a count, because it may be a result code.
 std::set<std::uint32_t> without_counts(std::set<std::uint32_t> codes, const std::vector<OutputValue>& gone,
                                        const std::vector<OutputValue>& come);
 
-// Returns whether they say that all is well, and name no failure.
+// Returns whether the output values contain a word such as "OK" or "healthy", and report no failure.
 bool gives_all_clear(const std::vector<OutputValue>& values);
 
-// Returns the names of values such as "CRITICAL" or "DOWN".
+// Returns the names (keys, columns or preceding words) of the output values that signal an alarm, such as "CRITICAL".
 std::set<std::string> names_of_alarms(const std::vector<OutputValue>& values);
 
-// Returns whether a value such as "OK" has one of those names, whatever else has come.
+// Returns whether one of the values named in `alarms`, which signaled an alarm before, now says "OK" or the like.
 bool replaces_alarm(const std::set<std::string>& alarms, const std::vector<OutputValue>& come);
 
-// Returns whether it is the first line of an error that PowerShell prints because the script has not handled it.
+// Returns whether `line` begins an error that PowerShell printed because the script did not handle it.
 bool is_unhandled_error(const std::string& line);
 
 }  // namespace clusctl::explore
