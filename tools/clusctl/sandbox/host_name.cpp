@@ -14,7 +14,7 @@
 namespace clusctl::sandbox {
 namespace {
 
-// gethostname() may be that of our preloaded library.
+// Reads the host name from /proc, because the preloaded library may intercept gethostname().
 std::string kernel_host_name() {
   std::string name;
   std::ifstream("/proc/sys/kernel/hostname") >> name;
@@ -30,7 +30,6 @@ bool write_setting(const char* path, std::string_view text) {
 
 }  // namespace
 
-// The user is never root here, so the capabilities of the new user namespace end when the program starts.
 clus::Spawned spawn_with_host_name(const std::vector<std::string>& command, const Variables& variables,
                                    clus::SpawnOptions options) {
   options.environment = environment_with(variables);
@@ -42,6 +41,8 @@ clus::Spawned spawn_with_host_name(const std::vector<std::string>& command, cons
     return clus::spawn_program(command, options);
   constexpr int kNaming = 1;
   clus::SpawnOptions naming = options;
+  // Set the host name in new user and UTS namespaces. The sandbox's user is never root, so the capabilities gained here
+  // are dropped at exec.
   naming.prepare = [&, users = identity_map(getuid()), groups = identity_map(getgid())] {
     const bool is_named = unshare(CLONE_NEWUSER | CLONE_NEWUTS) == 0 && write_setting("/proc/self/setgroups", "deny") &&
                           write_setting("/proc/self/uid_map", users) && write_setting("/proc/self/gid_map", groups) &&

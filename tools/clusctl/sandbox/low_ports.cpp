@@ -13,13 +13,14 @@
 
 namespace clusctl::sandbox {
 
-// A process cannot leave a user namespace, so a child enters it. Entering one's own fails, which protects the host's setting.
 void open_low_ports(pid_t inside) {
   const clus::Descriptor network(open(("/proc/" + std::to_string(inside) + "/ns/net").c_str(), O_RDONLY | O_CLOEXEC));
   const clus::Descriptor owner(network ? ioctl(*network, NS_GET_USERNS) : -1);
+  // Enter the sandbox's namespaces in a child, because a process cannot leave a user namespace again.
   const pid_t child = owner ? fork() : -1;
   if (child > 0) waitpid(child, nullptr, 0);
   if (child != 0) return;
+  // setns() fails for the caller's own user namespace, which keeps this code from changing the host's setting.
   if (setns(*owner, CLONE_NEWUSER) != 0 || setns(*network, CLONE_NEWNET) != 0) _exit(1);
   const int setting = open("/proc/sys/net/ipv4/ip_unprivileged_port_start", O_WRONLY | O_CLOEXEC);
   _exit(setting >= 0 && write(setting, "0", 1) == 1 ? 0 : 1);

@@ -3,8 +3,8 @@
 
 namespace clusctl::sandbox {
 
-// Lets the programs in the network namespace of this process bind the ports below 1024. The process outside does that,
-// so nothing inside needs a capability. If the system refuses, those ports stay closed.
+// Lets programs in the network namespace of process `inside` bind ports below 1024. Called from outside the sandbox, so
+// that nothing inside needs a capability. If the system refuses, those ports stay privileged.
 void open_low_ports(pid_t inside);
 
 }  // namespace clusctl::sandbox

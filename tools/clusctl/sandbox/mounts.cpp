@@ -20,7 +20,7 @@ namespace {
 using Path = std::filesystem::path;
 using clus::config::variable_called;
 
-// Returns an empty path for one that does not exist.
+// Returns the canonical path, or an empty path if the file does not exist.
 Path resolved(const Path& path) {
   std::error_code ignored;
   return canonical(path, ignored);
@@ -39,7 +39,8 @@ Path user_folder(const char* variable, const char* in_home) {
   return is_directory(status_of(folder)) ? folder : Path();
 }
 
-// The kernel writes a space as \040. A file that is mounted by itself has a root other than "/".
+// Maps each mount point in /proc/self/mountinfo to the mount's root, which is not "/" for a bind-mounted file. Decodes
+// octal escapes in mount points, such as \040 for a space.
 std::map<Path, std::string> roots_by_mount_point() {
   std::map<Path, std::string> roots;
   std::ifstream table("/proc/self/mountinfo");
@@ -69,12 +70,13 @@ class Mounts {
     }
   }
 
-  // A folder that the user has named keeps its rule.
+  // Mounts an overlay on the Wine prefix if possible, unless the user has chosen another access for that folder.
   void add_wine_prefix(const Path& prefix, Overlays overlays) {
     if (overlays == Overlays::Usual && can_overlay(prefix)) rules_.emplace(prefix, Access::Overlay);
   }
 
-  // Without an overlay, programs get a new folder, unless that would hide the user's PowerShell modules and settings.
+  // Makes an XDG folder writable through an overlay. Without overlays, points `variable` to a new empty folder, unless
+  // that would hide the user's PowerShell modules and settings.
   void add_user_folder(const char* variable, const char* in_home, Overlays overlays) {
     const Path folder = user_folder(variable, in_home);
     if (!folder.empty() && (access_to(folder) == Access::Writable || rules_.contains(folder))) return;
@@ -88,7 +90,8 @@ class Mounts {
     }
   }
 
-  // Shows a folder that would be hidden. A file comes with its folder, unless that is /tmp or the like.
+  // Mounts a path read-only if the sandbox would otherwise hide it. For a file, mounts the whole parent folder, unless
+  // that is itself a mount such as /tmp.
   void reveal(const Path& given) {
     Path path = resolved(given);
     const auto found = status_of(path);
@@ -97,14 +100,16 @@ class Mounts {
     rules_.emplace(path, Access::ReadOnly);
   }
 
-  // /run has the host's services, so a mere mention does not reveal it. A link needs its own folder, too.
+  // Makes a path from the command line or environment visible in the sandbox, along with the folder of a symbolic link.
+  // Skips paths under /run, which holds the host's service sockets.
   void reveal_mentioned(const Path& path) {
     if (is_below(resolved(path), "/run")) return;
     reveal(path);
     if (std::error_code ignored; is_symlink(path, ignored)) reveal(path.parent_path());
   }
 
-  // A container's sockets may belong to another network namespace, but then they are mount points.
+  // Mounts /dev/null over the host's visible Unix sockets. Besides /proc/net/unix, checks the mount points, because a
+  // socket that is mounted into a container may belong to another network namespace.
   void cover_sockets() {
     std::set<Path> candidates;
     for (const auto& [point, root] : mounted_)
@@ -158,13 +163,14 @@ class Mounts {
   }
 
   const std::map<Path, std::string> mounted_ = roots_by_mount_point();
-  std::map<Path, Access> rules_{{"/", Access::ReadOnly}};  // a folder sorts before what it contains
+  // Sorted by path, so that each folder is mounted before its contents.
+  std::map<Path, Access> rules_{{"/", Access::ReadOnly}};
   std::vector<std::string> last_words_;
 };
 
 std::string configuration_file() try {
   return clus::config::expanded_path(variable_called("CLUSAPI_CONFIG"), clus::config::system_environment());
-} catch (const clus::config::RefusedPath&) {  // the library reports it
+} catch (const clus::config::RefusedPath&) {  // the cluster library reports the invalid path later
   return {};
 }
 
@@ -193,7 +199,7 @@ std::vector<std::string> mount_arguments(const Call& call, const std::string& sh
   Mounts mounts;
   mounts.set("/dev", Access::Devices);
   mounts.set("/proc", Access::Processes);
-  // Root can write these without any capability.
+  // Mount these kernel settings read-only, because root can write them even without capabilities.
   for (const char* each : {"/proc/sys", "/proc/sysrq-trigger"}) mounts.set(each, Access::ReadOnly);
   for (const char* each : {"/dev/shm", "/run", "/var/run", "/tmp", "/var/tmp"}) mounts.set(each, Access::Empty);
   mounts.set_named(call, "--readable", Access::ReadOnly);

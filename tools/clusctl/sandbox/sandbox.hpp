@@ -1,36 +1,36 @@
 #pragma once
-// The option --sandbox. It contains careless programs, not hostile ones.
+// Implements the option --sandbox, which confines careless programs, but not hostile ones.
 //
-//   clusctl (outside) --> bwrap --> clusctl (inside, with the same command line) --> the command
+//   clusctl (outside) --> bwrap --> clusctl (inside, with the same command line) --> the user's command
 //
-// The whole run happens inside, so resource DLLs and the checks of `explore` are contained too, and share the command's
-// loopback. The process outside forwards signals, and owns the *shared folder*, in which the state folder is created.
-// If it is killed, the sandbox ends with it. mounts.hpp says which files the sandbox sees.
+// The whole run happens inside, so resource DLLs and the checks of `explore` are confined too, and share the command's
+// loopback interface. The outer clusctl forwards signals, and owns the *shared folder*, in which the inner clusctl
+// stores the cluster state. If the outer clusctl is killed, the sandbox ends too. mounts.hpp lists the visible files.
 #include <string>
 
 #include "command.hpp"
 
 namespace clusctl::sandbox {
 
-// Throws WrongUsage if the options do not fit together.
+// Throws WrongUsage if --writable, --overlay or --readable is given without --sandbox.
 void check_options(const Call& call);
 
-// Returns whether this process must call repeat_inside() instead of doing the work.
+// Returns whether --sandbox was given and this process is still outside the sandbox, and so must call repeat_inside().
 bool is_needed(const Call& call);
 
 struct Outcome {
   int status = 0;
-  std::string result;  // what the process inside has handed over
+  std::string result;  // the text that the clusctl inside the sandbox passed to hand_over()
 };
 
-// Runs the command line of this process in a new sandbox, which can also read `file`. Throws a Failure with the remedy
-// if the sandbox cannot be set up. Nothing has run then.
+// Runs this process's command line again in a new sandbox, in which `file` is also readable. If the sandbox cannot be
+// set up, runs nothing and throws a Failure that suggests a remedy.
 Outcome repeat_inside(const Call& call, const std::string& file = {});
 
-// In the process that repeat_inside() has started, reports that the sandbox is set up. Call it first in any process.
+// Must be called first in every clusctl process. Inside a new sandbox, notifies the outer clusctl that setup is done.
 void arrive();
 
-// Returns the shared folder in that process, and otherwise an empty string.
+// Returns the writable folder shared with the outer clusctl, or an empty string if this is not the inner clusctl.
 const std::string& shared_folder();
 
 void hand_over(const std::string& result);

@@ -26,9 +26,11 @@ namespace {
 
 using Arguments = std::vector<std::string>;
 
-// Only for the clusctl inside: the descriptor of the real standard error, followed by the shared folder.
+// Environment variable for the clusctl inside the sandbox: the descriptor of the original standard error, followed by
+// the path of the shared folder.
 constexpr char kArrivalVariable[] = "CLUSCTL_SANDBOX_ARRIVAL";
-constexpr char kResultFile[] = "/result", kHostsFile[] = "/hosts";  // in the shared folder
+// Files in the folder that the sandbox shares with the outer clusctl.
+constexpr char kResultFile[] = "/result", kHostsFile[] = "/hosts";
 
 std::string folder_of_arrival;
 
@@ -42,9 +44,8 @@ std::string contents_of(const std::string& file) {
   return contents.str();
 }
 
-// ---- the command line of bwrap --------------------------------------------------------------------------------------
-
-// An invalid name is refused inside.
+// Adds the bwrap arguments that set the host name to the node of --as, and list that name in /etc/hosts. Ignores an
+// invalid name, which the clusctl inside the sandbox rejects later.
 void add_host_name(const Call& call, const std::string& shared, Arguments& words) {
   if (std::string why; !clus::model::check_name(call.text("--as"), why)) return;
   const std::string name(clus::first_label(call.text("--as")));
@@ -56,11 +57,13 @@ void add_host_name(const Call& call, const std::string& shared, Arguments& words
     words.insert(words.end(), {"--ro-bind", shared + kHostsFile, "/etc/hosts"});
 }
 
-// The new session keeps "kill 0" from the caller's process group, and the program from typing into its terminal.
+// Returns the bwrap arguments that isolate the sandbox. --new-session keeps "kill 0" from reaching the caller's process
+// group, and keeps the program from injecting input into the caller's terminal.
 Arguments isolation_arguments() {
   Arguments words{"--unshare-all", "--unshare-user", "--cap-drop", "ALL", "--new-session", "--die-with-parent"};
   if (geteuid() == 0)
-    words.insert(words.end(), {"--uid", "65534"});  // as user 0, host_name.hpp would need a capability
+    // Map root to nobody, because as root, giving a program its own host name would need a capability.
+    words.insert(words.end(), {"--uid", "65534"});
   words.insert(words.end(),
                {"--unsetenv", "TMPDIR", "--unsetenv", "XDG_RUNTIME_DIR", "--setenv", kInsideVariable, "1"});
   if (are_messages_json()) words.insert(words.end(), {"--setenv", "CLUSCTL_MESSAGES", "json"});
@@ -75,16 +78,15 @@ void add_own_command_line(Arguments& words) {
   while (std::getline(line, word, '\0')) words.push_back(word);
 }
 
-// ---- its process ----------------------------------------------------------------------------------------------------
-
 struct Started {
   pid_t bwrap = 0;
-  pid_t inside = 0;  // 0: the setup has failed, and bwrap has ended
+  pid_t inside = 0;  // PID of the clusctl in the sandbox; 0 if the setup failed
   std::string complaint{};
 };
 
-// The socket is the standard error of bwrap. The clusctl inside sends a null character on it, to which the kernel adds
-// its process ID as we see it. It then waits until we close the socket.
+// Waits until the clusctl inside the sandbox has started, or bwrap has failed. `socket` carries bwrap's standard error.
+// The inner clusctl sends a null byte on it, to which the kernel attaches the sender's PID in our namespace, and then
+// waits until we close the socket.
 void await_arrival(int socket, Started& started) {
   while (started.inside == 0) {
     std::array<char, 1024> text{};
@@ -101,7 +103,8 @@ void await_arrival(int socket, Started& started) {
   }
 }
 
-// bwrap would die of a signal instead of forwarding it, so it starts with those blocked.
+// Starts bwrap and waits until the sandbox is set up or has failed. Blocks the forwarded signals in bwrap, which would
+// otherwise die of them.
 Started start_bwrap(const Call& call, const std::string& shared, const Arguments& mounts) {
   std::array ends{-1, -1};
   const int on = 1;
@@ -139,7 +142,8 @@ Started start_sandbox(const Call& call, const std::string& shared, const std::st
   if (started.inside != 0) return started;
   constexpr char kForOverlays[] = "An overlay needs bubblewrap 0.11, Linux 5.11 and a local file system.";
   const auto lacks_overlays = [&] { return started.complaint.find("overlay") != std::string::npos; };
-  // Any failure gets a second try, because a socket that was to be covered may just have been deleted.
+  // Retry once, without the optional overlays if bwrap complained of them. Retry other failures too, because a host
+  // socket that was to be hidden may just have been deleted.
   const Overlays overlays = lacks_overlays() ? Overlays::OnlyNamed : Overlays::Usual;
   started = start_bwrap(call, shared, mount_arguments(call, shared, file, overlays));
   if (started.inside == 0)
@@ -156,7 +160,8 @@ Started start_sandbox(const Call& call, const std::string& shared, const std::st
   return started;
 }
 
-// A terminal signals a whole process group, but that of the sandbox has left it.
+// Forwards signals to the sandbox until bwrap exits, and returns the wait status. A terminal's signal goes to the whole
+// process group inside, because the sandbox has its own session and so does not receive it directly.
 int forward_signals_until_end(const Started& started) {
   sigset_t awaited = passed_on();
   sigaddset(&awaited, SIGCHLD);
@@ -184,14 +189,16 @@ Outcome repeat_inside(const Call& call, const std::string& file) {
   folder.expect_no_processes();
   Outcome outcome{WEXITSTATUS(status), contents_of(shared + kResultFile)};
   for (const char* each : {kResultFile, kHostsFile}) std::filesystem::remove(shared + each, ignored);
-  if (!std::filesystem::is_empty(shared, ignored)) folder.keep();  // the run has kept its state folder
+  // Keep the shared folder if the run has left its cluster state there, as with --keep.
+  if (!std::filesystem::is_empty(shared, ignored)) folder.keep();
   return outcome;
 }
 
-// bwrap is process 1. That test keeps a copied environment from turning --sandbox off.
 void arrive() {
   std::istringstream given(clus::config::variable_called(kArrivalVariable));
   int errors = -1;
+  // In a sandbox, bwrap has PID 1 and this process has PID 2. Check that, so that a copied environment variable cannot
+  // make an unconfined process skip --sandbox.
   if (getpid() != 2 || !(given >> errors)) return;
   std::getline(given, folder_of_arrival, '\0');
   put_variable(kArrivalVariable, {});
