@@ -18,13 +18,14 @@ extern "C" {
 namespace clusctl::ui {
 namespace {
 
-// Nothing here starts a program, or reads or writes a file. A real resource runs only what root's allowlist permits.
+// Commands that the web UI may run concurrently. None starts a program or accesses a user's file. Resources of a real
+// cluster run only what root's allowlist permits.
 constexpr std::string_view kCommandsOfPage[] = {
     "node pause",    "node resume",     "group create",    "group online",     "group offline",
     "group move",    "resource create", "resource online", "resource offline", "resource restart",
     "resource fail", "fault add",       "fault clear"};
 
-// These share the text of fault_cause(), so they take turns. No fault can make them slow.
+// Commands that the web UI may run, but only one at a time. Injected faults cannot delay them, so the wait is short.
 constexpr std::string_view kCommandsInTurn[] = {"node down",      "node up",       "quorum cut",
                                                 "quorum restore", "cluster split", "cluster heal"};
 
@@ -54,7 +55,7 @@ BOOL WINAPI report_phase(PVOID reporter, CLUSTER_SETUP_PHASE phase, CLUSTER_SETU
                                        {"percent", percent},
                                        {"object", narrow(object)},
                                        {"status", text_of_status(status)}});
-  return TRUE;  // also when the page has gone
+  return TRUE;  // never cancel the creation, even if the browser has disconnected
 }
 
 }  // namespace

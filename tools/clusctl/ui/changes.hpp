@@ -1,5 +1,5 @@
 #pragma once
-// What the page can do to clusters. Failures are thrown.
+// The operations by which the web UI changes clusters. The functions throw on failure.
 #include <functional>
 #include <string>
 #include <vector>
@@ -9,15 +9,15 @@
 
 namespace clusctl::ui {
 
-// Runs a command of clusctl in this process, if the page may use it. It does not wait for the change. `options` has an array
-// of values for each option: {"--node": ["N1"], "--hang": []}.
+// Runs a clusctl command in this process, if the web UI is allowed to use it. Does not wait for the cluster to complete
+// the change. `options` maps each option to an array of values: {"--node": ["N1"], "--hang": []}.
 void run_for_page(const std::string& cluster, const std::string& command, std::vector<std::string> words,
                   const Json& options);
 
-// Gets each call of the progress callback: "phase", "type", "severity", "percent", "object" and "status".
+// Receives each progress report of CreateCluster, with "phase", "type", "severity", "percent", "object" and "status".
 using Reporter = std::function<void(const Json& report)>;
 
-// Returns the name of the new cluster as "created", and a "warning" if it is incomplete.
+// Creates a cluster. Returns its name as "created", plus a "warning" if the creation was incomplete.
 Json create_for_page(const NewCluster& wanted, Reporter reporter);
 
 }  // namespace clusctl::ui

@@ -24,7 +24,7 @@ std::uint16_t port_asked_for(const Call& call) {
 
 int serve(const Call& call) {
   const std::uint16_t wanted_port = port_asked_for(call);
-  read_clusters();  // a configuration that cannot be used is told here
+  read_clusters();  // report an unusable configuration before the server starts
   const std::string secret = new_secret();
   Routes routes(secret, call.cluster);
   clus::net::HttpServer server(
@@ -35,18 +35,19 @@ int serve(const Call& call) {
     throw Failure{kFailed, std::string(clus::cause::kept_for(port.error())),
                   wanted_port != 0 ? "Leave out --port to get a free one." : ""};
 
-  // What follows the # is not sent to the server, and the page takes it out of the address.
+  // Put the secret in the URL fragment, which browsers do not send. The page then removes it from the address bar.
   const std::string address = "http://127.0.0.1:" + std::to_string(*port) + "/#secret=" + secret;
   catch_interrupt();
   if (std::puts(address.c_str()) < 0 || std::fflush(stdout) != 0) return kFailed;
   std::fputs("Anyone with this URL can view and change your clusters. Press Ctrl+C to stop.\n", stderr);
   std::fflush(stderr);
-  discard_output();  // the commands that the page runs print "pending" and the like
+  discard_output();  // hide the output of commands that the web page runs
   const std::string signpost = call.has("--no-browser") ? std::string() : open_browser(address);
   wait_for_interrupt();
   remove_signpost(signpost);
-  std::_Exit(
-      kDone);  // at once: a fault may keep a call waiting for an hour, and a cluster survives any end of a program
+  // Exit without waiting for other threads: an injected fault may block a call for an hour, and clusters survive an
+  // abrupt exit of their client.
+  std::_Exit(kDone);
 }
 
 }  // namespace

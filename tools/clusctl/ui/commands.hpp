@@ -1,5 +1,5 @@
 #pragma once
-// The command `ui`.
+// The command `clusctl ui`, which serves the web UI.
 #include <vector>
 
 #include "../command.hpp"

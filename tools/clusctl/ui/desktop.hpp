@@ -1,11 +1,11 @@
 #pragma once
-// What `ui` asks of the system.
+// The platform-specific functions of `clusctl ui`: opening a browser, and waiting for Ctrl+C.
 #include <string>
 
 namespace clusctl::ui {
 
-// Shows an address in the user's browser, if there is one. Other users can read command lines. So the browser is given a
-// *signpost*: a file that only this user can read, and that leads to the address. Returns its path; empty: there is none.
+// Opens a URL in the user's browser, if any. Other users can read command lines, so the browser gets the secret URL
+// through a private redirect file, the *signpost*. Returns that file's path, or an empty string.
 std::string open_browser(const std::string& address);
 void remove_signpost(const std::string& path);
 
@@ -13,10 +13,10 @@ inline std::string signpost_to(const std::string& address) {
   return R"(<!DOCTYPE html><title>clusctl</title><meta http-equiv="refresh" content="0;url=)" + address + "\">\n";
 }
 
-// Nothing more is written to standard output.
+// Redirects standard output to the null device.
 void discard_output();
 
-// Ctrl+C and its like no longer end the program. They end the wait, also if they came before it.
+// Makes Ctrl+C and similar signals end the current or next wait_for_interrupt(), instead of the process.
 void catch_interrupt();
 void wait_for_interrupt();
 

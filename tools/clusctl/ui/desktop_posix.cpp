@@ -24,18 +24,18 @@ std::string variable(const char* name) {
   return value ? value : "";
 }
 
-void tell_no_browser(const std::string& what, int error) {
+void report_no_browser(const std::string& what, int error) {
   std::fprintf(stderr, "Cannot open a browser: %s: %s. Open the address yourself.\n", one_line(what).c_str(),
                std::strerror(error));
 }
 
-// The browser has a session of its own, so Ctrl+C does not end it. It gets none of the server's sockets.
+// Starts the browser in its own session, so that Ctrl+C does not end it. The browser inherits no server sockets.
 void start_browser(const std::string& program, const std::string& file) {
   const clus::Spawned child =
       clus::spawn_program({program, file}, {.searches_path = true,
                                             .streams = {clus::SpawnOptions::kNullDevice, STDOUT_FILENO, STDOUT_FILENO},
                                             .leads = clus::SpawnOptions::Leads::Session});
-  if (child.id == 0) return tell_no_browser(program, child.failure.code);
+  if (child.id == 0) return report_no_browser(program, child.failure.code);
   std::thread([child] { waitpid(child.id, nullptr, 0); }).detach();
 }
 
@@ -46,15 +46,15 @@ std::string open_browser(const std::string& address) {
   if (chosen.empty() && variable("DISPLAY").empty() && variable("WAYLAND_DISPLAY").empty()) return {};
   const std::string suffix = ".html", text = signpost_to(address);
   std::string path = (folder.starts_with('/') ? folder : "/tmp") + "/clusctl-ui-XXXXXX" + suffix;
-  const int file = mkstemps(path.data(), static_cast<int>(suffix.size()));  // for its owner alone
+  const int file = mkstemps(path.data(), static_cast<int>(suffix.size()));  // only the owner can read this file
   if (file < 0) {
-    tell_no_browser(path, errno);
+    report_no_browser(path, errno);
     return {};
   }
   if (write(file, text.data(), text.size()) == static_cast<ssize_t>(text.size()))
     start_browser(chosen.empty() ? "xdg-open" : chosen, path);
   else
-    tell_no_browser(path, errno);
+    report_no_browser(path, errno);
   close(file);
   return path;
 }
@@ -74,7 +74,7 @@ void catch_interrupt() {
   sem_init(&interrupts, 0, 0);
   for (const int number : {SIGINT, SIGTERM, SIGHUP}) {
     if (std::signal(number, [](int) { sem_post(&interrupts); }) == SIG_IGN)
-      std::signal(number, SIG_IGN);  // as by nohup
+      std::signal(number, SIG_IGN);  // keep ignoring a signal that was ignored at startup, as under nohup
   }
 }
 

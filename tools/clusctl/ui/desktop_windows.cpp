@@ -1,5 +1,5 @@
 #include <windows.h>
-// After windows.h.
+// shellapi.h must come after windows.h.
 #include <shellapi.h>
 
 #include <cstdio>
@@ -27,8 +27,8 @@ bool write_new_file(const Wide& path, const std::string& text) {
 
 }  // namespace
 
-// Unlike TEMP, the folder LOCALAPPDATA is never shared by users.
 std::string open_browser(const std::string& address) {
+  // Put the file with the secret URL in LOCALAPPDATA, which, unlike TEMP, is never shared between users.
   const wchar_t* const folder = _wgetenv(L"LOCALAPPDATA");
   const std::string path = folder ? narrow(folder) + "\\clusctl-ui-" + new_secret().substr(0, 12) + ".html" : "";
   constexpr INT_PTR kLastError = 32;

@@ -24,7 +24,7 @@ Json property_rows(const Target& target, Which which) {
   return rows;
 }
 
-// With ids, because names may have brackets themselves.
+// Returns the resource's dependency expression. It refers to resources by ID, since names may contain brackets.
 std::string needs_of(HRESOURCE resource) {
   std::string needs;
   check(read_text(

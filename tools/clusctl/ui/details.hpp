@@ -1,17 +1,16 @@
 #pragma once
-// What the page reads only when somebody asks for it.
+// Reads the data that the web UI loads only on demand: an object's details, and the choices for form fields.
 #include <string>
 
 #include "json.hpp"
 
 namespace clusctl::ui {
 
-// Returns the record of `clusctl KIND show --json`, with "common" and "private": arrays of properties. A group also has
-// "graph": records of its first resources, each with "needs", its dependency expression with ids. Failures are thrown.
-// Returns null while reading would use up a fault.
+// Returns an object as `clusctl KIND show --json` prints it, plus the property arrays "common" and "private". A group
+// also has "graph": its first 200 resources, each with its dependency expression as "needs". Throws on failure.
 Json read_details(const std::string& cluster, const std::string& kind, const std::string& name);
 
-// Returns the values for each option of `fault add` that has some to choose from. What cannot be read is left out.
+// Returns the selectable values for each option of `clusctl fault add` that has any. Omits names that cannot be read.
 Json read_choices(const std::string& cluster);
 
 }  // namespace clusctl::ui

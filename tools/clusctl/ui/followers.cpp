@@ -9,14 +9,15 @@
 namespace clusctl::ui {
 namespace {
 
-constexpr std::chrono::minutes kLingering{1};  // so a page that is loaded again finds its timeline
+// How long a cluster is still watched after its last page has closed, so that a reloaded page keeps its event history.
+constexpr std::chrono::minutes kIdleLifetime{1};
 
 void send_to_all(std::list<Listener>& listeners, const Json& message) {
   const std::string line = line_of(message);
   for (Listener& each : listeners) each.reply.line(line);
 }
 
-void tell_next_change(Observer& observer, std::list<Listener>& listeners) {
+void send_next_change(Observer& observer, std::list<Listener>& listeners) {
   if (const Json change = observer.next_change(); !change.is_null()) send_to_all(listeners, change);
   listeners.remove_if([](const Listener& each) { return each.caller->gone(); });
 }
@@ -39,7 +40,7 @@ void Followers::follow(const std::string& cluster) {
   std::list<Listener> listeners;
   auto last_heard = std::chrono::steady_clock::now();
   for (;;) {
-    tell_next_change(observer, listeners);
+    send_next_change(observer, listeners);
     if (observer.was_renamed()) break;
     std::list<Listener> arrived;
     {
@@ -47,13 +48,13 @@ void Followers::follow(const std::string& cluster) {
       arrived.swap(newcomers_[cluster]);
       const auto now = std::chrono::steady_clock::now();
       if (!listeners.empty() || !arrived.empty()) last_heard = now;
-      if (now - last_heard > kLingering) return (void)newcomers_.erase(cluster);
+      if (now - last_heard > kIdleLifetime) return (void)newcomers_.erase(cluster);
     }
     if (!arrived.empty()) send_to_all(arrived, observer.whole());
     listeners.splice(listeners.end(), arrived);
   }
-  start(cluster);  // who asks for the old name from now on means another cluster
-  while (!listeners.empty()) tell_next_change(observer, listeners);
+  start(cluster);  // the cluster was renamed, so a new thread serves future requests for the old name
+  while (!listeners.empty()) send_next_change(observer, listeners);
 }
 
 }  // namespace clusctl::ui

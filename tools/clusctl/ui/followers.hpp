@@ -1,5 +1,5 @@
 #pragma once
-// Tells pages what happens. Each cluster that a page shows has one thread, however many pages there are.
+// Streams cluster changes to the open pages of the web UI. One thread per cluster serves all pages that show it.
 #include <list>
 #include <map>
 #include <memory>
@@ -15,10 +15,11 @@ struct Listener {
   clus::net::Reply reply;
 };
 
-// Has to stay until the program ends.
+// Manages the threads that stream cluster changes to browsers. The threads are detached, so this object must live until
+// the process exits.
 class Followers {
  public:
-  // The listener gets the whole picture, and then each change, until it goes.
+  // Sends the listener a full snapshot of the cluster, and then each change, until the listener disconnects.
   void add(const std::string& cluster, Listener listener);
 
  private:
@@ -26,7 +27,9 @@ class Followers {
   void follow(const std::string& cluster);
 
   std::mutex mutex_;
-  std::map<std::string, std::list<Listener>> newcomers_;  // has an entry for each thread that takes some
+  // Listeners that their cluster's thread has not yet picked up, by cluster name. An entry exists while a thread serves
+  // that name.
+  std::map<std::string, std::list<Listener>> newcomers_;
 };
 
 }  // namespace clusctl::ui

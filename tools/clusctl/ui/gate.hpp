@@ -1,9 +1,9 @@
 #pragma once
-// Who may use the server. Every user of the machine can connect to it, and every web page can make a browser do so.
+// Access control for the web UI's server, which any local user can reach, and any website through a browser.
 //
-//   - The secret keeps both out. The page sends it in a header. A cookie would also go to other ports of the machine.
-//   - The header Host keeps out a page whose own name was made to lead to 127.0.0.1.
-//   - The header Origin keeps out other pages even if they know the secret.
+//   - The secret token keeps both out. The page sends it in a header, because a cookie would also go to other ports.
+//   - The Host check stops DNS rebinding, in which a website's own name resolves to 127.0.0.1.
+//   - The Origin check stops other websites even if they know the secret.
 #include <string>
 
 #include "net/server/http_server.hpp"
@@ -13,12 +13,12 @@ namespace clusctl::ui {
 // Returns 256 random bits as hexadecimal digits.
 std::string new_secret();
 
-// Returns whether a request is meant for this machine, and does not come from another page.
+// Returns whether the request's Host is 127.0.0.1 or localhost, and its Origin, if any, is this server.
 bool is_from_own_page(const clus::net::Request& request);
 
 bool has_secret(const clus::net::Request& request, const std::string& secret);
 
-// For every answer. The page loads nothing from elsewhere, cannot turn text into code, and cannot be put into a frame.
+// Security headers for every response. They forbid external content, turning strings into code, and framing the page.
 inline constexpr char kGuardingHeaders[] =
     "Content-Security-Policy: default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; "
     "connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "

@@ -1,5 +1,5 @@
 #pragma once
-// What the server sends to the page.
+// Helpers for the JSON messages that the web UI's server sends to the browser.
 #include <string>
 
 #include "failure.hpp"
@@ -13,7 +13,7 @@ inline Json error_message(const std::string& text, const std::string& hint = {})
   return {{"error", text}, {"hint", hint}};
 }
 
-// Returns what `work` returns, or the message of the failure that ends it.
+// Returns the result of `work`, or a JSON error message if `work` throws a Failure or WrongUsage.
 template <class Work>
 Json or_error(Work work) {
   try {

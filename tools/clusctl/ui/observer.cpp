@@ -10,7 +10,8 @@
 namespace clusctl::ui {
 namespace {
 
-constexpr std::chrono::milliseconds kGlance{50};  // faults and new clusters have no events
+// How often to poll the stored state, because injected faults and new clusters raise no notifications.
+constexpr std::chrono::milliseconds kStorePollInterval{50};
 constexpr std::chrono::seconds kRetry{1};
 
 Json fault_rows(const Session& session, const std::string& cluster) {
@@ -18,7 +19,7 @@ Json fault_rows(const Session& session, const std::string& cluster) {
   try {
     for (const auto& fault : read_faults(session, cluster))
       rows.push_back({{"number", fault.number}, {"description", shown_fault(fault).at("description")}});
-  } catch (const Failure&) {  // there is no such cluster yet
+  } catch (const Failure&) {  // the cluster may not exist yet; show no faults
   }
   return rows;
 }
@@ -38,14 +39,14 @@ Json empty_picture(const std::string& name) {
 }  // namespace
 
 Json Observer::next_change() {
-  std::this_thread::sleep_until(rested_at_);
+  std::this_thread::sleep_until(next_poll_at_);
   Fetched fetched;
   const bool is_due = retry_at_ && Clock::now() >= *retry_at_;
-  if (port_ && !port_->fetch(kGlance, fetched)) {
+  if (port_ && !port_->fetch(kStorePollInterval, fetched)) {
     close();
     retry_at_ = Clock::now();
   } else if (!port_ && !is_due) {
-    std::this_thread::sleep_for(kGlance);
+    std::this_thread::sleep_for(kStorePollInterval);
   }
   if (!has_store_changed() && !fetched.any && !is_due) return nullptr;
 
@@ -57,7 +58,7 @@ Json Observer::next_change() {
   if (fetched.has_gap) is_in_step_ = false;
   try {
     read(picture, groups);
-  } catch (const Failure& failed) {  // what was seen last stays on the page
+  } catch (const Failure& failed) {  // keep showing the last known state, along with the error
     if (!picture_.is_null()) picture = picture_;
     picture["problem"] = failed.text;
     is_in_step_ = false;
@@ -85,14 +86,15 @@ Json Observer::next_change() {
   else
     update_groups(fetched, message);
   const auto end = Clock::now();
-  rested_at_ = end + std::min<Clock::duration>((end - begin) / 2, kRetry);  // a busy cluster does not take a whole core
+  // Pause for half as long as this update took, so that a busy cluster does not occupy a whole CPU core.
+  next_poll_at_ = end + std::min<Clock::duration>((end - begin) / 2, kRetry);
   if (id_ != id_before) return whole();
   return is_same && !fetched.any && message["groups"].empty() && message["removed"].empty() ? Json() : message;
 }
 
 Json Observer::whole() const {
   Json groups = Json::array();
-  for (const auto& each : groups_) groups.push_back(each.second);
+  for (const auto& each : groups_by_id_) groups.push_back(each.second);
   return {{"whole", true},
           {"picture", picture_},
           {"groups", std::move(groups)},
@@ -110,7 +112,8 @@ bool Observer::has_store_changed() {
   }
 }
 
-// It stays with its cluster when that is renamed. Returns null if there is none.
+// Returns the stored description of the watched cluster, or null if there is none. Once found, the cluster is tracked
+// by ID, so that a rename does not lose it.
 Json Observer::find_cluster(const std::vector<KnownCluster>& clusters) {
   if (std::any_of(clusters.begin(), clusters.end(), [&](const KnownCluster& each) { return each.id == id_; }))
     return session_->request("cluster show", {}, {{"id", id_}, {"advance", false}});
@@ -149,14 +152,15 @@ void Observer::read(Json& picture, std::optional<Json>& groups) {
   for (const char* part : {"cluster", "nodes", "networks", "networkInterfaces"})
     picture[part] = std::move(stored[part]);
   picture["quorum"] = Json::object({{"held", view.at("quorum")}});
-  if (!picture_.is_null() && picture_["name"] == name) picture["volumes"] = picture_["volumes"];  // for their names
+  // Keep the last known shared volumes, so that the page can still show their names.
+  if (!picture_.is_null() && picture_["name"] == name) picture["volumes"] = picture_["volumes"];
   groups = std::move(stored["groups"]);
 }
 
-// The port is open before anything is read, so no change is missed.
 void Observer::read_through_api(const std::string& name, Json& picture, std::optional<Json>& groups) {
   const bool knows_groups = is_in_step_ && port_;
   if (!cluster_) cluster_ = open_cluster(name);
+  // Open the notification port before reading any state, so that no change is missed.
   if (!port_) port_.emplace(cluster_->cluster());
   picture["cluster"] = read_cluster(cluster_->cluster());
   picture["quorum"] = read_quorum(cluster_->cluster());
@@ -184,22 +188,23 @@ void Observer::replace_groups(Json groups, Json& message) {
   present.reserve(groups.size());
   for (Json& group : groups) {
     std::string id = group.at("id");
-    const auto before = groups_.extract(id);
+    const auto before = groups_by_id_.extract(id);
     if (!before || before.mapped() != group) message["groups"].push_back(group);
     present.emplace(std::move(id), std::move(group));
   }
-  for (const auto& gone : groups_) message["removed"].push_back(gone.first);
-  groups_ = std::move(present);
+  for (const auto& gone : groups_by_id_) message["removed"].push_back(gone.first);
+  groups_by_id_ = std::move(present);
 }
 
 void Observer::update_groups(const Fetched& fetched, Json& message) {
   for (const auto& [id, news] : fetched.groups) {
     if (news.is_deleted) {
-      if (groups_.erase(id) > 0) message["removed"].push_back(id);
+      if (groups_by_id_.erase(id) > 0) message["removed"].push_back(id);
       continue;
     }
-    if (news.state.empty() && !groups_.contains(id)) continue;  // it was deleted before the groups were read
-    Json& group = groups_[id];
+    // Ignore an event without a state for an unknown group, which was deleted before the group list was read.
+    if (news.state.empty() && !groups_by_id_.contains(id)) continue;
+    Json& group = groups_by_id_[id];
     const std::string state = news.state.empty() ? group.at("state").get<std::string>() : news.state;
     group = {
         {"name", news.name}, {"id", id}, {"state", state}, {"owner", name_of_node(picture_["nodes"], news.node_id)}};

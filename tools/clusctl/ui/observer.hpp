@@ -1,10 +1,8 @@
 #pragma once
-// Keeps the picture of one cluster up to date.
+// Keeps the web UI's snapshot of one cluster, called the *picture*, up to date.
 //
-// The groups are read once, and then kept from events. The rest is small, and is read after each change.
-//
-// It reads through the API, as `clusctl show` does. It reads the store instead while the cluster has no quorum, and while a
-// function that reads has a fault: that is meant for another program, and must not be used up by looking.
+// Groups are read once, and then updated from notifications. The other objects are few, and are reread on each change.
+// The data comes from the cluster API. Without quorum, or if the API fails, it comes from the stored cluster state.
 #include <chrono>
 #include <cstdint>
 #include <optional>
@@ -18,19 +16,20 @@
 
 namespace clusctl::ui {
 
-// A message has "picture", with everything but the groups; "groups" that are new or changed; the ids of those "removed"; and
-// new "events". With "whole" it replaces all before it. page/state.js has the members.
+// Watches one cluster, and produces the update messages for the web page. A message has "picture" (all state except the
+// groups), new or changed "groups", the IDs of "removed" groups, and new "events". If "whole" is true, the message
+// replaces all earlier ones. page/state.js lists the members.
 class Observer {
  public:
-  // An empty name: the cluster of this computer, or else the first.
+  // Watches the cluster `name`. An empty name selects this computer's cluster, or else the first known cluster.
   explicit Observer(std::string name) : name_(std::move(name)) {}
 
-  // Waits a moment for a change. Returns null if there is none.
+  // Waits briefly for the cluster to change, and returns an update message. Returns null if nothing changed.
   Json next_change();
 
   Json whole() const;
 
-  // Returns whether the name that it was given has ceased to be that of its cluster.
+  // Returns whether the cluster was renamed, so that the name passed to the constructor no longer refers to it.
   bool was_renamed() const { return was_renamed_; }
 
  private:
@@ -50,18 +49,19 @@ class Observer {
   std::optional<Session> session_;
   std::int64_t revision_ = 0;
   std::optional<Clock::time_point> retry_at_ = Clock::time_point();
-  Clock::time_point rested_at_;
+  Clock::time_point next_poll_at_;
 
   std::optional<Handle> cluster_;
   std::optional<EventPort> port_;
-  bool is_in_step_ = false;  // the groups were read through the API, and the port has told every change since
+  bool is_in_step_ = false;  // the groups were read through the API, and no notification was missed since
 
   Json picture_;
-  std::unordered_map<std::string, Json> groups_;  // by id
+  std::unordered_map<std::string, Json> groups_by_id_;
   Timeline timeline_;
 };
 
-// Returns the names of nodes, resources, types, networks or interfaces, read from the store. Empty: they cannot be read.
+// Returns the names of the cluster's nodes, resources, resource types, networks or interfaces from its stored state,
+// which needs no quorum. Returns an empty list on failure.
 std::vector<std::string> stored_names(const std::string& cluster, Kind kind);
 
 }  // namespace clusctl::ui

@@ -1,5 +1,5 @@
 #pragma once
-// The files of the page, which are built into the program.
+// The web UI's HTML, CSS and JavaScript files, which are embedded in the executable.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -11,7 +11,7 @@ struct PageFile {
   const char* type = nullptr;
 };
 
-// Returns the file that a path such as "/" or "/main.js" names.
+// Returns the embedded file for a URL path such as "/" or "/main.js", or nothing if there is none.
 std::optional<PageFile> page_file(std::string_view path);
 
 }  // namespace clusctl::ui

@@ -20,7 +20,8 @@ void answer_with(Reply& reply, const Json& message) {
   reply.answer(message.contains("error") ? 422 : 200, line_of(message));
 }
 
-// A null character would end a name early, and so make it that of another object.
+// Parses a JSON request body. Rejects deep nesting, and null characters, which would truncate a name so that it refers
+// to another object.
 Json read_body(const std::string& body) {
   return Json::parse(body, [](int depth, Json::parse_event_t, const Json& part) {
     constexpr int kDeepest = 4;

@@ -1,14 +1,14 @@
 #pragma once
-// What the server answers. GET gives the files of the page, which tell nothing of a cluster. Everything else is a POST of a
-// JSON object, and needs the secret. Its member "cluster" names the cluster.
+// The HTTP routes of the web UI. GET serves the static files, which reveal nothing about a cluster. Each route below
+// takes a POST of a JSON object, whose member "cluster" names the cluster, and requires the secret token.
 //
-//   /api/follow   a line with the whole picture, and then one for each change    observer.hpp
-//   /api/object   one object with its properties                                 details.hpp
-//   /api/choices  what the fields of forms may take                              details.hpp
-//   /api/run      runs a command of clusctl                                      changes.hpp
-//   /api/create   creates a cluster, with a line for each report of its callback changes.hpp
+//   /api/follow   streams a full snapshot, and then one line per change       observer.hpp
+//   /api/object   returns one object with its properties                      details.hpp
+//   /api/choices  returns the selectable values of form fields                details.hpp
+//   /api/run      runs a clusctl command                                      changes.hpp
+//   /api/create   creates a cluster, and streams its progress reports         changes.hpp
 //
-// A failure is an object with "error" and "hint". In an answer of lines it is the last one.
+// A failure is an object with "error" and "hint". In a streamed response, that object is the last line.
 #include <string>
 #include <utility>
 
@@ -18,7 +18,7 @@ namespace clusctl::ui {
 
 class Routes {
  public:
-  // `cluster` is followed for a page that names none.
+  // `secret` is the token that API requests must carry. `cluster` is the default for a page that names no cluster.
   Routes(std::string secret, std::string cluster) : secret_(std::move(secret)), cluster_(std::move(cluster)) {}
 
   void answer(const clus::net::Request& request, clus::net::Reply reply);

@@ -17,7 +17,8 @@ namespace clusctl::ui {
 namespace {
 
 constexpr std::size_t kEntriesKept = 500;
-constexpr std::chrono::milliseconds kLongestFetch{100};  // so a flood of events does not freeze the picture
+// Time limit for draining the notification queue, so that a flood of events does not freeze the web page.
+constexpr std::chrono::milliseconds kLongestFetch{100};
 
 void make_room(std::vector<WCHAR>& buffer, std::size_t length) { buffer.resize(std::max(buffer.size(), length + 1)); }
 
@@ -31,7 +32,8 @@ bool has_reason(const Event& event) {
   return event.change == "OwnerNode" || (event.object == "Resource" && event.value == "Failed");
 }
 
-// The library tells only the last move and the last failure. A group that has moved on has another reason by now.
+// Returns why a resource failed or a group moved to `owner`, or an empty string if that is unknown. The cluster
+// explains only the latest move and failure, so a group that has since moved elsewhere gets no reason.
 std::string reason_for(HCLUSTER cluster, const Event& event, const std::string& owner) try {
   std::optional<Explanation> told;
   if (event.object == "Resource") {

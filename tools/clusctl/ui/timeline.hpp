@@ -1,5 +1,5 @@
 #pragma once
-// The events of a cluster that people care about, with their reasons.
+// Collects a cluster's notable events for the web UI's timeline, with the reasons for moves and failures.
 #include <chrono>
 #include <cstddef>
 #include <deque>
@@ -13,34 +13,35 @@
 
 namespace clusctl::ui {
 
-// "object" and "change" are the words of `clusctl watch`.
+// One cluster notification, such as `object` "Group" and `change` "State", spelled as in `clusctl watch`.
 struct Event {
   std::string object{}, change{}, name{};
-  std::string value{};  // a state, or the id of an owner
+  std::string value{};  // the new state, or the ID of the new owner node
   std::string id{};
   std::chrono::system_clock::time_point time = std::chrono::system_clock::now();
 };
 
-// What the events say of a group, as it was at the last of them.
+// A group's latest name, owner and state, according to a batch of notifications.
 struct GroupNews {
   std::string name, node_id;
-  std::string state;  // empty: as before
+  std::string state;  // empty if the notifications reported no state
   bool is_deleted = false;
 };
 
 struct Fetched {
-  bool any = false;  // also those that are of no interest
+  bool any = false;  // whether any notification arrived, even one that `events` omits
   std::deque<Event> events;
-  std::size_t left_out = 0;                           // before these, because there were too many
-  std::unordered_map<std::string, GroupNews> groups;  // by id
-  bool has_gap = false;                               // the groups may have changed in other ways, too
+  std::size_t left_out = 0;                           // number of older events dropped because there were too many
+  std::unordered_map<std::string, GroupNews> groups;  // changed groups, by ID
+  bool has_gap = false;                               // notifications may have been lost, so `groups` may be incomplete
 };
 
 class EventPort {
  public:
-  explicit EventPort(HCLUSTER cluster);  // throws its failure
+  explicit EventPort(HCLUSTER cluster);  // opens a notification port for the cluster; throws on failure
 
-  // Waits for an event, and takes those that follow at once. Returns false when the port is of no more use.
+  // Waits up to `patience` for a notification, and adds it and any queued ones to `fetched`. Returns false if the port
+  // has failed and must be reopened.
   bool fetch(std::chrono::milliseconds patience, Fetched& fetched);
 
  private:
@@ -49,15 +50,18 @@ class EventPort {
 
   std::shared_ptr<std::remove_pointer_t<HCHANGE>> port_;
   std::vector<WCHAR> name_, id_, parent_, carried_;
-  std::unordered_map<std::string, std::string> group_states_;  // by id; a move reports the same state again
+  // Last reported state by group ID, to drop the duplicate state event that a move raises.
+  std::unordered_map<std::string, std::string> group_states_;
 };
 
-// Each entry has "number", "time" in milliseconds since 1970, "object", "change", "name", "value" and "reason".
+// The recent events of a cluster, as JSON entries with "number", "time" (Unix milliseconds), "object", "change",
+// "name", "value" and "reason".
 class Timeline {
  public:
   void add(const Event& event, const std::string& reason = {});
 
-  // `nodes` are records. Without a cluster, events get no reasons.
+  // Adds a batch of events, naming owners from `nodes`. Asks `cluster`, unless null, for the reasons of moves and
+  // failures.
   void add(const Fetched& fetched, const Json& nodes, HCLUSTER cluster);
 
   // Returns the entries that were added since the last call.
@@ -69,7 +73,7 @@ class Timeline {
   std::size_t added_ = 0, taken_ = 0;
 };
 
-// Returns the id itself if none of the records has it.
+// Returns the name of the node with this ID in the array `nodes`, or the ID itself if there is no such node.
 std::string name_of_node(const Json& nodes, const std::string& id);
 
 }  // namespace clusctl::ui
