@@ -9,7 +9,7 @@ namespace clus::cim {
 
 struct ClassTable {
   std::vector<ClassPtr> classes{};
-  Texts unsupported{};  // names of Windows' classes that are not simulated; a final * is a wildcard
+  Texts unsupported{};  // WMI classes that Windows has but we do not simulate; a final * is a wildcard
 };
 
 const ClassTable& class_table();

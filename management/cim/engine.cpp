@@ -12,8 +12,8 @@
 namespace clus::cim {
 namespace {
 
-// Returns the Windows build whose class definitions to show. A stopped cluster cannot report its build; UINT32_MAX then
-// selects all classes and properties.
+// Returns the cluster's Windows build, which decides what classes and properties exist. If the cluster is stopped,
+// returns UINT32_MAX, which selects them all.
 std::uint32_t build_for_descriptions(Connection& connection) try {
   return connection.build();
 } catch (const Failure& failure) {
@@ -21,7 +21,7 @@ std::uint32_t build_for_descriptions(Connection& connection) try {
   return UINT32_MAX;
 }
 
-// Returns the class without the properties that this Windows build lacks. Throws if the build lacks the whole class.
+// Returns a WMI class without the properties that the Windows `build` lacks. Throws if it lacks the whole class.
 ClassPtr in_build(const ClassPtr& type, std::uint32_t build) {
   if (type->since > build)
     throw Failure(Code::InvalidClass, "Invalid class. The cluster's release of Windows has no " + type->name + '.');
@@ -45,7 +45,7 @@ void require_namespace_of(const Class& type, const Target& target) {
                                           ", not in " + target.name_space + '.');
 }
 
-// Returns the class of a query's results: `whole`, less the unselected properties if `unselected` says so.
+// Returns the WMI class of a query's results: `whole`, without the unselected properties unless these are to be null.
 ClassPtr class_of_result(const ClassPtr& whole, const Selection& query, Unselected unselected) {
   if (!query.columns || unselected == Unselected::Null) return whole;
   const bool lacks_keys = unselected == Unselected::AbsentEvenIfKey && !query.unnamed_keys.empty();
@@ -62,7 +62,8 @@ ClassPtr class_of_result(const ClassPtr& whole, const Selection& query, Unselect
 // Returns the __NAMESPACE instance of root\MSCluster\ms_409, the child namespace in which Windows keeps localized class
 // descriptions. Windows Admin Center detects a cluster by this child.
 Instance localized_namespace(Connection& connection, const ClassPtr& type) {
-  if (!connection.has_feature()) connection.cluster();  // throws the reason why the namespace is missing
+  // Without the clustering feature, opening throws the right error.
+  if (!connection.has_feature()) connection.cluster();
   Instance child(type);
   child.set("Name", "ms_409");
   return child;

@@ -2,7 +2,7 @@
 // The CIM engine serves root\MSCluster, and root\cimv2 of simulated computers, to all WMI front ends. See
 // docs/guides/wmi.md.
 //
-//   - The engine uses only clusapi's public functions, so injected faults, access checks and the call trace apply.
+//   - The engine works through clusapi's exports, so injected faults, access checks and the call trace apply.
 //   - Each function may be called from any thread, and throws a Failure.
 //   - An object path is passed as an Instance in which only the keys and the server matter.
 //
@@ -42,16 +42,15 @@ using IsCancelled = std::function<bool()>;
 // Returns whether `host` is empty, ".", "localhost", 127.0.0.1 or ::1.
 bool is_local(std::string_view host);
 
-// Returns whether `host` names a simulated computer, whose root\cimv2 this engine serves. The other functions of the
-// engine assume that their host is simulated.
+// Returns whether `host` names a simulated computer, whose root\cimv2 this engine serves.
 bool is_simulated_computer(const std::string& host);
 // Throws a Failure if the simulated computer `host` is unreachable.
 void reach_computer(const std::string& host);
 
-// Returns whether Windows' stricter behavior applies for this rule of strict mode.
+// Returns whether the user has turned on this rule of strict mode, so that calls which Windows rejects fail here too.
 bool is_selected(Leniency leniency);
-// Reports a call that Windows would refuse: throws `failure` if the strict mode rule `leniency` applies, and otherwise
-// records a warning. `call` names the refused call, and `remedy` says how to fix it.
+// Reports a call that Windows would reject: throws `failure` if the user has turned on the strict mode rule `leniency`,
+// and otherwise records a warning. `call` names the call, and `remedy` says how to fix it.
 void refuse(Leniency leniency, const Failure& failure, const std::string& call, const std::string& remedy);
 
 // Returns whether the computer has root\MSCluster. Having the clustering feature is enough, even without a cluster.
@@ -68,7 +67,8 @@ Instance get_object(const Target& target, const Instance& path);
 
 void modify_instance(const Target& target, const Instance& path, const NamedValues& changes);
 
-// Returns whether a method parameter is the embedded object "Parameters", which no simulated resource reads.
+// Returns whether a WMI method's parameter is ignored. Only the embedded object "Parameters" is, because no simulated
+// resource reads it.
 bool is_ignored(const Member& parameter);
 
 // Validates a method's arguments, and returns them converted to the declared types. Does not call the method.

@@ -13,9 +13,9 @@ struct Instance {
   explicit Instance(ClassPtr of) : type(std::move(of)), values(type->members.size()) {}
 
   ClassPtr type;
-  std::vector<Value> values;  // parallel to type->members
+  std::vector<Value> values;  // values[i] is the value of type->members[i]
   std::string server;         // the node that answered the request (WMI's __SERVER)
-  std::string hint;  // for a disk, partition or CSV: its resource's name, which lets a later lookup skip the search
+  std::string hint;  // the cluster resource of a disk, partition or CSV; spares find_subject() a search of all disks
   bool is_class = false;
 
   const Value& get(std::string_view member) const;  // returns a null value if there is no such member
@@ -31,7 +31,7 @@ using NamedValues = std::vector<std::pair<std::string, Value>>;
 InstancePtr share(Instance instance);
 Instance describe(ClassPtr type);
 
-// Returns `instance` converted to `type`, a variant of its class with more or fewer members. Added members are null.
+// Converts `instance` to `type`, which is the same WMI class with more or fewer properties. Added properties are null.
 Instance as_instance_of(const ClassPtr& type, Instance instance);
 
 // Returns whether two values are equal. Embedded objects are compared by content, not by pointer.

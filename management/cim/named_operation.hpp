@@ -1,6 +1,6 @@
 #pragma once
-// While a NamedOperation exists, `clusctl explore` attributes this thread's cluster API calls to the named WMI request,
-// because the author of a WMI client never called those API functions.
+// A NamedOperation labels this thread's cluster API calls with the WMI request that causes them. `clusctl explore` then
+// reports that request, which the user wrote, instead of API functions that the user never called.
 //
 // Each engine function that serves a request keeps a NamedOperation on its stack. Do not nest them: clusapi stores one
 // name per thread, so the inner object would erase the outer name.

@@ -50,8 +50,8 @@ class ReplyWriter {
         {number_of(*instance.type), instance.relative_path(), instance.server, instance.hint, std::move(values)});
   }
 
-  // Returns the index of `type` in the reply's list of classes, adding it if needed. Identical classes share an entry,
-  // because each PrivateProperties object has its own Class.
+  // Returns the index of `type` in the JSON reply's list of classes, adding it if needed. Classes are compared by
+  // content, because every PrivateProperties object has its own copy of its class.
   std::size_t number_of(const Class& type) {
     if (const auto known = by_address_.find(&type); known != by_address_.end()) return known->second;
     Texts words{type.name};
@@ -96,7 +96,7 @@ Query query_of_request(const Json& request) {
                    .keys_only = request.value("keysOnly", false)};
 }
 
-// Encodes a boolean reply: one empty instance for true, and none for false.
+// Encodes a boolean as a query result for PowerShell: one empty instance for true, and none for false.
 Answer yes_if(bool truth) { return {std::vector<Instance>(truth ? 1 : 0, Instance(make_class({})))}; }
 
 Answer answer_request(const Json& request, const IsCancelled& is_cancelled) {

@@ -21,8 +21,8 @@ bool same_name(std::string_view a, std::string_view b);
 // Returns whether `given` names the namespace `name`. Accepts "/" for "\", and ignores case and outer slashes.
 bool is_namespace(std::string given, std::string_view name);
 
-// Where a member's value comes from. Key and Read: class-specific code. Common: the cluster object's common property of
-// the same name. Null: nowhere, because the member is not simulated.
+// Where the value of a WMI property comes from. Key (a key property) and Read: code that is specific to the class.
+// Common: the cluster object's common property of the same name. Null: not simulated, so always null.
 enum class Origin { Key, Read, Common, Null };
 
 // A property of a WMI class, or a parameter of a method.
@@ -70,10 +70,10 @@ struct Class {
 
 ClassPtr make_class(Class type);
 
-// Returns a variant of `type` with only the members that `keeps` accepts, or `type` itself if that is all of them.
+// Returns a copy of the class with only the members that `keeps` accepts, or `type` itself if it accepts all.
 ClassPtr with_members(const ClassPtr& type, const std::function<bool(const Member&)>& keeps);
 
-const std::vector<ClassPtr>& all_classes();          // returns the classes of classes.tsv, without the Win32_* ones
+const std::vector<ClassPtr>& all_classes();          // returns the WMI classes of classes.tsv, without Win32_*
 const ClassPtr& class_named(std::string_view name);  // throws a Failure for an unknown or unsupported class
 
 // Returns whether `name` is one of the root\cimv2 classes that simulated computers have, such as Win32_Service.

@@ -47,8 +47,8 @@ std::optional<Instance> Subscription::next(std::optional<std::chrono::millisecon
   return event;
 }
 
-// Reads all watched instances. If any is unreadable, the instances of `before` are carried over, so that no false
-// deletion is reported. Without `before`, an unreadable instance is an error.
+// Reads all instances that the event query watches. If one is unreadable, keeps those of the previous snapshot,
+// `before`, so that no false deletion is reported. Throws instead if there is no previous snapshot.
 Subscription::Snapshot Subscription::read_snapshot(const Snapshot* before) const {
   Snapshot snapshot;
   for (const ClassPtr& type : query_.watched) {
@@ -65,8 +65,8 @@ Subscription::Snapshot Subscription::read_snapshot(const Snapshot* before) const
   return snapshot;
 }
 
-// The polling loop. It survives a stopped cluster service, but ends if the computer becomes unreachable or access is
-// denied.
+// Polls the watched instances, and queues an event for each change. Keeps polling while the cluster service is stopped,
+// but ends if the computer becomes unreachable or access is denied.
 void Subscription::watch(Snapshot before) try {
   for (;;) {
     if (std::unique_lock lock(mutex_); changed_.wait_for(lock, query_.interval, [this] { return end_.has_value(); }))

@@ -17,7 +17,7 @@ namespace clus::cim {
 
 class Subscription {
  public:
-  // Starts the subscription. Events describe the changes since the snapshot that this constructor reads.
+  // Subscribes to a WQL event query. Reads the watched instances at once, and reports only later changes.
   Subscription(Target target, std::string_view query);
   ~Subscription();
 

@@ -82,7 +82,8 @@ Json answer_validation(const Request& it) {
           {"summary", done.summary()}};
 }
 
-// Waits until a cluster object reaches a CLUSAPI_GOAL_*. The argument "object" is a handle that the caller owns.
+// Performs PowerShell's request to wait until a cluster object reaches a state (CLUSAPI_GOAL_*). The argument "object"
+// is the object's handle, which PowerShell owns.
 Json answer_wait(const Request& it) {
   const std::shared_ptr<void> borrowed(std::bit_cast<void*>(it.arguments.at("object").get<std::intptr_t>()),
                                        [](void*) {});
@@ -194,8 +195,8 @@ Json reply_to_task(const char* text, Caller caller) try {
 
 using ClusapiTextSink = void (*)(const char*, int);
 
-// Performs a task, and passes the JSON reply to `take`. If memory runs out, `take` is not called. All callbacks run on
-// the caller's thread.
+// Runs the management task, such as creating a cluster, that the JSON `request` describes, and passes the JSON reply to
+// `take`. If memory runs out, `take` is not called. All callbacks run on the caller's thread.
 extern "C" void ClusapiTaskRequest(const char* request, int (*is_cancelled)(), ClusapiTextSink warn,
                                    PCLUSTER_SETUP_PROGRESS_CALLBACK progress, ClusapiTextSink take) try {
   const auto give = [](ClusapiTextSink sink, const std::string& text) {

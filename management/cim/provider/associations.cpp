@@ -44,13 +44,13 @@ Subjects to_same_partition(Subject& from, const ClassPtr& to) {
                  [&](Subject& each) { return each.common("PartitionNumber") == from.common("PartitionNumber"); });
 }
 
-// Returns the function that follows `association` from each of its two ends. If one is null, follow() instead applies
-// the opposite function to every instance at the far end.
+// Returns two functions that find the instances linked by `association`, one for each direction. A direction without a
+// direct lookup is null; follow() then searches all instances with the other function.
 std::array<Step, 2> steps_of(const Class& association) {
   const std::string name = association.name.substr(association.name.find('_') + 1);
   if (name == "ResourceGroupToResource") return {to_listed(CLUSTER_GROUP_ENUM_CONTAINS), to_named_in("OwnerGroup")};
   if (name == "ResourceTypeToResource") return {to_resources_of_type, to_named_in("Type")};
-  if (name == "ResourceToDependentResource")  // despite its name, the key Dependent is the provider
+  if (name == "ResourceToDependentResource")  // WMI's "Dependent" is the resource that is depended on
     return {to_listed(CLUSTER_RESOURCE_ENUM_DEPENDS), to_listed(CLUSTER_RESOURCE_ENUM_PROVIDES)};
   if (name == "ResourceGroupToPreferredNode") return {to_listed(CLUSTER_GROUP_ENUM_NODES), nullptr};
   if (name == "ResourceToPossibleOwner") return {to_listed(CLUSTER_RESOURCE_ENUM_NODES), nullptr};

@@ -1,9 +1,9 @@
 #pragma once
-// Follows WMI associations. The parameter `end` says which key of the association refers to the start: 0 for
-// GroupComponent or Antecedent, and 1 for the other key.
+// Finds the instances that WMI associations link. An association has two keys, and the parameter `end` says which one
+// refers to the starting instance: 0 for GroupComponent or Antecedent, and 1 for the other key.
 //
-// The cluster stores no associations. Each is derived from an enumeration or an owner, in at least one direction. The
-// reverse direction may have to test every instance at the far end. Results borrow the start's Connection.
+// The cluster stores no associations, so each is derived from an enumeration or an owner. That may work in only one
+// direction; the reverse direction then tests every candidate. Results borrow the Connection of `start`.
 #include "cim/provider/subject.hpp"
 
 namespace clus::cim {

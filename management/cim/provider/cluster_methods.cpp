@@ -10,8 +10,8 @@
 namespace clus::cim {
 namespace {
 
-// While the returned session exists, strict mode requires no particular COM apartment for CreateCluster, and no pause
-// before AddNode. On Windows the WMI service makes these API calls, so these rules do not bind a WMI client.
+// Exempts this thread, while the returned session exists, from the strict mode checks of CreateCluster's COM apartment
+// and of the pause before AddNode. On Windows the WMI service makes these calls, so a WMI client is not responsible.
 client::TestSession act_as_provider() {
   client::TestSession session;
   session.request("connect directly");

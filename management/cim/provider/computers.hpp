@@ -1,6 +1,6 @@
 #pragma once
 // Serves the root\cimv2 classes of simulated computers, which computer_classes.tsv defines. No cluster is needed. The
-// functions keep no state, may be called from any thread, and throw a Failure if the computer is unreachable.
+// functions keep no state, and may be called from any thread. Reading an unreachable computer throws a Failure.
 //
 // Property values come from clusapi's test interface, so faults injected into API functions do not affect them.
 #include "cim/engine.hpp"
@@ -15,7 +15,7 @@ Instance computer_instance_at(const std::string& host, const Instance& path);
 // Calls a method of Win32_Service or Win32_OperatingSystem, and returns its ReturnValue.
 std::uint32_t call_computer_method(const Instance& instance, const Method& method, const Instance& input);
 
-// Returns whether a simulated node's cluster service runs, even if the node is cut off. False for any other computer.
+// Returns whether the cluster service runs on a simulated node, even on an unreachable one. False for real computers.
 bool runs_simulated_service(const std::string& node);
 
 }  // namespace clus::cim

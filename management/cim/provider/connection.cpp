@@ -60,8 +60,8 @@ std::uint32_t Connection::build() {
   return build_;
 }
 
-// Returns the name of the answering node. If opening a node or group fails, it falls back to the host name or the first
-// node, so that a fault injected for nodes or groups does not fail the queries of all classes.
+// Returns the node name for WMI's __SERVER property. If opening a node or group fails, falls back to the host name or
+// the first node, so that a fault injected for nodes or groups does not fail every query.
 const std::string& Connection::server() try {
   if (!server_.empty()) return server_;
   if (const auto node = try_open(CLUS_OBJECT_NODE, std::string(first_label(host()))))
@@ -87,7 +87,7 @@ bool Connection::has_feature() const try {
   const DWORD state = node_state();
   return state == ClusterStateNotConfigured ? is_simulated_computer(opened_by_) : state != ClusterStateNotInstalled;
 } catch (const Failure&) {
-  return false;  // callers then open the cluster, which reports the error
+  return false;  // the caller then tries to open the cluster, which throws the real error
 }
 
 bool Connection::has_namespace() try {
@@ -132,7 +132,7 @@ void Connection::advise_of_other_owner(const std::string& method, const Handle& 
 }
 
 void Connection::set_service(const std::string& node, bool runs) {
-  // Open the node only to check the caller's access rights, which the test interface does not do.
+  // Opening the node checks the caller's access rights, which the service request below does not do.
   owned(OpenClusterNode(raw(), wide(node).c_str()), CloseClusterNode);
   test_request({}, "computer service", {{"name", node}, {"running", runs}});
 }

@@ -1,6 +1,6 @@
 #pragma once
-// A Connection links a WMI operation to a computer, and opens its cluster at first use. A Connection lasts for only one
-// operation, because clusapi cannot switch to another state folder while any handle is open.
+// A Connection gives one WMI operation access to a computer, and opens that computer's cluster at first use. It is not
+// reused, because an open handle would keep clusapi from switching to another test's simulated clusters.
 //
 // Only the operation's thread uses a Connection, which must outlive its Subjects. It caches the cluster's name, the
 // Windows build and the answering node, so all results of the operation agree on them.
@@ -25,11 +25,11 @@ class Connection {
   const std::string& cluster_name();
   std::uint32_t build();  // the cluster's Windows build number
 
-  // Returns the node that answers, for __SERVER: the node that the client named, or the owner of the named cluster or
-  // role.
+  // Returns the node name for WMI's __SERVER property: the node that the client connected to, or the current owner if
+  // the client used the name of a cluster or role.
   const std::string& server();
 
-  // These functions also work while the cluster service is stopped.
+  // The next four functions describe the target computer, and work even while its cluster service is stopped.
   std::string host() const { return host_.empty() ? "localhost" : host_; }
   DWORD node_state() const;
   bool has_feature() const;
@@ -40,7 +40,8 @@ class Connection {
   };
   std::vector<Listed> list(DWORD what);  // enumerates the objects of a CLUSTER_ENUM type
 
-  // These functions use clusapi's test interface, because the cluster API has no equivalent.
+  // Operations that the cluster API lacks, so they use clusapi's test interface. fails_incomplete_moves() returns
+  // whether strict mode treats a move as failed if the group stays on its node.
   bool fails_incomplete_moves();
   void warn_of_incomplete_move(const std::string& method, DWORD code, const std::string& group);
   void advise_of_other_owner(const std::string& method, const Handle& group, const std::string& node);
@@ -48,8 +49,8 @@ class Connection {
 
   std::vector<Failure> failures;  // errors of the instances that were skipped because they could not be read
 
-  // Caches control code outputs that are the same for all objects of a type. The key is the WMI class with the resource
-  // type, and the control function.
+  // Caches control code outputs that are the same for all objects of a type, such as their characteristics. The key is
+  // ("WMI class/resource type", control code).
   std::map<std::pair<std::string, DWORD>, std::optional<std::string>> answers_of_types;
 
  private:

@@ -1,4 +1,4 @@
-// The WMI methods that create and delete groups, resources and resource types. A failed creation leaves nothing behind.
+// The WMI methods that create and delete groups, resources and resource types.
 #include "cim/provider/method_call.hpp"
 #include "tasks/parts.hpp"
 #include "tasks/virtual_machines.hpp"
@@ -37,7 +37,7 @@ void add_virtual_machine(MethodCall& call) {
                              {.name = call.need("VirtualMachine").text("VirtualMachine"), .defaults = defaults});
 }
 
-// Only checks the resource's type, because a simulated virtual machine has no configuration files to reload.
+// Implements UpdateVirtualMachine. Only checks the resource's type, because a simulated VM has no files to reload.
 void update_virtual_machine(MethodCall& call) {
   if (!call.subject->text("Type").starts_with("Virtual Machine"))
     throw Failure(Code::InvalidParameter, "The resource is not a virtual machine.");

@@ -1,16 +1,15 @@
 #pragma once
-// Finds the instances of each WMI class.
+// Finds the instances of each WMI class. To add a class, add a line to all_subjects().
 //
-// Only all_subjects() knows which file of provider/ supplies a class, so a new class needs a line there. Results borrow
-// the Connection; see subject.hpp.
+// The results (see subject.hpp) are valid only while their Connection exists.
 #include "cim/provider/subject.hpp"
 
 namespace clus::cim {
 
 Subjects all_subjects(Connection& connection, const ClassPtr& type);
 
-// Returns a superset of the instances whose key with index `key` equals `value`. Groups, resources and associations are
-// looked up directly; other classes are listed in full.
+// Returns candidates for the instances whose key property number `key` equals `value`; the caller must still filter
+// them. Groups, resources and associations are looked up directly. For other classes, returns all instances.
 Subjects subjects_near(Connection& connection, const ClassPtr& type, std::size_t key, const Value& value);
 
 SubjectPtr find_subject(Connection& connection, const Instance& path);  // returns null if there is no such instance

@@ -36,13 +36,13 @@ struct MethodCall {
   // Opens the cluster object that an argument names. Like name(), it throws if the argument was omitted.
   Handle open(CLUSTER_CONTROL_OBJECT kind, const char* parameter) const;
   WideText name(const char* parameter) const;
-  const MethodCall& need(const char* parameter) const;  // throws if the caller omitted this argument
+  const MethodCall& need(const char* parameter) const;  // throws if the caller omitted `parameter`; returns *this
 
   tasks::Caller caller() const { return {method.name, {}, is_cancelled}; }
-  const WCHAR* reason();  // returns the argument Reason, or null if it is omitted or empty
+  const WCHAR* reason();  // returns the WMI argument "Reason", or null if it is omitted or empty
 
-  // Checks `code`, the result of the API call that began a change, and waits until `object` reaches `goal`
-  // (CLUSAPI_GOAL_*). With the argument TimeOut = 0 it does not wait; without TimeOut it waits indefinitely.
+  // Waits until `object` reaches the state `goal` (CLUSAPI_GOAL_*). `code` is the result of the API call that began the
+  // change; an error is thrown. The WMI argument TimeOut limits the wait: 0 skips it, and the default is no limit.
   void await(DWORD code, const Handle& object, DWORD goal) const;
 };
 

@@ -39,8 +39,8 @@ DWORD begin_move(MethodCall& call, HGROUP group, const char* parameter) {
                    [&](HNODE target) { return with_parameters(call, MoveClusterGroupEx2, group, target); });
 }
 
-// Moves a group to the node that `parameter` names, and waits. If the group ends up on its old node, the method fails
-// only under the strict mode rule "incomplete-move". Otherwise it warns, because users' existing tests expect success.
+// Moves a group to the node that the argument `parameter` names, and waits for the move to end. If the group stays on
+// its old node, this fails in strict mode (rule "incomplete-move"), and otherwise only warns.
 void move_group(MethodCall& call, const Handle& group, const char* parameter) {
   const DWORD goal = call.connection.fails_incomplete_moves() ? CLUSAPI_GOAL_MOVED : CLUSAPI_GOAL_SETTLED;
   call.await(begin_move(call, group.group(), parameter), group, goal);

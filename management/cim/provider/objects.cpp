@@ -110,11 +110,10 @@ class ObjectSubject : public Subject {
     return *flags_;
   }
 
-  // Returns the embedded object PrivateProperties. Only resources and resource types can have read-only private
-  // properties.
+  // Reads the object's private properties into the embedded WMI object PrivateProperties.
   Value private_properties() {
     std::string suffix = resource_type();
-    // Few groups have private properties. Checking the registry takes one API call; asking the group takes three.
+    // Skip a group without a Parameters key, the usual case: this check takes one API call instead of three.
     const bool has_none = kind_ == CLUS_OBJECT_GROUP && !id_.empty() &&
                           !open_key(connection.registry(), "Groups\\" + id_ + "\\Parameters");
     const auto writable = has_none ? std::nullopt : handle().try_ask(CLCTL_GET_PRIVATE_PROPERTIES);
@@ -210,7 +209,7 @@ class GroupSubject final : public ObjectSubject {
   }
 
   std::optional<std::pair<DWORD, std::string>> place_;
-  std::string writable_, read_only_;  // the common property lists that ClusterGroupEnumEx returned
+  std::string writable_, read_only_;  // the group's common property lists, as ClusterGroupEnumEx returned them
 };
 
 // A WMI instance for a resource type. Also the base of ResourceSubject, because resources repeat their type's
@@ -250,7 +249,7 @@ class TypeSubject : public ObjectSubject {
         types.push_back(decode_text(each.data));
     }
     if (!wants_classes) return types;
-    return classes.empty() ? Value() : classes;  // null, not empty, as observed on Windows Server 2012
+    return classes.empty() ? Value() : classes;  // Windows Server 2012 returns null, not an empty array
   }
 };
 
@@ -277,8 +276,7 @@ class ResourceSubject final : public TypeSubject {
   std::string node_, group_;
 };
 
-// Creates the Subject for a cluster object. `id` is dropped for nodes and resource types, which can only be opened by
-// name.
+// Creates the WMI instance for a cluster object. Nodes and resource types ignore `id`, and are opened by name.
 SubjectPtr make_object(Connection& connection, CLUSTER_CONTROL_OBJECT kind, const std::string& name,
                        const std::string& id) {
   switch (kind) {

@@ -61,7 +61,8 @@ void set_group_set(MethodCall& call) {
   set_common(call.subject->handle(), changes);
 }
 
-// Returns whether the names that the control code `function` returns include `name`. An empty `name` always matches.
+// Applies an optional filter: returns whether `name` is empty, or is in the list that the control code `function`
+// returns for `object`.
 bool lists_if_given(const Handle& object, DWORD function, const std::string& name) {
   return name.empty() || std::ranges::any_of(decode_texts(object.ask(function)),
                                              [&](const std::string& each) { return same_name(each, name); });

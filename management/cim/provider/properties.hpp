@@ -25,8 +25,8 @@ class Properties {
   std::size_t writable_count_ = 0;
 };
 
-// These set a cluster object's common or private properties, all or none. Each value is converted to the property's
-// existing format, and null restores the default.
+// These set a cluster object's common or private properties with a single control code. Each value is converted to the
+// property's existing format, and null restores the default.
 void set_common(const Handle& handle, const NamedValues& values);
 void set_private(const Handle& handle, const NamedValues& values);
 

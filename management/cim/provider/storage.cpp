@@ -59,7 +59,7 @@ std::vector<NamedValues> partitions_in(const std::string& list, Subject& resourc
     // Scripts compare a CSV partition's Path with the CSV's VolumeName, which ends with a backslash.
     if (path.ends_with('}') && is_shared_volume(resource)) path += '\\';
     Value mount_points;
-    if (info.PartitionNumber != 0)  // the number is 0 while the disk is not online
+    if (info.PartitionNumber != 0)  // only an online disk has partition numbers and mount points
       mount_points = try_ask_texts(resource.handle(), CLCTL_STORAGE_GET_MOUNTPOINTS,
                                    property_list::number_bytes(info.PartitionNumber));
     partitions.push_back({{"Path", path},
@@ -85,7 +85,7 @@ std::vector<NamedValues> volumes_of(const Handle& resource) {
   for (const auto& each :
        decode_values(online ? *online : resource.ask(CLCTL_STORAGE_GET_SHARED_VOLUME_PARTITION_NAMES))) {
     const auto info = structure_in<CLUS_CSV_VOLUME_INFO>(online ? each.data : "");
-    // CLUS_CSV_VOLUME_INFO also begins with VolumeOffset, so `names` has the right offset for either kind of data.
+    // Both possible structures begin with VolumeOffset, so `names.VolumeOffset` is valid even if the CSV is online.
     const auto names = structure_in<CLUS_CSV_VOLUME_NAME>(each.data);
     volumes.push_back({{"Name", online ? field_text(info.szVolumeFriendlyName) : field_text(names.szRootPath)},
                        {"VolumeName", online ? field_text(info.szVolumeName) : field_text(names.szVolumeName)},

@@ -1,9 +1,9 @@
 #pragma once
-// Supplies the WMI instances of disks, partitions and CSVs. The Subject::name of each is that of its disk resource. For
-// partitions and CSVs, Subject::common() also returns "PartitionNumber".
+// Supplies the WMI instances of disks, partitions and CSVs. The cluster API has no handles for these, so they are
+// decoded from the control codes of a Physical Disk resource, and are read-only.
 //
-// The cluster API has no handles for these objects. They are decoded from the control codes of a Physical Disk
-// resource, and are read-only. Results borrow the Connection; see subject.hpp.
+// Subject::name is the name of that resource. For partitions and CSVs, Subject::common() also returns
+// "PartitionNumber". The results are valid only while their Connection exists.
 #include "cim/provider/subject.hpp"
 #include "tasks/disks.hpp"
 

@@ -38,7 +38,7 @@ Instance Subject::snapshot(const std::optional<std::set<std::size_t>>& columns) 
   Instance instance(type);
   for (std::size_t i = 0; i < instance.values.size(); ++i)
     if (!columns || type->members[i].is_key() || columns->contains(i)) instance.values[i] = read(i);
-  // __NAMESPACE must be readable while the cluster is down, when server() would fail.
+  // Set WMI's __SERVER. __NAMESPACE uses the host name, because it must be readable while the cluster is down.
   instance.server = type->name == kNamespacesClass ? connection.host() : connection.server();
   instance.hint = name;
   return instance;

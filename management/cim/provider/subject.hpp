@@ -1,5 +1,6 @@
 #pragma once
-// A Subject is a live WMI instance: it reads each property from the cluster on demand, even after close().
+// A Subject is a WMI instance that reads its properties from the cluster on demand, unlike an Instance, which is a
+// copy.
 //
 // A query lists cheap Subjects, reads the properties that its condition names, and copies only the matches into
 // Instances. visit_each() closes each Subject before the next, so a large cluster needs few handles. Properties are
@@ -31,16 +32,16 @@ class Subject {
   const std::string name;  // the object's name; for a disk or a service, the name of its resource or node
 
  protected:
-  virtual Value own(std::string_view member) = 0;  // reads a property whose origin is Key or Read
+  virtual Value own(std::string_view member) = 0;  // reads a key, or a property that needs class-specific code
 };
 
 using SubjectPtr = std::shared_ptr<Subject>;
 using Subjects = std::vector<SubjectPtr>;
 
-// Returns a Subject that serves the given values, instead of reading them from the cluster.
+// Returns a WMI instance with fixed property values, which are not read from the cluster.
 SubjectPtr known_subject(Connection& connection, const ClassPtr& type, const std::string& name, NamedValues values);
 
-// Calls `use` for each subject, and then closes the subject. Objects deleted in the meantime are skipped. An
+// Calls `use` for each instance, and then closes the instance's handle. Objects deleted in the meantime are skipped. An
 // unreachable cluster throws; other errors are collected in Connection::failures.
 void visit_each(const Subjects& subjects, const std::function<void(const SubjectPtr&)>& use);
 Subjects gather(const Subjects& subjects, const std::function<Subjects(Subject&)>& step);

@@ -12,7 +12,7 @@ namespace clus::cim {
 namespace {
 
 constexpr int kDeepestNesting = 100;
-constexpr std::size_t kLongestConstant = 4096;  // in bytes; limits the cost of comparing it with every instance
+constexpr std::size_t kLongestConstant = 4096;  // longest WQL literal in bytes; bounds the cost of comparisons
 
 struct Comparison {
   const char* sign;
@@ -48,12 +48,12 @@ std::partial_ordering order_of(const Value& value, const Value& other) {
   return same_value(value, other) ? std::partial_ordering::equivalent : std::partial_ordering::unordered;
 }
 
-// A property in a condition. `inner` names the nested property of an embedded object, as in PrivateProperties.Address,
-// whose type is not known until an instance is read.
+// A property that a WHERE clause reads. For PrivateProperties.Address, `index` selects the embedded object
+// PrivateProperties, and `inner` holds "Address".
 struct Operand {
   std::size_t index = 0;
   Texts inner{};
-  ClassPtr system_of{};  // set only for a system property such as __CLASS: the queried class
+  ClassPtr system_of{};  // the queried class, if the property is a system property such as __CLASS; otherwise null
 
   Value read(const MemberReader& reader) const {
     if (system_of) {

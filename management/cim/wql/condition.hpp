@@ -11,13 +11,14 @@
 
 namespace clus::cim {
 
-// Returns a property of the instance under test, by index. A condition reads only the properties that it needs.
+// A callback that reads a property, by index, of the instance for which a WHERE clause is being evaluated.
 using MemberReader = std::function<Value(std::size_t)>;
 
 struct Condition {
   std::function<bool(const MemberReader&)> holds = [](const MemberReader&) { return true; };
 
-  // The index and value of a key property that every match must have, if any. It lets a query skip other instances.
+  // If the condition requires a key property to equal a constant: the key's index, and that constant. A query can then
+  // look up the instance directly.
   std::optional<std::pair<std::size_t, Value>> key{};
 
   std::set<std::size_t> members{};        // indexes of the properties that the condition reads

@@ -25,8 +25,8 @@ Instance take_class_path(Scanner& scanner) {
 
 void take_keys(Scanner& scanner, Instance& path);
 
-// Parses a key's value in an object path. Single-quoted text has no escapes. A reference key holds a nested path, which
-// never names an association, so the recursion is bounded.
+// Parses the value of a key in a WMI object path. The key of an association holds a nested path, which cannot nest
+// further. Single-quoted text has no escapes.
 Value take_key(Scanner& scanner, const Member& key) {
   Value text = scanner.rest().starts_with('\'') ? scanner.string(false) : convert(scanner.constant(), {}).value();
   if (key.refers_to.empty() || is_null(text)) return text;
@@ -45,7 +45,7 @@ void take_keys(Scanner& scanner, Instance& path) {
     for (const Member& each : keys) names += (names.empty() ? "" : ", ") + each.name;
     return invalid_query("A path of " + path.type->name + " names each of its keys once: " + names + '.');
   };
-  if (path.type->name == "Win32_OperatingSystem" && scanner.take("=@")) {  // the path syntax of a singleton
+  if (path.type->name == "Win32_OperatingSystem" && scanner.take("=@")) {  // "=@" is WMI's syntax for a singleton
     path.values[0] = std::string("@");
   } else if (keys.size() == 1 && scanner.take("=")) {
     path.values[0] = take_key(scanner, keys[0]);

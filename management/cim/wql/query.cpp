@@ -17,8 +17,8 @@ Texts take_columns(Scanner& scanner) {
   return columns;
 }
 
-// Returns the indexes of the keys and the named properties, or nullopt for *. System properties such as __PATH are
-// skipped, because every result has them.
+// Converts a SELECT's column names to property indexes, and adds the keys. Returns nullopt for *. System properties
+// such as __PATH are skipped, because every result has them.
 std::optional<std::set<std::size_t>> columns_of(const Class& type, const Texts& names) {
   std::set<std::size_t> columns;
   while (columns.size() < type.keys().size()) columns.insert(columns.size());
@@ -141,8 +141,8 @@ Selection parse_selection(std::string_view text, const ClassPtr& type) {
   return selection;
 }
 
-// Returns a query for the subclasses of `name`. An empty name yields all classes even without `is_deep`, because the
-// abstract classes at the top of the hierarchy exist here only as names.
+// Returns a query for the direct subclasses of `name`, or with `is_deep` for all its descendants. An empty name selects
+// all classes, because the abstract top-level classes have no definitions here.
 SchemaQuery subclasses_of(const std::string& name, bool is_deep) {
   if (!name.empty()) require_class(name);
   return {[name, is_deep](const ClassPtr& type) {

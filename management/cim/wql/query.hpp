@@ -14,11 +14,11 @@ struct Selection {
   ClassPtr type{};
   std::optional<std::set<std::size_t>> columns{};  // indexes of the selected properties and all keys; nullopt for *
   Condition condition{};
-  std::set<std::size_t> unnamed_keys{};  // keys in `columns` that the query did not select
+  std::set<std::size_t> unnamed_keys{};  // indexes of the key properties that the SELECT list omits
   std::string text{};                    // the WQL source; empty if the query was built without one
 };
 
-// An ASSOCIATORS OF or REFERENCES OF statement. Each string is a filter, which is off when empty.
+// An ASSOCIATORS OF or REFERENCES OF statement. The strings hold its WHERE filters; an empty string matches anything.
 struct Traversal {
   Instance start{};
   std::string association{}, result_class{}, role{}, result_role{};
@@ -40,7 +40,7 @@ Query parse_query(std::string_view text, Dialect dialect = Dialect::Full);
 Selection select(std::string_view class_name, const Texts& columns = {"*"}, std::string_view filter = {});
 // Returns the class name after FROM, even if the class is unknown. Returns "" if `text` is not a SELECT statement.
 std::string selected_class(std::string_view text);
-// Parses a SELECT statement against `type`, a variant of the selected class that may have additional properties.
+// Parses a SELECT statement, but resolves property names in `type`, which may extend the class after FROM.
 Selection parse_selection(std::string_view text, const ClassPtr& type);
 SchemaQuery subclasses_of(const std::string& name, bool is_deep);
 void require_wql(std::string_view language);
