@@ -24,7 +24,7 @@ std::optional<cim::Type> engine_type_of(CIMTYPE type) {
   return type == CIM_SINT8 || type == CIM_SINT16 ? std::optional(cim::Type{cim::Scalar::Sint32}) : std::nullopt;
 }
 
-// Returns the property values of an object from the host's WMI, and adds to `type` the properties that it lacks.
+// Reads the properties of an object from the real computer's WMI. Extends the class `type` by those that it lacks.
 cim::NamedValues read_members(IWbemClassObject& object, cim::Class& type) {
   check(object.BeginEnumeration(WBEM_FLAG_NONSYSTEM_ONLY));
   for (cim::NamedValues values;;) {
@@ -54,8 +54,8 @@ std::vector<cim::NamedValues> read_host_through_com(cim::Class& type) {
   return all;
 }
 
-// Reads the host's instances of `type`, or returns none if the host's WMI fails. Initializes COM, because an MI
-// client's thread may not have done so.
+// Reads the instances of `type` from the real computer's WMI, or returns none if that fails. Initializes COM, because
+// an MI client's thread may not have done so.
 std::vector<cim::NamedValues> read_host(cim::Class& type) {
   const HRESULT entered = CoInitializeEx(nullptr, COINIT_MULTITHREADED);
   std::vector<cim::NamedValues> all;
@@ -68,7 +68,7 @@ std::vector<cim::Instance> simulated_instances(const std::string& class_name) {
   return cim::run_query(local_target(), cim::select(class_name)).instances;
 }
 
-// Returns whether `path` names a simulated service. ClusSvc always counts, so that the host's own ClusSvc stays hidden.
+// Returns whether `path` names a simulated service. ClusSvc always counts, so that a real ClusSvc stays hidden.
 bool is_simulated_service(const cim::Instance& path, const std::vector<cim::Instance>& simulated) {
   return cim::same_name(path.relative_path(), "Win32_Service.Name=\"ClusSvc\"") ||
          std::ranges::any_of(simulated, [&](const cim::Instance& each) { return cim::same_path(each, path); });
@@ -107,8 +107,8 @@ cim::Answer run_query(const std::string& text, cim::Unselected unselected) {
 }
 
 bool has_object(const std::string& path) {
-  // Extract the class name without parsing the whole path. A path of a simulated class that our parser rejects must not
-  // reach the host's WMI, where a method call could restart the host.
+  // Find the class name by hand, not with parse_path(). Even a path that the parser rejects must count as simulated: in
+  // the system's WMI, a method call on it could restart the real computer.
   const std::size_t start = path.rfind(':', path.find('=')) + 1;
   const std::string class_name = path.substr(start, path.find_first_of(".=", start) - start);
   if (!cim::same_name(class_name, kServiceClass)) return cim::is_computer_class(class_name);

@@ -1,10 +1,9 @@
 #pragma once
 // Serves root\cimv2 for the simulated node on which the program runs. Only the four classes of computer_classes.tsv are
-// handled here; the host's WMI serves all others.
+// handled here; the real computer's WMI serves all others.
 //
-// Results merge the node's simulated values with the host's other properties, such as free memory, and with the host's
-// services. The host's instances are copied, so one query can select from both, but their methods still go to the host.
-// Any thread may call these functions. They throw a Failure.
+// Results combine the node's simulated values with the real computer's other properties, such as free memory. Real
+// services are listed too, and their methods go to the system's WMI. Thread-safe. Errors throw a Failure.
 #include "wmi/routing.hpp"
 
 namespace clus::wmi::own_node {
@@ -13,8 +12,8 @@ namespace clus::wmi::own_node {
 bool has_query(const std::string& text);
 cim::Answer run_query(const std::string& text, cim::Unselected unselected);
 
-// Returns whether `path` names a simulated instance or class. The class definition of Win32_Service is left to the
-// host, whose version has more methods.
+// Returns whether `path` names a simulated instance or class. False for the class definition of Win32_Service, because
+// the system's definition has more methods.
 bool has_object(const std::string& path);
 cim::Instance get_object(const cim::Instance& path);
 

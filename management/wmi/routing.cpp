@@ -63,7 +63,7 @@ bool is_own_node(const std::string& host) {
 }
 
 void* system_export(const wchar_t* file, const char* name) {
-  // Call LdrLoadDll directly. The preload library redirects only the loads that go through kernelbase.dll.
+  // Call LdrLoadDll directly, because our hook would redirect LoadLibrary from the system's DLL back to ours.
   using Load = NTSTATUS(NTAPI*)(void*, void*, UNICODE_STRING*, HMODULE*);
   const auto load = preload::find_export<Load>(L"ntdll.dll", "LdrLoadDll");
   const std::wstring path = preload::folder_of(GetModuleHandleW(L"kernel32.dll")) + file;

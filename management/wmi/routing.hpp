@@ -31,7 +31,7 @@ Computer computer_named(const std::string& host);
 // for any namespace of another simulated computer, and for `root` of a computer that has root\MSCluster.
 bool is_served(const std::string& host, const std::string& name_space);
 
-// Returns the Target for a simulated namespace, by default root\cimv2. Throws if the namespace is not simulated.
+// Returns the request target for a simulated namespace; an empty name means root\cimv2. Throws for other namespaces.
 cim::Target simulated_target(const std::string& host, const std::string& name_space);
 
 // Returns whether `text` contains `words`, ignoring case.
@@ -41,8 +41,8 @@ bool mentions(const wchar_t* text, const wchar_t* words = L"MSCluster") noexcept
 // does not know that name.
 bool is_own_node(const std::string& host);
 
-// Throws if a WMI request for the program's own node would change the real host, and preload/host_access.hpp forbids
-// that. An empty `method` means writing or deleting an object.
+// Guards the real computer against a WMI call that the program aims at its simulated node: throws if the call would
+// make a change that preload/host_access.hpp forbids. An empty `method` means writing or deleting an object.
 void protect_host(const std::string& host, const std::string& method = {});
 
 // Restores the thread's last error at the end of a scope. Some clients fail if a successful WMI call changes that
@@ -60,8 +60,8 @@ class KeptLastError {
 // Returns an export of a DLL in the system folder, bypassing the preload library's redirection. Null if there is none.
 void* system_export(const wchar_t* file, const char* name);
 
-// Returns the exception being handled as a Failure; one that is not a std::exception is rethrown. For an unsupported
-// call, also sends a warning to `clusctl run`.
+// Converts the exception being handled to a Failure; call this in a catch block. Rethrows anything that is not a
+// std::exception. For an unsupported WMI call, also sends a warning to `clusctl run`.
 cim::Failure current_failure();
 
 }  // namespace clus::wmi

@@ -3,8 +3,8 @@
 namespace clus::wmi {
 namespace {
 
-// The helper object in the client's apartment, whose CreateInstance runs `work`. It implements IClassFactory only
-// because both Windows and Wine have a proxy for that interface.
+// An object in the client's COM apartment through which other threads run a function there. It poses as a class
+// factory, whose CreateInstance runs the function, because both Windows and Wine can marshal that interface.
 class ApartmentEntry final : public Unknown<IClassFactory> {
  public:
   explicit ApartmentEntry(std::shared_ptr<std::function<HRESULT()>> work) : work_(std::move(work)) {}

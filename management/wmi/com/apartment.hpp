@@ -9,8 +9,8 @@ namespace clus::wmi {
 
 class Apartment {
  public:
-  // Returns whether COM would call `object` only on this thread, while it dispatches messages: the thread is a
-  // single-threaded apartment, and the object has no custom marshaler.
+  // Returns whether COM confines `object` to the calling thread: the thread is a single-threaded apartment, and the
+  // object has no custom marshaler.
   static bool confines(IUnknown* object);
 
   Apartment();

@@ -27,7 +27,8 @@ void check_credentials(bool is_local, const std::string& user, const std::string
               "a WMI connection", "Pass DOMAIN\\user, and no authority.");
 }
 
-// Refuses VT_I2, and arrays of VT_R8, for a uint32 property. Source: Microsoft, "IWbemClassObject::Put".
+// Checks the VARIANT type of a value for a uint32 property: WMI rejects VT_I2 and arrays of VT_R8. Source: Microsoft,
+// "IWbemClassObject::Put".
 void check_variant_type(const cim::Member& member, VARTYPE given) {
   if (member.type.scalar != cim::Scalar::Uint32 || (given != VT_I2 && given != (VT_ARRAY | VT_R8))) return;
   cim::refuse(

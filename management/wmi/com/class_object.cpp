@@ -86,8 +86,8 @@ class ClassObject final : public Unknown<IWbemClassObject> {
  public:
   explicit ClassObject(cim::Instance instance) : instance_(std::move(instance)) {}
 
-  // Returns the current values and the unsaved changes. An assigned common property counts as changed even if its value
-  // is the same as before, because the cluster's value may have changed since this copy was read.
+  // Returns the object's current values, and the changes for PutInstance to save. A common property that was assigned
+  // its old value counts as changed too, because the cluster's value may differ by now.
   Contents contents() {
     const std::lock_guard lock(mutex_);
     Contents all{instance_, stored_ ? cim::changes_of(*stored_, instance_) : cim::NamedValues()};

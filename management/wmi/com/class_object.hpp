@@ -13,7 +13,7 @@ struct Contents {
   cim::NamedValues changes;  // the properties changed since the object was read or last saved
 };
 
-// Returns an object's values and unsaved changes. Like mark_as_stored(), it throws for an object of the system's WMI.
+// Returns a WMI object's values and unsaved changes. Throws if the system's WMI, not this library, created the object.
 Contents contents_of(IUnknown* object);
 void mark_as_stored(IUnknown* object);
 

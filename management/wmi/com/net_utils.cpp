@@ -1,5 +1,5 @@
-// Implements the exports of .NET Framework's wminet_utils.dll, through which System.Management calls WMI. They are used
-// only where that DLL is missing, as under Wine, so credentials are not applied to proxies.
+// Replaces .NET Framework's wminet_utils.dll, through which System.Management calls WMI, where that DLL is missing, as
+// under Wine. Unlike the original, it does not apply credentials to COM proxies.
 // Source: Microsoft, "Windows Management Instrumentation (WMI) and Performance Counters (Unmanaged API Reference)".
 #include "wmi/com/locator.hpp"
 
@@ -123,6 +123,5 @@ HRESULT WINAPI Initialize(BOOL) { return S_OK; }
 LONG WINAPI VerifyClientKey() { return ERROR_SUCCESS; }
 HRESULT WINAPI GetPropertyHandle(int, IUnknown*, LPCWSTR, CIMTYPE*, LONG*) { return unsupported("IWbemObjectAccess"); }
 HRESULT WINAPI WritePropertyValue(int, IUnknown*, LONG, LONG, const BYTE*) { return unsupported("IWbemObjectAccess"); }
-
-}  // extern "C"
+}
 }  // namespace clus::wmi::net_utils

@@ -20,7 +20,8 @@ class ObjectList final : public Proxy<IEnumWbemClassObject> {
       (objects[(*returned)++] = outcome_->objects[next_++].Get())->AddRef();
     if (*returned == count) return S_OK;
     if (!outcome_->failure) return S_FALSE;
-    // S_FALSE would end the client's loop. Return S_OK for a partial batch, so that the next call reports the failure.
+    // The enumeration failed. Return the remaining objects first, with S_OK, because S_FALSE would end the client's
+    // loop before the next call can report the failure.
     return *returned > 0 ? S_OK : outcome_->status();
   }
 
@@ -110,8 +111,8 @@ class CallResult final : public Proxy<IWbemCallResult> {
   const Outcome outcome_;
 };
 
-// Returns `code`, the result of calling a sink, but throws if COM could not deliver the call. This library's objects
-// cannot be marshaled to another process, such as that of an IUnsecuredApartment sink.
+// Checks the result of a call to the client's sink: throws if COM could not deliver the call, and otherwise returns
+// `code`. Delivery fails for a sink in another process, because this library's objects cannot be marshaled.
 HRESULT require_reached(HRESULT code) {
   if (code == E_NOINTERFACE || (FAILED(code) && HRESULT_FACILITY(code) == FACILITY_RPC) ||
       code == HRESULT_FROM_WIN32(RPC_S_SERVER_UNAVAILABLE))
@@ -200,7 +201,7 @@ void send_events(std::shared_ptr<cim::Subscription> subscription, ComPtr<IWbemOb
         check(call([&] { return receiver->Indicate(1, event.GetAddressOf()); }));
       }
     });
-    // Send the sink its final status. If the sink cannot be reached, only the warning from guard() reports that.
+    // Send the sink its final status. If the sink cannot be reached, guard() turns the failure into a warning.
     guard([&] {
       call([&] { return std::exchange(receiver, nullptr)->SetStatus(WBEM_STATUS_COMPLETE, end, nullptr, nullptr); });
     });

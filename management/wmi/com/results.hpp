@@ -22,8 +22,8 @@ struct Outcome {
 Outcome attempt(const std::function<Outcome()>& work);
 Outcome outcome_of(cim::Answer answer);
 
-// Returns `outcome` as an enumerator. With WBEM_FLAG_RETURN_IMMEDIATELY, the enumerator reports a failure; without that
-// flag, this call does.
+// Returns a request's results as an enumerator in `list`. If the request failed, returns its error, unless
+// WBEM_FLAG_RETURN_IMMEDIATELY defers the error to the enumerator's Next().
 HRESULT return_list(Outcome outcome, LONG flags, IEnumWbemClassObject** list);
 HRESULT return_object(Outcome outcome, LONG flags, IWbemClassObject** object, IWbemCallResult** result);
 HRESULT return_to_sink(const Outcome& outcome, IWbemObjectSink* sink);

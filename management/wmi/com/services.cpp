@@ -11,8 +11,8 @@
 namespace clus::wmi {
 namespace {
 
-// A connection to a namespace. If it wraps a connection to the system's WMI (`system_`), each method forwards its call,
-// unless the call concerns a simulated object.
+// Implements IWbemServices for one namespace. If the system's WMI serves the namespace too, each call is forwarded
+// there, unless it concerns a simulated object.
 class Services final : public Proxy<IWbemServices> {
  public:
   Services(cim::Target target, ComPtr<IWbemServices> system, bool is_of_own_node)
@@ -213,7 +213,7 @@ class Services final : public Proxy<IWbemServices> {
   }
 
  private:
-  // Checks a method's flags, unless this object wraps a system connection, which makes its own checks.
+  // Validates the flags of an IWbemServices method, unless the system's WMI serves this namespace and validates them.
   void check_own_flags(const char* method, LONG flags, LONG allowed) const {
     if (!system_) check_flags(method, flags, allowed);
   }
@@ -226,8 +226,8 @@ class Services final : public Proxy<IWbemServices> {
     return target_.name_space != cim::kRootNamespace || !mentions(path);
   }
 
-  // Returns `path` without its server and namespace if the server is the program's simulated node, which the system's
-  // WMI does not know. Copies of the host's services have such paths.
+  // Prepares an object path for the system's WMI. If the path names the program's simulated node, which the system does
+  // not know, removes the server and namespace.
   static Bstr for_system(BSTR path) {
     const std::string text = narrow(path);
     return Bstr(is_own_node(cim::Location(text).host) ? text.substr(text.find(':') + 1) : text);
@@ -246,8 +246,8 @@ class Services final : public Proxy<IWbemServices> {
     return !system_ || mentions(wide(query).c_str(), L"MSCluster:");
   }
 
-  // Runs a query against the simulated part of `root`, whose only object is the __NAMESPACE instance MSCluster. Callers
-  // append the system's namespaces, of which Wine lists none.
+  // Runs a query in the namespace `root` against our only object there, the __NAMESPACE instance MSCluster. Returns
+  // nothing in other namespaces. Callers append the results of the system's WMI.
   Outcome our_namespaces(const std::string& language, const std::string& query, LONG flags) const {
     return target_.name_space == cim::kRootNamespace ? run(language, query, flags) : Outcome();
   }
@@ -269,8 +269,8 @@ class Services final : public Proxy<IWbemServices> {
     return ask_system();
   }
 
-  // Returns the target after checking the client's authentication and impersonation levels. Source: MS-WMI 2.2.30.3;
-  // Microsoft, "Setting the Default Process Security Level Using C++".
+  // Checks the client's authentication and impersonation levels, and returns this connection's computer and namespace.
+  // Source: MS-WMI 2.2.30.3; Microsoft, "Setting the Default Process Security Level Using C++".
   const cim::Target& secured() const {
     const auto denied = [](const char* why) { return cim::Failure(cim::Code::AccessDenied, why, ERROR_ACCESS_DENIED); };
     if (level_ < RPC_C_AUTHN_LEVEL_PKT_PRIVACY && target_.name_space == cim::kNamespace &&
@@ -333,8 +333,8 @@ class Services final : public Proxy<IWbemServices> {
   Outcome invoke(BSTR path, BSTR method, IWbemClassObject* input) const {
     return attempt([&] {
       const cim::Instance object = cim::parse_path(narrow(path));
-      // On the program's own node, Win32_Service is the host's class, so `input` is a system object that contents_of()
-      // would reject. The simulated methods of that class take no arguments.
+      // Ignore `input` for Win32_Service on the program's own node: the system's WMI created that object, so
+      // contents_of() would reject it. The simulated service methods take no arguments anyway.
       const bool is_input_of_host = has_facts_of_node() && object.type->name == "Win32_Service";
       const cim::NamedValues arguments = input && !is_input_of_host ? contents_of(input).changes : cim::NamedValues();
       const cim::Instance output = cim::invoke_method(secured(), object, narrow(method), arguments);
@@ -348,7 +348,7 @@ class Services final : public Proxy<IWbemServices> {
   }
 
   const cim::Target target_;
-  const bool is_of_own_node_;  // true if `system_` is the host's WMI, standing in for the program's simulated node
+  const bool is_of_own_node_;  // true if the program runs as a simulated node, and `system_` connects to that node
   std::multimap<IWbemObjectSink*, std::weak_ptr<cim::Subscription>> subscriptions_;
 };
 

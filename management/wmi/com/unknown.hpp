@@ -1,8 +1,8 @@
 #pragma once
 // The base classes of this library's COM objects, and the conversion between exceptions and HRESULTs.
 //
-// Objects are reference-counted, and any thread may call them. Each method does its work inside guard() or give(),
-// which catch exceptions and preserve the caller's last error. The DLL is never unloaded.
+// Objects are reference-counted, and by default any thread may call them. A method that can throw does its work inside
+// guard() or give(), which catch exceptions and preserve the caller's last error. The DLL is never unloaded.
 #include "wmi/routing.hpp"
 // These headers must follow <windows.h>, which routing.hpp includes.
 #include <wbemcli.h>
@@ -119,7 +119,7 @@ class Unknown : public First, public Others... {
 
  protected:
   virtual ~Unknown() = default;
-  // Returns true for further interface IDs that QueryInterface should answer with the interface `First`.
+  // Derived classes override this to make QueryInterface accept more interface IDs, such as that of a base interface.
   virtual bool is_also(REFIID) const { return false; }
   virtual bool is_free_threaded() const { return true; }
 
@@ -165,7 +165,7 @@ class Proxy : public Unknown<Interface, IClientSecurity> {
 
  protected:
   ComPtr<Interface> system_;
-  // The client's security levels. The process defaults are unknown, so the initial values are assumed to be sufficient.
+  // The security levels that the client set with CoSetProxyBlanket. Until then, they are assumed to be sufficient.
   std::atomic<DWORD> level_ = RPC_C_AUTHN_LEVEL_PKT_PRIVACY, impersonation_ = RPC_C_IMP_LEVEL_IMPERSONATE;
 };
 

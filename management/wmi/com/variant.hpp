@@ -1,7 +1,7 @@
 #pragma once
 // Converts between CIM values and Automation's VARIANTs. Source: Microsoft Learn, "MOF data types" and "Numbers".
 //
-// Variant and Bstr own their contents. The caller owns the result of a new_* function. Failures throw a ComError.
+// Variant and Bstr own their contents. The caller owns the result of a new_* function. Failures throw.
 #include "wmi/com/unknown.hpp"
 
 namespace clus::wmi {
@@ -17,7 +17,6 @@ struct Variant : VARIANT {
 
 BSTR new_bstr(std::string_view text);
 
-// Owns a BSTR, and frees it on destruction.
 struct Bstr {
   Bstr() = default;
   explicit Bstr(std::string_view text) : value(new_bstr(text)) {}

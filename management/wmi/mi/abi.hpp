@@ -164,8 +164,8 @@ struct OperationFT {
   Function<Operation*, const Class**, Boolean*, Number*, Text*, const Instance**> get_class;
 };
 
-// The type of the MI_Session functions that start an operation. They return void in the SDK, but 0 here, because
-// windows_exporter reads the return register as a status.
+// The type of the MI_Session functions that start an operation. The SDK declares them void, but ours return 0, because
+// one client, Prometheus' windows_exporter, reads the return register as a status.
 template <class... Parameters>
 using Start = Function<Session*, Number, Options*, Text, Parameters..., OperationCallbacks*, Operation*>;
 

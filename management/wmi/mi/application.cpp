@@ -1,5 +1,5 @@
-// Implements MI_Application. If the system has its own MI, that creates the options and input instances, because the
-// client may later pass them to an operation that is forwarded to the system.
+// Implements MI_Application. Where Windows has its own MI library, that library creates the option objects and input
+// instances, because the client may later use them in an operation that is forwarded to it.
 #include "preload/wmi.hpp"
 #include "wmi/mi/errors.hpp"
 #include "wmi/mi/operation.hpp"
@@ -30,8 +30,8 @@ Number close_application(Application* application) {
   return system ? system->ft->close(system.get()) : kOk;
 }
 
-// Implements MI_Application_NewSession. Unless `host` is another simulated computer, it also creates a session of the
-// system's MI, which does not connect until an operation is forwarded to it.
+// Implements MI_Application_NewSession. Also creates a session of the system's MI, to forward the operations that are
+// not simulated, unless `host` is a simulated computer other than the program's own node.
 void new_session(Application* application, Text protocol, Text host, Options* options, void* callbacks,
                  Instance** error, Session* session) {
   set_output(error, nullptr);
@@ -85,8 +85,8 @@ constexpr ApplicationFT kApplicationTable{
     }),
     Entry([](auto... arguments) { return class_of_declaration(arguments...); })};
 
-// Dispatches a call through the operation's own function table. The exported table needs this, because clients pass it
-// both this library's operations and the system's.
+// An entry of the exported MI_Operation function table, which forwards the call to the operation's own table. The
+// operation may belong to this library or to the system's MI.
 template <auto kEntry>
 constexpr Entry kByItsTable([](Operation* operation, auto... arguments) {
   return (required(required(operation).ft).*kEntry)(operation, arguments...);

@@ -106,7 +106,7 @@ constexpr ClassFT kClassTable{
                      ParameterSet{method.parameters.size(), const_cast<Feature*>(&method), &kParameterSetTable});
         }),
     .get_method = Entry([](auto* self, Text name, QualifierSet* qualifiers, ParameterSet* parameters, Number* index) {
-      // Throws for an unknown method, with a distinct error for Windows methods that are not simulated.
+      // Look up the method only for its errors, which distinguish an unknown method from one that is not simulated.
       described(self).type->method(narrow(name));
       return self->ft->get_method_at(self, find_named(described(self).operations, name, index), nullptr, qualifiers,
                                      parameters);
@@ -140,8 +140,8 @@ Description::Description(cim::ClassPtr of)
   }
 }
 
-// Returns the Description of a class. Caches the latest one for each class with keys, because all instances of an
-// enumeration need the same Description.
+// Converts a WMI class to its MI form. The result is cached for classes with keys, because every instance of an
+// enumeration needs it.
 DescriptionPtr description_of(const cim::ClassPtr& type) {
   if (type->keys().empty()) return std::make_shared<Description>(type);
   static auto* const known = new std::pair<std::mutex, std::map<std::string, DescriptionPtr>>();

@@ -14,8 +14,8 @@ struct Feature : Element {
   std::vector<Feature> parameters{};
 };
 
-// A class definition in MI's types. The MI_ClassDecl base lists no members; clients read them through MI_Class's
-// functions.
+// A WMI class definition in MI's types. The member arrays of the MI_ClassDecl base stay empty; clients read the members
+// through the MI_Class functions.
 struct Description : ClassDecl, std::enable_shared_from_this<Description> {
   explicit Description(cim::ClassPtr of);
 
@@ -28,7 +28,7 @@ struct Description : ClassDecl, std::enable_shared_from_this<Description> {
 using DescriptionPtr = std::shared_ptr<const Description>;
 
 DescriptionPtr description_of(const cim::ClassPtr& type);
-// Returns the Description that `declaration` is part of, or null if this library did not create `declaration`.
+// Downcasts an MI_ClassDecl to this library's Description. Returns null if this library did not create it.
 DescriptionPtr own_description(const ClassDecl* declaration);
 
 // Creates an MI_Class, which the caller must free with MI_Class_Delete.

@@ -33,7 +33,7 @@ struct Entry {
   }
 
   template <class... Parameters>
-  constexpr operator Function<Parameters...>() const {  // NOLINT(google-explicit-constructor): the table has the type
+  constexpr operator Function<Parameters...>() const {  // NOLINT(google-explicit-constructor): fills function tables
     return call<Parameters...>;
   }
 };
@@ -62,8 +62,8 @@ struct Element {
 
   void assign(const Value* given);  // stores a deep copy of `given`; a null pointer makes the element null
 
-  // Copies the element to optional output parameters. Writes only the active member of the MI_Value union, because
-  // windows_exporter passes a buffer that is smaller than the union.
+  // Copies the name, value, type and flags to those output parameters that are not null. Writes only the active member
+  // of the MI_Value union, because one client, windows_exporter, passes a smaller buffer.
   void read(Text* its_name, Value* its_value, Number* its_type, Number* its_flags) const;
 
   std::wstring name;

@@ -17,7 +17,7 @@ Instance* new_instance(Text class_name, const DescriptionPtr& description);
 
 std::wstring namespace_of(const cim::Class& type);
 
-// Returns the elements that the client has set, and all embedded objects.
+// Returns the properties of an MI_Instance that the client has modified, and all non-null embedded objects.
 cim::NamedValues read_changes(const Instance& instance);
 
 // Converts an MI_Instance to a cim::Instance. Copies only the keys if `is_path`, and otherwise only the modified

@@ -15,8 +15,8 @@ using namespace clus::wmi::mi;
 Number __stdcall map_error(Text type, Number code);
 Number __stdcall make_error(Number code, Text type, Text message, Instance** error);
 
-// Stubs that load clusapi-cim.dll. Only the utility functions need stubs, because only they can be called before
-// MI_Application_Initialize.
+// The initial MI utility functions: stubs that load clusapi-cim.dll and forward the call. No other table needs stubs,
+// because only these functions can be called before MI_Application_Initialize.
 constexpr UtilitiesFT kLoadingUtilities{map_error, make_error};
 ClientFT_V1 tables{{}, {}, {}, {}, {}, {}, {}, {}, {}, &kLoadingUtilities};
 

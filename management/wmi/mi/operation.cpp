@@ -16,7 +16,7 @@ struct Result {
   std::wstring message{};
 };
 
-// The state of one MI operation.
+// The state of one MI_Operation: its work, its unread results, and the thread that runs its callbacks.
 class Run {
  public:
   Run(const Session& its_session, Number flags, const std::function<Work()>& prepare) : session(its_session) {
@@ -68,8 +68,8 @@ class Run {
     return result_;
   }
 
-  // Returns whether the calling thread is the one that fetches this operation's results. On Windows, closing early
-  // deadlocks only on that thread; any other thread just waits.
+  // Returns whether the calling thread fetches this synchronous operation's results. On Windows, only that thread
+  // deadlocks if it closes the operation before the last result.
   bool is_pulled_by_this_thread() const { return puller_ == GetCurrentThreadId(); }
   bool has_unread_results() const { return has_unread_results_; }
 
@@ -80,7 +80,7 @@ class Run {
     if (work_.events) work_.events->cancel();
   }
 
-  // Closes the operation. As in Windows, it waits for the final callback, unless this operation's callback calls it.
+  // Closes the operation, and waits for its final callback as Windows does. Does not wait if called from that callback.
   void close() {
     std::unique_lock lock(mutex_);
     is_closed_ = true;
@@ -111,8 +111,8 @@ class Run {
     answer_ = {.failures = {current_failure()}};
   }
 
-  // Moves the next instance, class or event into `result_`. A pending failure sets `has_more`, because the failure
-  // follows the last object as a separate result.
+  // Moves the next instance, class or event into `result_`. If the operation failed, even the last object has
+  // `has_more` set, because the error follows as a separate result.
   void take_object() {
     if (is_cancelled_) throw cim::Failure(cim::Code::Cancelled, "The operation was cancelled.");
     if (!work_.events && next_ >= answer_.instances.size()) return;
@@ -130,7 +130,7 @@ class Run {
   Work work_;
   cim::Answer answer_;
   std::size_t next_ = 0;
-  bool reports_start_ = false;  // an empty first result is still due (MI_OPERATIONFLAGS_REPORT_OPERATION_STARTED)
+  bool reports_start_ = false;  // the next result is the empty one of MI_OPERATIONFLAGS_REPORT_OPERATION_STARTED
   Result result_;
   std::atomic<bool> is_cancelled_ = false, has_unread_results_ = false;
   std::atomic<DWORD> puller_ = 0;
@@ -140,8 +140,8 @@ class Run {
   std::thread thread_;
 };
 
-// The open operations of the process. A handle holds a number that is never reused, so a stale copy of a closed handle
-// is refused.
+// The process's open MI operations, by the number in their handles. Numbers are never reused, so a stale copy of a
+// closed handle is refused.
 struct OpenRuns {
   std::mutex mutex;
   std::map<std::uint64_t, std::shared_ptr<Run>> by_number;
@@ -171,7 +171,7 @@ void close_operation(Operation* operation) {
   const auto run = run_of(operation);
   if (run->is_pulled_by_this_thread() && run->has_unread_results())
     refuse_early_close("MI_Operation_Close", "Read until moreResults is false, even after cancelling.");
-  // Read the number before closing, because the client's final callback may free `*operation`.
+  // Save the handle's number before closing, because the client's final callback may free `*operation`.
   const std::uint64_t number = operation->reserved1;
   run->close();
   const std::lock_guard lock(open_runs().mutex);

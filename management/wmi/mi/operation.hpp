@@ -11,18 +11,19 @@ namespace clus::wmi::mi {
 
 enum class Yields { Instances, Classes, Indications };
 
-// What an operation does: either `run` produces its results, or `events` does. Holds copies of the client's arguments.
+// The work of an MI operation: either a function that produces all results, or an event subscription.
 struct Work {
   std::function<cim::Answer(const cim::IsCancelled&)> run{};
   std::shared_ptr<cim::Subscription> events{};
 };
 
-// Starts an operation, and stores its handle in `operation`. Calls `prepare` at once on this thread; an exception from
-// `prepare` becomes the operation's result.
+// Starts an MI operation, and stores its handle in `operation`. `prepare` runs at once on this thread, to copy the
+// client's arguments; if it throws, the operation reports that error as its result.
 void start_operation(const Session& session, Yields yields, Number flags, const OperationCallbacks* callbacks,
                      Operation* operation, const std::function<Work()>& prepare);
 
-// Throws in strict mode, and otherwise warns, if this thread has left a synchronous operation of `session` open.
+// Checks, before `session` is closed, that this thread has closed its synchronous operations; Windows would deadlock
+// otherwise. Throws in strict mode, and otherwise warns.
 void require_closed_operations(const Session& session);
 
 // Cancels all operations of `session`, and waits for their final callbacks.

@@ -20,8 +20,6 @@ OwnSession& session_in(const Session* session) {
   return required(static_cast<OwnSession*>(required(session).reserved2));
 }
 
-// ---- the implementation of each MI_Session operation ----------------------------------------------------------------
-
 Work querying(const Target& target, const cim::Query& query) {
   return {[=](const cim::IsCancelled&) { return cim::run_query(target, query); }};
 }
@@ -106,8 +104,6 @@ Work subscribe(const Target& target, Text language, Text text, const Options*) {
   return {.events = std::make_shared<cim::Subscription>(target, narrow(text))};
 }
 
-// ---- routing: simulate an operation, or forward it to the system's MI -----------------------------------------------
-
 // If the client passed no namespace, takes the namespace of the instance that the operation acts on.
 void take_namespace(Text& name_space, const Instance* instance) {
   if (name_space == nullptr && instance != nullptr) name_space = instance->name_space;
@@ -116,8 +112,8 @@ void take_namespace(Text& name_space, const Instance* instance) {
 template <class Other>
 void take_namespace(Text&, Other) {}
 
-// Returns whether a query asks for the __NAMESPACE instance MSCluster by name. Such a query is answered here; other
-// queries in `root` go to the system's MI.
+// Returns whether a query in `root` asks by name for the child namespace MSCluster. This library answers that query;
+// the system's MI answers all others.
 bool asks_for_namespace(Text, Text query) try {
   const auto selection = std::get<cim::Selection>(cim::parse_query(narrow(query)));
   return selection.type->name == cim::kNamespacesClass && selection.condition.key &&
@@ -137,8 +133,8 @@ bool asks_for_namespace(Others...) {
   return false;
 }
 
-// These overloads take an operation's arguments, and return whether it concerns a simulated root\cimv2 object of the
-// program's own node.
+// Returns whether an MI operation concerns a simulated Win32_* object of the node that the program runs as. There is an
+// overload for each operation's arguments.
 bool asks_for_facts(Text, Text query) { return own_node::has_query(narrow(query)); }
 bool asks_for_facts(Text name, Boolean) { return cim::is_computer_class(narrow(name)); }
 bool asks_for_facts(Text name) { return own_node::has_object(narrow(name)); }
@@ -169,9 +165,8 @@ bool goes_to_system(const OwnSession& own, const std::string& name_space, Argume
   return computer == Computer::Real || !has_facts || !asks_for_facts(arguments...);
 }
 
-// Throws if forwarding an operation to the system's MI would make a forbidden change to the real host. Local sessions
-// in pwsh.exe are exempt, because a cmdlet's WMI method names do not show whether it writes; our PowerShell module
-// checks the cmdlets instead.
+// Throws if an operation that is about to be forwarded to the system's MI would change the real computer, and that is
+// not allowed. Local sessions in pwsh.exe are exempt, because our PowerShell module checks the cmdlets instead.
 template <auto kEntry, class... Arguments>
 void protect_host_from(const OwnSession& own, [[maybe_unused]] Arguments... arguments) {
   if (cim::is_local(own.host) ? GetModuleHandleW(L"pwsh.exe") != nullptr : !is_own_node(own.host)) return;
@@ -182,8 +177,8 @@ void protect_host_from(const OwnSession& own, [[maybe_unused]] Arguments... argu
   }
 }
 
-// Returns the Target of an operation that is not forwarded. Throws for root\cimv2 of a real remote computer, which only
-// the system's MI could reach.
+// Returns the computer and namespace of an operation that this library serves itself. Throws for root\cimv2 of a real
+// remote computer, which only the system's MI could reach.
 Target target_of(const OwnSession& own, const std::string& name_space) {
   if (!is_cluster_namespace(name_space) && !cim::is_local(own.host)) cim::reach_computer(own.host);
   Target target = simulated_target(own.host, name_space);
@@ -203,7 +198,7 @@ Number __stdcall route(Session* session, Number flags, Options* options, Text na
   Text meant = name_space;
   (take_namespace(meant, arguments), ...);
   const std::string name = cim::Location(narrow(meant)).name_space;
-  std::exception_ptr refusal;  // the function is void, so only its operation can fail
+  std::exception_ptr refusal;  // a routing error; MI reports it as the operation's result, not from this call
   try {
     if (goes_to_system(own, name, arguments...)) {
       protect_host_from<kEntry>(own, arguments...);

@@ -8,8 +8,8 @@
 
 namespace clus::wmi::mi {
 
-// Creates a session for `host` that forwards to `system` what is not simulated. `system.ft` is null if there is no
-// system session.
+// Creates an MI_Session for `host`. Operations that are not simulated are forwarded to `system`, a session of Windows'
+// own MI, unless `system.ft` is null.
 Session wrap_session(const Application& application, const Session& system, Text host);
 
 extern const SessionFT kSessionTable;

@@ -67,7 +67,7 @@ void fill_in_defaults(ITypeInfo& type, DISPID id, std::vector<Variant>& last_fir
 
 }  // namespace
 
-// Returns the type information of a WMI scripting interface. Neither it nor the type library is ever released.
+// Loads the type information of a WMI scripting interface from the system's type library. It is never released.
 ITypeInfo& type_info_of(REFIID iid) {
   constexpr GUID kWbemScripting{0x565783C6, 0xCB41, 0x11D1, {0x8B, 0x02, 0, 0x60, 0x08, 0x06, 0xD9, 0xB6}};
   ITypeLib* library = nullptr;

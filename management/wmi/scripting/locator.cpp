@@ -34,8 +34,8 @@ ScriptSecurity security_of_moniker(std::wstring text) {
   return security;
 }
 
-// Implements SWbemLocator. Like MonikerParser, it is not free-threaded, because the system objects that it forwards to
-// must stay in their apartment.
+// Implements SWbemLocator. It is not free-threaded, because the system's locator, to which it forwards calls, must stay
+// in its apartment.
 class ScriptLocator final : public Dual<ISWbemLocator> {
  public:
   STDMETHODIMP ConnectServer(BSTR server, BSTR name_space, BSTR user, BSTR password, BSTR locale, BSTR authority,

@@ -216,8 +216,7 @@ class ScriptObject final : public Dual<ISWbemObjectEx> {
     return result;
   }
 
-  // Returns the class definition of this object. An object from the system's WMI, as found in `root`, is returned
-  // unchanged.
+  // Returns the class definition of this object. For an object of the system's WMI, returns the object itself.
   ComPtr<IWbemClassObject> its_class() {
     ComPtr<IWbemClassObject> found = it().object;
     guard([&] { found = make_class_object(cim::describe(contents_of(found.Get()).now.type)); });
@@ -271,7 +270,7 @@ class ScriptObject final : public Dual<ISWbemObjectEx> {
       *variable.plVal = value.lVal;
   }
 
-  Scripted it_;  // Refresh_ replaces `it_.object` under the mutex; the other fields never change
+  Scripted it_;  // the wrapped WMI object; Refresh_ replaces `it_.object` under the mutex
 };
 
 }  // namespace

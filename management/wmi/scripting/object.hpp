@@ -4,7 +4,7 @@
 
 namespace clus::wmi {
 
-// Wraps an IWbemClassObject as an SWbemObject. Like unwrap_script_object(), it returns null if `object` is null.
+// Wraps an IWbemClassObject as an SWbemObject. Returns null if `object` is null.
 ComPtr<ISWbemObject> make_script_object(SessionPtr session, ComPtr<IWbemClassObject> object,
                                         std::function<void()> after_change = {});
 ComPtr<IWbemClassObject> unwrap_script_object(IDispatch* object);

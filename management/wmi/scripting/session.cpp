@@ -206,8 +206,8 @@ class ScriptServices final : public Dual<ISWbemServices> {
 
 }  // namespace
 
-// Reads the levels from an SWbemSecurity. Errors are ignored, because reading a level that was never set fails; such a
-// level keeps its default.
+// Reads the authentication and impersonation levels from an SWbemSecurity. Reading a level that was never set fails, so
+// errors are ignored, and that level keeps its default.
 ScriptSecurity settings_in(ISWbemSecurity& security) {
   ScriptSecurity settings;
   security.get_AuthenticationLevel(&settings.level);

@@ -33,7 +33,8 @@ using SessionPtr = std::shared_ptr<ScriptSession>;
 
 ComPtr<ISWbemServices> make_script_services(SessionPtr session);
 
-// Fails an asynchronous scripting call. SWbemSink has only undocumented interfaces for receiving results.
+// Returns "not supported" for a script's asynchronous call. Delivering results to an SWbemSink would need undocumented
+// interfaces.
 inline HRESULT no_async_calls() { return unsupported("An asynchronous call with an SWbemSink"); }
 
 }  // namespace clus::wmi
