@@ -10,7 +10,7 @@ namespace {
 template <class Get>
 std::wstring read_path(Get get) {
   constexpr DWORD kLongest = 32'768;
-  const auto buffer = std::make_unique_for_overwrite<wchar_t[]>(kLongest);  // not zeroed: hooks call this often
+  const auto buffer = std::make_unique_for_overwrite<wchar_t[]>(kLongest);  // not zeroed, to save time in hooks
   const DWORD cch = get(buffer.get(), kLongest);
   return {buffer.get(), cch < kLongest ? cch : 0};
 }
@@ -35,7 +35,7 @@ std::wstring folder_of(HMODULE module) {
 
 std::wstring folder_of_other_architecture(const std::wstring& folder) {
   const std::wstring other = kOtherArchitecture;
-  // Search a subfolder, and the locations that the zip archive and the NuGet package use.
+  // Look for the other architecture's binaries in a subfolder, and where the zip archive and NuGet package put them.
   std::vector<std::wstring> places{other, L"..\\..\\" + other + L"\\bin", L"..\\..\\win-" + other + L"\\native"};
   if (same_path(folder, full_path(folder + L"..\\" + kOwnArchitecture + L'\\'))) places.emplace_back(L"..");
   for (const std::wstring& relative : places) {

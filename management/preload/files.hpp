@@ -9,8 +9,8 @@ namespace clus::preload {
 
 struct Library {
   const wchar_t* file;
-  const char* function;         // any export of the DLL; the loader skips a DLL if nothing is imported from it
-  std::wstring_view api_set{};  // prefix of the API set names that Windows resolves to its own DLL
+  const char* function;         // an export to import, because the loader skips a DLL from which nothing is imported
+  std::wstring_view api_set{};  // prefix of the API set names under which programs may also import this DLL
 };
 inline constexpr Library kClusapi{L"clusapi.dll", "ClusapiGetErrorCause", L"ext-ms-win-cluster-clusapi-l"};
 inline constexpr Library kResutils{L"resutils.dll", "ResUtilDupString", L"ext-ms-win-cluster-resutils-l"};

@@ -23,7 +23,8 @@ namespace {
 
 HMODULE this_module = nullptr;
 std::atomic<bool> is_stopped{false};
-bool is_of_fixture = false;  // a test fixture loaded this DLL, only to preload its child processes
+// True if a test fixture, not `clusctl run`, loaded this DLL; it then only hooks process creation.
+bool is_of_fixture = false;
 const std::wstring* inherited_folder = nullptr;
 
 NTSTATUS(NTAPI* next_create_process)(HANDLE*, HANDLE*, ULONG, ULONG, void*, void*, ULONG, ULONG, void*, void*, void*);
@@ -44,8 +45,8 @@ bool run_guarded(Work work) {
 
 constexpr auto kNoMemory = static_cast<NTSTATUS>(STATUS_NO_MEMORY);
 
-// Hook of NtCreateUserProcess: preloads our libraries into the new process. This is safe because CreateProcess always
-// creates the initial thread suspended, and resumes it later.
+// Hook of NtCreateUserProcess: makes the new process load our DLLs. The process cannot have run yet, because
+// CreateProcess always creates the initial thread suspended, and resumes it later.
 NTSTATUS NTAPI create_process(HANDLE* process, HANDLE* thread, ULONG process_access, ULONG thread_access,
                               void* process_attributes, void* thread_attributes, ULONG process_flags,
                               ULONG thread_flags, void* parameters, void* information, void* attributes) {
@@ -57,9 +58,8 @@ NTSTATUS NTAPI create_process(HANDLE* process, HANDLE* thread, ULONG process_acc
   return status;
 }
 
-// Returns the path of our DLL if `name` is the path or API set of a cluster or WMI library, and otherwise "". A
-// program's own copies are replaced too: its resutils.dll would bind to our clusapi.dll, yet receive handles from its
-// own clusapi.dll.
+// Returns the path of our DLL to load instead of the cluster or WMI library `name`, or "" to load `name` itself. Copies
+// of clusapi.dll and resutils.dll that the program ships are replaced too, so that two copies never mix handles.
 std::wstring replacement_for(std::wstring_view name) {
   const std::wstring file(file_name(name));
   for (const Library& each : {kClusapi, kResutils}) {
@@ -123,12 +123,14 @@ void attach() {
 
 extern "C" __declspec(dllexport) void ClusapiStopPreloading() { clus::preload::is_stopped = true; }
 
-// Turns preloading into child processes on or off as a fixture's test begins or ends. No effect under `clusctl run`.
+// Turns the preloading of child processes on or off. A test fixture calls this when a test begins and ends. No effect
+// under `clusctl run`.
 extern "C" __declspec(dllexport) void ClusapiAdoptChildren(BOOL adopts) {
   if (clus::preload::is_of_fixture) clus::preload::is_stopped = !adopts;
 }
 
-// Returns whether CLUSAPI_STATE_DIR is unchanged since this process started. Used by api/edge/kept_engine.hpp.
+// Returns whether CLUSAPI_STATE_DIR still has the value that this preloaded process started with. Called by
+// src/api/edge/kept_engine.cpp.
 extern "C" __declspec(dllexport) BOOL ClusapiHasInheritedFolder() {
   using namespace clus::preload;
   bool is_same = false;

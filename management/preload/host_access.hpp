@@ -1,11 +1,10 @@
 #pragma once
-// Decides whether a request may change the host, which is the real computer. The hooks and management/wmi share the
-// rule.
+// Keeps requests that are meant for a simulated computer from changing the real computer (the "host"). The hooks and
+// management/wmi share these functions. Thread-safe.
 //
-// A request is meant for a simulated computer if it names that computer, even the program's own node, or if the process
-// belongs to a PowerShell session on a simulated computer. The request may then change the host only if
-// CLUSAPI_ALLOW_ON_HOST lists the program or the subject, such as "registry" or "services". SUBJECT@PID allows a single
-// process. The variables are read at each call, because a script block may set them. Thread-safe.
+// A request is meant for a simulated computer if it names one, or comes from a PowerShell remoting session on one. It
+// may change the host only if CLUSAPI_ALLOW_ON_HOST lists the program, or a category such as "registry" or "services".
+// CATEGORY@PID allows a single process. The variable is read at each call, because a script may set it.
 #include <string>
 #include <string_view>
 
@@ -21,12 +20,12 @@ bool is_in_session();
 bool is_allowed(std::wstring_view subject);
 bool protects_host(std::wstring_view subject, Addressed addressed);
 
-// Records a use of something that is not simulated, as the empty file gaps/KIND/NAME (see src/launch/gaps.hpp). Returns
-// the file's path, or "" on failure or without a state folder.
+// Records that the program used something that is not simulated, so that the test run can warn about it at the end
+// (src/launch/gaps.hpp). Returns the path of the marker file, or "" if it cannot be created.
 std::wstring note_gap(const wchar_t* kind, const std::wstring& name);
 
-// Records, for a warning, that a program on a simulated node has changed the real computer. Does nothing in a
-// PowerShell session or if the change is allowed. Preserves the last error.
+// Records that a program on a simulated node has changed the real computer, so that the test run warns about it. Does
+// nothing in a PowerShell remoting session, or if CLUSAPI_ALLOW_ON_HOST allows the change. Preserves the last error.
 void note_change_of_host(std::wstring_view subject) noexcept;
 
 }  // namespace clus::preload

@@ -1,6 +1,6 @@
 #pragma once
-/* Reads the hosts file. A test may map its nodes to a loopback address there, and that entry overrides the simulated
- * address. Entries with other addresses are ignored, because they may be production servers. */
+/* Looks up names in the hosts file, where a test may override a simulated node's address. Only loopback entries count,
+ * because other addresses may be production servers. */
 #include <stdbool.h>
 #include <stdio.h>
 #include <string.h>

@@ -10,7 +10,8 @@
 namespace clus::preload {
 namespace {
 
-// Begins the block that prepend_imports() adds to a process. The import descriptors and an Entry for each DLL follow.
+// The header of the memory block that holds a process's new import directory. It saves the original PE headers. The
+// import descriptors follow, and then an Entry for each added DLL.
 struct Prologue {
   static constexpr std::uint64_t kSignature = 0x4F4C'5250'5355'4C43;  // "CLUSPRLO"
   std::uint64_t signature;
@@ -138,7 +139,8 @@ bool Image::prepend_imports(const std::vector<Import>& imports) const {
     added.OriginalFirstThunk = rva(offset + offsetof(Entry, lookup));
     added.FirstThunk = rva(offset + offsetof(Entry, address));
     added.Name = rva(offset + offsetof(Entry, path));
-    // Redirect the program's own imports of this DLL too. Windows maps imports in parallel, so order is not enough.
+    // Redirect the program's own imports of this DLL to our path too. Being listed first is not enough, because Windows
+    // loads imports in parallel.
     for (auto& each : *own)
       if (names_same_file(each.Name, import)) each.Name = added.Name;
   }
@@ -152,8 +154,8 @@ bool Image::prepend_imports(const std::vector<Import>& imports) const {
   auto& directories = changed.OptionalHeader.DataDirectory;
   directories[IMAGE_DIRECTORY_ENTRY_IMPORT] = {rva(sizeof prologue), static_cast<DWORD>(cb_descriptors)};
   directories[IMAGE_DIRECTORY_ENTRY_BOUND_IMPORT] = {};
-  // Add a missing IAT entry. Without it, the loader unprotects the section that holds the import directory, but our
-  // directory is in no section.
+  // If the image has no IAT directory, set it to the section of the original imports. The loader would otherwise look
+  // for the section of our new import directory to make it writable, and find none.
   if (directories[IMAGE_DIRECTORY_ENTRY_IAT].VirtualAddress == 0)
     directories[IMAGE_DIRECTORY_ENTRY_IAT] = section_of(imports_rva(headers_));
   return WriteProcessMemory(process_, pointer(base_ + block_rva), block.data(), block.size(), nullptr) &&

@@ -1,8 +1,8 @@
 #pragma once
 // Reads and edits the PE image of a suspended process that has our pointer size. Source: Microsoft, "PE format".
 //
-// An Image borrows its process handle, and only the thread that created the process uses it. The free functions work on
-// the modules of the current process. They are thread-safe, and may be called under the loader lock.
+// An Image borrows its process handle, and only the thread that created the process uses it. The free functions are
+// thread-safe, and may be called under the loader lock.
 #include <windows.h>
 
 #include <cstdint>
@@ -44,8 +44,8 @@ class Image {
   IMAGE_NT_HEADERS headers_{};
 };
 
-// Undoes prepend_imports() in the calling process, after the loader has bound the imports. Programs that inspect their
-// own image expect the import directory to be inside the image.
+// Restores this process's original import directory, which its parent replaced to preload our DLLs. Some programs
+// inspect their own image, and expect that directory inside it. Call this after the loader has bound the imports.
 void restore_own_headers();
 
 // Returns the import address table slot through which `module` calls `function`, or null if there is none.

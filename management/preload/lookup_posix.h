@@ -6,7 +6,7 @@
 enum { kNameSize = 512 };
 
 typedef struct {
-  bool is_simulated; /* also false if the query fails */
+  bool is_simulated; /* false for a real host, and if libclusapi cannot be queried */
   char full_name[kNameSize], domain[kNameSize];
   char loopback[INET_ADDRSTRLEN];
 } Host;

@@ -19,8 +19,6 @@ Obstacle failed(const wchar_t* what) {
   return what + (L" (error " + std::to_wstring(error) + L")");
 }
 
-// ---- checks of whether a process can load our DLLs ----
-
 bool is_wow64(HANDLE process) {
   BOOL result = FALSE;
   return IsWow64Process(process, &result) && result;
@@ -72,15 +70,13 @@ bool may_load(HANDLE process, const std::wstring& file) {
          is_allowed;
 }
 
-// ---- loading the DLLs: by import directory, by APC, or by a helper process ----
-
 std::string ascii(std::wstring_view text) {
   std::string narrow;
   for (const wchar_t unit : text) narrow += static_cast<char>(unit);
   return narrow;
 }
 
-// Returns the folder or its 8.3 form, whichever is ASCII and short enough for an import directory.
+// Returns `folder` in a form that a PE import directory can hold: ASCII, and short enough. Tries the 8.3 name too.
 std::optional<std::string> importable(const std::wstring& folder) {
   wchar_t short_form[MAX_PATH] = L"";
   GetShortPathNameW(folder.c_str(), short_form, MAX_PATH);
@@ -145,8 +141,8 @@ Obstacle load_by_helper(HANDLE process, HANDLE thread, const std::wstring& folde
   return status == 0 ? Obstacle() : other + kHelper + L" failed with exit status " + std::to_wstring(status);
 }
 
-// Makes the process load our libraries. A process does not start if an import cannot be loaded, so all known causes of
-// a failed load are checked first.
+// Makes a suspended process load our DLLs, and returns the reason if it cannot. Checks the known causes of a failed
+// load first, because a process whose import cannot be loaded does not start at all.
 Obstacle load_libraries(HANDLE process, HANDLE thread, const std::wstring& folder) {
   if (!has_own_architecture(process)) return load_by_helper(process, thread, folder);
   const auto image = Image::of(process);

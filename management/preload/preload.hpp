@@ -19,7 +19,8 @@ void preload(HANDLE process, HANDLE thread, const std::wstring& folder);
 // Returns whether a process has the pointer size of this one.
 bool has_own_architecture(HANDLE process);
 
-// If this process was itself preloaded, stops its hook from preloading child processes automatically.
+// Turns off this process's CreateProcess hook, if it has one. A nested `clusctl run` calls this, because it preloads
+// its child itself.
 void stop_inherited_preloading();
 
 }  // namespace clus::preload

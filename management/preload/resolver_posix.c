@@ -110,8 +110,6 @@ int guarded_connect(int descriptor, const struct sockaddr* address, socklen_t le
   return (__extension__(__typeof__(&guarded_connect)) dlsym(RTLD_NEXT, "connect"))(descriptor, address, length);
 }
 
-/* ---- gethostbyname() and the other legacy resolver functions ---- */
-
 static int fill_entry(const Host* host, int family, struct hostent* entry, char* buffer, size_t size,
                       struct hostent** found, int* error) {
   const size_t of_name = strlen(host->full_name) + 1, rest = size > of_name ? size - of_name : 0;

@@ -22,7 +22,7 @@ bool serves_wmi(const std::wstring& folder) {
 
 std::wstring wmi_replacement_for(std::wstring_view name, HMODULE hooks) {
   const std::wstring_view file = file_name(name);
-  // Redirect the plain name mi.dll too: after our mi.dll has loaded the system's, the loader could pick either module.
+  // Redirect mi.dll even without a path: once both ours and the system's are loaded, the loader could pick either.
   const bool is_mi = (same_path(file, L"mi.dll") || same_path(file, L"mi")) &&
                      (file == name || is_in_system_folder(std::wstring(name)));
   const bool is_com = same_path(file, L"wbemprox.dll") || same_path(file, L"wbemdisp.dll") ||

@@ -54,7 +54,8 @@ struct WatchedOperation<mi::Function<mi::Session*, mi::Number, mi::Options*, mi:
   }
 };
 
-// Hooks entries of the MI session's function table. There is one hook per signature, so the entries' types must differ.
+// Hooks the given entries of the MI session's function table, to warn of requests to root\MSCluster. The entries must
+// have different signatures, because each signature has only one hook.
 template <class... Entries>
 void watch_operations(const Entries&... entries) {
   (watch_slot<&WatchedOperation<Entries>::hook>(&entries), ...);
@@ -93,7 +94,7 @@ void watch_system_wmi(std::wstring_view name, HMODULE module) {
   IWbemLocator* const locator = create_locator(module);
   if (!locator) return;
   constexpr int kMethodsOfUnknown = 3;
-  // Check the ConnectServer slot at every load, because COM may unload the DLL and load it again.
+  // Hook ConnectServer, the first method after IUnknown's. Do so at every load, because COM may reload the DLL.
   watch_slot<&connect_server>(*reinterpret_cast<void***>(locator) + kMethodsOfUnknown);
   locator->Release();
 }

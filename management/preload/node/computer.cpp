@@ -22,7 +22,7 @@ Function library_function(const char* name) {
 }
 
 std::shared_ptr<void> open_session() {
-  constexpr DWORD kLeastVersion = 3;  // not the newest version: the program may ship an older clusapi.dll
+  constexpr DWORD kLeastVersion = 3;  // ask for an old test interface, because the program may ship an old clusapi.dll
   const auto close = library_function<PCLUSAPI_TEST_CLOSE>("ClusapiTestClose");
   HCLUSTEST session = nullptr;
   const DWORD code = library_function<PCLUSAPI_TEST_OPEN>("ClusapiTestOpen")(kLeastVersion, nullptr, nullptr, &session);
@@ -30,7 +30,8 @@ std::shared_ptr<void> open_session() {
   return {session, close};
 }
 
-// Runs an operation of the test interface. Opens a session per request, because a session stores only its last reply.
+// Sends a JSON request to clusapi.dll's test interface, and returns the reply. Each request opens its own session,
+// because a session stores only one reply.
 Json request(const char* operation, const Json& arguments, const char* cluster = nullptr) {
   const auto session = open_session();
   const char* reply = nullptr;
@@ -70,8 +71,8 @@ std::wstring without_backslashes(const std::wstring& name) {
   return name.substr(std::min(name.find_first_not_of(L'\\'), name.size()));
 }
 
-// Requests a computer's status, or only the member `part`. With `connects`, fails if the computer is unreachable,
-// except for this process's own node.
+// Asks clusapi.dll for a simulated computer's status, or only for the section `part`, such as "services". If
+// `connects`, throws when the computer is unreachable, unless it is this process's own node.
 Json ask_status(const std::wstring& name, bool connects, const char* part = nullptr) {
   const std::wstring plain = without_backslashes(name);
   Json arguments{{"name", utf8(plain)}};

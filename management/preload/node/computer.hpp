@@ -22,7 +22,7 @@ const std::wstring& own_name();
 std::wstring own_netbios_name();
 
 struct ComputerStatus {
-  std::wstring name, netbios_name, domain;  // identify the computer that answers to the queried name
+  std::wstring name, netbios_name, domain;  // the computer's own names, even if a cluster or role name was queried
   std::wstring host_name, loopback;         // the queried name, fully qualified, and its 127.x.x.x address
   bool is_known = false, is_running = false;
 
@@ -39,8 +39,8 @@ struct StartOptions {
   bool forces_quorum = false, clears_quarantine = false;
 };
 
-// A misuse of an API that Windows rejects. In strict mode the call fails with `code`. Otherwise the call succeeds, with
-// a warning made of `call`, `reason` and `remedy`.
+// Describes an API misuse that Windows rejects. If the user has turned on the strict mode `rule`, the call fails with
+// `code`. Otherwise it succeeds, with a warning made of `call`, `reason` and `remedy`.
 struct Leniency {
   const char* rule;
   DWORD code;
@@ -64,19 +64,22 @@ struct HiveKey {
   std::vector<HiveValue> values;
 };
 
-// A client for the simulated computers. Keeps the state folder of clusapi.dll open. Failures throw a Refusal.
+// Queries and controls simulated computers through clusapi.dll, and keeps their stored state open while it exists.
+// Failures throw a Refusal.
 class Computers {
  public:
   Computers();
 
   // Returns the status of the computer that answers to `name`, which may begin with backslashes.
   ComputerStatus status(const std::wstring& name) const;
-  // Like status(), but as a network request: throws RPC_S_SERVER_UNAVAILABLE if the simulated computer is unreachable.
+  // Returns a computer's status as a network request would: throws RPC_S_SERVER_UNAVAILABLE if another simulated
+  // computer is unreachable.
   ComputerStatus reach(const std::wstring& name) const;
-  // Return a computer's services, and its major and minor Windows version. Both throw if it is unreachable.
+  // Return a computer's services, and its major and minor Windows version. Both throw if another node is unreachable.
   std::vector<ServiceFacts> services(const std::wstring& computer) const;
   std::pair<DWORD, DWORD> version(const std::wstring& computer) const;
-  // Returns the simulated registry values for a computer's name, Windows version and ClusSvc, by key path below HKLM.
+  // Returns the simulated registry values that hold a computer's name, Windows version and ClusSvc settings. The map's
+  // key is the registry path below HKLM.
   std::map<std::wstring, std::vector<HiveValue>> fact_keys(const std::wstring& computer) const;
 
   // Reports a misuse of an API: throws its error in strict mode, and otherwise records its warning.
@@ -100,7 +103,8 @@ class Computers {
 // Returns whether a machine name always means the local computer, as "", "." and "localhost" do.
 bool is_local_machine(const std::wstring& machine);
 
-// Returns whether there is a state folder to query. A query after a test has deleted the folder would create it again.
+// Returns whether the folder that stores the simulated clusters may be queried. If a test has deleted the folder, a
+// query would create it again.
 bool has_state_folder();
 
 // Returns the status of the simulated computer that `machine` names, or nothing for a real computer. Throws a Refusal

@@ -20,7 +20,7 @@ constexpr std::wstring_view kOwnKeys[] = {kCluster, LR"(SYSTEM\CurrentControlSet
 constexpr auto kNotFound = static_cast<NTSTATUS>(0xC000'0034), kDenied = static_cast<NTSTATUS>(0xC000'0022),
                kDeleted = static_cast<NTSTATUS>(0xC000'017C), kNoMore = static_cast<NTSTATUS>(0x8000'001A);
 
-// A registry key of a simulated computer, identified by its path below HKLM. Only RegConnectRegistry opens HKLM itself.
+// A registry key of a simulated computer, identified by its path below HKLM. The empty path is HKLM itself.
 class Key {
  public:
   Key(std::wstring computer, std::wstring path) : computer_(std::move(computer)), path_(std::move(path)) {}
@@ -42,8 +42,8 @@ class Key {
     return path ? computers_.value(computer_, *path, name) : value_in(read(true), name);
   }
 
-  // Returns the key's subkeys and values. If `index` follows the previous index, reuses the cached listing, so that an
-  // enumeration takes linear time despite concurrent writes.
+  // Returns the key's subkeys and values. `index` is the position of the caller's enumeration: consecutive positions
+  // reuse the cached listing, so that concurrent writes do not force a new read at each step.
   std::shared_ptr<const HiveKey> listing(ULONG index = 0) {
     const std::lock_guard guard(lock_);
     const ULONG step = index - std::exchange(last_index_, index);
@@ -73,7 +73,8 @@ class Key {
 
 HandleMap<Key>& keys() { return HandleMap<Key>::instance(); }
 
-// Returns the handles of real keys that the program opened through RegConnectRegistry with the name of its own node.
+// Tracks the handles of real keys that the program opened through RegConnectRegistry with its simulated node's name.
+// Such keys are write-protected.
 HandleMap<Addressed>& named_keys() { return HandleMap<Addressed>::instance(); }
 
 Addressed how_addressed(const OBJECT_ATTRIBUTES* name) {
@@ -118,8 +119,8 @@ NTSTATUS open_handle(HANDLE* handle, std::shared_ptr<Key> key) {
   return status;
 }
 
-// Returns the path below HKLM if `root` and `below` name a key in or under kOwnKeys, and otherwise "". This runs for
-// every key that the process opens, so a cheap search for "clus" comes first.
+// Returns the path below HKLM of the subkey `below` of `root` if that subkey is fully simulated (kOwnKeys), and
+// otherwise "". This runs for every key that the process opens, so a cheap search for "clus" comes first.
 std::wstring own_key_at(HANDLE root, std::wstring_view below) {
   const auto same_letter = [](wchar_t given, wchar_t lower) { return (given | 0x20) == lower; };
   if (own_name().empty() || std::ranges::search(below, std::wstring_view(L"clus"), same_letter).empty()) return {};
@@ -142,8 +143,8 @@ std::optional<NTSTATUS> open_simulated(HANDLE* handle, const OBJECT_ATTRIBUTES* 
   });
 }
 
-// Remembers a newly opened real key if the program reached it through its node's name, and returns `status`. Drops
-// stale entries first, because Windows may reuse a handle value that was closed without our hook.
+// Records whether a real key that Windows has just opened was reached through the simulated node's name, and returns
+// `status`. Drops older records of the handle first, because Windows reuses handle values.
 NTSTATUS opened_by_system(NTSTATUS status, const HANDLE* handle, Addressed addressed) {
   if (status < 0) return status;
   forget(*handle);

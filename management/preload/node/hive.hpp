@@ -23,15 +23,15 @@ NTSTATUS NTAPI list_subkey(HANDLE handle, ULONG index, ULONG form, void* buffer,
 NTSTATUS NTAPI query_value(HANDLE handle, UNICODE_STRING* name, ULONG form, void* buffer, ULONG cb, ULONG* cb_needed);
 NTSTATUS NTAPI list_value(HANDLE handle, ULONG index, ULONG form, void* buffer, ULONG cb, ULONG* cb_needed);
 
-// Deny changes of values in a PowerShell session on a simulated computer. Restricting access at open is not enough,
-// because Windows opens HKEY_CURRENT_USER with all rights, bypassing our hooks.
+// Hooks of NtSetValueKey and NtDeleteValueKey, which keep a PowerShell session on a simulated computer from changing
+// the real registry. Restricting access at open is not enough: Windows opens HKEY_CURRENT_USER without our hooks.
 NTSTATUS NTAPI set_value(HANDLE handle, UNICODE_STRING* name, ULONG title, ULONG type, void* data, ULONG cb);
 NTSTATUS NTAPI delete_value(HANDLE handle, UNICODE_STRING* name);
 
 bool is_simulated(HANDLE handle);
 
-// Hook of RegSaveKey(Ex): fails for a simulated key. Saving needs no access right, so Windows would save the
-// placeholder key behind the handle.
+// Hook of RegSaveKey(Ex): fails for a simulated key. Windows would otherwise save the unrelated real key whose handle
+// stands in for the simulated key.
 template <class... Rest>
 LSTATUS WINAPI save(HKEY key, Rest... rest) {
   constexpr LSTATUS(WINAPI * kSelf)(HKEY, Rest...) = &save<Rest...>;

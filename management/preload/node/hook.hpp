@@ -85,7 +85,8 @@ BOOL succeeds(const Work& work) {
   return code == ERROR_SUCCESS;
 }
 
-// Returns an interned copy of `text` that is never freed, for use in a structure that Windows frees as a single block.
+// Returns a copy of `text` that is never freed; equal texts share one copy. Hooks put such strings into structures that
+// Windows allocated and will free as a single block.
 template <class Char>
 Char* lasting(const std::basic_string<Char>& text) {
   static SlimLock lock;
@@ -119,7 +120,7 @@ class HandleMap {
   }
 
   void remove(void* handle) {
-    // Keep the object alive until the lock is released, because its destructor closes other handles.
+    // Hold a reference, so that the object is destroyed only after unlocking: its destructor closes other handles.
     const auto object = find(handle);
     if (!object) return;
     const std::lock_guard guard(lock_);

@@ -1,7 +1,7 @@
 #pragma once
-// Hooks that record when a program on a simulated node changes a real registry key or service. They go into the
-// program's own imports, because the DLLs of Windows also write to the registry on their own. table.cpp names the
-// function that each hook replaces.
+// Hooks that record, for a warning, when a program on a simulated node changes a real registry key or service. Only the
+// program's own imports are hooked, so the registry writes of Windows' DLLs do not count. table.cpp lists the
+// functions.
 #include <utility>
 
 #include "preload/host_access.hpp"
@@ -15,8 +15,8 @@ Result of_service(Result result) {
   return result;
 }
 
-// A hook that calls the original, and records a successful change: of the registry if `Result` is LSTATUS, otherwise of
-// a service. `Id` distinguishes functions with the same signature.
+// A generic hook that calls the Windows function, and on success records that the real computer was changed: its
+// registry if `Result` is LSTATUS, otherwise a service. `Id` gives each hooked function its own instantiation.
 template <int Id, class Result, class Parameters>
 struct Function;
 

@@ -9,8 +9,8 @@
 namespace clus::preload::hive {
 namespace {
 
-// Patterns of the real keys that have simulated data, so that other keys need no query to clusapi.dll. The empty first
-// pattern matches HKLM itself.
+// The real registry keys on which simulated data is overlaid, as comma-separated patterns below HKLM. The empty first
+// pattern matches HKLM itself. Other keys need no query to clusapi.dll.
 constexpr std::wstring_view kSharedKeys =
     LR"(,SYSTEM\CurrentControlSet\Control\ComputerName\*,SYSTEM\CurrentControlSet\Services,)"
     LR"(SYSTEM\CurrentControlSet\Services\Tcpip\Parameters,SOFTWARE\Microsoft\Windows NT\CurrentVersion)";
@@ -29,8 +29,8 @@ std::optional<HiveKey> facts_at(HANDLE handle) {
   return path && matches_any(kSharedKeys, *path) ? fact_key(own_name(), *path) : std::nullopt;
 }
 
-// Adds the real subkeys and values of `handle` that `key` lacks. Throws a Refusal if the handle cannot be queried, so
-// that the call falls through to Windows.
+// Merges the real key `handle` into the simulated `key`, whose own subkeys and values take precedence. Throws a Refusal
+// if the real key cannot be read.
 void add_contents_of_host(HKEY handle, HiveKey& key) {
   DWORD cb_largest = 0;
   if (RegQueryInfoKeyW(handle, {}, {}, {}, {}, {}, {}, {}, {}, &cb_largest, {}, {}) != ERROR_SUCCESS)

@@ -2,16 +2,17 @@
 // Overlays simulated data on "shared keys": real registry keys, such as Tcpip\Parameters, that also describe the node.
 // Simulated values hide real values of the same name, and simulated subkeys are added to the listing.
 //
-// Windows reads the real computer name from these keys, through the same calls to ntdll.dll. So the overlay applies
-// only to the program's own calls: the hooks below mark the thread, and the hooks of hive.hpp call shared_key().
+// Only the program's own calls see the overlay, because Windows itself needs the real computer name from these keys.
+// Both kinds of call end in the hooks of hive.hpp, so the hooks below first mark the thread as being in the program's
+// call.
 #include <utility>
 
 #include "preload/node/hook.hpp"
 
 namespace clus::preload::hive {
 
-// For a scope, marks or unmarks this thread as being inside a registry call of the program, rather than of Windows.
-// Preserves the last error.
+// Sets, until destroyed, a per-thread flag: whether the current registry call comes from the program, which sees
+// simulated values, or from Windows, which sees real ones. Preserves the last error.
 class ProgramsCall {
  public:
   explicit ProgramsCall(bool is_of_program);
@@ -22,7 +23,7 @@ class ProgramsCall {
 };
 
 // Returns a real key's contents merged with the node's simulated data. Returns null if the key has no simulated data,
-// or Windows itself is the caller. A nonzero `index` continues an enumeration with the contents that it began with.
+// or Windows itself is the caller. `index` is the enumeration position; past 0, the cached contents are reused.
 std::shared_ptr<const HiveKey> shared_key(HANDLE handle, ULONG index = 0);
 // Returns the simulated value that hides the value `name` of a real key, or nothing if Windows should answer.
 std::optional<HiveValue> shared_value(HANDLE handle, std::wstring_view name);

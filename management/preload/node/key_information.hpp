@@ -13,13 +13,13 @@ enum KeyForm : ULONG { kKeyBasic, kKeyNode, kKeyFull, kKeyName, kKeyCached };
 struct Information {
   std::string fixed, rest;
 
-  // Copies the structure to `buffer`. Returns STATUS_BUFFER_TOO_SMALL if not even `fixed` fits, and
-  // STATUS_BUFFER_OVERFLOW if `rest` is truncated.
+  // Copies the KEY_..._INFORMATION structure to `buffer`. Returns STATUS_BUFFER_TOO_SMALL if not even its fixed part
+  // fits, and STATUS_BUFFER_OVERFLOW if its variable part is truncated.
   NTSTATUS copy_to(void* buffer, ULONG cb, ULONG* cb_needed) const;
 };
 
-// Build the structure of the information class `form`, or throw a Refusal for an unknown class. `path` begins at
-// \REGISTRY.
+// These build the result of NtQueryKey or NtQueryValueKey for the information class `form`, or throw a Refusal for an
+// unknown class. `path` begins at \REGISTRY.
 Information describe_key(const std::wstring& path, const HiveKey& key, ULONG form);
 Information describe_value(const HiveValue& value, ULONG form);
 

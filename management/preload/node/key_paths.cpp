@@ -26,7 +26,7 @@ std::wstring join(std::wstring path, std::wstring_view below) {
 std::optional<std::wstring> path_below_machine(HANDLE key, std::wstring_view below) {
   struct {
     ULONG cb;
-    wchar_t text[128];  // long enough for the path of any real key that leads to simulated data
+    wchar_t text[128];  // fits the path of every real key that has simulated values or subkeys
   } name{};
   ULONG cb = 0;
   if (key && call_original<&query>(key, kKeyName, &name, ULONG{sizeof name}, &cb) != 0) return {};

@@ -11,11 +11,12 @@ bool take(std::wstring_view& path, std::wstring_view first);
 // Appends `below` to a registry path. Drops repeated and trailing backslashes, which Windows ignores.
 std::wstring join(std::wstring path, std::wstring_view below);
 
-// Returns the path below HKLM of the subkey `below` of the real key `key`, or nothing if the subkey is outside HKLM.
-// The result has CurrentControlSet and no WOW6432Node, as programs write it. If `key` is null, `below` is a full path.
+// Returns the path, relative to HKLM, of the subkey `below` of the open key `key`, or nothing if it is outside HKLM.
+// Drops WOW6432Node, and turns ControlSet00N into CurrentControlSet. If `key` is null, `below` is a full path.
 std::optional<std::wstring> path_below_machine(HANDLE key, std::wstring_view below = {});
 
-// Returns the simulated key at `path` below HKLM, built from Computers::fact_keys(), or nothing. Throws a Refusal.
+// Returns a simulated key outside HKLM\Cluster, such as that of the computer's name, by its `path` below HKLM. Returns
+// nothing if there is no such key, and throws a Refusal if the query fails.
 std::optional<HiveKey> fact_key(const std::wstring& computer, const std::wstring& path);
 
 std::optional<HiveValue> value_in(const HiveKey& key, std::wstring_view name);

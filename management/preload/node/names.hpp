@@ -12,8 +12,8 @@ namespace clus::preload::names {
 
 inline std::wstring own_domain() { return Computers().status(own_name()).domain; }
 
-// Returns the role's network name from the _CLUSTER_NETWORK_* variables, or "". A clustered program sees that name
-// instead of the node's. Source: Microsoft, "GetHostNameW".
+// Returns the network name that the cluster passes to a role's program in the _CLUSTER_NETWORK_* variables, or "". The
+// program sees that name as its computer name. Source: Microsoft, "GetHostNameW".
 inline std::wstring network_name_in(COMPUTER_NAME_FORMAT format) {
   constexpr const wchar_t* kVariables[] = {L"_CLUSTER_NETWORK_NAME_", L"_CLUSTER_NETWORK_HOSTNAME_",
                                            L"_CLUSTER_NETWORK_DOMAIN_", L"_CLUSTER_NETWORK_FQDN_"};
@@ -67,7 +67,7 @@ BOOL WINAPI computer_name_ex(COMPUTER_NAME_FORMAT format, Char* buffer, DWORD* c
 template <class Char>
 int WINAPI host_name(Char* buffer, int cch) {
   Char real[256];
-  // Fail whenever the real function fails, for example before WSAStartup.
+  // Call the real gethostname only to get its errors, such as that of a missing WSAStartup.
   if (call_original<&host_name<Char>>(real, 256) != 0) return SOCKET_ERROR;
   DWORD capacity = buffer && cch > 0 ? cch : 0;
   return succeeds([&] { copy_name(ComputerNameDnsHostname, buffer, &capacity, WSAEFAULT); }) ? 0 : SOCKET_ERROR;

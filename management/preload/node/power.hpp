@@ -25,7 +25,7 @@ inline bool drop_privilege() {
 // but a program expects to enable it before a simulated shutdown.
 inline BOOL WINAPI adjust_privileges(HANDLE token, BOOL disables_all, TOKEN_PRIVILEGES* wanted, DWORD cb_previous,
                                      TOKEN_PRIVILEGES* previous, DWORD* cb_needed) {
-  std::vector<TOKEN_PRIVILEGES> others;  // holds one TOKEN_PRIVILEGES, followed by room for its variable-length array
+  std::vector<TOKEN_PRIVILEGES> others;  // buffer for a copy of the request without the shutdown privilege
   if (wanted && !disables_all) {
     if (!succeeds([&] { others.resize(std::size_t{wanted->PrivilegeCount} + 1); })) return FALSE;
     const LUID_AND_ATTRIBUTES* const asked = wanted->Privileges;

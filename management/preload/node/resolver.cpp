@@ -17,8 +17,8 @@ std::optional<ComputerStatus> look_up_host(const std::wstring& name) try {
   return {};
 }
 
-// Replaces the simulated address if the hosts file maps `name` to a loopback address. Also reads /etc/hosts, which Wine
-// uses.
+// Overrides a simulated computer's address if the hosts file maps `name` to a loopback address. Also reads /etc/hosts,
+// which Wine uses.
 void apply_hosts_file(const std::wstring& name, ComputerStatus& host) {
   wchar_t folder[MAX_PATH]{};
   GetSystemDirectoryW(folder, MAX_PATH);
@@ -41,7 +41,7 @@ hostent* entry_of(const ComputerStatus& host) {
 
 std::optional<ComputerStatus> by_name(const std::wstring& name) {
   if (name.empty() && !own_name().empty()) return look_up_host(own_name());
-  // Skip localhost and numeric addresses: clusapi.dll would map them to a computer, but a resolver must not.
+  // Leave localhost and numeric addresses to Winsock. clusapi.dll would translate them to a simulated computer.
   const bool is_address = name.find(L':') != name.npos || name.find_first_not_of(L"0123456789.") == name.npos;
   auto host = is_address || matches_any(L"localhost,localhost.*", name) ? std::nullopt : look_up_host(name);
   if (host) apply_hosts_file(name, *host);

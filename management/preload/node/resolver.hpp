@@ -22,7 +22,8 @@ struct AddressInfo {
 std::optional<ComputerStatus> by_name(const std::wstring& name);
 std::optional<ComputerStatus> by_address(const sockaddr* address, int cb);
 
-// The canonical name that Winsock allocated and a hook replaced. It is put back before Winsock frees the result.
+// Saves the original ai_canonname of a getaddrinfo result in which a hook has put a simulated name. The original is put
+// back before Winsock frees the result.
 struct SystemsName {
   void* text;
 };

@@ -21,8 +21,8 @@ std::wstring netbios_domain_of(const ComputerStatus& computer) {
   return name;
 }
 
-// Calls the real function, then lets `correct` overwrite the simulated fields. Only the levels 100 to 102 are
-// corrected; their structures begin with the same members.
+// Calls the real NetWkstaGetInfo or NetServerGetInfo. For a simulated computer, `correct` then overwrites the name and
+// version in the result. Only the levels 100 to 102 are corrected; their structures begin with the same members.
 template <auto Hook, class Correct>
 DWORD corrected_info(const wchar_t* server, DWORD level, void** info, const Correct& correct) {
   return error_of([&] {

@@ -8,19 +8,19 @@
 
 namespace clus::preload::servers {
 
-// Selects for which simulated computers a hooked call is redirected to the real local computer.
+// Says when the real local computer may answer a call, such as NetShareEnum, that names a simulated computer.
 enum class HostServes {
-  All,      // any simulated computer: the result is the same everywhere, as for a well-known account
-  OwnNode,  // only the program's own simulated node, because the result depends on the computer
-  None      // none, because the call changes the computer; CLUSAPI_ALLOW_ON_HOST can allow the program's own node
+  All,      // always, because every computer gives the same result, as for a well-known account
+  OwnNode,  // only if the call names the program's own node, because the result depends on the computer
+  None      // never, because the call changes the computer; CLUSAPI_ALLOW_ON_HOST can exempt the own node
 };
 
 // Returns whether `server` is simulated and the call should go to the real local computer instead. Throws a Refusal if
 // the call must fail.
 bool goes_to_host(const std::wstring& server, HostServes serves);
 
-// A hook that redirects or fails a call for a simulated server. It returns the error if `Result` is DWORD, and
-// otherwise sets the last error. `Id` distinguishes functions with the same signature.
+// A generic hook for a function whose first parameter names a server. For a simulated server, it redirects the call to
+// the real local computer, or fails it. `Id` gives each hooked function its own instantiation.
 template <int Id, HostServes Serves, class Result, class Char, class Parameters>
 struct Function;
 

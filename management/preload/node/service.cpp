@@ -14,8 +14,8 @@ DWORD specific_rights(DWORD access) {
   return access;
 }
 
-// Opens the real service manager. Falls back to read access, because the program is an administrator of its simulated
-// computer, but maybe not of the real computer.
+// Opens the real service control manager. Retries with read access if denied, because the program counts as an
+// administrator of its simulated computer, but may not be one on the real computer.
 SC_HANDLE open_local_manager(const wchar_t* database, DWORD access) {
   SC_HANDLE handle = OpenSCManagerW(nullptr, database, access);
   if (!handle && GetLastError() == ERROR_ACCESS_DENIED) handle = OpenSCManagerW(nullptr, database, GENERIC_READ);
@@ -30,8 +30,8 @@ std::optional<ServiceFacts> find_service(const std::wstring& computer, const std
   return {};
 }
 
-// Throws ERROR_SERVICE_DOES_NOT_EXIST unless `name` may refer to a real service. Real services appear only on the
-// program's own node, and a real ClusSvc is always hidden.
+// Checks that the real service `name` is visible through `manager`, and otherwise throws ERROR_SERVICE_DOES_NOT_EXIST.
+// Real services are visible only on the program's own simulated node, and a real ClusSvc never is.
 void require_of_host(const Manager& manager, const std::wstring& name) {
   if (!manager.is_local || same_path(name, kName)) throw Refusal{ERROR_SERVICE_DOES_NOT_EXIST};
 }
@@ -117,8 +117,8 @@ void start_simulated(const Service& service, const std::vector<std::wstring>& ar
     else if (!same_path(each, kName))
       throw Refusal{ERROR_NOT_SUPPORTED};
   }
-  // Drop the options if the service cannot start, so that the plain start fails with the right error (already running,
-  // or disabled).
+  // Ignore /forcequorum and /clearquarantine if the service cannot start, so that the call fails with the usual error
+  // (already running, or disabled).
   const bool can_start =
       facts.start_type != SERVICE_DISABLED && (facts.state == SERVICE_STOPPED || options.clears_quarantine);
   service.computers.start_service(service.computer, can_start ? options : StartOptions());

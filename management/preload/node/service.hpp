@@ -46,15 +46,16 @@ struct ListFilter {
 inline HandleMap<Manager>& managers() { return HandleMap<Manager>::instance(); }
 inline HandleMap<Service>& services() { return HandleMap<Service>::instance(); }
 
-// Returns the service manager of a simulated computer, or nothing if `machine` is real. This function and the next four
-// throw a Refusal on failure.
+// Describes the service control manager of a simulated computer, or returns nothing if `machine` is real. This function
+// and the next four throw a Refusal on failure.
 std::optional<Manager> simulated_manager(const std::wstring& machine, DWORD access);
 SC_HANDLE open_simulated_manager(const Manager& manager, const wchar_t* database);
 SC_HANDLE open_simulated(const Manager& manager, const std::wstring& name, DWORD access);
 std::optional<std::wstring> other_name(const Manager& manager, const std::wstring& name, bool is_display_name);
 void start_simulated(const Service& service, const std::vector<std::wstring>& arguments);
 
-// These three checks detect calls that Windows rejects. They throw a Refusal in strict mode, and otherwise only warn.
+// These check for a missing access right, an invalid list filter and an invalid stop reason, which Windows rejects.
+// They throw a Refusal in strict mode, and otherwise only warn.
 void require_right_to_list(const Manager& manager);
 void check_filter(const ListFilter& filter);
 void check_stop_reason(DWORD reason, const std::wstring& comment);
@@ -62,8 +63,8 @@ void check_stop_reason(DWORD reason, const std::wstring& comment);
 SERVICE_STATUS_PROCESS status_of(const ServiceFacts& service);
 BOOL send_control(const Service& service, DWORD code, void* status, std::size_t cb_status);
 
-// Stores `cb_result` in `cb_needed`, and zeroes that many bytes of `buffer`. Throws a Refusal if the buffer is too
-// small.
+// Prepares a service query's output buffer for a result of `cb_result` bytes: stores that size in `cb_needed`, and
+// zeroes those bytes. Throws a Refusal if the buffer is too small.
 void prepare_buffer(void* buffer, DWORD cb, DWORD* cb_needed, std::size_t cb_result);
 
 // Copies `text` and a terminator to `next`, advances `next` past them, and returns the copy.
@@ -72,8 +73,6 @@ Char* put_string(Char*& next, const std::basic_string<Char>& text) {
   next[text.copy(next, text.size())] = 0;
   return std::exchange(next, next + text.size() + 1);
 }
-
-// ---- hooks of the service control functions ----
 
 BOOL WINAPI close(SC_HANDLE handle);
 BOOL WINAPI query_status(SC_HANDLE handle, SERVICE_STATUS* status);
@@ -136,7 +135,7 @@ BOOL WINAPI query_config(SC_HANDLE handle, ByChar<Char, QUERY_SERVICE_CONFIGA, Q
     const ServiceFacts facts = service->status(SERVICE_QUERY_CONFIG);
     const auto path = encode<Char>(facts.path), account = encode<Char>(facts.account),
                display_name = encode<Char>(facts.display_name);
-    constexpr std::size_t kTerminators = 5;  // one for each of the three strings, and two for an empty list
+    constexpr std::size_t kTerminators = 5;  // nulls after the three strings, and two for the empty dependency list
     const std::size_t cch = path.size() + account.size() + display_name.size() + kTerminators;
     prepare_buffer(config, cb, cb_needed, sizeof *config + cch * sizeof(Char));
     auto* next = reinterpret_cast<Char*>(config + 1);

@@ -21,8 +21,8 @@ DWORD reading_rights(std::wstring_view subject, Addressed addressed, DWORD reque
   return kept != requested && protects(subject, addressed) ? kept | GENERIC_READ : requested;
 }
 
-// Creates a file that records that the program `name` read the real computer instead of the simulated computer. The
-// calling PowerShell turns the file into a warning (HostAnswers.cs); a line on standard error would become an error.
+// Records that the program `name` reported data of the real computer instead of the simulated one. It creates a marker
+// file, which the calling PowerShell turns into a warning (HostAnswers.cs); standard error would count as a failure.
 void note_answer_of_host(const std::wstring& name) {
   const std::wstring state = environment_variable(L"CLUSAPI_STATE_DIR");
   if (state.empty()) return;
@@ -39,7 +39,7 @@ void refuse_program(const std::wstring& name) {
   TerminateProcess(GetCurrentProcess(), ERROR_ACCESS_DENIED);
 }
 
-// Returns whether `program` is in the folders of Windows. A program with the same name elsewhere is a user's stub.
+// Returns whether `program` is in a system folder of Windows, and so is not a test's stub with the same name.
 bool is_of_windows(const std::wstring& program) {
   wchar_t windows[MAX_PATH]{};
   GetSystemWindowsDirectoryW(windows, MAX_PATH);

@@ -18,8 +18,8 @@ namespace clus::preload::session {
 // tool that would change the real computer. On a node outside a session, only records the change.
 void check_own_program();
 
-// If this process is Windows PowerShell, which has no startup hook to load our cmdlets, creates a marker file that
-// causes a warning. powershell/computer/Protect-Children.ps1 deletes the file when our module is imported.
+// If this process is Windows PowerShell, arranges a warning that commands such as Restart-Computer are not simulated
+// until our module is imported. The import cancels the warning (powershell/computer/Protect-Children.ps1).
 void mark_windows_powershell();
 
 bool protects_registry(Addressed addressed);

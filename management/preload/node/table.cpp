@@ -20,8 +20,8 @@ namespace {
 
 using servers::HostServes;
 
-// A system DLL with hooked functions, such as kernel32.dll, and the DLL that its API sets resolve to, such as
-// kernelbase.dll.
+// A system DLL whose exports are hooked, under both names by which programs reach them: the classic DLL, such as
+// kernel32.dll, and the target of its API sets, such as kernelbase.dll.
 struct Exporter {
   const wchar_t *classic, *of_api_set;
   std::atomic<bool> is_resolved{false};
@@ -202,7 +202,8 @@ NodeHook node_hooks[] = {
     row<&hive::delete_value>(ntdll, "NtDeleteValueKey"),
 };
 
-// Looks up the original functions in the system DLLs that have been loaded since the last call, and pins those DLLs.
+// Fills in the addresses of the real Windows functions in `node_hooks`, for each system DLL that was loaded since the
+// last call. Pins those DLLs, so that the addresses stay valid.
 void resolve_originals() {
   for (Exporter* each : {&kernel32, &services, &advapi32, &winsock, &ip_helper, &user32, &netapi32, &ntdll}) {
     HMODULE module = nullptr;
@@ -225,8 +226,8 @@ void* hook_or_same(void* function) {
   return function;
 }
 
-// Returns whether `hook` is for ControlServiceEx and the system lacks that function, as Wine does. Without an original
-// address, the hook must be matched by name.
+// Returns whether `hook` supplies ControlServiceEx on a system that lacks it, such as Wine. Imports of that function
+// have no real address to compare, so they are matched by name.
 bool replaces_missing_function(const NodeHook& hook) {
   return hook.exporter.is_resolved && !hook.original && std::string_view(hook.function).starts_with("ControlServiceEx");
 }
@@ -241,9 +242,8 @@ void* WINAPI find_function(HMODULE module, const char* name) {
   return nullptr;
 }
 
-// Returns whether a module stays unhooked. Our own DLLs need the real names, to lock the state folder and to reach real
-// cluster machines. System DLLs stay unhooked too, except WScript.Network and the HTTP clients, which act only for the
-// program.
+// Returns whether the imports of `module` must not be hooked. That holds for our own DLLs, which need the real computer
+// names, and for system DLLs, except WScript.Network and the HTTP clients, which act only for the program.
 bool keeps_originals(HMODULE module) {
   if (module == GetModuleHandleW(nullptr)) return false;
   const auto is_among = [module](std::initializer_list<const wchar_t*> files) {
@@ -280,8 +280,8 @@ bool hook_registry() {
   });
 }
 
-// Sets COMPUTERNAME to the node's name, also in each C runtime's copy of the environment. LoadLibraryW initializes a
-// runtime that is mapped but not yet initialized.
+// Sets COMPUTERNAME to the simulated node's name, also in each C runtime's copy of the environment. LoadLibraryW is
+// called first, because a loaded runtime may not be initialized yet.
 void set_name_variable() {
   const std::wstring name = own_netbios_name();
   if (environment_variable(L"COMPUTERNAME") == name) return;

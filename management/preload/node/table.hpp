@@ -1,6 +1,6 @@
 #pragma once
-// Installs the hooks that make a process with CLUSAPI_COMPUTER_NAME see that simulated computer as its own. Any other
-// process can reach simulated computers by name, and cannot shut down a real computer. Only import slots are patched.
+// Installs the hooks that simulate computers, by patching import slots. A process with CLUSAPI_COMPUTER_NAME sees that
+// simulated computer as its own. Every process can reach simulated computers by name, and cannot shut down a real one.
 //
 // become_node() runs in DllMain, and hook_node_module() on the thread that loads a DLL. Hooks are never removed.
 #include <windows.h>

@@ -11,8 +11,8 @@
 namespace clus::preload {
 namespace {
 
-// A group of system programs, with patterns for their arguments, which are joined by spaces and without quotes. `reads`
-// matches read-only commands, and `harmless` matches commands that touch only files or simulated objects. Any other
+// Classifies the commands of some Windows tools, such as sc.exe, by wildcard patterns of their space-joined arguments.
+// `reads` matches read-only commands, and `harmless` those that touch only files or simulated objects. Any other
 // command counts as a change of the real computer.
 struct SystemProgram {
   std::wstring_view names, subject;

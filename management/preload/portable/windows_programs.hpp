@@ -16,7 +16,7 @@ bool matches_any(std::wstring_view patterns, std::wstring_view text, std::wstrin
 std::wstring without_extension(std::wstring_view file);
 
 struct ProgramUse {
-  std::wstring_view subject{};  // a CLUSAPI_ALLOW_ON_HOST category, such as "disks"; empty for an unlisted program
+  std::wstring_view subject{};  // the part of the system that the tool manages, such as "disks"; empty if unknown
   bool changes = false;
   bool is_harmless_with_hooks = false;  // the command touches only files, or objects that the hooks simulate
 };
