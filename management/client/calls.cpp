@@ -89,7 +89,7 @@ std::pair<std::string, std::string> read_two_texts(const std::function<DWORD(WCH
 }
 
 DWORD read_text(std::string& text, const TextReader& read) {
-  // Retry in a loop, because another client may lengthen the text between two calls.
+  // Grow the buffer until the text fits. One retry may not be enough, because the text can change between calls.
   for (WideText buffer(128, 0);;) {
     auto cch = static_cast<DWORD>(buffer.size());
     const DWORD code = read(buffer.data(), &cch);

@@ -30,7 +30,8 @@ std::string narrow(const WCHAR* text);      // returns "" for a null pointer
 std::string decode_text(std::string_view bytes);
 Texts decode_texts(std::string_view bytes);
 
-// Returns an Error with the library's description of the cause. Call this directly after the API call that failed.
+// Builds an Error from `code` and clusapi's explanation of this thread's last failure. Call it directly after the API
+// call that failed.
 Error error_of_call(DWORD code);
 void check(DWORD code);
 bool check_started(DWORD code);  // throws on failure; returns whether `code` is ERROR_IO_PENDING

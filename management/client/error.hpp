@@ -13,12 +13,12 @@ struct Error {
     Refused,
     NotFound,
     Cancelled,
-    UnconfiguredNetwork,  // `subject` is a subnet that needs an address
-    RejectedNode,         // `subject` is the node that cannot join
-    AddressInUse,         // `subject` is the IP address
-    AddressOnNoNetwork,   // `subject` is the IP address
-    WitnessNotCreated,    // `subject` is the witness resource
-    WitnessNotStarted     // `subject` is the witness resource
+    UnconfiguredNetwork,  // a network without DHCP was given no address; Error::subject is its subnet
+    RejectedNode,         // a node cannot join the cluster; Error::subject names it
+    AddressInUse,         // an IP address is taken; Error::subject is the address
+    AddressOnNoNetwork,   // no cluster network contains the IP address in Error::subject
+    WitnessNotCreated,    // the witness resource named in Error::subject could not be created
+    WitnessNotStarted     // the witness resource named in Error::subject did not come online
   };
 
   std::uint32_t code = 0;  // a Win32 error; 0 if a task detected a problem for which the API has no code
@@ -27,8 +27,8 @@ struct Error {
   std::string subject{};
 };
 
-// Throws `error`. Each binary defines this function, with an exception that derives from both Error and the binary's
-// own failure type. So a task can catch Error to roll back, and the front end's handlers need no conversion.
+// Throws `error`. Each binary (clusctl, the WMI library) defines this function, and throws a type that derives from
+// both Error and its own exception class. Shared code can then catch Error, and the binary its own class.
 [[noreturn]] void raise(const Error& error);
 
 }  // namespace clus::client

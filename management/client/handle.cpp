@@ -22,8 +22,8 @@ constexpr DWORD kGoneErrors[] = {ERROR_RESOURCE_NOT_FOUND,
 constexpr DWORD kNoAnswerErrors[] = {ERROR_INVALID_FUNCTION, ERROR_NOT_SUPPORTED, ERROR_RESOURCE_NOT_ONLINE,
                                      ERROR_FILE_NOT_FOUND, ERROR_CLUSTER_RESTYPE_NOT_SUPPORTED};
 
-// Returns whether CLUSAPI_ACCOUNT names an account, which may have only read access and so needs the Open...Ex
-// functions. Otherwise the plain Open functions are used, because injected faults usually name those.
+// Returns whether CLUSAPI_ACCOUNT names a simulated user account. Such a user may have only read access, so objects are
+// then opened with the Open...Ex functions. The plain ones are the default, because tests inject faults into those.
 bool has_account() {
 #if defined(_WIN32)
   return GetEnvironmentVariableW(L"CLUSAPI_ACCOUNT", nullptr, 0) > 1;
@@ -114,7 +114,7 @@ DWORD Handle::send(DWORD function, std::string input) const {
 }
 
 DWORD Handle::receive(DWORD function, std::string& answer, std::string input) const {
-  // Retry in a loop, because another client may lengthen the output between two calls.
+  // Grow the buffer until the output fits. One retry may not be enough, because the output can change between calls.
   for (answer.assign(4096, '\0');;) {
     DWORD returned = 0;
     const DWORD code = control(function, input.empty() ? nullptr : input.data(), static_cast<DWORD>(input.size()),

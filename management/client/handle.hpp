@@ -46,7 +46,8 @@ class Handle {
   std::string name() const { return ask_text(CLCTL_GET_NAME); }
   std::string id() const { return ask_text(CLCTL_GET_ID); }
 
-  // Enumerates the names that the flags `what` select in a cluster, group, resource, network or resource type.
+  // Lists the names of an object's contents or relations, such as a group's resources. `what` holds the enumeration
+  // flags for this kind of object: a cluster, group, resource, network or resource type.
   Texts list(DWORD what) const;
 
  private:

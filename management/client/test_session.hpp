@@ -9,7 +9,8 @@ namespace clus::client {
 // Returns whether the loaded cluster library has the test interface. Microsoft's DLL does not.
 bool has_test_interface();
 
-// An open session of the test interface. Like any API handle, it keeps the library's current state folder open.
+// An open session of clusapi's test interface. Like any API handle, it keeps clusapi from switching to another folder
+// of simulated clusters.
 class TestSession {
  public:
   explicit TestSession(PCLUSAPI_TEST_NOTICE notice = nullptr);
