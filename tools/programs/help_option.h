@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <string.h>
 
-/* NOLINTNEXTLINE(clang-diagnostic-unused-function): the linter reads this header alone */
+/* NOLINTNEXTLINE(clang-diagnostic-unused-function): unused when this header is linted by itself */
 static inline bool is_help_option(const char* argument) {
   return strcmp(argument, "--help") == 0 || strcmp(argument, "/?") == 0;
 }
