@@ -9,7 +9,8 @@
 
 namespace clus::notify {
 
-// Tracks the nodes on which one client connection depends, through the store's committed changes. Not thread-safe.
+// Follows committed changes to detect when a node that a client's connection depends on goes down or returns. Not
+// thread-safe.
 class ConnectionWatch {
  public:
   ConnectionWatch(model::Context context, std::string cluster_id, model::Connection connection)
@@ -19,14 +20,15 @@ class ConnectionWatch {
   Status begin(store::Revision revision);
 
   struct News {
-    // The connection was broken before or after this transaction, so the client misses its events.
+    // True if the connection was broken just before or after the transaction, so that the client gets none of its
+    // events.
     bool is_missed = false;
     bool is_lost = false, is_reconnected = false;
   };
   News follow(const store::Batch& batch);
 
-  // Returns whether the connection is broken, because its server node is down or the client's node is cut off. A lost
-  // quorum alone does not count.
+  // Returns whether the connection is broken, as when its server node is down or the client's node is partitioned. A
+  // lost quorum alone does not count.
   bool is_refused() const;
 
  private:

@@ -31,8 +31,8 @@ std::vector<model::Value> derived_values_of(Mirror& mirror, const model::Target&
   });
 }
 
-// Adds to `ids` the objects whose Unmonitored status `row` may change. Groups and resources on an isolated node are
-// unmonitored until the node returns, or the group moves away.
+// Adds to `ids` the objects that may enter or leave the Unmonitored status through the change `row`. Groups and
+// resources on an isolated node are unmonitored until the node returns, or the group moves away.
 void add_unmonitored(const RowChange& row, Mirror& mirror, std::set<Id>& ids) {
   if (row.kind == RowChange::Kind::Resource) return;
   const bool is_node = row.kind == RowChange::Kind::Node;
@@ -54,8 +54,8 @@ void add_unmonitored(const RowChange& row, Mirror& mirror, std::set<Id>& ids) {
   if (const Object* group = mirror.find(ObjectType::Group, fold_case(row.id))) add(fold_case(row.id), *group);
 }
 
-// Adds to `ids` the objects whose computed properties may depend on this changed row: its own object, a resource's
-// group, and the node from which a group was drained.
+// Adds to `ids` the objects whose computed properties may change with the run-time state in `row`: the changed object
+// itself, a changed resource's group, and the node from which a changed group was drained.
 void add_concerned(const RowChange& row, Mirror& mirror, std::set<Id>& ids) {
   const Id id{type_of(row.kind), fold_case(row.id)};
   ids.insert(id);
@@ -70,8 +70,8 @@ void add_concerned(const RowChange& row, Mirror& mirror, std::set<Id>& ids) {
     ids.insert({ObjectType::Node, std::to_string(node)});
 }
 
-// Adds to `ids` each resource that a change of injected faults locks or unlocks, and its group. Both report the lock in
-// their status.
+// Adds to `ids` each resource whose locked mode changes with the new list of injected faults `stored`, and its group.
+// Both report locked mode in their status.
 void add_concerned_by_faults(const model::Record& stored, Mirror& mirror, std::set<Id>& ids) {
   const auto locks_among = [](std::vector<faults::Fault> all) {
     std::erase_if(all, [](const faults::Fault& each) { return each.step != faults::Step::Lock; });
@@ -90,8 +90,8 @@ void add_concerned_by_faults(const model::Record& stored, Mirror& mirror, std::s
   }
 }
 
-// Adds to `ids` the cluster and its paused nodes, after the quorum row has changed. That row also holds deferred group
-// updates, which can complete a node's drain.
+// Adds to `ids` the objects whose computed properties may change with the stored quorum record: the cluster and its
+// paused nodes. That record also queues pending group updates, which can complete a node's drain.
 void add_concerned_by_quorum(Mirror& mirror, std::set<Id>& ids) {
   ids.insert({ObjectType::Cluster, {}});
   for (const auto& [id, node] : mirror.all(ObjectType::Node))
@@ -121,8 +121,8 @@ std::optional<model::Target> target_of(Mirror& mirror, const Id& id) {
   return model::Target{kind_of(id.first)->stored_as, object->id};
 }
 
-// Adds to `ids` the nodes whose drain has no final result yet. Until all drained groups have settled elsewhere, a
-// change to any group, affinity rule or injected fault can alter the drain status.
+// Adds to `ids` the nodes whose drain status can still change, because a drained group has not yet settled on another
+// node. Any change to a group, affinity rule or injected fault can affect that status.
 void DerivedValues::add_drains_with_open_result(Mirror& mirror, std::set<Id>& ids) {
   const auto has_arrived = [](const auto& group) {
     return model::read_place(group.second).memory().has_survived_drain;
@@ -150,8 +150,8 @@ void DerivedValues::expect(const Changes& changes, Mirror& mirror) {
   if (changes.faults) add_concerned_by_faults(*changes.faults, mirror, concerned);
   add_drains_with_open_result(mirror, concerned);
 
-  // Compute the previous properties of uncached objects as of when tracking began. A group's wait to start can expire
-  // by time alone, so at the current time the group would seem never to have waited, and its event would be lost.
+  // Compute the "before" values of objects not seen yet with the clock set back to when tracking began. Otherwise a
+  // group's start delay may already have expired in them, and no event would report its end.
   Picture& picture = mirror.picture();
   const Millis now_ms = picture.time();
   if (!since_ms_) since_ms_ = now_ms;
@@ -166,9 +166,9 @@ void DerivedValues::expect(const Changes& changes, Mirror& mirror) {
   picture.set_time(now_ms);
 }
 
-// Marks for comparison the groups that depend on a group which has just left Online, because they may start waiting for
-// it without any write to their own rows. The end of a wait does cause a write, so a dependent that is not cached yet
-// counts as not having waited.
+// Adds the dependents of each group that has just left Online to the objects checked for property changes. They may
+// start waiting for that group without any write to their own state. A dependent with no cached properties is assumed
+// not to have been waiting.
 void DerivedValues::expect_dependents(const Transition& transition) {
   Mirror& mirror = transition.mirror();
   constexpr auto kOnline = static_cast<std::uint32_t>(GroupState::Online);

@@ -17,8 +17,8 @@ using DerivedChanges = std::map<Id, std::vector<std::string>>;
 
 class DerivedValues {
  public:
-  // Records the current computed properties of the objects that `changes` may affect. Call this before applying
-  // `changes` to `mirror`.
+  // Records the current computed properties of the objects that the transaction `changes` may affect, for later
+  // comparison. Call this before applying `changes` to `mirror`, the in-memory copy of the cluster.
   void expect(const Changes& changes, Mirror& mirror);
 
   // Returns the computed properties that have changed since expect(). Call this after the transaction has been applied.
@@ -32,7 +32,7 @@ class DerivedValues {
   std::set<std::string> with_final_drain_;
   std::map<Id, std::vector<model::Value>> known_;  // the last computed properties of each object affected so far
   std::set<Id> expected_;
-  // Time of the first expect(). Objects that are not yet in `known_` are evaluated as of this time.
+  // Time at which tracking began. An object's first baseline of computed properties is evaluated as of this time.
   std::optional<Millis> since_ms_;
 };
 

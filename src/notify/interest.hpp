@@ -5,20 +5,21 @@ namespace clus::notify {
 
 // How much of a cluster a notification port keeps in memory. Each level includes the previous one.
 enum class Detail {
-  ChangedNodes,  // only the cluster itself, and each node once it has changed
-  Nodes,         // adds all nodes, networks, interfaces and resource types
-  Drains,        // adds the run-time state of groups, which is needed to compute a node's drain status
-  Groups,        // adds groups, resources and group sets, and so has all objects
+  ChangedNodes,  // keeps only the cluster object, and those nodes that have changed
+  Nodes,         // also keeps all nodes, networks, interfaces and resource types
+  Drains,        // also keeps the run-time state of groups, to compute a node's drain status
+  Groups,        // keeps all objects, including groups, resources and group sets
 };
 
-// The categories of events that a notification port has registered for. Other categories are skipped where they are
-// numerous, or costly to compute.
+// The categories of events that a notification port has registered for. Used to avoid computing costly events that
+// nobody wants.
 struct Interest {
-  // Events of groups, resources and group sets; not needed for a node's GROUP_GAINED or GROUP_LOST.
+  // Whether the port wants events of groups, resources or group sets. A node's GROUP_GAINED and GROUP_LOST do not
+  // count.
   bool groups = false;
-  bool registry = false;  // events of cluster registry keys
-  bool derived = false;   // changes of computed properties, and implicit changes of possible owners
-  bool cluster = false;   // events of the cluster itself, networks, interfaces and resource types
+  bool registry = false;  // whether the port wants events of cluster registry keys
+  bool derived = false;   // whether the port wants changes of computed properties, or of implicit possible owners
+  bool cluster = false;   // whether the port wants events of the cluster, networks, interfaces or resource types
 
   Detail detail() const {
     if (groups) return Detail::Groups;

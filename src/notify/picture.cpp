@@ -15,7 +15,7 @@ namespace {
 std::vector<store::Range> rows_of_objects(const std::string& cluster_id, Detail detail) {
   namespace keys = model::keys;
   std::vector<store::Range> ranges = {
-      {keys::seq(cluster_id)},        {keys::cluster(cluster_id)},  // the cluster row is cached for its creation time
+      {keys::seq(cluster_id)},        {keys::cluster(cluster_id)},  // the cluster's record supplies its creation time
       {keys::reg(cluster_id, "")},    {keys::reg(cluster_id, model::quorum_key::kPath)},
       {keys::run_quorum(cluster_id)}, {keys::faults(cluster_id)}};
   if (detail == Detail::ChangedNodes) return ranges;
@@ -50,7 +50,7 @@ Result<std::unique_ptr<Picture>> Picture::load(store::Store& store, const std::s
   return picture;
 }
 
-// Loads all cached ranges in a single transaction, so that they are consistent with each other.
+// Loads the snapshot from the newest revision, in a single transaction so that all its key ranges are consistent.
 Status Picture::read_newest() {
   store::Txn reads;
   reads.then.assign(kept_.begin(), kept_.end());
@@ -62,8 +62,8 @@ Status Picture::read_newest() {
   return {};
 }
 
-// Loads all cached ranges as of the past revision `at`. A ReadSession scans the change log only once, whereas separate
-// reads at that revision would scan it for each range.
+// Loads the snapshot as of the past revision `at`. Uses a ReadSession, which scans the store's change log once instead
+// of once per key range.
 Status Picture::read_past(store::Revision at) {
   revision_ = at;
   store::ReadSession session(store_, at);
@@ -75,8 +75,8 @@ Status Picture::read_past(store::Revision at) {
   return {};
 }
 
-// Caches a row. The cached copy of the cluster's own row is never refreshed, so mark it as having injected faults.
-// Otherwise its stale count could make readers skip faults that were added later.
+// Stores a key and value in the snapshot. The cluster's own record is never refreshed, so it is marked as having
+// injected faults, lest readers skip faults that are added later.
 void Picture::put(store::Bytes key, store::Bytes value) {
   if (auto cluster = key == cluster_row_ ? model::decode(value) : std::nullopt) {
     model::assume_faults(*cluster);

@@ -17,13 +17,13 @@ namespace clus::notify {
 // thread-safe.
 class Picture final : public store::Store {
  public:
-  // Loads a snapshot at revision `at`, or at the newest if `at` is 0. Fails with InvalidData if `at` has been
-  // compacted.
+  // Loads a snapshot at revision `at`, or at the newest if `at` is 0. Fails with InvalidData if the store has discarded
+  // the history of `at`.
   static Result<std::unique_ptr<Picture>> load(store::Store& store, const std::string& cluster_id, Detail detail,
                                                store::Revision at);
 
-  // Advances the snapshot to the revision just before `batch`, the cluster's next change. No row differs at that
-  // revision, and unlike the old one it is unlikely to have been compacted.
+  // Moves the snapshot to the revision just before `batch`, the cluster's next change. The contents stay the same, but
+  // uncached reads then use a recent revision, which the store is unlikely to have compacted.
   void approach(const store::Batch& batch) { revision_ = batch.revision - 1; }
   void apply(const store::Batch& batch, Millis written_ms);
   Detail detail() const { return detail_; }
@@ -82,7 +82,7 @@ class Picture final : public store::Store {
 
   store::Store& store_;
   const Detail detail_;
-  const std::string cluster_row_;  // store key of the cluster's own row
+  const std::string cluster_row_;
   const std::vector<store::Range> kept_;
   std::map<store::Bytes, store::Bytes> rows_;
   store::Revision revision_ = 0;

@@ -33,7 +33,8 @@ class Registrations {
   void remove_of(const void* handle);
   void remove_ended_by(const Event& event, store::Revision revision);
 
-  // Returns the notification keys of the registrations that want `event` and predate its `revision`, oldest first.
+  // Returns the caller-supplied notify key of each registration that matches `event` and was made before the event's
+  // `revision`, oldest first.
   std::vector<std::uintptr_t> keys_for(Version version, const Event& event, store::Revision revision) const;
 
   // Returns the oldest registration that was made before `revision`, or null.
@@ -50,11 +51,11 @@ class Registrations {
   bool precedes(const All::value_type& entry, store::Revision revision) const;
 
   All all_;
-  // Indexes by object ID and by registry path. The string views point into `all_`.
+  // Indexes of the registrations, by object ID and by registry path. The string views point into `all_`.
   Index<std::string_view> by_object_, by_key_;
   Index<std::uintptr_t> by_handle_;
   std::uint64_t added_ = 0;
-  std::uint64_t replaced_at_ = 0;  // the value of `added_` when the store was last replaced
+  std::uint64_t replaced_at_ = 0;  // registrations numbered up to this predate the last restore of the store
 };
 
 }  // namespace clus::notify

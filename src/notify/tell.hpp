@@ -12,8 +12,8 @@ void tell_added(Transition& transition);
 void tell_members(Transition& transition);
 void tell_deleted(Transition& transition);
 
-// Emits events for the properties that the transaction has written. `derived` lists changed computed properties; those
-// that go into the same events are removed from it.
+// Emits events for the properties that the transaction has written. An object's event also carries its changed computed
+// properties, which are then removed from `derived` so as not to be reported twice.
 void tell_set_properties(Transition& transition, DerivedChanges& derived);
 void tell_derived_properties(Transition& transition, const DerivedChanges& derived);
 

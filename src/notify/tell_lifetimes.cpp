@@ -8,8 +8,8 @@
 namespace clus::notify {
 namespace {
 
-// Emits the ADDED event of a new object. The event names that object, but is delivered to the registrations of its
-// parent, because `flag` is one of the parent's flags.
+// Emits the ADDED event for a new object. Its `flag` belongs to the parent, as in
+// CLUSTER_CHANGE_CLUSTER_GROUP_ADDED_V2, so the event goes to ports that registered for the parent.
 Event& tell_new(Transition& transition, ObjectType type, const Object& object, ObjectType parent, std::uint64_t flag,
                 const std::string& parent_id) {
   Event& event = transition.tell(kind_of(type)->added, type, flag, object);
@@ -71,8 +71,8 @@ std::vector<std::string> gained_by(const Transition::Touched& parent) {
   return members_only_of(parent.after, parent.before ? &*parent.before : nullptr);
 }
 
-// Emits the event for a resource that a group has gained or lost. Version 1 ports see it as a property change of the
-// group.
+// Emits the event for a resource that a group has gained or lost. Version 1 notification ports see it as a property
+// change of the group.
 void tell_resource_of(Transition& transition, const Transition::Touched& group, std::uint64_t flag,
                       const std::string& folded_id) {
   const Object* const resource = transition.find(ObjectType::Resource, folded_id);
@@ -85,8 +85,8 @@ void tell_resource_of(Transition& transition, const Transition::Touched& group, 
         model::text_bytes(group.object().id);
 }
 
-// Emits the event for a group that was added to or removed from a group set. Its content is undocumented, so it names
-// the group, with the set as its parent.
+// Emits the event for a group that was added to or removed from a group set. Microsoft does not document the event's
+// fields; this one names the group, with the set as its parent.
 void tell_group_of(Transition& transition, const Object& set, std::uint64_t flag, const std::string& folded_id) {
   const Object* const group = transition.find(ObjectType::Group, folded_id);
   if (!group) return;

@@ -20,15 +20,16 @@ const Object& object_or_cluster(Transition& transition, const Id& id) {
   return object ? *object : cluster;
 }
 
-// Emits a property event that carries `properties` as a property list. If there are none, only version 1 ports get it.
+// Emits a property change event with `properties` as its payload. If the list is empty, only version 1 notification
+// ports get the event.
 void tell_list(Transition& transition, const Id& id, std::uint64_t flag,
                const std::vector<model::ListedProperty>& properties) {
   Event& event = transition.tell_property(id.first, properties.empty() ? 0 : flag, object_or_cluster(transition, id));
   if (!properties.empty()) event.buffer = model::write_property_list(properties);
 }
 
-// Converts a changed registry value that is not a predefined property to a property list entry. A deleted value has no
-// data, as in a property list that deletes it.
+// Converts a changed registry value that is not a predefined property to a property list entry. The entry of a deleted
+// value has no data.
 model::ListedProperty as_listed(const KeyChange& key, const ValueChange& change) {
   const model::Value& value = key.value(change);
   model::ListedValue listed = model::listed_unknown(value);
@@ -64,8 +65,8 @@ bool has_common(const Id& id, const KeyChange& key) {
                      [&](const auto& change) { return !has_own_flag(id, change); });
 }
 
-// Emits the common property event for a changed object key. Its list has the changed properties, both computed and
-// stored, followed by any changed registry values that are not properties.
+// Emits the common property event for an object whose registry key has changed. The event lists the changed properties,
+// both computed and stored, followed by any changed registry values that are not properties.
 void tell_common(Transition& transition, const Id& id, model::ObjectKind kind, const KeyChange& key,
                  DerivedChanges& derived) {
   Names names;
@@ -117,7 +118,7 @@ void tell_key(Transition& transition, const ObjectKind& kind, const std::string&
   const Object* const object = transition.staying(kind.type, folded_id);
   const Id id{kind.type, folded_id};
   if (!object || !has_common(id, key)) return;
-  // Skip the event if the port caches only changed nodes: it wants no properties, and reading them would be slow.
+  // Skip the event at the lowest detail level: such a port has not registered for properties, and reading them is slow.
   if (transition.mirror().picture().detail() == Detail::ChangedNodes) return;
   if (kind.type == ObjectType::GroupSet)  // the content of group set events is undocumented, so send no property list
     transition.tell_property(kind.type, kind.common_flag, *object);

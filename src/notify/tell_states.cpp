@@ -15,8 +15,8 @@ namespace {
 
 using Touched = Transition::Touched;
 
-// Returns whether an object needs a state event. A new object needs one if it is not in its default state, except for a
-// group set, and for a node, whose ADDED event carries the state.
+// Returns whether a transaction's change to an object calls for a state change event. A new object gets one only if it
+// is not in its default state. New nodes and group sets never do; a node's ADDED event carries its state.
 bool has_new_state(ObjectType type, const Touched& touched) {
   if (touched.stays()) return touched.before->state != touched.after->state;
   return touched.after && type != ObjectType::Node && type != ObjectType::GroupSet &&
@@ -25,8 +25,8 @@ bool has_new_state(ObjectType type, const Touched& touched) {
 
 bool has_new_owner(const Touched& group) { return group.stays() && group.before->owner != group.after->owner; }
 
-// Emits the state events of all objects of `type`. A group also gets one if only its owner has changed, because
-// GetClusterGroupState returns both.
+// Emits a state event for each object of `type` whose state has changed. A group also gets one if only its owner has
+// changed, because GetClusterGroupState returns both.
 void tell_states_of(Transition& transition, ObjectType type) {
   for (const Touched& each : transition.touched(type)) {
     if (!has_new_state(type, each) && !has_new_owner(each)) continue;
@@ -76,8 +76,8 @@ void tell_volume_state(Transition& transition, const Object& volume, const std::
   event.buffer = model::write_property_list({{info.name, {model::listed_value(info, model::Format::Binary)}}});
 }
 
-// Emits the ADDED, REMOVED and STATE events of a Cluster Shared Volume. The content of the first two, and the property
-// name in the third, are undocumented and therefore guessed.
+// Emits the ADDED, REMOVED and STATE events of a Cluster Shared Volume. Microsoft documents neither the payload of
+// ADDED and REMOVED nor the property name in STATE, so these are guesses.
 void tell_volume(Transition& transition, const Touched& disk) {
   const bool was = disk.before && !disk.before->volume.empty(), is = disk.after && !disk.after->volume.empty();
   if (!was && !is) return;

@@ -61,8 +61,8 @@ void Transition::take_over(const RowChange& row) {
   mirror_.read(row);
 }
 
-// Recomputes the state of each group that has changed, or whose resources or their dependencies have. Dependencies
-// matter because the state depends on the top-level resources.
+// Recomputes the state of each group that the transaction has changed, directly or through its resources or their
+// dependencies. Dependencies matter because they determine a group's top-level resources.
 void Transition::derive_group_states() {
   const auto touch_group_of = [this](const std::string& resource_id) {
     if (const Object* group = mirror_.group_of(resource_id)) touch(ObjectType::Group, fold_case(group->id));

@@ -32,7 +32,8 @@ class Transition {
   };
   const std::vector<Touched>& touched(ObjectType type) const { return touched_[static_cast<std::size_t>(type)]; }
 
-  // Returns an object, even one that this transaction has deleted, or null.
+  // Looks up an object by its case-folded ID, including one that this transaction has deleted. Returns null if not
+  // found.
   const Object* find(ObjectType type, const std::string& folded_id) const;
   // Returns an object only if it exists both before and after the transaction, otherwise null.
   const Object* staying(ObjectType type, const std::string& folded_id) const;
@@ -43,8 +44,8 @@ class Transition {
   bool has_other_quorum() const { return other_quorum_; }
   const std::vector<faults::Fault>& earlier_path_faults() const { return earlier_path_faults_; }
 
-  // Adds an event with an object's ID, name, parent and type. `bit` is the CLUSTER_CHANGE value for version 1 ports,
-  // and `flag` the one for version 2 ports. The returned reference is valid until the next event is added.
+  // Adds a notification event for `object`. `bit` is its CLUSTER_CHANGE value for version 1 ports, and `flag` its value
+  // for version 2 ports. The returned reference is valid until the next event is added.
   Event& tell(std::uint32_t bit, ObjectType type, std::uint64_t flag, const Object& object);
   // Adds a property change event for an object. Version 1 ports get only one per object and transaction.
   Event& tell_property(ObjectType type, std::uint64_t flag, const Object& object);

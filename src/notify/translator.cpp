@@ -7,8 +7,8 @@
 namespace clus::notify {
 namespace {
 
-// Limits on a translator's cache of recent results. A port that falls further behind loads its own translator. Events
-// account for most of the memory, so the limit on transactions can be just as high.
+// Limits on the events and transactions that a translator caches for slow notification ports. A port that falls further
+// behind creates its own translator.
 constexpr std::size_t kMostKeptEvents = 8'192, kMostKeptSteps = kMostKeptEvents;
 
 }  // namespace
@@ -51,7 +51,7 @@ std::shared_ptr<const Step> Translator::step_of(const store::Batch& batch, store
   if (has_ended_ || position_ < after) return nullptr;
   widen(interest);
   const Interest of_all{detail_ == Detail::Groups, with_registry_, with_derived_, detail_ >= Detail::Nodes};
-  // Mark the translator as failed until the translation completes, because an exception leaves it half updated.
+  // Mark the translator as unusable for now, so that it stays so if an exception interrupts the translation.
   has_ended_ = true;
   auto step = translate_next(batch, of_all);
   if (!step) return nullptr;
@@ -79,8 +79,8 @@ std::shared_ptr<const Step> Translator::translate_next(const store::Batch& batch
   return step;
 }
 
-// Caches a transaction's events, and evicts old entries. The newest always stays, so that a lagging port can switch to
-// this translator once it has caught up.
+// Caches a transaction's events, and evicts old entries. Always keeps the newest entry, which a slow notification port
+// needs to share this translator again.
 void Translator::keep(Kept kept, bool is_shared) {
   kept_.push_back(std::move(kept));
   kept_events_ += kept_.back().step->events.size();

@@ -21,7 +21,7 @@ struct Step {
   store::Revision revision = 0;  // the store revision up to which the events reflect the cluster
   std::vector<Event> events;     // the events in order of delivery; may be empty
   bool destroyed = false;        // the cluster was destroyed, so no further transactions follow
-  bool lost = false;             // earlier events were lost; `events` holds only the notice of that loss
+  bool lost = false;             // earlier events were lost; `events` holds only one event that reports the loss
   bool is_replaced = false;      // the store was replaced, as by a restore, so revisions may be lower from here on
   std::vector<Event> missed{};   // events that are not delivered, because the port's connection was broken
 };
@@ -34,18 +34,19 @@ class Translator {
 
   bool is_of(const store::Store& store, const std::string& cluster_id, Detail detail) const;
 
-  store::Revision beginning() const { return beginning_; }  // the revision at which the cluster was loaded
+  store::Revision beginning() const { return beginning_; }  // revision at which translation started
   store::Generation generation() const { return generation_; }
 
   // Returns the last revision that was translated, or nullopt if the cluster is gone or a translation has failed.
   std::optional<store::Revision> position();
 
-  // Includes the registry events and computed property changes that `interest` asks for in all future translations.
+  // Makes all future translations also produce registry events and computed property changes, if `interest` includes
+  // them.
   void widen(Interest interest);
 
-  // Returns the events of `batch`, the cluster's first transaction after revision `after`. Returns null if this
-  // translator has not reached `after`, has no cached result that covers `interest`, or fails. With `is_shared`, keeps
-  // earlier results for slower ports.
+  // Returns the notification events of the transaction `batch`, from the cache or by translating it. `after` is the
+  // caller's current revision. Returns null if this translator is behind `after`, is past `batch` without a cached
+  // result that covers `interest`, or fails. With `is_shared`, keeps earlier results for slower ports.
   std::shared_ptr<const Step> step_of(const store::Batch& batch, store::Revision after, Interest interest,
                                       bool is_shared);
 
