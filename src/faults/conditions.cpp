@@ -9,8 +9,8 @@
 namespace clus::faults {
 namespace {
 
-// Marks Conditions::is_exact in the encoded conditions. It follows the control code, where older library versions
-// ignore it.
+// Suffix that encodes Conditions::is_exact in a stored fault. It is appended to the control code, because older library
+// versions ignore text after that number.
 constexpr std::string_view kExact = " exact";
 
 // Removes the first line from the text, and returns it.
@@ -61,8 +61,7 @@ Conditions conditions_of(const Fault& fault) {
   conditions.is_exact = first.ends_with(kExact);
   conditions.nth = number_in_line(take_line(text));
   conditions.program = take_line(text);
-  // The object name takes all remaining text. A line break in the program or object name therefore ends up here, where
-  // fault validation rejects it.
+  // Take all remaining text as the object name, so that validation sees, and rejects, any extra line break.
   conditions.object = text;
   return conditions;
 }

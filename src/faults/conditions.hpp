@@ -1,8 +1,8 @@
 #pragma once
 // Conditions that restrict a fault injected into an API function to certain calls, such as those of one program.
 //
-// The conditions are encoded as text in Fault::id, which function faults do not otherwise use. Older library versions
-// preserve that field when they rewrite the stored faults, but would drop a new field.
+// The conditions are encoded as text in Fault::id, which such faults do not otherwise use. A new field would be lost
+// when an older library version rewrites the stored faults.
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -26,7 +26,7 @@ struct Conditions {
 Conditions conditions_of(const Fault& fault);
 void set_conditions(Fault& fault, const Conditions& conditions);
 
-// Returns whether this is a function fault that is limited to certain nodes, programs, objects, control codes or calls.
+// Returns whether the fault targets an API function, but only some of its calls, such as those of one node or program.
 bool is_conditional(const Fault& fault);
 
 // Describes one call of an API function, for matching it against injected faults.
@@ -44,8 +44,7 @@ bool matches(const Fault& fault, const FunctionCall& call);
 // Returns the base name that all variants of an API function share, by removing suffixes such as Ex or Ex2.
 std::string_view family_of(std::string_view function);
 
-// Returns whether `called` is the function `name`, or a variant that adds suffixes to it, such as Ex. Fault matching
-// and the filter for recorded calls share this rule.
+// Returns whether `called` is the API function `name`, or a variant that adds a suffix to it, such as Ex.
 bool includes_function(std::string_view name, std::string_view called);
 
 // Returns a sentence that explains why a call of the fault's function, or of a variant, did not trigger the fault.
@@ -59,8 +58,8 @@ bool changes_cluster(std::string_view function);
 // Returns whether the call leaves the cluster unchanged, judging by its control code or else by its function.
 bool only_reads(const FunctionCall& call);
 
-// The Win32 functions that stand for shutting down or rebooting a simulated computer, and for starting and stopping its
-// cluster service. Tests inject faults into those commands under these names.
+// The Win32 function names under which tests inject faults into a simulated computer's shutdown or reboot, and into the
+// start and stop of its cluster service.
 inline constexpr char kShutdownFunction[] = "InitiateShutdown", kStartFunction[] = "StartService",
                       kStopFunction[] = "ControlService";
 // A pseudo-function, for injecting faults into the boot of a node's computer during a reboot.

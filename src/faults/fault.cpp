@@ -17,7 +17,7 @@ bool Fault::is_about(std::string_view resource_id, std::string_view type) const 
 }
 
 const Fault* fault_of_path(const std::vector<Fault>& all, std::string_view disk_id, std::string_view node) {
-  // A path fault for a resource type matches every disk, because only the type Physical Disk accepts path faults.
+  // A fault that targets a resource type matches every disk, because that type can only be Physical Disk.
   for (const Fault& each : all)
     if (each.step == Step::Path && (each.kind == Kind::Type || each.id == disk_id) && each.is_on(node)) return &each;
   return nullptr;

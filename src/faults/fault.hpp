@@ -29,7 +29,7 @@ enum class Step : std::uint32_t {
 };
 
 inline constexpr std::uint32_t kAlways = 0;
-// The name of a configured fault that applies to every node or resource that has no fault of its own.
+// Wildcard target for faults in a configuration file: matches every node or resource that has no fault of its own.
 inline constexpr std::string_view kEvery = "*";
 
 // The values of Fault::name that select a setup call: CreateCluster, AddClusterNode, EvictClusterNode, DestroyCluster.
@@ -41,8 +41,8 @@ struct Fault {
   Kind kind = Kind::Resource;
   std::string name{};  // name of the target: a resource, type, interface, network, setup call or function
 
-  // ID of the target resource, interface or network; if empty, the target is matched by name. Faults of API functions
-  // store their encoded Conditions here instead.
+  // ID of the target resource, interface or network; if empty, the target is matched by name. If the target is an API
+  // function, holds the fault's encoded Conditions instead.
   std::string id{};
 
   Step step = Step::None;            // the operation that the fault affects, such as a resource's start
@@ -52,7 +52,7 @@ struct Fault {
 
   std::optional<Millis> delay_ms{};  // injected delay; replaces the usual duration of a start or stop
   Error status = Error::None;
-  bool hangs = false;        // the operation never returns; for a node in a setup call, the node is unreachable
+  bool hangs = false;        // the operation never returns; during cluster setup, makes the node unreachable instead
   bool loses_reply = false;  // the API call takes effect, but then reports the error
 
   bool has_outcome() const { return hangs || status != Error::None; }
@@ -73,11 +73,10 @@ inline bool is_state(const Fault& fault) {
 // Returns the fault that cuts a node's path to a disk, or null.
 const Fault* fault_of_path(const std::vector<Fault>& all, std::string_view disk_id, std::string_view node);
 
-// Returns whether the fault targets CreateCluster or one of its phases, and so must be stored before its cluster
-// exists.
+// Returns whether the fault targets CreateCluster or one of its setup phases.
 bool is_of_create(const Fault& fault);
 
-// Returns whether one operation can trigger both faults, so that their order matters.
+// Returns whether a single operation could trigger both injected faults, in which case their order matters.
 bool can_overlap(const Fault& a, const Fault& b);
 
 // The combined effect of all faults that one operation triggers.
@@ -97,15 +96,15 @@ struct Effect {
 
 using Applies = std::function<bool(const Fault&)>;
 
-// Adds the effects of the faults for which `applies` is true to `before`, and returns the result. Delays add up, and
-// the first error or hang ends the sequence.
+// Returns the combined effect of the faults that `applies` selects, starting from the effect `before`. Delays add up,
+// and faults after the first error or hang are ignored.
 Effect effect_of(const std::vector<Fault>& faults, const Applies& applies, Effect before = {});
 
 // Decrements the remaining count of each fault that effect_of() would apply, and removes the faults that reach zero.
 // Returns whether any count changed.
 bool use_up(std::vector<Fault>& faults, const Applies& applies);
 
-// Returns text for an error message that names the injected fault, or the configuration file, behind the effect.
+// Returns a sentence for an error message that says which injected fault caused the error.
 std::string origin_of(const Effect& effect);
 
 // The settings from one program's configuration that control how simulated resources behave.

@@ -10,7 +10,7 @@ namespace clus::faults {
 
 inline constexpr Millis kLongestDelay_ms = 3'600'000;
 inline constexpr std::size_t kMostNodesOfAFault = 64;
-inline constexpr std::uint32_t kLostReplyCode = 1726;  // RPC_S_CALL_FAILED, the default error for a lost reply
+inline constexpr std::uint32_t kLostReplyCode = 1726;  // RPC_S_CALL_FAILED, the default error of an injected lost reply
 
 // Returns an error message if the fault's options are invalid or contradict each other, otherwise an empty string. Does
 // not check that the named objects or the phase exist.
@@ -30,15 +30,15 @@ inline constexpr Word<Step> kStepWords[] = {
     {Step::Health, "health"}, {Step::Migrate, "migrate"}, {Step::Lock, "lock"},
     {Step::Create, "create"}, {Step::Path, "path"},       {Step::Return, "return"}};
 
-// Returns the keyword for a fault's Kind, or an empty string if the value is unknown. The functions below do so for
-// Step, and parse keywords, returning 0 for an unknown one.
+// Convert between a fault's Kind or Step and its keyword, such as "resource" or "start". Unknown input yields an empty
+// string, or the value 0.
 std::string word_of(Kind kind);
 std::string word_of(Step step);
 Kind kind_called(std::string_view word);
 Step step_called(std::string_view word);
 
-// Fills in omitted options. For example, a resource fault affects the start, and a fault without an effect gets a
-// generic error.
+// Fills in the options that the user omitted from an injected fault. For example, a resource fault applies to the
+// resource's start by default, and a fault with no error, hang or delay gets a generic error.
 void fill_defaults(Fault& fault);
 
 // A function that returns the name of a CLUSTER_SETUP_PHASE, or null for an unknown one.

@@ -124,8 +124,8 @@ std::uint32_t take_number(Transaction& tx) {
   return row.number(kLastNumber);
 }
 
-// Checks that a cleared fault may be restored under its old number. The number must have been issued, for the same kind
-// of fault, and must not be in use in the cluster.
+// Checks that a cleared fault can be added again under its old number. That number must have been issued earlier for
+// the same kind of fault, and must not be in use in the cluster.
 Status check_restorable(Transaction& tx, const FaultTarget& target, const Fault& fault) {
   const auto refuse = [&](const char* why) {
     return cause::keep(Error::InvalidParameter,
@@ -150,7 +150,8 @@ std::vector<std::string> scopes_of(const FaultTarget& target) {
   return {std::string(keys::kSeq), keys::seq(target.cluster_id)};
 }
 
-// Runs `body` in a transaction on the target's faults, and then applies any resulting group changes, such as failovers.
+// Runs `body`, which modifies a cluster's injected faults, in a transaction. Then performs any resulting failovers or
+// other group changes.
 Status change_faults(Context context, const FaultTarget& target, const std::function<Status(Transaction&)>& body) {
   if (target.cluster_id.empty()) return run(context, scopes_of(target), body);
   const Status changed = run(context, scopes_of(target), [&](Transaction& tx) -> Status {
@@ -170,7 +171,7 @@ Result<std::uint32_t> add_fault(Context context, const FaultTarget& target, cons
   if (faults::is_state(asked) && target.cluster_id.empty()) return refuse_missing_cluster(target);
   Fault fault;
   const Status added = change_faults(context, target, [&](Transaction& tx) -> Status {
-    fault = asked;  // start afresh, because the transaction may be retried after the target was renamed
+    fault = asked;  // on a retry, discard the names that the previous attempt resolved, which may be stale
     if (const Status resolved = resolve_names(tx, target, fault); !resolved) return resolved;
     if (const Status simulated = check_simulated(tx, target, fault); !simulated) return simulated;
     if (const Status has_path = check_has_path(tx, target, fault); !has_path) return has_path;
@@ -182,7 +183,7 @@ Result<std::uint32_t> add_fault(Context context, const FaultTarget& target, cons
     if (asked.number == 0) {
       fault.number = take_number(tx);
       begin_fault_history(tx, fault);
-      // A lasting condition, such as a network that is down, counts as one hit when it is added.
+      // No operation triggers a lasting fault, such as a network outage, so count it as triggered once now.
       if (faults::is_state(fault)) count_fault_hit(tx, fault.number);
     } else if (const Status restorable = check_restorable(tx, target, fault); !restorable) {
       return restorable;

@@ -19,8 +19,9 @@ struct FaultTarget {
   std::string name;
 };
 
-// Stores an injected fault that faults::objection_to() has accepted, and returns its number. `asked.name` may also be
-// an object's ID. Fails if the cluster, object or node is not found, and with:
+// Stores an injected fault that has passed validation by faults::objection_to(), and returns its number. `asked.name`
+// may also be an object's ID. Fails if an existing cluster lacks the object or node, if a lasting fault such as a
+// network outage has no cluster yet, and with:
 // - NoSystemResources if the cluster already has kMostFaults faults
 // - InvalidName if a node that has yet to join has an invalid name
 // - InvalidState if the cluster is still being created

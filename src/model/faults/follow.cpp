@@ -11,8 +11,8 @@
 namespace clus::model {
 namespace {
 
-// Schedules a re-evaluation of the groups affected by changed health, lock or disk path faults. Simulated health checks
-// run only while a fault needs them, and a move may be waiting for a lock to be cleared.
+// Schedules a re-evaluation of the groups whose resources have gained or lost a health, lock or disk path fault. This
+// starts the simulated health checks that such a fault needs, or resumes a move that a lock was blocking.
 void follow_resource_faults(Transaction& tx, Context context, const std::string& cluster_id,
                             const std::vector<faults::Fault>& changed) {
   const auto needs_look = [](const faults::Fault& fault) {

@@ -8,8 +8,8 @@
 
 namespace clus::model {
 
-// Updates network states, and schedules the groups that the `changed` faults affect. Call this in the transaction that
-// added or removed those faults.
+// Applies the effects of the added or removed faults `changed`: updates network states, and schedules a re-evaluation
+// of the affected groups. Call this in the transaction that changed the faults.
 void follow_faults(Transaction& tx, Context context, const std::string& cluster_id,
                    const std::vector<faults::Fault>& changed);
 

@@ -11,8 +11,8 @@
 namespace clus::model {
 namespace {
 
-// Returns the key that stores the cluster name which a test fixture tracks. "*" is never a cluster's name, and older
-// library versions read the row as an empty list of faults.
+// Returns the store key for the name of the cluster that a test fixture uses. It borrows the fault list key of the
+// impossible cluster name "*", where older library versions see only an empty list.
 std::string followed_name_key() { return keys::faults_of_create("*"); }
 
 Status replace_followed_name(Context context, const std::string& name) {
@@ -32,7 +32,7 @@ Status replace_followed_name(Context context, const std::string& name) {
 }  // namespace
 
 Result<std::string> followed_name(Context context) {
-  if (context.store.is_replicated()) return std::string();  // test fixtures never use a replicated store
+  if (context.store.is_replicated()) return std::string();  // test fixtures never run against real machines
   const auto found = context.store.range({followed_name_key(), "", 1});
   if (!found) return found.error();
   return found->kvs.empty() ? std::string() : decode(found->kvs.front().value).value_or(Record{}).name;
@@ -50,7 +50,7 @@ Result<std::string> follow_cluster(Context context, const std::string& default_n
   for (const std::string& wanted : {default_name, *followed})
     for (const std::string& each : *names)
       if (name_key(each) == name_key(wanted)) return each;
-  // If there is only one cluster, use it: it may have been renamed since its creation.
+  // No name matches. If only one cluster exists, assume that it is the fixture's cluster, renamed.
   return names->size() == 1 ? names->front() : *followed;
 }
 

@@ -21,7 +21,7 @@ Result<faults::Effect> meet_in_scope(Context context, const std::string& scope, 
     });
   };
   Status met = meet(true);
-  // If the store is read-only or full, retry without recording hits, so that the fault still triggers.
+  // If the store is read-only or full, retry without updating the fault statistics, so that the fault still triggers.
   if (met.error() == Error::AccessDenied || met.error() == Error::DiskFull) {
     cause::forget();
     met = meet(false);

@@ -12,8 +12,8 @@ namespace clus::model {
 Result<faults::Effect> meet_function_faults(Context context, const std::string& cluster_id,
                                             const faults::FunctionCall& call);
 
-// Triggers the faults that match a call which creates the cluster `cluster_name`, and returns their combined effect.
-// Triggers none if the initial read of the store fails.
+// Triggers the injected faults that match a CreateCluster call for `cluster_name`, and returns their combined effect.
+// Triggers none if the store cannot be read.
 Result<faults::Effect> meet_function_faults_of_create(Context context, const std::string& cluster_name,
                                                       const faults::FunctionCall& call);
 

@@ -15,11 +15,11 @@ inline constexpr std::uint32_t kRememberedFaults = 10'000;
 struct FaultHistory {
   faults::Fault fault;  // the fault as it was originally added
   std::uint64_t hits = 0;
-  std::string near_miss{};  // explains the first call that almost matched the fault, if any
+  std::string near_miss{};  // why the first near-matching API call did not trigger the fault; empty if there was none
 };
 
-// Creates the history entry of a new fault. Like all history updates, it needs a transaction that guards the stored
-// fault.
+// Creates the entry that counts how often a newly injected fault triggers. Update an entry only in a transaction that
+// could also safely update the fault itself.
 void begin_fault_history(Transaction& tx, const faults::Fault& fault);
 void count_fault_hit(Transaction& tx, std::uint32_t number);
 std::optional<faults::Fault> fault_as_added(Transaction& tx, std::uint32_t number);

@@ -15,8 +15,8 @@ namespace {
 
 constexpr char kFaultCount[] = "Faults", kFaultyFunctions[] = "FaultyFunctions";
 
-// Suffixes for the stored function name of a fault that has conditions, or loses its reply. An older library version
-// without those features preserves such a fault, but never triggers it, because the name matches no function.
+// Suffixes that hide a fault with conditions or a lost reply from older library versions, which lack those features.
+// They are appended to the stored function name, so that those versions keep the fault, but never match it.
 constexpr std::string_view kConditional = " (conditional)", kLostReply = " (lost reply)";
 
 std::string stored_name_of(const faults::Fault& fault) {
@@ -43,7 +43,7 @@ void put_faulty_functions(Record& cluster, const std::vector<faults::Fault>& all
     cluster.set_list(kFaultyFunctions, names);
 }
 
-// Counts a call toward the faults that trigger only at the nth matching call, by decrementing their `nth`.
+// Decrements the countdown `nth` of each fault that matches this call, but is set to trigger only at a later call.
 void count_early_call(StoredFaults& stored, const faults::FunctionCall& call) {
   std::vector<faults::Fault> all = stored.all();
   for (faults::Fault& fault : all) {
@@ -207,7 +207,7 @@ std::vector<faults::Fault> consumed_faults(Transaction& tx, const std::string& c
 
 void give_back_faults(Transaction& tx, const std::string& cluster_id, const std::string& cluster_name,
                       const std::vector<faults::Fault>& consumed) {
-  // Leave out lasting conditions, such as a network that is down, because they cannot exist without the cluster.
+  // Take the faults out of the cluster, except lasting ones, such as a network outage, which need an existing cluster.
   const std::vector<faults::Fault> of_cluster = StoredFaults(tx, cluster_id).remove(std::not_fn(faults::is_state));
   if (of_cluster.empty() && consumed.empty()) return;
   StoredFaults early = StoredFaults::of_create(tx, cluster_name);
@@ -216,8 +216,8 @@ void give_back_faults(Transaction& tx, const std::string& cluster_id, const std:
     for (const faults::Fault& fault : *list) by_number[fault.number] = fault;
   std::vector<faults::Fault> all;
   for (auto& [number, fault] : by_number) {
-    // The next cluster will have different object IDs, so match the target by name. The `id` of a function fault holds
-    // its conditions instead.
+    // Drop the target's ID, so that the fault matches by name in the next cluster, whose IDs will differ. A fault of an
+    // API function keeps `id`, which holds its conditions.
     if (fault.kind != faults::Kind::Function) fault.id.clear();
     all.push_back(std::move(fault));
   }

@@ -20,9 +20,10 @@ faults::Fault one_fault_in(const Record& record);
 Record record_of(const std::vector<faults::Fault>& all);
 std::vector<faults::Fault> faults_in(const Record& record);
 
-// Returns whether a cluster has any injected faults, given its row below clusters/.
+// Returns whether a cluster has any injected faults, given the cluster's stored record.
 bool has_faults(const Record& cluster);
-// Marks a cached copy of a cluster's row as having faults, so that a stale count cannot hide any.
+// Marks a cached copy of a cluster's record as having injected faults, so that readers always check for faults added
+// since.
 void assume_faults(Record& cluster);
 
 // Returns the API functions that have injected faults, given the cluster's row. Calls of unrelated functions can skip
@@ -35,19 +36,20 @@ class StoredFaults {
  public:
   StoredFaults(Transaction& tx, std::string cluster_id);
 
-  // Opens the faults that are stored under a cluster's name, for a cluster that need not exist yet. The transaction
-  // must guard the global key keys::kSeq.
+  // Opens the injected faults that are stored by cluster name, because they were added before the cluster's creation or
+  // target it. The transaction must guard the global sequence key, keys::kSeq.
   static StoredFaults of_create(Transaction& tx, const std::string& cluster_name);
 
   const std::vector<faults::Fault>& all();  // returns the faults, sorted by number
   void replace(std::vector<faults::Fault> all);
 
-  // Triggers the faults that `applies` selects: records their hits, lowers their counts, and returns their effect.
+  // Triggers the faults that `applies` selects, and returns their combined effect. Records the hits, and decrements
+  // each fault's remaining count.
   faults::Effect meet(const faults::Applies& applies);
   faults::Effect meet_uncounted(const faults::Applies& applies);
 
-  // Triggers the faults that match a call of an API function, and returns their effect. Also counts the call for faults
-  // that wait for the nth call. Records hits and near misses only if `keeps_history`.
+  // Triggers the faults that match a call of an API function, and returns their effect. Also advances the countdown of
+  // faults that wait for the nth call. Updates the fault statistics only if `keeps_history`.
   faults::Effect meet_call(const faults::FunctionCall& call, bool keeps_history = true);
 
   // Removes the faults that `applies` selects, and returns them.
@@ -68,16 +70,18 @@ class StoredFaults {
 std::vector<faults::Fault> adopt_early_faults(Transaction& tx, const std::string& cluster_id,
                                               const std::string& cluster_name);
 
-// Returns the faults in `before` that have since been consumed, fully or in part.
+// Returns the faults in the earlier list `before` that have since been used up or changed, as by a lower remaining
+// count.
 std::vector<faults::Fault> consumed_faults(Transaction& tx, const std::string& cluster_id,
                                            std::vector<faults::Fault> before);
 
-// Rolls back adopt_early_faults() after a failed creation: stores the cluster's faults under its name again, for the
-// next attempt. Faults in `consumed` regain their counts. The transaction must guard the cluster and keys::kSeq.
+// Keeps a cluster's injected faults for the next attempt after CreateCluster has failed, by storing them under the
+// cluster's name again. Faults in `consumed` regain their counts. The transaction must guard the cluster and
+// keys::kSeq.
 void give_back_faults(Transaction& tx, const std::string& cluster_id, const std::string& cluster_name,
                       const std::vector<faults::Fault>& consumed = {});
 
-// Returns whether `all` has a lock fault for this resource, or for its resource type.
+// Returns whether an injected fault in `all` puts this resource, or all resources of its type, into locked mode.
 bool is_locked_by(const std::vector<faults::Fault>& all, const std::string& resource_id, const std::string& type);
 
 }  // namespace clus::model
