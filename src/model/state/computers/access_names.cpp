@@ -25,14 +25,15 @@ std::string resource_behind(Transaction& tx, const std::string& cluster_id, cons
                                    : named.resource_id;
 }
 
-// Returns whether an access point's resource is online. Without a name resource, the cluster's name still counts as
-// reachable, unless the cluster was explicitly created without an access point.
+// Returns whether clients can reach an access point, which requires its `resource` to be online. A cluster name without
+// a resource counts as reachable, unless the cluster was explicitly created without an access point.
 bool answers_clients(Transaction& tx, const std::string& cluster_id, const std::optional<Record>& resource) {
   return resource ? static_cast<ResourceState>(resource->number(value::kState)) == ResourceState::Online
                   : row_or_empty(tx, keys::cluster(cluster_id)).number(kDeclinedName) == 0;
 }
 
-// Returns whether this name or address is configured, but takes effect only when its online resource restarts.
+// Returns whether this network name or IP address was set while its resource was online, and so needs a restart of the
+// resource to take effect.
 bool awaits_restart(Transaction& tx, const std::string& cluster_id, const AccessName& named) {
   if (named.resource_id.empty()) return false;
   const Record parameters = running_parameters(tx, cluster_id, named.resource_id);
@@ -112,7 +113,8 @@ Result<std::string> why_silent(Context context, const std::string& cluster_id, c
       return awaits_restart(tx, cluster_id, named) ? of_resource(" only after its next start.") : std::string();
     if (!row) return "Cluster " + named.name + " has no administrative access point, so its name is not in DNS.";
     const auto group = tx.read(keys::reg_group(cluster_id, row->text(value::kGroup)));
-    // Accept a group that is pending, or tests would fail by chance during the milliseconds of a simulated failover.
+    // Treat the access point of a pending group as reachable, so that a brief simulated failover cannot make tests
+    // flaky.
     if (group && group_state(tx, cluster_id, *group) == GroupState::Pending) return std::string();
     return of_resource(", which is not online.");
   });

@@ -9,21 +9,21 @@
 
 namespace clus::model {
 
-// The NetBIOS and DNS names of a Network Name or Distributed Network Name resource. An empty property defaults to the
-// other one.
+// The NetBIOS and DNS names of a Network Name or Distributed Network Name resource. If only one of them is set, the
+// other is derived from it.
 struct NamesOfResource {
   std::string network{}, dns{};
   bool operator==(const NamesOfResource&) const = default;
 };
 NamesOfResource names_in_parameters(const Record& parameters);
 
-// Returns the names that the API reports for a name resource. In strict mode, an online resource has those of its start.
-// Otherwise it has the stored ones, and an advisory says if they are not in effect yet.
+// Returns the NetBIOS and DNS names that the API reports for a network name resource. If they were changed while it was
+// online, strict mode reports the old names until it restarts; other modes report the new names, and warn.
 NamesOfResource reported_names(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
 
 struct AccessName {
   std::string name{}, netbios_name{};  // for an IP address, `name` is the address and `netbios_name` is empty
-  std::string resource_id{};           // ID of the name or address resource; if empty, the cluster's own name is meant
+  std::string resource_id{};  // ID of the Network Name or IP Address resource; empty for the cluster's own name
   bool is_core = false;
   std::string resource{};  // name of the resource that provides this network name
 };
@@ -47,7 +47,7 @@ Result<std::string> why_silent(Context context, const std::string& cluster_id, c
 // owner.
 struct RoleService {
   std::string name, resource;
-  ResourceState state;  // the resource's state if the queried node owns it, otherwise Offline
+  ResourceState state;  // the Generic Service resource's state on the queried node; Offline if not hosted there
 };
 std::vector<RoleService> role_services(Transaction& tx, const std::string& cluster_id, std::uint32_t node);
 

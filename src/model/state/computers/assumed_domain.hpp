@@ -1,6 +1,6 @@
 #pragma once
-// Records that a cluster's domain is only assumed: it came from a distinguished name, or from a computer account that
-// was added later. Outside strict mode, a computer from another domain may join such a cluster.
+// Marks a cluster whose DNS domain was inferred from a distinguished name or a later computer account, rather than from
+// its nodes. Outside strict mode, a computer from another domain may join such a cluster.
 #include <string>
 
 #include "model/keys.hpp"
@@ -8,7 +8,7 @@
 
 namespace clus::model {
 
-// Name of the value in the cluster's row that holds the domain.
+// Name of the field in a cluster's stored record that holds its inferred DNS domain.
 inline constexpr char kAssumedDomain[] = "AssumedDomain";
 
 inline void note_assumed_domain(Transaction& tx, const std::string& cluster_id, const std::string& domain) {

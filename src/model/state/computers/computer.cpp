@@ -114,7 +114,8 @@ std::string stored_computer_name(Transaction& tx, const std::string& name) {
     return {};
   }
   const std::string places[] = {computer_key(name), keys::host(name), std::string(kFormerNodeRows) + name_key(name)};
-  // Look for an exact match. Skip a former node if a cluster has since taken its name.
+  // Look up the exact name among the test-defined computers, nodes and former nodes. Ignore a former node whose name
+  // now belongs to a cluster.
   for (const std::string& key : places)
     if (const auto row = tx.read(key); row && (key != places[2] || !tx.exists(keys::name(name)))) return row->name;
   if (!may_be_shortened(first_label(name))) return {};

@@ -1,9 +1,10 @@
 #pragma once
-// Stores the settings that tests describe for simulated computers: domain, Windows release, adapters, disks and power.
-// These rows outlive clusters, so the global key keys::kSeq guards them. Older library versions ignore them.
+// Stores the settings that tests give to simulated computers: domain, Windows release, adapters, disks and power. The
+// settings outlive clusters, so transactions must guard the global sequence key, keys::kSeq. Older library versions
+// ignore them.
 //
-// A separate row below hosts/ names the cluster that a computer is configured for. While the computer is a node, the
-// node's rows hold its power, release and adapters, so read it through inventory.hpp.
+// While a computer is a cluster node, its power, release and adapters are stored with the node instead. Use
+// inventory.hpp to read the combined state.
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -21,8 +22,8 @@ inline constexpr std::string_view kComputerRows = "computers/", kAccountRows = "
 inline constexpr std::size_t kMostAdapters = 64, kMostDisksOfComputer = 256, kMostFeatures = 512;
 inline constexpr char kClusteringFeature[] = "Failover-Clustering";
 
-// Flag in a computer's row below hosts/: it was unreachable when it left its cluster, so it keeps that cluster's
-// configuration until Clear-ClusterNode.
+// Flag that marks a computer which was unreachable when it left its cluster, and so keeps its stale cluster
+// configuration until Clear-ClusterNode is run.
 inline constexpr char kNeedsClearing[] = "NeedsClearing";
 
 struct Adapter {
@@ -48,7 +49,7 @@ struct Computer {
   bool is_off = false;
   Millis off_until_ms = 0;                      // if not 0, the computer is rebooting, and is off until this time
   std::uint32_t processors = 0, memory_mb = 0;  // 0 selects the default hardware size
-  std::vector<std::string> features{};          // installed Windows features besides clustering; only recorded
+  std::vector<std::string> features{};          // names of installed Windows features other than clustering
   Millis booted_ms = 0;                         // time of the last boot; 0 if unknown
 
   const Adapter* adapter_on(const Subnet& subnet) const;
@@ -62,16 +63,16 @@ inline constexpr Millis kFirstUptime_ms = 3'600'000;
 Computer read_computer(Transaction& tx, const std::string& name);
 void write_computer(Transaction& tx, const Computer& computer);
 
-// Records the name and boot time of a node that leaves its cluster, so that the name still refers to a simulated
-// computer. Stores no description of the computer.
+// Records the name and boot time of a node that leaves its cluster, so that the name remains known as a simulated
+// computer.
 void remember_former_node(Transaction& tx, const std::string& name, Millis booted_ms);
 
-// Resolves a name, NetBIOS name or IP address to the stored name of a node, a former node, or a computer that a test
-// has defined. Only the last kind is found by address. Returns an empty string if nothing matches.
+// Returns the stored name of the node, former node or test-defined computer with this host name or NetBIOS name, or an
+// empty string. Also accepts the IP address of a test-defined computer.
 std::string stored_computer_name(Transaction& tx, const std::string& name);
 
-// Counts a computer's shutdowns, so that a poller can detect a reboot too short to observe. `of_node` is stored with
-// the cluster node, and is lost when the node is removed.
+// Counts a computer's shutdowns, so that a polling caller can detect a reboot that happened between two polls.
+// `of_node` is stored with the cluster node, and is lost when the node is removed.
 struct Shutdowns {
   std::uint32_t of_computer = 0, of_node = 0;
   bool last_was_graceful = false, last_of_node_was_graceful = false;
@@ -79,7 +80,7 @@ struct Shutdowns {
 Shutdowns read_shutdowns(Transaction& tx, const std::string& name, const std::string& cluster_id, std::uint32_t node);
 void count_shutdown(Transaction& tx, const std::string& name, bool is_graceful);
 
-// Returns whether a test has stored a description of this computer. Costs one read, and needs no transaction.
+// Returns whether a test has stored settings for this simulated computer. Needs no transaction.
 Result<bool> is_described(Context context, const std::string& name);
 Result<bool> has_computers(Context context);
 

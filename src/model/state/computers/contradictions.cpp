@@ -12,12 +12,12 @@
 namespace clus::model {
 namespace {
 
-// Returns whether a test has given the computer a domain or adapters, and so clearly intends it to exist. A stored row
-// alone does not show that, because switching off any name also stores one.
+// Returns whether a test has given the computer a domain or adapters, which shows that its name is not a typo. Other
+// settings do not show that, because a test can switch off any name.
 bool has_place_in_network(const Computer& computer) { return computer.domain || !computer.adapters.empty(); }
 
-// Returns the computer that a mistyped node name probably meant: one with a domain or adapters that is neither in
-// `nodes` nor in a cluster. Returns an empty string unless exactly one of several `nodes` has no domain or adapters.
+// Helps to detect a typo in `nodes`. If a test has given a domain or adapters to all of them but one, returns another
+// such computer that is in no cluster, and so was probably meant. Otherwise returns an empty string.
 std::string spare_computer(Transaction& tx, const std::vector<std::string>& nodes) {
   std::set<std::string> placed;
   for (const std::string& node : nodes)

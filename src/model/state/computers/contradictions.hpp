@@ -25,8 +25,7 @@ std::optional<Violation> violation_of_network_name(Transaction& tx, const std::s
 // Checks the node names passed to CreateCluster, and returns a violation, keyed by index, for each name whose DNS
 // suffix differs from its computer's domain.
 //
-// Also warns of a likely typo: a node that the test has not defined, although it has given a domain or adapters to all
-// other nodes, and to a computer that is left unused.
+// Also warns of a likely typo if just one node is unknown, while a computer that the test has set up is left unused.
 std::map<std::size_t, Violation> violations_of_node_names(Transaction& tx, const std::vector<std::string>& names);
 
 // Returns a violation if the DNS suffix of a name passed to AddClusterNode differs from its computer's domain. Also

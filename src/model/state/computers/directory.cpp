@@ -17,9 +17,9 @@ namespace {
 
 constexpr char kDisabledAccountRows[] = "directory/disabled/", kCreationDeniedRow[] = "directory/denied";
 constexpr char kAccountGuid[] = "AccountGuid";
-// Flag on an account that a cluster has given up, as opposed to one that was prestaged.
+// Flag for a computer account that a cluster has stopped using, to distinguish it from a prestaged account.
 constexpr char kRetiredAccount[] = "RetiredAccount";
-// Flag on a cluster whose account is named after the cluster's new name, which has not taken effect yet.
+// Flag for a cluster with a pending rename whose computer account already has the new name.
 constexpr char kAccountOfNewName[] = "AccountOfNewName";
 
 constexpr char kDomainRemedy[] = "Put the nodes and the name into one domain.";
@@ -79,8 +79,8 @@ std::string computer_with_account(Transaction& tx, const std::string& name) {
   return {};
 }
 
-// Warns if the claimed name needs the account of a computer or another cluster. Never fails, even in strict mode,
-// because no source shows what Windows does outside cluster setup.
+// Warns if a cluster's requested name would share its Active Directory account with a computer or another cluster. Only
+// warns even in strict mode, because Windows' behaviour in this case is undocumented.
 void advise_of_claim(Transaction& tx, const NameHolders& holders, const NameClaim& claim) {
   if (const auto violation = violation_of_claim(holders, claim)) tx.context().strict.warn(*violation);
 }
@@ -131,7 +131,7 @@ std::optional<Violation> violation_of_claim(const NameHolders& holders, const Na
   if (!holders.computer.empty()) return shared_with("computer " + holders.computer);
   for (const NameHolders::Cluster& each : holders.clusters) {
     const bool is_elsewhere = !each.domain.empty() && !claim.domain.empty() && !same_folded(each.domain, claim.domain);
-    // Skip the claiming cluster, clusters in other domains, and exact duplicates, which fail with a different error.
+    // Skip the requesting cluster itself, clusters in other domains, and identical names, which are rejected elsewhere.
     if (each.id == claim.cluster_id || is_elsewhere || name_key(each.name) == name_key(claim.name)) continue;
     return shared_with("cluster " + each.name);
   }
@@ -148,7 +148,8 @@ void advise_of_node_names(Transaction& tx, const std::vector<std::string>& nodes
   if (nodes.empty()) return;
   std::set<std::string> wanted;
   for (const std::string& node : nodes) wanted.insert(keys::name(netbios_name(node)));
-  // Find a cluster name among the nodes' names by stepping through both sorted sets. This usually takes a single read.
+  // Search for a cluster that has the name of one of the nodes. Merging the two sorted lists usually takes a single
+  // read.
   for (auto next = wanted.begin(); next != wanted.end();) {
     const auto found = tx.first_keys(*next, store::prefix_end(*wanted.rbegin()), 1);
     if (found.empty()) return;
@@ -176,7 +177,7 @@ AccountSearch search_account(Transaction& tx, const std::string& name, const std
             holders};
   const bool is_found = holders.account == AccountState::Disabled ||
                         std::ranges::count(holders.clusters, cluster_id, &NameHolders::Cluster::id) != 0;
-  // A missing account needs the right to create one, or setup fails with AccessDenied. Source:
+  // Creating a missing computer account requires permission; without it, setup fails with AccessDenied. Source:
   // github.com/halvantic/hyperv-control-plane, docs/agent-least-privilege-ad.md.
   if (is_found || may_create_accounts(tx)) return {.is_found = is_found, .holders = holders};
   return {
@@ -196,7 +197,7 @@ void take_disabled_account(Transaction& tx, const std::string& name, Record& clu
 
 void take_account_later(Transaction& tx, const std::string& cluster_id, const std::string& name) {
   Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
-  // Release any account that CreateCluster took before it failed to create the name resource.
+  // Release any prestaged computer account that CreateCluster assigned before it failed to create the name resource.
   give_back_account(tx, cluster);
   take_disabled_account(tx, name, cluster);
   const bool has_name = access_point_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{})) != ManagementPoint::None;
@@ -243,8 +244,8 @@ void replace_account(Transaction& tx, const std::string& cluster_id, const std::
 }
 
 void advise_of_role_account(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
-  // A role's name needs a prestaged account only if the cluster has an account, and may not create others. Source:
-  // Microsoft, "Prestage cluster computer objects in Active Directory Domain Services", step 3.
+  // Do not warn if the cluster may create computer accounts, or has none itself: the role then needs no prestaged
+  // account. Source: Microsoft, "Prestage cluster computer objects in Active Directory Domain Services", step 3.
   if (may_create_accounts(tx) || account_guid(tx, cluster_id).empty()) return;
   const std::string name =
       names_in_parameters(tx.read(keys::reg_parameters(cluster_id, resource_id)).value_or(Record{})).network;
@@ -281,7 +282,7 @@ std::string account_guid(Transaction& tx, const std::string& cluster_id) {
   if (cluster.find(kAccountGuid) || cluster.number(value::kOfMachines) != 0) return cluster.text(kAccountGuid);
   const Record root = tx.read(keys::reg(cluster_id, "")).value_or(Record{});
   if (!has_account(access_point_in(root)) || root.text(kDnsDomain).empty()) return {};
-  // An account that CreateCluster created has no stored GUID, and uses the ID of the Cluster Name resource.
+  // A computer account that CreateCluster created has no stored GUID, so use the ID of the Cluster Name resource.
   return digits_of_guid(root.text("ClusterNameResource"));
 }
 

@@ -8,9 +8,9 @@
 //                                |    v
 //                               disabled
 //
-// An account that a cluster uses has no row. It is derived from the cluster, so it follows a new name or domain even if
-// an older library version makes the change. If the account was or will be a disabled one, the cluster's row holds its
-// GUID. Disabled accounts have their own key prefix, because older versions treat all of accounts/ as enabled.
+// An account in use is not stored separately, but derived from its cluster, so it follows a change of name or domain
+// even if an older library version makes it. The cluster's record holds the GUID only of an account that was or will be
+// disabled. Disabled accounts have their own key prefix, because older versions treat all of accounts/ as enabled.
 //
 // Functions that write need a transaction that guards the global key keys::kSeq.
 // Source: Microsoft, "Prestage cluster computer objects in Active Directory Domain Services".
@@ -35,34 +35,34 @@ ManagementPoint access_point_in(const Record& root);
 // Returns the cluster's DNS domain, or an empty string if it has none.
 std::string domain_of_cluster(Transaction& tx, const std::string& cluster_id);
 
-// The computers, clusters and accounts that already use a NetBIOS name. Outside strict mode, there can be several.
+// The computers, clusters and Active Directory accounts that already use a given NetBIOS name.
 struct NameHolders {
   std::string computer{};           // a node or test-defined computer with this NetBIOS name; empty if there is none
-  bool is_domain_computer = false;  // `computer` matches the full name, and a test has put it in a domain
+  bool is_domain_computer = false;  // true if `computer` has exactly this host name, and a test put it in a domain
   struct Cluster {
     std::string id, name, domain;
   };
   std::vector<Cluster> clusters{};               // the clusters that use the computer account of this name
-  AccountState account = AccountState::Missing;  // state of an account of this name that no cluster uses
+  AccountState account = AccountState::Missing;  // state of an unused computer account with this name, if any
 };
 NameHolders holders_of_name(Transaction& tx, const std::string& name);
 
-// Checks the nodes of a new cluster, which are not stored yet, for one whose first 15 characters equal those of the
-// cluster name `name`. Records such a node in `holders`, as a user of the same NetBIOS name.
+// Records in `holders` a node of a new cluster whose NetBIOS name (the first 15 characters) collides with that of the
+// cluster name `name`. A lookup in the store would miss `nodes`, because they are not stored yet.
 void add_future_nodes(NameHolders& holders, const std::string& name, const std::vector<std::string>& nodes);
 
-// Returns whether a node, or a computer that a test has defined, has this whole host name, not just its NetBIOS form.
+// Returns whether `name` is the untruncated host name of a cluster node, or of a computer that a test has defined.
 bool is_name_of_computer(Transaction& tx, const std::string& name);
 
-// A request by the API function `call` to give a cluster a name, and the computer account of that name.
+// A name that the API function `call` wants to give to a cluster, to be checked for computer account conflicts.
 struct NameClaim {
   const char* call;
   std::string name, domain;
   std::string cluster_id{};  // empty if the cluster is still being created
 };
 
-// Returns a strict mode violation if the requested name needs the account of a computer or of another cluster.
-// search_account() finds the errors that apply in every mode.
+// Returns a strict mode violation if a cluster's requested name would share its Active Directory account with a
+// computer or another cluster.
 std::optional<Violation> violation_of_claim(const NameHolders& holders, const NameClaim& claim);
 
 // Returns the strict mode violation for creating an account in domain `wanted`, although the cluster is in domain
@@ -85,34 +85,36 @@ AccountSearch search_account(Transaction& tx, const std::string& name, const std
 // Assigns the disabled (prestaged) account of this name, if any, to a cluster. The caller must write `cluster` back.
 void take_disabled_account(Transaction& tx, const std::string& name, Record& cluster);
 
-// Assigns the disabled account of this name, if any, to an existing cluster that had no account. `name` may be a new
-// name for the cluster, which has not taken effect yet.
+// Assigns the disabled (prestaged) computer account `name`, if any, to an existing cluster that has no account yet.
+// `name` may be that of a pending rename.
 void take_account_later(Transaction& tx, const std::string& cluster_id, const std::string& name);
 
-// Assigns a disabled account, if any, to a cluster whose name resource is added from an imported cluster definition.
-// Problems that would fail CreateCluster only cause a warning, because the definition does not say how the cluster got
-// its account, or whether its access point is DNS-only.
+// Assigns the prestaged computer account, if any, to a cluster whose name resource comes from an imported cluster
+// definition. Account problems only cause a warning, because the definition does not say whether the cluster needs an
+// account.
 void adopt_account(Transaction& tx, const std::string& cluster_id);
 
 // Warns if the new name of a cluster already has a computer account, which the rename will replace.
 void advise_of_replaced_account(Transaction& tx, const std::string& cluster_id, const std::string& name);
-// Removes any leftover account with a cluster's new name, when the rename takes effect. A cluster without an account
-// takes over a disabled one instead. Needs no global guard. The caller must write `cluster` back.
+// Handles an unused computer account called `name` when a cluster's rename to `name` takes effect. Deletes the account
+// if the cluster has its own; otherwise the cluster takes it over if it is disabled. Need not guard keys::kSeq. The
+// caller must write `cluster` back.
 void replace_account(Transaction& tx, const std::string& cluster_id, const std::string& name, Record& cluster);
 
 // Warns if a role's network name has come online without a prestaged computer account, although creating accounts is
 // denied. Does not write to the store.
 void advise_of_role_account(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
 
-// Marks the cluster's account to be left disabled by give_back_account() or, with `deletes`, to be deleted. The caller
-// must write `cluster` back.
+// Records that the cluster's computer account is to be disabled or, with `deletes`, deleted when give_back_account()
+// releases it. The caller must write `cluster` back.
 void retire_account(Transaction& tx, const std::string& cluster_id, Record& cluster, bool deletes);
 
-// Returns a cluster's prestaged or retired account to the directory, as a disabled account, and removes it from the row
-// `cluster`. Call this when a cluster is erased, or gives up its account.
+// Releases a cluster's computer account when the cluster is erased or gives it up. If the record `cluster` holds the
+// account's GUID, the account stays in the directory, disabled; otherwise it ceases to exist.
 void give_back_account(Transaction& tx, Record& cluster);
 
-// Leaves a cluster's account behind as enabled, for a cluster that vanishes without having been destroyed.
+// Leaves a cluster's computer account enabled in the directory, as happens when its nodes are wiped without
+// DestroyCluster.
 void abandon_account(Transaction& tx, const std::string& cluster_id);
 
 // Returns the GUID of a cluster's computer account as 32 hexadecimal digits, or an empty string if it has no account.
@@ -122,7 +124,7 @@ struct ListedAccount {
   std::string name;
   bool is_enabled = true;
   std::string cluster{};        // name of the cluster that uses the account, if any
-  bool was_of_cluster = false;  // a cluster left the account disabled, as opposed to it being prestaged
+  bool was_of_cluster = false;  // true if a cluster once used this disabled account; false if it is prestaged
 };
 std::vector<ListedAccount> list_accounts(Transaction& tx);
 

@@ -154,7 +154,7 @@ Result<SeenDisks> disks_of_nodes(Context context, const std::string& cluster_id,
       all.push_back(read_computer(tx, node.value_or(Record{}).text("NodeName")));
       if (state_of(row) == NodeState::Up) up.push_back(all.back());
     }
-    // List the disks of all nodes in `known`, so that disk numbers do not change when a node goes down.
+    // Build the list of known disks from all nodes, so that disk numbers do not change when a node goes down.
     SeenDisks seen = disks_seen_by(up, configured);
     seen.known = disks_seen_by(all, configured).known;
     return seen;

@@ -17,7 +17,7 @@ enum class ShutdownKind { None, Graceful, PowerLoss };
 
 struct ComputerStatus {
   Computer computer;
-  // The cluster that the computer is configured for. The name is empty if that cluster was destroyed.
+  // ID and name of the cluster that the computer is configured for. The name is empty if that cluster was destroyed.
   std::string cluster_id{}, cluster_name{};
   std::uint32_t node = 0;   // the computer's node number in its cluster; 0 if it is not a node
   bool is_evicted = false;  // the computer has left its cluster, but still has its configuration
@@ -56,7 +56,7 @@ class Inventory {
   Transaction& tx_;
   // Cached node numbers, by cluster ID and case-folded node name.
   std::map<std::string, std::map<std::string, std::uint32_t>> numbers_;
-  // Cached registry keys of network interfaces, by cluster ID and node ID.
+  // Cached records of the cluster's network interfaces, by cluster ID and node ID.
   std::map<std::string, std::map<std::string, std::vector<Record>>> interfaces_;
 };
 

@@ -181,8 +181,8 @@ class ComputerValidator {
     }
   }
 
-  // Flags each computer that cannot reach the others, because it has no gateway and shares no subnet with them.
-  // Computers that specify no adapters pass, because they get the subnets of another node.
+  // Reports a defect for each computer that cannot reach the others, because it has no gateway and shares no subnet
+  // with them. Computers without configured adapters pass, because they will get the subnets of another node.
   void check_routes() {
     std::map<Subnet, std::size_t> users;
     for (const auto& [key, network] : cluster_id_.empty() ? Rows() : networks_with_nodes(tx_, cluster_id_))
@@ -202,8 +202,8 @@ class ComputerValidator {
     }
   }
 
-  // Flags duplicate IP addresses. Setup only warns, because Windows does create clusters in Vagrant or QEMU labs, where
-  // all NAT adapters have the same address.
+  // Reports duplicate IP addresses as a warning, not an error, because Windows does create clusters in Vagrant or QEMU
+  // labs, where all NAT adapters have the same address.
   void check_addresses() {
     AddressBook book(tx_);
     for (std::size_t i = 0; i < size(); ++i) {
@@ -275,8 +275,8 @@ Validation validate_for_account(Transaction& tx, const std::string& cluster_id, 
 Status check_newcomer(Transaction& tx, const std::string& cluster_id, const std::string& name,
                       const WindowsRelease* configured) {
   const Record cluster = tx.read(keys::cluster(cluster_id)).value_or(Record{});
-  // Run the full validation only for a computer with settings from a test. Any other can only be in a cluster already,
-  // or have an incompatible default release.
+  // Run the full validation only for a simulated computer that a test has configured. For any other, the membership and
+  // version checks below are sufficient.
   if (cluster.number(value::kOfMachines) == 0 && read_computer(tx, name).is_described) {
     const Validation found = validate_for_cluster(tx, cluster_id, {name}, {.release = configured});
     if (const Defect* const refusal = found.refusal_of(0)) return cause::keep(refusal->status, refusal->with_remedy());

@@ -2,8 +2,8 @@
 // Checks whether simulated computers can be nodes of one cluster, and derives that cluster's domain, Windows release,
 // networks and disks. Used by CreateCluster, AddClusterNode and Test-Cluster.
 //
-// Validation reports every defect. Setup fails for a defect only if a source shows that Windows does, and otherwise
-// warns. docs/reference/setup-refusals.md lists each rule with its source.
+// Validation reports every defect, but setup fails only for those that are known to fail on Windows, and warns of the
+// rest. docs/reference/setup-refusals.md lists each rule with its source.
 #include <string>
 #include <vector>
 
@@ -17,8 +17,8 @@ struct Defect {
   std::string why;
   const char* advice = nullptr;  // if set, setup tolerates the defect, and only warns with this advice
 
-  // How to fix a defect that fails setup. Separate from `why`, because existing tests expect exactly `why` in
-  // CreateCluster's progress reports.
+  // Hint on how to fix a defect that makes setup fail. Kept apart from the error text `why`, which CreateCluster's
+  // progress reports must carry unchanged.
   const char* remedy = nullptr;
 
   std::string with_remedy() const { return remedy ? why + " " + remedy : why; }
@@ -46,8 +46,8 @@ struct Validation {
   std::vector<Computer> computers;
   std::vector<std::vector<Defect>> defects;  // the defects of each computer, in the order of `computers`
 
-  // The cluster's DNS domain; an empty string means a workgroup. Computers that setup rejects contribute neither to
-  // this member nor to the following ones.
+  // The cluster's DNS domain; an empty string means a workgroup. Like the following members, it ignores computers that
+  // failed validation.
   std::optional<std::string> domain{};
   const WindowsRelease* release = nullptr;
   std::vector<FoundNetwork> networks{};  // the computers' subnets; empty if no computer specifies adapters
@@ -58,8 +58,9 @@ struct Validation {
   void advise(const StrictMode& strict, const char* call) const;
 };
 
-// Validates the computers for a new cluster. The cluster gets the most common Windows release and domain, or in a tie
-// the first. If some computers have the preceding release, it gets that one, as during a rolling upgrade.
+// Validates the computers for a new cluster, and picks its domain and Windows release by majority; in a tie, the first
+// computer wins. If some computers are one release older, the cluster gets the older release, as during a rolling
+// upgrade.
 Validation validate_for_new_cluster(Transaction& tx, const std::vector<std::string>& names,
                                     const Expectations& expected);
 
