@@ -102,7 +102,7 @@ class RequestCheck final : public nlohmann::json_sax<Json> {
     return true;
   }
 
-  std::vector<std::size_t> members_;  // the number of members so far at each open nesting level
+  std::vector<std::size_t> members_;  // number of members parsed so far in each enclosing JSON container
 };
 
 }  // namespace

@@ -28,8 +28,8 @@ inline constexpr std::size_t kMostRequestBytes = 8 << 20;
 // value allocates, so running out of memory there would terminate the process.
 Status check_free_memory(std::size_t bytes);
 
-// Parses a JSON object, and validates its members against `parameters`. Fails with InvalidParameter. Null members count
-// as missing, and are removed.
+// Parses a JSON object, and validates its members against `parameters`. Fails with InvalidParameter or NotEnoughMemory.
+// Null members count as missing, and are removed.
 Result<Json> read_arguments(std::string_view text, const Parameters& parameters);
 Status check_members(Json& object, const Parameters& parameters);
 

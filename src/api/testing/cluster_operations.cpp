@@ -22,7 +22,7 @@
 namespace clus::api::testing {
 namespace {
 
-// Lists all clusters by name. Skips any that is corrupt, so that the others can still be listed.
+// Lists all clusters, sorted by name. Skips a corrupt cluster, so that the others can still be listed.
 Result<Json> list_all_clusters(const TestRequest& request) {
   // Roll back any CreateCluster whose caller was killed, so that its remains are not listed as a cluster.
   (void)setup::recover(request.engine().setup());

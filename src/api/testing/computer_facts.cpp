@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::uint32_t kUsualProcessors = 4, kUsualMemory_mb = 16'384;
 
-// Returns a computer's Windows version. A cluster node uses its stored version, which can be any build number.
+// Returns a computer's Windows version. For a cluster node, that is the version recorded in its cluster.
 Result<OsVersion> version_of_computer(engine::Engine& engine, const model::ComputerStatus& status) {
   if (status.node != 0) {
     const auto view = engine.views(status.cluster_id)->get(engine.model());

@@ -1,6 +1,6 @@
 #pragma once
-// Builds the optional parts of the reply to "computer status", such as a simulated computer's services and registry
-// values. WMI, the cmdlets and the Win32 hooks all present these values, so that they agree with each other.
+// Builds the optional parts of the reply to the test request "computer status", such as a simulated computer's services
+// and registry values. WMI, the cmdlets and the Win32 hooks all use this reply, so they report the same values.
 #include <string>
 
 #include "api/testing/operation.hpp"

@@ -32,7 +32,8 @@ Status check_simulated(const TestRequest& request) {
   return cause::keep(Error::InvalidRequest, "The nodes of this site are machines, not simulated computers.");
 }
 
-// Validates and returns the name of the computer that a request will change. First applies its cluster's due timers.
+// Validates and returns the name of the computer that a request will change. Also runs the expired timers of the
+// computer's cluster, so that the change starts from current state.
 Result<std::string> prepare_change(const TestRequest& request) {
   engine::Engine& engine = request.engine();
   if (const Status simulated = check_simulated(request); !simulated) return simulated.error();
@@ -47,7 +48,7 @@ Result<Json> read_reply(const TestRequest& request, const std::function<Json(mod
   // Roll back any unfinished CreateCluster or similar call whose process has died. Ignore errors, because this process
   // may have only read access.
   (void)setup::recover(request.engine().setup());
-  engine::settle_all_clusters(request.engine());  // a reboot proceeds by timers
+  engine::settle_all_clusters(request.engine());  // run expired timers, which may complete a simulated reboot
   Json reply;
   const Status done =
       model::inspect(request.engine().model(), {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) -> Status {
@@ -125,8 +126,8 @@ Result<Json> set_computer(const TestRequest& request) {
   return empty_reply(model::switch_computer(context, *name, !asked.is_off));
 }
 
-// Builds the reply to a command such as "computer off", with a warning if the name is not a known computer. While no
-// cluster exists, an unknown name gets no warning, because switching a computer off is one way to define it.
+// Builds the reply to a command such as "computer off". The reply warns if the name belongs to a cluster or role, or is
+// unknown although a cluster exists, and so is probably mistyped.
 Json reply_for_changed(const TestRequest& request, const engine::NamedComputer& named) {
   if (named.kind != engine::NamedComputer::Kind::Computer && !request.flag("administrator"))
     return Json::object({{"warning", named.host_name + " is not a computer. The command acted on its owner, " +
@@ -142,9 +143,9 @@ Result<std::string> computer_to_change(const TestRequest& request, const engine:
   return prepare_change(request);
 }
 
-// Applies `act` to the requested computer. With the request flag "administrator", the command counts as coming from the
-// program under test: the computer must be reachable, and the command is traced and fault-injected as a call of the
-// Win32 `function`, unless that is null.
+// Runs a command, such as a reboot, by calling `act` for the requested computer. If the request has the flag
+// "administrator", the computer must be reachable, and tracing and fault injection treat the command as a call of the
+// Win32 `function`, if given.
 Result<Json> act_on_computer(const TestRequest& request, const char* done_text, const char* function,
                              Status (*act)(model::Context, const std::string&)) {
   const auto named = named_computer(request, request.text("name"));
@@ -185,8 +186,8 @@ Result<std::vector<TestRequest>> requests_for_each_name(const TestRequest& reque
   return requests;
 }
 
-// Cuts the power of several computers at the same moment. Resolves all names first, because a role's name would lead to
-// another computer after a failover.
+// Cuts the power of several computers at the same moment. A role's name stands for its owner node, so all names are
+// resolved before any failover can begin.
 Result<Json> cut_power_of_several(const TestRequest& request) {
   if (request.flag("graceful") || request.flag("administrator"))
     return refuse_argument("A graceful shutdown takes one name, not an array.");
@@ -254,7 +255,7 @@ Status change_accounts(const TestRequest& request) {
   if (const Status simulated = check_simulated(request); !simulated) return simulated;
   const auto name = has_name ? prepare_change(request) : Result<std::string>(std::string());
   if (!name) return name.error();
-  // Roll back any CreateCluster whose process has died, because its unfinished cluster may still hold the account.
+  // Roll back any CreateCluster whose process has died, so that its half-built cluster releases its computer account.
   (void)setup::recover(request.engine().setup());
   return model::run(request.engine().model(), {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) -> Status {
     if (has_right) model::set_may_create_accounts(tx, request.flag("mayCreate"));
@@ -311,8 +312,8 @@ Status check_count(const TestRequest& request, bool is_for_cluster) {
   return is_for_cluster ? request.engine().config().strict_mode().refuse(violation) : Error::None;
 }
 
-// Resolves ".", "localhost" or an IP address to a computer's name. An address that no simulated computer has is
-// returned as it is, with a warning, and then treated like any unknown name.
+// Resolves ".", "localhost" or an IP address to a computer's name. If no simulated computer has the address, records a
+// warning and returns the address itself.
 Result<std::string> computer_behind(const TestRequest& request, const std::string& given) {
   std::string name = request.engine().node_name(given == "." ? "localhost" : given);
   if (!parse_ip(name)) return name;
@@ -324,8 +325,8 @@ Result<std::string> computer_behind(const TestRequest& request, const std::strin
   return name;
 }
 
-// Returns the requested computers without duplicates, with aliases such as "." and IP addresses resolved. Fails if a
-// name is invalid or written twice, but not if an alias refers to a computer that is also named.
+// Returns the names of the requested computers, with "." and IP addresses resolved, and without duplicates. Fails if
+// the request has an invalid name, or the same literal name twice.
 Result<Json> resolve_computers(const TestRequest& request) {
   if (const Status fits = check_count(request, true); !fits) return fits.error();
   std::vector<std::string> written, resolved;

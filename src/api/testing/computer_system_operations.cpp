@@ -1,4 +1,4 @@
-// Test operations that expose a simulated computer to programs: its name, its cluster service and its HKLM\Cluster.
+// Test operations that report a simulated computer's status and cluster registry, and control its cluster service.
 #include <charconv>
 #include <utility>
 

@@ -19,8 +19,8 @@ namespace {
 // Name of the lock that lets only one test session at a time host resource DLLs for the clusters in a store.
 constexpr char kOnlySupervisor[] = "resource-dlls";
 
-// Keeps this library loaded until the process exits. Unloading it would deadlock, because threads cannot end while
-// Windows holds the loader lock, and the DLL supervisor has a thread to join.
+// On Windows, keeps this library loaded until the process exits. Unloading it would deadlock, because the thread that
+// supervises resource DLLs cannot be joined while the loader lock is held.
 void pin_library() {
 #if defined(_WIN32)
   HMODULE library = nullptr;
@@ -41,7 +41,7 @@ class HostedDlls {
   ~HostedDlls() {
     try {
       if (life_) (void)model::offer_dlls(engine_.model(), {});
-    } catch (...) {  // ignore a failed cleanup: other programs detect anyway that this DLL host is gone
+    } catch (...) {  // ignore failure: other processes detect by themselves that these DLLs are no longer hosted
     }
   }
 
@@ -101,7 +101,8 @@ class HostedDlls {
     auto& cache = views_[cluster_id];
     if (!cache) cache = engine_.views(cluster_id);
     (void)engine_.look(*cache);
-    // Read the cached view, because look() returns none without quorum, although the cluster may still have timers.
+    // Get the next timer from the last cached cluster state, which is available even if look() failed for lack of
+    // quorum.
     const auto view = cache->last();
     return view ? view->next_due_ms : 0;
   }
@@ -110,7 +111,7 @@ class HostedDlls {
   std::map<std::string, host::Launch> launches_;  // how to launch each DLL, by case-folded resource type
   model::DllOffer offer_;
   std::unique_ptr<store::Owners::Hold> sole_, life_;
-  // Cached cluster views, by cluster ID. Used only by the supervisor's thread.
+  // Cached state of each cluster, by cluster ID. Only the thread that supervises the DLLs uses it.
   std::map<std::string, std::shared_ptr<model::ViewCache>> views_;
   std::unique_ptr<supervisor::Supervisor> supervisor_;
 };

@@ -32,8 +32,8 @@ Result<Json> change_nodes(const TestRequest& request, const Change& change) {
   return cause::keep(Error::NodeNotFound, "The cluster has no node " + quoted_name(request.text("node")) + ".");
 }
 
-// Checks that a command to start or stop a node can reach its computer. Outside strict mode, starting a computer that
-// is off only warns, because existing tests bring back failed nodes with Start-ClusterNode.
+// Fails if a command to start or stop a node cannot reach the node's computer. Outside strict mode, starting a node
+// that is powered off only warns, because users' tests revive failed nodes with Start-ClusterNode.
 Status check_node_reachable(const TestRequest& request, const engine::NamedComputer& named, bool starts) {
   if (!named.is_simulated || !request.arguments.contains("node")) return {};
   const char* const call = starts ? "the start of a node" : "the stop of a node";
@@ -43,8 +43,8 @@ Status check_node_reachable(const TestRequest& request, const engine::NamedCompu
        "Computer " + named.status.computer.name + " is switched off.", R"(Switch it on with "clusctl computer on".)"});
 }
 
-// Runs `change`, which starts or stops cluster services. With the request flag "administrator", the change counts as a
-// program's call of StartService or ControlService, which is traced and can trigger injected faults.
+// Runs `change`, which starts or stops cluster services. If the request has the flag "administrator", tracing and fault
+// injection treat the change as a call of StartService or ControlService.
 Result<Json> switch_nodes(const TestRequest& request, bool starts,
                           const std::function<Status(engine::Faults&)>& change) {
   return change_nodes(request, [&](engine::Faults& cluster) -> Status {
@@ -142,14 +142,14 @@ Json nodes_in(const Json& lists) {
   return nodes;
 }
 
-// Rewrites a fault from the keys of clusctl and cluster files, such as "resource" and "delay", to the keys that "fault
-// list" returns, such as "kind", "name" and "delayMs".
+// Normalizes a fault's JSON by renaming the shorthand keys of clusctl and cluster files, such as "resource" and
+// "delay", to the canonical keys, such as "kind", "name" and "delayMs".
 Status translate_keys(Json& fault) {
   const auto refuse_targets = [] {
     return refuse_argument(R"(A fault needs exactly one target: "resource", "type", "interface", "network", "call" or )"
                            R"("function", or else "kind" with "name".)");
   };
-  // Reject an empty "nodes", except in an entry copied from "fault list", which has "kind". There it means all nodes.
+  // Reject an empty node list. Only the output of "fault list", recognized by "kind", may use one to mean all nodes.
   if (!fault.contains("kind") && fault.contains("nodes") && fault.at("nodes").empty())
     return refuse_argument(R"(The argument "nodes" needs the name of a node.)");
   for (const auto& kind : faults::kKindWords) {
@@ -210,7 +210,8 @@ Result<Json> add_stored_fault(const TestRequest& request) {
   return Json::object({{"number", *number}});
 }
 
-// Lists the faults of the requested cluster. An unknown cluster name fails, unless faults are stored for its creation.
+// Lists the requested cluster's injected faults. Fails for an unknown cluster, unless faults were added in advance of
+// its creation.
 Result<std::vector<faults::Fault>> faults_of_named_cluster(const TestRequest& request) {
   auto stored = engine::list_faults(request.engine(), request.cluster);
   if (!stored || !stored->empty()) return stored;
@@ -249,8 +250,8 @@ Result<std::vector<std::string>> names_with_faults(const TestRequest& request) {
   return names;
 }
 
-// Returns the name of the cluster that stores the fault with the request's "number", or nullopt. Searches all names,
-// because the cluster may have been renamed. Also applies the due timers of each cluster that it searches.
+// Returns the name of the cluster that has the requested injected fault, or nullopt. Searches all clusters, because the
+// request's cluster may have been renamed. Runs the expired timers of each cluster searched.
 Result<std::optional<std::string>> find_holder_of_fault(const TestRequest& request) {
   const auto number = request.arguments.at("number").get<std::uint32_t>();
   const auto holds = [&](const std::string& name) {
@@ -308,7 +309,7 @@ Result<Json> release_resource(const TestRequest& request) {
       engine::release_operation(request.engine(), request.cluster, request.text("resource"), result.status));
 }
 
-// Clears one fault. Unlike "fault clear", succeeds if the fault is already consumed, or its cluster is gone.
+// Implements "fault end", which removes one injected fault. Succeeds even if the fault or its cluster no longer exists.
 Result<Json> end_stored_fault(const TestRequest& request) {
   const auto number = request.arguments.at("number").get<std::uint32_t>();
   const auto holder = find_holder_of_fault(request);

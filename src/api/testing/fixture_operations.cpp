@@ -28,8 +28,8 @@ std::string handles_in_words(const std::vector<void*>& handles) {
   return handles.size() > kNamed ? text + " and " + std::to_string(handles.size() - kNamed) + " more" : text;
 }
 
-// Opens a cluster handle with full access for the fixture. Succeeds even if the test's node or the cluster's name is
-// down.
+// Opens a cluster handle with full access for a test fixture. Unlike OpenCluster, succeeds even if the caller's node is
+// down or the cluster name is offline.
 Result<Json> open_cluster_of_test(const TestRequest& request) {
   engine::Engine& engine = request.engine();
   const auto id = engine.find(request.cluster);
@@ -57,8 +57,8 @@ Result<Json> follow_cluster_of_test(const TestRequest& request) {
   return Json::object({{"name", *name}});
 }
 
-// Returns the states and settings of all clusters, for `clusctl explore` to compare. First advances the clock, so that
-// operations which the program has left pending can finish.
+// Returns the states and settings of all clusters, so that `clusctl explore` can compare the results of test runs.
+// First advances the simulated clock, so that pending operations can finish.
 Result<Json> take_snapshot(const TestRequest& request) {
   constexpr Millis kToSettle_ms = 30'000;
   constexpr const char* kKinds[] = {"state", "setting", "hash"};
@@ -99,8 +99,8 @@ Result<Json> show_object_without_quorum(const TestRequest& request) {
   return cause::keep(Error::NotFound, "The cluster has no " + kind + ' ' + quoted_name(name) + ".");
 }
 
-// Collects the warnings of a finished test. Skips any check that fails, so that teardown continues even if the test has
-// corrupted the store.
+// Returns the warnings to show when a test ends, such as injected faults that never triggered. Ignores errors, so that
+// teardown continues even if the test has corrupted the store.
 Json warnings_of_test(const TestRequest& request) {
   Json warnings = Json::array();
   for (const char* check : {"scenario check", "fault check"})

@@ -25,7 +25,7 @@ Result<model::Health> present_health(const TestRequest& request) {
 
 Result<Json> tell_health(const TestRequest& request) {
   auto health = present_health(request);
-  // If the daemon reports that it has no majority, that is a critical finding. Other errors leave the health unknown.
+  // Report a lost etcd majority as a critical health finding, rather than as a failure of the request.
   if (!health && cause::kept_for(health.error()).find(store::kNoMajority) != std::string_view::npos) {
     health = model::Health{request.cluster, {{model::Urgency::Critical, "majority", "", store::kNoMajority}}};
     cause::forget();

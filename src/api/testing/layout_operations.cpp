@@ -1,4 +1,4 @@
-// Test operations that set what Windows would determine by itself: a cluster's networks, and its core resources.
+// Test operations that define a simulated cluster's networks, and mark its core resources.
 #include <algorithm>
 #include <set>
 #include <utility>

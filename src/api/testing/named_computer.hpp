@@ -1,9 +1,9 @@
 #pragma once
 // Helpers for the test operations that act on a simulated computer.
 //
-// A test acts from outside the simulation, and can always cut or restore power. A request with the flag "administrator"
-// comes from the program under test instead, through a cmdlet, WMI or a hooked function. It needs a reachable computer,
-// and counts as a call of the equivalent Win32 function, which is traced and can trigger injected faults.
+// By default, a request comes from the test itself, and can always cut or restore power. A request with the flag
+// "administrator" comes from the program under test, through a cmdlet, WMI or a hooked function. Such a request needs a
+// reachable computer, and is traced and fault-injected like the equivalent Win32 call, if there is one.
 #include <functional>
 #include <string>
 
@@ -19,8 +19,8 @@ Result<engine::NamedComputer> named_computer(const TestRequest& request, const s
 // address, or if `needs_similar` is set and no known name is similar.
 std::string warn_of_unknown_computer(const TestRequest& request, const std::string& name, bool needs_similar);
 
-// Runs `act` as if the program had called the Win32 `function` on that computer: traces the call, and triggers its
-// injected faults. `function` is one of faults::kSystemFunctions.
+// Runs `act` as a simulated call of the Win32 `function` on the computer `named`: traces the call, and triggers the
+// faults injected into that function. `function` is one of faults::kSystemFunctions.
 Status as_call_of(const char* function, const TestRequest& request, const engine::NamedComputer& named,
                   const std::function<Status()>& act);
 

@@ -27,12 +27,15 @@ struct Session {
   std::uint32_t version = 0;                    // the test interface version that the caller asked for
   std::optional<std::uint64_t> change_count{};  // the store's change count when `revision` was last read
   store::Revision revision = 0;
-  void* handle = nullptr;                    // the HCLUSTEST handle of this session
-  std::shared_ptr<engine::Engine> buffer{};  // in-memory engine that holds changes until "store flush"
-  std::optional<model::Draft> draft{};       // set if `buffer` started as a copy of the existing store
-  // The last "connect as" (false) and "connect directly" (true) of each thread.
+  void* handle = nullptr;  // the HCLUSTEST handle of this session
+  // An in-memory cluster engine that holds changes until a "store flush" request.
+  std::shared_ptr<engine::Engine> buffer{};
+  std::optional<model::Draft> draft{};  // writes `buffer` back to the existing store that it was copied from
+  // Each thread's active overrides of how it connects to clusters, keyed by thread and by request: false for "connect
+  // as", true for "connect directly".
   std::map<std::pair<std::uintptr_t, bool>, std::unique_ptr<engine::PlayedComputers::Role>> roles{};
-  // Set by "computer attach". Registers this process as running on a simulated computer.
+  // Registers this process as running on a simulated computer, so that cutting that computer's power waits for the
+  // process to die. Set by the request "computer attach".
   std::unique_ptr<store::Owners::Hold> program{};
   // The resource DLLs that this session hosts. Declared last, so that it is destroyed before the members that it uses.
   std::shared_ptr<HostedDlls> dlls{};
@@ -47,10 +50,11 @@ struct TestRequest {
   std::string text(const char* name) const { return arguments.value(name, std::string()); }
   bool flag(const char* name) const { return arguments.value(name, false); }
 
-  // Returns whether function names in requests also match variants, such as the Ex form. Version 3 introduced this.
+  // Returns whether an API function's name in a request also matches its variants, such as the Ex form. True from
+  // version 3 of the test interface.
   bool includes_later_forms() const { return session.version >= 3; }
 
-  // Applies the due timers of the request's cluster, and returns the cluster's ID. Fails if it has no quorum.
+  // Returns the ID of the request's cluster, after running its expired timers. Fails if the cluster has no quorum.
   Result<std::string> running_cluster() const;
 
   // Fails with NotSupported in a multi-machine deployment (a site). `action` completes the message "A site cannot ...".
@@ -61,8 +65,8 @@ struct Operation {
   std::string_view name;
   Parameters parameters;
   Result<Json> (*perform)(const TestRequest&);
-  // Whether the operation may switch a simulated computer off. If so, the request waits until the programs running on
-  // that computer have been killed.
+  // Whether the operation may switch a simulated computer off. If so, a test's request returns only after the programs
+  // on that computer have been killed. Requests with the flag "administrator" do not wait.
   bool cuts_power = false;
 };
 inline constexpr bool kCutsPower = true;
@@ -98,8 +102,8 @@ Operations strict_operations();
 // Implements "test begin": switches to the configured store, and starts recording calls. Fails if handles are open.
 Status begin_test(const Json& arguments);
 
-// Stops the programs that the test has started on simulated computers, and undoes "test environment". Returns a warning
-// for each program that failed without the test noticing.
+// Stops the programs that the test has started on simulated computers, and discards the setup for child processes.
+// Returns a warning for each program that failed without the test noticing.
 std::vector<std::string> end_programs_of_test();
 
 // Builds a long JSON array directly as text, which takes far less memory than a tree of JSON values.

@@ -47,16 +47,16 @@ Result<Json> advise_of_unused_setting(const TestRequest& request) {
   return Json::object();
 }
 
-// Returns whether the fault explorer, `clusctl explore`, needs this strict mode rule. While it makes drains fail, an
-// incomplete move must be an error, or a script would be blamed for ignoring an error that it never got.
+// Returns whether the fault explorer, `clusctl explore`, forces this strict mode rule on. While it injects drain
+// failures, an incomplete move must return an error, so that the script under test can notice the failure.
 bool is_needed_by_explore(std::string_view rule) {
   if (rule != "incomplete-move") return false;
   const auto setting = config::exploration_setting();
   return setting && setting->chosen && setting->chosen->name == config::kDrainFails;
 }
 
-// Returns whether a strict mode rule is in force for the request's cluster. Some rules always apply in a real cluster.
-// Other conditions that enable rules are ignored, because no caller needs them.
+// Returns whether a strict mode rule is in force for the request's cluster, either by configuration or because the rule
+// always applies to clusters on real machines.
 bool is_selected_for(const TestRequest& request, const LeniencyRow& row) {
   engine::Engine& engine = request.engine();
   Circumstance given = Circumstance::None;

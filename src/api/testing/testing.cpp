@@ -116,7 +116,7 @@ DWORD WINAPI ClusapiTestOpen(DWORD dwVersion, PCLUSAPI_TEST_NOTICE pfnNotice, PV
       if (pfnNotice == nullptr) return;
       try {
         (void)try_callback([&] { pfnNotice(pvContext, text.c_str()); });
-      } catch (...) {  // ignore exceptions from the callback, because no API call is there to report them
+      } catch (...) {  // ignore exceptions from the test's callback, because there is no caller to report them to
       }
     };
     const auto handle = process().handles.add(
