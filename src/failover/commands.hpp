@@ -5,7 +5,7 @@
 //   NodeNotFound, HostNodeNotAvailable   the node is evicted or down, or no node is eligible
 //   SharingPaused                        the node is paused: it accepts no group and starts no resource
 //   HostNodeNotGroupOwner                the node is not a possible owner of a resource that the group needs
-//   NodeCannotHost                       a rule bars the node, or the group cannot move to a possible owner
+//   NodeCannotHost                       a rule or a lost link bars the node, or no possible owner can take the group
 //   InvalidState                         the state of the group or a resource does not allow the command
 //   GroupMoving, ResourceLocked          the group is already moving; the group or an affected resource is locked
 //   DependencyNotFound                   the resource lacks a dependency that its type requires
@@ -57,7 +57,7 @@ Error fail(Group& group, std::size_t resource, Error status, const World& world)
 
 // These return the result of a start, stop or move command, once advance() has acted on it. None: complete. IoPending:
 // in progress or waiting. ResourceFailed, ProviderFailed: a resource or its provider has failed. NodeCannotHost,
-// DependencyNotFound: the start is blocked until the cause is removed.
+// DependencyNotFound, kDiskNotConnected: the start is blocked until the cause is removed.
 Error outcome(const Group& group, const World& world);
 Error outcome_of_start(const Group& group, std::size_t resource, const World& world);
 Error outcome_of_stop(const Group& group, std::size_t resource);

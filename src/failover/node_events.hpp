@@ -9,11 +9,11 @@ namespace clus::failover {
 bool nodes_lost(Place& place, const std::set<NodeNumber>& nodes);
 
 // Forgets the group's failures on `nodes`, which have come up, and returns whether to re-evaluate the group. `is_up`:
-// the group's owner is up. `waits`: the group is not fully online.
+// the group's owner is up. `waits`: the group is not fully online, and may be waiting to start.
 bool nodes_came(Place& place, const std::set<NodeNumber>& nodes, bool is_up, bool waits);
 
-// If the drained `node` owns the group, begins to move the group to `target`, which may be kAnyNode. A `forced` drain
-// ignores locks and affinity rules.
+// If the drained `node` owns the group, begins to move the group to `target`, which may be kAnyNode. Locks and affinity
+// rules cannot prevent a `forced` drain.
 bool node_drained(Place& place, NodeNumber node, NodeNumber target, bool forced = false);
 
 // Ends the drain of a resumed node for this group. `then` decides whether a group that has left comes back.

@@ -31,7 +31,7 @@ enum class DrainedGroups : std::uint32_t { Stay = 0, ComeBack = 1, AsTheyMay = 2
 enum class MoveKind : std::uint32_t {
   Plain = 0,
   Queued = 1,           // the move waits until no resource is pending or locked
-  Drain = 2,            // unforced drain: the group stays if a requested move would be refused
+  Drain = 2,            // unforced drain: locks, rules and possible owners can keep the group on its node
   ForcedDrain = 3,      // the group leaves despite locks and rules, and may stay offline on its new owner
   QueuedPastLocks = 4,  // the move waits until no resource is pending
 };
@@ -56,7 +56,7 @@ class Place {
 
   struct Memory {
     bool away = false;                        // the group was displaced from a node, and may fail back
-    std::vector<NodeNumber> failed_on;        // nodes that the group has failed over from, until they rejoin
+    std::vector<NodeNumber> failed_on;        // nodes that the group has recently failed over from; a rejoin clears one
     NodeNumber drained_from = 0;              // the paused node whose drain moves or has moved the group
     bool has_survived_drain = false;          // since the drain, the group has reached its desired state elsewhere
     bool was_locked_in_drain = false;         // a lock has kept the group on the drained node
@@ -117,7 +117,7 @@ class Place {
   void recall(NodeNumber node);
   void end_recall();
   void nodes_came(const std::set<NodeNumber>& nodes);  // forgets the group's failures on these nodes
-  void came_home();                                    // ends failback: the group is on its first preferred owner
+  void came_home();                                    // cancels any pending failback
 
   void activate();  // makes the owner the DefaultOwner, when a resource starts
   void hold();

@@ -313,7 +313,7 @@ void Running::try_again(std::size_t i) {
   if (resource.is_stuck) return give(i, Task::Terminate);
   const bool has_paused = tries_in_rounds(group_, resource) && resource.failures.count > resource.restarts;
   if (has_paused && begin_round(group_, world_)) return rest(resource);
-  // A paused node starts nothing, unless the group stays there after a move, or an address regains its link.
+  // A paused node starts only a witness, an address that regains its link, or a group whose move was abandoned.
   const Place& place = group_.place;
   if (place.state() == Place::State::Staying || awaits_link(resource) ||
       may_start_on(resource, world_, place.owner())) {

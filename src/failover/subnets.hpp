@@ -19,8 +19,8 @@ inline constexpr Error kNetworkNotAvailable = from_win32(5035);  // ERROR_NETWOR
 inline constexpr Error kDiskNotConnected = from_win32(5963);     // ERROR_CLUSTER_DISK_NOT_CONNECTED
 
 // Returns for each resource whether it is "on standby" on `node`: it stays offline there without failing. That applies
-// if its subnet or possible owners, or a provider's, exclude the node, and each dependent has an alternative or is also
-// on standby. A disk is on standby on the nodes in its `other_sites`.
+// if its subnet or (in simulated clusters) possible owners, or a provider's, exclude the node, and it has dependents
+// that each have an alternative or are also on standby. A disk is on standby on the nodes in its `other_sites`.
 std::vector<bool> on_standby(const Group& group, NodeNumber node);
 inline std::vector<bool> on_standby(const Group& group) { return on_standby(group, group.place.owner()); }
 
