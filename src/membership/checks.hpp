@@ -1,5 +1,5 @@
 #pragma once
-// Lets faults delay or fail the cluster-wide phases of a setup call, which otherwise pass at once. Before each selected
+// Lets the driver of a setup call delay or fail cluster-wide phases, which otherwise pass at once. Before each selected
 // phase, the setup state machine sends its driver a request (AskNode with kNoNode), and waits for the answer.
 #include <cstdint>
 #include <optional>

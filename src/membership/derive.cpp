@@ -120,7 +120,8 @@ class Derivation {
     return members_decide(cluster_);
   }
 
-  // Ends forced quorum once the members hold a majority of the configured node weights. Until then, only members vote.
+  // Ends forced quorum once the members and an online witness hold a majority of all weights. Until then, absent nodes
+  // have no vote.
   void conclude_force() {
     cluster_.is_forced = !has_majority_of_weights();
     if (cluster_.is_forced)

@@ -11,7 +11,8 @@
 //               or a forced one, forms the cluster again.
 //   3. Wait     Otherwise the votes are frozen. The largest partition with links is up, without quorum.
 //
-// A forced quorum ignores the votes: one member is enough, until the members have a majority of all weights.
+// A forced quorum ignores the votes: one member is enough, until the members have a majority of all weights. One member
+// is also enough where etcd decides quorum (`has_site_votes`).
 //
 // If the witness would give several partitions a majority, it prefers one with links, then that of its owner, then the
 // larger one, then that with the lowest node number.
@@ -46,7 +47,8 @@ struct Derived {
 
 Derived derive(ClusterFacts facts, Occasion occasion = {});
 
-// Returns whether the members have quorum: a majority of the current votes, or any member while quorum is forced.
+// Returns whether the members have quorum: a majority of the current votes. Any member is enough if quorum is forced,
+// etcd decides it, or nobody has a vote.
 bool members_decide(const ClusterFacts& cluster);
 
 // Returns whether the current votes depend on the order in which nodes joined and left, and so cannot be recomputed

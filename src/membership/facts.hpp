@@ -21,18 +21,19 @@ struct NodeFacts {
   std::uint32_t number = 0;
   Service service = Service::Started;
   bool is_cleared = false;  // the computer has lost its cluster configuration, so the node cannot start
-  bool has_link = true;     // at least one of the node's networks for cluster traffic works
+  bool has_link = true;     // false if the node has links for cluster traffic, and all of them are down
   // Which side of a network partition the node is on; derive() makes the members' side false.
   bool is_split_off = false;
   std::uint32_t weight = 1;
   Millis quarantined_until_ms = 0, isolated_until_ms = 0;
-  std::vector<Millis> losses_ms{};  // when the node failed since its last quarantine, oldest first
+  std::vector<Millis> losses_ms{};  // times of the latest failures, oldest first; recent_losses() omits expired ones
 
-  // Whether the node is an active cluster member. derive() computes this field and the following ones.
+  // Whether the node is an active cluster member. derive() computes this field and the following ones, except the
+  // `due_ms` of a node that is Joining or Retrying.
   bool is_member = true;
   bool awaits_network = false;  // the node's service is started, but cannot reach the members
   std::uint32_t vote = 1;
-  Millis due_ms = 0;  // when the node next tries to join, or its quarantine ends; 0 for never
+  Millis due_ms = 0;  // when the node next tries to join, or its quarantine ends; 0 if no timer is set
 
   bool operator==(const NodeFacts&) const = default;
 };
