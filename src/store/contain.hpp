@@ -7,8 +7,7 @@
 
 namespace clus::store {
 
-// Runs `body`, which returns a Result. Returns `error` if the body throws, which happens when memory or file handles
-// run out.
+// Runs `body`, which returns a Result. Returns `error` if the body throws a std::exception, as when memory runs out.
 template <class Body>
 auto contain(Error error, Body&& body) noexcept -> decltype(body()) {
   try {

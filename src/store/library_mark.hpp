@@ -2,8 +2,8 @@
 // Marks a transaction with the capabilities of the library that sends it, so that a daemon can keep older libraries
 // from changing a real cluster. They would simulate its resources, or miscount its votes.
 //
-// Every write of the model has a guard on a revision. That guard's `value` is unused but still transmitted, so it
-// carries the mark, and all stores and the daemons of 0.1.0 (e3a016d) ignore it. The mark grants no permission.
+// Each write of a model::Transaction has a guard on a revision. That guard's `value` is unused but still transmitted,
+// so it carries the mark, and all stores and the daemons of 0.1.0 (e3a016d) ignore it. The mark grants no permission.
 #include <string_view>
 
 #include "store/store.hpp"

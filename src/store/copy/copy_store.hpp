@@ -11,7 +11,7 @@
 //   catch_up() report the revision of the last change to any other key.
 // - While the replica is not current, reads, writes and watches wait. They fail with Unavailable once the daemon has
 //   had no contact with the origin for kPatience_ms, so several reads of one call wait no longer than one. The daemon
-//   has then died, or reaches no majority. When it is back, stores and watches resume without reopening.
+//   has then died, reaches no majority, or cannot write the replica. Stores and watches resume without reopening.
 // - After the daemon has reloaded the replica, watches fail with InvalidData, as after a compaction.
 #include <memory>
 #include <string>

@@ -30,8 +30,8 @@ bool is_whole(const std::string& path) {
          file->read_at_start(sizeof CopyPage::magic) == CopyPage::kMagic;
 }
 
-// Returns the contents of a new status page. Its counters start at the current time, so that a reader of an earlier
-// file sees them change.
+// Returns the contents of a new status page. `count`, `history` and `opened` start at the current time, so that a
+// reader of an earlier file sees them change.
 std::string fresh_page() {
   using namespace std::chrono;
   std::string bytes(CopyPage::kSize, '\0');

@@ -19,7 +19,7 @@ struct CopyPage {
   char magic[8];
   char origin[kOriginSize];                              // ID of the replicated store; all zeros if unknown
   alignas(64) std::atomic<std::uint64_t> current_until;  // CopyClock time at which the replica expires
-  std::atomic<std::uint64_t> count;                      // incremented with every change of the database
+  std::atomic<std::uint64_t> count;                      // incremented whenever the replicated keys change
   std::atomic<Revision> revision;                        // the replica is complete up to this revision; 0 if no replica
   std::atomic<std::uint32_t> history;                    // incremented when the database is reloaded from scratch
   std::atomic<std::uint32_t> opened;                     // incremented when readers must reopen the database files

@@ -95,7 +95,7 @@ class Follower final : public Replica {
   Store& origin() noexcept override { return changes_; }
 
  private:
-  // Forwards to the replicated store, and applies each successful write to the replica without waiting for the watch.
+  // Forwards to the replicated store. A write that gets the replica's next revision is applied to the replica at once.
   class Changes final : public Store {
    public:
     explicit Changes(Follower& follower) : follower_(follower) {}
@@ -321,7 +321,7 @@ class Follower final : public Replica {
   const std::function<void(const Batch&)> overhear_;
   const std::function<Clock::time_point()> last_contact_;
   const std::function<void()> before_current_;
-  CopyWriter copy_;  // used by thread_, and by other threads under mutex_ while watch_ is set
+  CopyWriter copy_;  // only thread_ writes the database, or others under mutex_ while watch_ is set
   CopyPageReader page_;
   Changes changes_;
   std::mutex mutex_;

@@ -28,7 +28,8 @@ struct ReplicaOptions {
   // such keys advances the replica's revision, but wakes no watch and does not count against `kept`.
   Bytes left_out{};
 
-  // Called with each batch of changes from the replicated store, including keys that the replica omits. Must not block.
+  // Called with each batch that the watch on the replicated store delivers, including keys that the replica omits.
+  // Changes that a reload covers are skipped. Must not block.
   std::function<void(const Batch&)> overhear{};
 
   // Returns the time of the last contact with the replicated store. If set, readers keep waiting for a store that is
@@ -67,7 +68,7 @@ class Replica {
 };
 
 // Starts a thread that replicates `origin`, which must outlive the replica, into `folder`. Anyone who can enter the
-// folder can read the replica; a missing folder is created open to all users. In a folder below /run, no change waits
+// folder can read the replica; a missing folder is created open to all users. On a tmpfs, such as /run, no change waits
 // for a disk. Fails with Busy if another daemon uses the folder. Later errors are logged and retried.
 Result<std::unique_ptr<Replica>> start_replica(Store& origin, const std::string& folder,
                                                const ReplicaOptions& options = {});

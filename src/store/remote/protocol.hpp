@@ -57,7 +57,7 @@ struct ChangesRequest {
   Revision from = 0;
 };
 
-// A long poll, answered once the store has a change at `revision` or later, or after about a second.
+// A long poll, answered at the latest when the store has a change at `revision` or later, or after about a second.
 struct WaitRequest {
   static constexpr char kTarget[] = "/v1/wait";
   using Answer = Nothing;

@@ -1,7 +1,7 @@
 #pragma once
 // A Store that sends every call, even change_count(), to a clusnode daemon; see service.hpp.
 //
-// In addition to the errors of every Store, calls can fail with these, each with an explanation:
+// In addition to the errors of every Store, calls can fail with others, each with an explanation. The usual ones:
 //   AccessDenied       the daemon rejects the certificate, or this user may not use the socket
 //   MutualAuthFailed   the daemon belongs to another site, or has another name
 //   BadConfiguration   the certificate cannot be read, or the network module is missing

@@ -15,8 +15,7 @@
 namespace clus::store {
 namespace {
 
-// Limits for each transaction that copies rows into memory. kBytesAtOnce is below the store's limit, because a single
-// row may exceed it.
+// Limits for each transaction that copies rows into memory. A row larger than kBytesAtOnce is copied alone.
 constexpr std::size_t kRowsAtOnce = 1'000, kBytesAtOnce = kMaxTxnBytes / 4;
 
 struct CloseDatabase {
