@@ -5,10 +5,12 @@
 #include "actions.hpp"
 #include "base/health_check.hpp"
 #include "file/commands.hpp"
+#include "messages.hpp"
 #include "properties.hpp"
 #include "task_options.hpp"
 #include "tasks/roles.hpp"
 #include "tasks/virtual_machines.hpp"
+#include "unused_options.hpp"
 
 namespace clusctl {
 namespace {
@@ -80,6 +82,27 @@ tasks::RoleRequest role_asked_for(const Call& call) {
   return role;
 }
 
+bool scales_out(DWORD group_type) {
+  return group_type == ClusGroupTypeScaleoutFileServer || group_type == ClusGroupTypeInfrastructureFileServer;
+}
+
+bool has_own_resources(DWORD group_type) {
+  return group_type == ClusGroupTypeFileServer || group_type == ClusGroupTypeIScsiTarget ||
+         group_type == ClusGroupTypeVirtualMachine || scales_out(group_type);
+}
+
+void advise_of_unused_parts(const Call& call, const tasks::RoleRequest& role) {
+  if (role.defaults == tasks::Defaults::Minimal)
+    return advise_if_given(call, "--ignore-network", "only --windows-defaults adds addresses by itself");
+  if (scales_out(role.kind) || role.kind == ClusGroupTypeVirtualMachine)
+    for (const char* option : {"--ip", "--ignore-network"})
+      advise_if_given(call, option, "a role of this --type has no address of its own");
+  const ServiceKind* const service = service_kind_of(call);
+  if (service && has_own_resources(role.group_type.value_or(ClusGroupTypeUnknown)))
+    advise(std::string(service->option) + " replaces the resources that --windows-defaults adds for this --type. " +
+           "To get both, leave it out and use \"clusctl resource create\".");
+}
+
 }  // namespace
 
 std::vector<Option> with_role_options(std::vector<Option> options) {
@@ -116,6 +139,7 @@ int create_group(const Call& call) {
       failed.hint = "The group is incomplete. Delete it: clusctl group delete --force " + for_shell(role.name);
     throw;
   }
+  advise_of_unused_parts(call, role);
   return kDone;
 }
 

@@ -100,6 +100,7 @@ clusctl_tests(role_test.sh
   CASES
     role_is_created_with_address_name_and_service
     free_disk_moves_to_a_role_on_another_node
+    role_warns_of_options_without_effect
     role_that_cannot_be_created_leaves_nothing)
 
 clusctl_tests(scenario_test.sh

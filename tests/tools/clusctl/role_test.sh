@@ -49,6 +49,20 @@ free_disk_moves_to_a_role_on_another_node() {
   expect_line 'Disk  *Online  *Web  *N2'
 }
 
+role_warns_of_options_without_effect() {
+  succeeds cluster create C1 --node N1,N2 --ip 10.0.0.10/24
+  succeeds role create Wide --windows-defaults --type ScaleoutFileServer --ip 10.0.0.51
+  expect_err '--ip has no effect'
+  succeeds role create Guest --windows-defaults --type VirtualMachine --ignore-network 10.9.0.0/24
+  expect_err '--ignore-network has no effect'
+  succeeds role create Files --windows-defaults --type FileServer --ip 10.0.0.52 --service nginx
+  expect_err '--service replaces the resources'
+  succeeds role create Web --ip 10.0.0.53 --ignore-network 10.9.0.0/24
+  expect_err 'no effect, because only --windows-defaults'
+  does role create Share --windows-defaults --type FileServer --ip 10.0.0.54
+  does role create Daemon --windows-defaults --type GenericService --service httpd --ip 10.0.0.55
+}
+
 role_that_cannot_be_created_leaves_nothing() {
   local words before
   succeeds cluster create C1 --node N1,N2 --ip 10.0.0.10/24
