@@ -61,6 +61,7 @@ void Applier::run() {
   try {
     all_steps();
   } catch (const Failure& failed) {
+    restore_lifted_faults();
     if (failed.status != kFailed) throw;
     refuse(place_, failed.hint.empty() ? failed.text : failed.text + " " + failed.hint);
   }
@@ -68,8 +69,11 @@ void Applier::run() {
 
 // Whatever could hold up a step is taken away first, and comes last: faults, the order of groups, nodes that are not up.
 void Applier::all_steps() {
-  const bool is_of_file = wanted_.place.line != 0;  // other commands meet faults as any program does
-  if (is_of_file) lift_faults();
+  if (is_of_file()) {  // other commands meet faults as any program does
+    at(wanted_, "nodes");
+    set_membership(wanted_, MembershipStep::BeforeLifting);
+    lift_faults();
+  }
   ready_nodes();
   release_witness();
   release_order();
@@ -106,35 +110,13 @@ void Applier::all_steps() {
   choose_witness();
   set_order();
   retire_nodes();
-  if (!is_of_file) return;
+  if (!is_of_file()) return;
   at(wanted_, "nodes");
   set_membership(wanted_, MembershipStep::BeforeFaults);
   set_faults();
   at(wanted_, "nodes");
   set_membership(wanted_, MembershipStep::AfterFaults);
   if (!options_.is_preflight) advise_of_needless_force(wanted_);
-}
-
-// A fault that is to stay is left alone, unless it is in the way of the steps.
-void Applier::lift_faults() {
-  using clus::faults::Kind;
-  FaultEntries lifted = beyond_.faults();
-  if (!differs(wanted_, "faults")) {
-    std::erase_if(lifted, [](const FaultEntry& each) { return !each.fault.hangs && each.fault.kind != Kind::Phase; });
-  }
-  beyond_.clear_faults(lifted);
-}
-
-// The steps may have used faults up, or deleted them with their objects.
-void Applier::set_faults() {
-  const FaultEntries left = beyond_.faults();
-  const auto [surplus, missing] = std::mismatch(left.begin(), left.end(), wanted_.faults.begin(), wanted_.faults.end());
-  beyond_.clear_faults({surplus, left.end()});
-  for (auto each = missing; each != wanted_.faults.end(); ++each) {
-    if (options_.is_preflight && each->place.line == 0) continue;  // the cluster has it, and its copy has none
-    place_ = each->place;
-    beyond_.add_fault(each->fault);
-  }
 }
 
 void Applier::at(const Object& object, std::string_view key) {
@@ -231,6 +213,10 @@ void Applier::ready_nodes() {
     if (differs(node, "version"))
       for (const Setting& each : values_of_version(node)) write_value(opened.key(KEY_ALL_ACCESS).get(), each);
   }
+  if (std::ranges::any_of(wanted_.nodes, [](const Object& node) { return node.present && differs(node, "state"); }))
+    for (const Object& group : wanted_.groups)  // a failback must not take a group from the node that the file names
+      if (group.present && group.places.contains("node") && number_of(group.present->common, "AutoFailbackType") != 0)
+        disturbed_.insert(clus::fold_case(group.name));
   for (const bool votes : {true, false})  // some node has to vote at any time
     for (const Object& node : wanted_.nodes)
       if (votes == !setting_in(node.common, "NodeWeight")) set_all(node, node.name);
@@ -250,7 +236,7 @@ void Applier::declare_networks() {
                                 wide(network.name).c_str()));
   }
   at(wanted_, "nodes");
-  if (is_other && !(present_.is_real && wanted_.place.line != 0)) beyond_.declare_networks(wanted_);
+  if (is_other && !(present_.is_real && is_of_file())) beyond_.declare_networks(wanted_);
   for (const bool for_nodes : {true, false})
     for (const Object& network : wanted_.networks)
       if (is_for_nodes(network) == for_nodes) set_all(network, network.name);

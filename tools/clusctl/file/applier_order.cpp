@@ -31,6 +31,10 @@ void set_providers(HCLUSTER cluster, const Object& dependent, const Object& prov
   check(result);
 }
 
+void remove_from_rule(HCLUSTER cluster, const Object& rule, const Handle& group) {
+  check(CLUS_FIND_FUNCTION(ClusterRemoveGroupFromAffinityRule)(cluster, wide(rule.name).c_str(), group.group()));
+}
+
 // Returns those of some names that others lack. Both are sorted.
 Names missing_in(const Names& others, const Names& some) {
   Names missing;
@@ -53,9 +57,10 @@ void Applier::release_order() {
     if (has_providers && (wanted == &none || has_other_providers(*wanted))) set_providers(cluster_, *old, none);
     for (const std::string& name : missing_in(wanted->members, old->members)) {
       const Handle group = open_group(cluster_, name);
-      check(old->sort == Sort::Set ? CLUS_FIND_FUNCTION(ClusterRemoveGroupFromGroupSet)(group.group())
-                                   : CLUS_FIND_FUNCTION(ClusterRemoveGroupFromAffinityRule)(
-                                         cluster_, wide(old->name).c_str(), group.group()));
+      if (old->sort == Sort::Set)
+        check(CLUS_FIND_FUNCTION(ClusterRemoveGroupFromGroupSet)(group.group()));
+      else
+        remove_from_rule(cluster_, *old, group);
     }
   }
   for (const Object* gone : left_over_) {
@@ -64,6 +69,25 @@ void Applier::release_order() {
       check(CLUS_FIND_FUNCTION(DeleteClusterGroupSet)(Opened(cluster_, Sort::Set, gone->name).set()));
     if (gone->sort == Sort::Rule)
       check(CLUS_FIND_FUNCTION(ClusterRemoveAffinityRule)(cluster_, wide(gone->name).c_str()));
+  }
+}
+
+// A group that the file places must not be held back or displaced by a rule, while the other members are still on their
+// former nodes. A group without a node obeys its rules, unless they are about to change. set_order() adds them again.
+void Applier::release_from_rules() {
+  const Index index(wanted_);
+  for (const Object& rule : wanted_.rules) {
+    if (!rule.present) continue;
+    at(rule);
+    const bool changes = differs(rule, "type") || differs(rule, "properties");
+    for (const std::string& name : rule.members) {
+      const Object& group = *index.find(Sort::Group, name);
+      const bool is_placed = group.places.contains("node") || differs(group, "node");
+      if (!std::ranges::binary_search(rule.present->members, name) || !(changes || is_placed) || !is_touched(group))
+        continue;
+      remove_from_rule(cluster_, rule, open_group(cluster_, name));
+      released_[&rule].push_back(name);
+    }
   }
 }
 
@@ -98,7 +122,9 @@ void Applier::set_order() {
     }
     set_all(rule, rule.name);
     at(rule, "groups");
-    for (const std::string& group : new_members(rule))
+    Names added = new_members(rule);
+    std::ranges::copy(released_[&rule], std::back_inserter(added));
+    for (const std::string& group : added)
       check(CLUS_FIND_FUNCTION(ClusterAddGroupToAffinityRule)(cluster_, name.c_str(),
                                                               open_group(cluster_, group).group()));
   }

@@ -3,16 +3,15 @@
 #include <cstdio>
 #include <cstring>
 
-#include "../explanations.hpp"
 #include "../messages.hpp"
 #include "../progress.hpp"
-#include "../relations.hpp"
 #include "applier.hpp"
 #include "base/text.hpp"
 #include "difference.hpp"
 #include "format.hpp"
 #include "model/dependency.hpp"
 #include "model/state/objects/standard_objects.hpp"
+#include "outcome.hpp"
 #include "possible_owners.hpp"
 #include "property_list/property_list.hpp"
 #include "values.hpp"
@@ -20,18 +19,12 @@
 namespace clusctl::file {
 namespace {
 
-void check_begun(DWORD result) {
-  if (result != ERROR_IO_PENDING) check(result);
-}
-
 template <class Input>
 std::string bytes_of(const Input& input) {
   return {reinterpret_cast<const char*>(&input), sizeof input};
 }
 
-bool is_offline(const Opened& resource) {
-  return GetClusterResourceState(resource.resource(), nullptr, nullptr, nullptr, nullptr) == ClusterResourceOffline;
-}
+bool is_offline(const Opened& resource) { return state_of(resource) == ClusterResourceOffline; }
 
 bool is_to_be_online(const Opened& object) {
   return number_of(read_values(object.key(KEY_READ).get()), "PersistentState") != 0;
@@ -52,74 +45,30 @@ void set_folder(const Opened& volume, const std::string& folder) {
   check(volume.send(CLCTL_STORAGE_RENAME_SHARED_VOLUME, bytes_of(input)));
 }
 
-// A shared volume is the one resource of its group.
-std::span<const Object> resources_in(const Object& group) {
-  return group.sort == Sort::Volume ? std::span(&group, 1) : std::span(group.resources);
-}
-
-std::string group_name(HCLUSTER cluster, const Object& group) {
-  return group.sort == Sort::Volume ? group_of(open_resource(cluster, group.name).resource()) : group.name;
-}
-
-bool was_failed(const Object& resource) { return !resource.offline && resource.present && resource.present->is_failed; }
-
-void warn_if_resource_failed(HCLUSTER cluster, const Object& resource) {
-  const auto opened = open_if_possible(cluster, Kind::Resource, resource.name);
-  if (!opened ||
-      GetClusterResourceState(opened->resource(), nullptr, nullptr, nullptr, nullptr) != ClusterResourceFailed)
-    return;
-  const auto last = explanation_of(opened->resource(), CLUSAPI_EXPLAIN_LAST_FAILURE);
-  const std::string text = "Resource \"" + resource.name + "\" stays Failed." + (last ? " " + last->text : "");
-  warn(text);
-}
-
-// Returns whether the description changes something outside the groups that a start can depend on.
-bool changes_surroundings(const Object& wanted) {
-  bool found = differs(wanted, "faults");
-  for (const Objects* some : {&wanted.nodes, &wanted.networks, &wanted.types})
-    for (const Object& each : *some)
-      walk(each, [&](const Object& object, const Object&) { found = found || differs(object); });
-  return found;
-}
-
 }  // namespace
-
-void warn_of_old_failures(HCLUSTER cluster, const Object& wanted) {
-  walk(wanted, [&](const Object& object, const Object&) {
-    if (was_failed(object)) warn_if_resource_failed(cluster, object);
-  });
-}
 
 void Applier::wait_for(const std::string& group) {
   wait_for_groups(cluster_, {group}, options_.limit, [] { return true; });
+}
+
+// An earlier step can have set the group in motion, as when it fails back to a node that has joined.
+DWORD Applier::when_settled(const Handle& resource, const std::function<DWORD()>& call) {
+  const DWORD result = call();
+  if (result != ERROR_INVALID_STATE && result != ERROR_CLUSTER_GROUP_MOVING) return result;
+  wait_for(group_of(resource.resource()));
+  return call();
+}
+
+void Applier::begin_stop(const Handle& resource) {
+  check_begun(when_settled(resource, [&] { return OfflineClusterResource(resource.resource()); }));
 }
 
 void Applier::stop(const Opened& resource) {
   if (is_offline(resource)) return;
   const std::string group = group_of(resource.resource());
   disturbed_.insert(clus::fold_case(group));
-  check_begun(OfflineClusterResource(resource.resource()));
+  begin_stop(resource);
   wait_for(group);
-}
-
-// It only begins the move. A paused node takes no group, so it is resumed until retire_nodes().
-void Applier::move_group(const std::string& group, const std::string& node) {
-  const Handle opened = open_group(cluster_, group);
-  if (same_name(owner_of(opened.group()), node)) return;
-  const Handle target = open_node(cluster_, node);
-  if (GetClusterNodeState(target.node()) == ClusterNodePaused) check(ResumeClusterNode(target.node()));
-  check_begun(MoveClusterGroup(opened.group(), target.node()));
-}
-
-// Both groups have to be on one node. They find their places later.
-void Applier::move_resource(const Opened& resource, const std::string& group) {
-  const std::string from = group_of(resource.resource());
-  if (same_name(from, group)) return;
-  disturbed_.insert({clus::fold_case(from), clus::fold_case(group)});
-  const Handle target = open_group(cluster_, group);
-  move_group(from, owner_of(target.group()));
-  wait_for(from);
-  check(ChangeClusterResourceGroup(resource.resource(), target.group()));
 }
 
 // Takes from a resource what it is not going to have, so that others can take it. Null: the resource is to go.
@@ -129,7 +78,8 @@ void Applier::loosen(const Object& old, const Object* wanted) {
   if (old.core && !(wanted && wanted->core)) beyond_.set_core(old.id, false);
   if (!old.drive.empty() && !(wanted && wanted->drive == old.drive)) set_drive(opened, {});
   if (old.sort == Sort::Volume && !(wanted && wanted->sort == Sort::Volume)) {
-    check_begun(RemoveResourceFromClusterSharedVolumes(opened.resource()));
+    admit(opened, owner_of(open_group(cluster_, group_of_type(present_, kStorageType)->name).group()));
+    check_begun(when_settled(opened, [&] { return RemoveResourceFromClusterSharedVolumes(opened.resource()); }));
     disturbed_.insert(clus::fold_case(group_of(opened.resource())));
   } else if (old.sort == Sort::Volume && wanted->folder != old.folder) {
     set_folder(opened, old.id);
@@ -167,7 +117,7 @@ void Applier::remove_resources() {
                [](const Object* each) { return each->sort == Sort::Resource || each->sort == Sort::Volume; });
   for (const Object* each : gone) {  // all at once, because each takes its time
     at(*each);
-    check_begun(OfflineClusterResource(open_resource(cluster_, each->name).resource()));
+    begin_stop(open_resource(cluster_, each->name));
   }
   for (const Object* each : gone) {
     at(*each);
@@ -194,7 +144,7 @@ void Applier::make_group(const Object& group) {
   if (group.present && differs(group, "type"))
     write_value(opened.key(KEY_ALL_ACCESS).get(), number_setting("GroupType", group_type_number(group.type)));
   at(group, "node");
-  if (!group.present || group.present->resources.empty()) move_group(group.name, group.node);  // before it is locked
+  if (!group.present) move_group(group.name, group.node);  // before it gets resources or is locked
   if (differs(group, "preferredOwners")) {
     std::vector<Handle> nodes;
     std::vector<HNODE> handles;
@@ -219,6 +169,7 @@ void Applier::make_resource(const Object& resource, const std::string& group) {
           CloseClusterResource);
   } else {
     set_owners(resource, true);
+    at(resource);
     if (!group.empty()) move_resource(Opened(cluster_, Sort::Resource, resource.name), group);
   }
   if (!uses_network_name(resource)) set_all(resource, resource.name);
@@ -235,10 +186,10 @@ void Applier::set_needs(const Object& resource) {
     for (std::string& name : part) name = Opened(cluster_, Sort::Resource, name).ask_text(CLCTL_GET_ID);
   const Wide expression = wide(clus::model::format_dependency(ids));
   const Opened opened(cluster_, Sort::Resource, resource.name);
-  const DWORD result = SetClusterResourceDependencyExpression(opened.resource(), expression.c_str());
-  if (result != ERROR_RESOURCE_ONLINE) return check(result);
+  const auto set = [&] { return SetClusterResourceDependencyExpression(opened.resource(), expression.c_str()); };
+  if (const DWORD result = when_settled(opened, set); result != ERROR_RESOURCE_ONLINE) return check(result);
   stop(opened);
-  check(SetClusterResourceDependencyExpression(opened.resource(), expression.c_str()));
+  check(set());
 }
 
 void Applier::set_drives() {
@@ -257,7 +208,9 @@ void Applier::make_volumes() {
     make_resource(volume, is_new(volume) ? storage->name : std::string());
     if (!is_new(volume)) continue;
     disturbed_.insert(clus::fold_case(storage->name));
-    check_begun(OnlineClusterResource(open_resource(cluster_, volume.name).resource()));
+    resume(owner_of(open_group(cluster_, storage->name).group()));
+    const Handle disk = open_resource(cluster_, volume.name);
+    check_begun(when_settled(disk, [&] { return OnlineClusterResource(disk.resource()); }));
   }
   for (const bool has_folder : {true, false})  // the others take the names that are left
     for (const Object& volume : wanted_.volumes) {
@@ -273,25 +226,20 @@ void Applier::make_volumes() {
     }
 }
 
-// A resource gets new owners before its group moves, and loses the others afterwards.
-void Applier::set_owners(const Object& resource, bool adds) {
-  if (!differs(resource, "possibleOwners") && !(has_new_nodes_ && resource.present)) return;
-  at(resource, "possibleOwners");
-  const Handle opened = open_resource(cluster_, resource.name);
-  const Names present = possible_owners(opened.resource());
-  for (const std::string& node : names_of(cluster_, Kind::Node)) {
-    const bool is_wanted = resource.owners.empty() || has_name(resource.owners, node);
-    if (is_wanted != adds || has_name(present, node) == adds) continue;
-    check((adds ? AddClusterResourceNode : RemoveClusterResourceNode)(opened.resource(),
-                                                                      open_node(cluster_, node).node()));
-  }
+// Returns whether the description changes something outside the groups that a start can depend on.
+bool Applier::changes_surroundings() const {
+  bool found = differs(wanted_, "faults");
+  for (const Objects* some : {&wanted_.nodes, &wanted_.networks, &wanted_.types})
+    for (const Object& each : *some)
+      walk(each, [&](const Object& object, const Object&) { found = found || differs(object); });
+  return found;
 }
 
 // A failure that no change of a file can concern is left alone: a test may have caused it.
 bool Applier::may_be_mended(const Object& group) const {
   const auto resources = resources_in(group);
-  if (wanted_.place.line == 0 || std::none_of(resources.begin(), resources.end(), was_failed)) return false;
-  return differs(group) || changes_surroundings(wanted_) ||
+  if (!is_of_file() || std::none_of(resources.begin(), resources.end(), was_failed)) return false;
+  return differs(group) || changes_surroundings() ||
          std::any_of(resources.begin(), resources.end(), [](const Object& each) { return differs(each); });
 }
 
@@ -313,6 +261,11 @@ void Applier::start(const Object& group) {
     warn(place_.path + ": " + failure(result).text);
   };
   at(group);
+  const auto is_missing = [&](const Object& each) {
+    return !each.offline && !is_for_other_node(wanted_, group, each) &&
+           state_of(Opened(cluster_, Sort::Resource, each.name)) != ClusterResourceOnline;
+  };
+  if (is_of_file() && is_paused(group.node) && std::ranges::any_of(resources, is_missing)) resume(group.node);
   const bool is_mixed =
       std::any_of(resources.begin(), resources.end(), [](const Object& each) { return each.offline; });
   if (group.sort == Sort::Group && (group.offline || !(is_mixed || spares_providers_))) {
@@ -365,10 +318,9 @@ void Applier::set_states() {
       wait_for(name);
     }
   };
-  for_all([&](const Object& group, const std::string& name) {
-    at(group, "node");
-    move_group(name, group.node);
-  });
+  if (is_of_file()) release_from_rules();
+  for_all([&](const Object& group, const std::string& name) { place_group(group, name); });
+  for (const Object* group : unpinned_) pin_again(*group);
   walk(wanted_, [&](const Object& object, const Object& group) {
     if (is_for_other_node(wanted_, group, object)) stop(Opened(cluster_, Sort::Resource, object.name));
     if (object.sort == Sort::Resource || object.sort == Sort::Volume) set_owners(object, false);
@@ -376,10 +328,11 @@ void Applier::set_states() {
   if (options_.is_preflight) return;
   for_all([&](const Object& group, const std::string&) { start(group); });
   for_all([&](const Object& group, const std::string&) { finish_states(group); });
-  const bool is_of_file = wanted_.place.line != 0;  // apply warns of the old failures in all groups
-  for (const auto& [group, name] : touched)
-    for (const Object& each : resources_in(*group))
-      if (!each.offline && !(is_of_file && was_failed(each))) warn_if_resource_failed(cluster_, each);
+  for (const auto& [group, name] : touched) {
+    for (const Object& each : resources_in(*group))  // apply warns of the old failures in all groups
+      if (!each.offline && !(is_of_file() && was_failed(each))) warn_if_resource_failed(cluster_, each);
+    if (is_of_file() && !group->offline) warn_if_waiting(cluster_, *group);
+  }
 }
 
 }  // namespace clusctl::file

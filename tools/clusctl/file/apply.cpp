@@ -17,6 +17,7 @@
 #include "difference.hpp"
 #include "files.hpp"
 #include "merge.hpp"
+#include "outcome.hpp"
 #include "preflight.hpp"
 #include "reader.hpp"
 #include "releases.hpp"
@@ -167,6 +168,14 @@ bool create_in_memory(const Object& file, ApplyOptions options, bool has_windows
   return true;
 }
 
+// `wanted` is the merged `file`, or a copy of it for a new cluster. A file can end without quorum, and then nothing runs.
+void warn_of_deviations(const Object& file, const Object& wanted) {
+  const auto cluster = file.nodes.empty() ? std::nullopt : try_open_cluster(file.name);
+  if (!cluster) return;
+  warn_of_old_failures(cluster->cluster(), wanted);
+  warn_of_other_nodes(cluster->cluster(), file);
+}
+
 void print_changes(const Call& call, const std::vector<Change>& changes) {
   constexpr const char *kWords[] = {"add", "change", "remove"}, *kSigns[] = {"+", "~", "-"};
   Json all = Json::array();
@@ -197,10 +206,10 @@ int apply_file(const Call& call) {
                   "apply changes only the clusters of this project's library, but a different clusapi is loaded.",
                   "--dry-run shows the difference."};
   }
-  Object wanted, present;
+  Object file, wanted, present;
   std::vector<Change> changes;
   with_file(path, kUnchanged, [&] {
-    const Object file = load(path, call.cluster);
+    file = load(path, call.cluster);
     std::optional<Progress> progress(std::in_place, "Applying the file");
     wanted = file;
     if (const auto found = file.nodes.empty() ? std::nullopt : find_cluster(file.name)) {
@@ -224,7 +233,7 @@ int apply_file(const Call& call) {
     with_file(path, "Some changes may have been made. --dry-run shows those that are left.",
               [&] { update(wanted, options); });
   }
-  if (wanted.present && (!is_dry || changes.empty())) warn_of_old_failures(open_cluster(wanted.name).cluster(), wanted);
+  if (!is_dry || changes.empty()) warn_of_deviations(file, wanted);
   if (call.has("--windows-defaults") && (wanted.present || is_dry))
     task_caller().warn(wanted.present ? "--windows-defaults has no effect on an existing cluster."
                                       : "--dry-run does not list what --windows-defaults adds.");
@@ -240,7 +249,11 @@ void apply_in_new_folder(const std::string& path, const std::string& name, bool 
   } catch (const Refusal&) {  // the hosts of resource DLLs share the folder
     buffering.reset();
   }
-  with_file(path, "", [&] { create(load(path, name), {}, has_windows_defaults); });
+  with_file(path, "", [&] {
+    const Object file = load(path, name);
+    create(file, {}, has_windows_defaults);
+    warn_of_deviations(file, file);
+  });
   if (buffering) buffering->request("store flush");
 }
 

@@ -5,6 +5,7 @@
 #include "../stored_faults.hpp"
 #include "access.hpp"
 #include "base/hex.hpp"
+#include "faults/json.hpp"
 #include "model/state/resources/standard_types.hpp"
 #include "opened.hpp"
 #include "values.hpp"
@@ -73,6 +74,12 @@ void BeyondApi::clear_faults(const FaultEntries& some) const {
 }
 
 void BeyondApi::add_fault(const clus::faults::Fault& fault) const { store_fault(session_, name_, fault); }
+
+void BeyondApi::restore_fault(const clus::faults::Fault& fault) const {
+  Json arguments = clus::faults::json_of_fault(fault);
+  arguments["restore"] = true;
+  session_.request("fault add", name_, arguments);
+}
 
 // A node that is stopped gives up its vote. Where it cannot, the others have had their quorum by force.
 void BeyondApi::stop_node(const std::string& node) const {

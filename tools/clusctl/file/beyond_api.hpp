@@ -44,6 +44,7 @@ class BeyondApi {
   void set_access(const Object& cluster) const;
   void clear_faults(const FaultEntries& some) const;  // of those that faults() has returned
   void add_fault(const clus::faults::Fault& fault) const;
+  void restore_fault(const clus::faults::Fault& fault) const;  // a cleared one, with its number and hits
   void set_down(const std::string& node, bool is_down) const;
   void set_core(const std::string& resource_id, bool is_core) const;
 

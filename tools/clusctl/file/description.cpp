@@ -75,6 +75,10 @@ const Object* group_of_type(const Object& cluster, std::string_view type) {
   return nullptr;
 }
 
+std::span<const Object> resources_in(const Object& group) {
+  return group.sort == Sort::Volume ? std::span(&group, 1) : std::span(group.resources);
+}
+
 bool has_name(const Names& names, std::string_view name) {
   return std::any_of(names.begin(), names.end(), [&](const auto& each) { return clus::same_folded(each, name); });
 }

@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -133,6 +134,9 @@ void walk(const Object& object, const std::function<void(const Object&, const Ob
 // These search one after the other, and return null if there is none.
 const Object* named(const Objects& objects, std::string_view name);
 const Object* group_of_type(const Object& cluster, std::string_view type);
+
+// A shared volume is the one resource of its group.
+std::span<const Object> resources_in(const Object& group);
 
 bool has_name(const Names& names, std::string_view name);
 void sort_by_name(Objects& objects);

@@ -77,7 +77,11 @@ void compare_faults(const FaultEntries& wanted, const FaultEntries& present, std
   };
   tell_missing(Action::Remove, present, wanted);
   tell_missing(Action::Add, wanted, present);
-  if (changes.size() == before) changes.push_back({Action::Change, "fault", "*", "their order or number"});
+  const auto is_renumbered = [&](const FaultEntry& each) {
+    return each.fault.number == 0 && std::ranges::count(present, each) != 0;
+  };
+  if (changes.size() == before || std::ranges::any_of(wanted, is_renumbered))
+    changes.push_back({Action::Change, "fault", "*", "their order or number"});
 }
 
 }  // namespace

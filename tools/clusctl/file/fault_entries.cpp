@@ -16,10 +16,19 @@ namespace {
 
 std::string key_of(const Option& option) { return option.name == "--lost-reply" ? "lostReply" : option.name.substr(2); }
 
-Names words_of(const JsonValue& value, const Place& place, bool may_be_several) {
-  if (const auto* number = std::get_if<JsonNumber>(&value.data)) return {number->text};
+const char* form_of(const Option& option) {
+  if (option.repeated) return "a string or an array of strings";
+  if (option.value == "N") return "a whole number";
+  if (option.value == "MS") return R"(milliseconds, or a string such as "10s")";
+  return option.value == "CODE" || option.value == "PHASE" ? "a name or a number" : "a string";
+}
+
+Names words_of(const JsonValue& value, const Place& place, const Option& option) {
+  if (const auto* number = std::get_if<JsonNumber>(&value.data))
+    return {number->whole && number->value != INT64_MAX ? std::to_string(number->value) : number->text};
+  if (std::holds_alternative<std::string>(value.data)) return {as_text(value, place)};
   const auto* array = std::get_if<JsonArray>(&value.data);
-  if (!array || !may_be_several) return {as_text(value, place)};
+  if (!array || !option.repeated) refuse_value(value, place, form_of(option));
   Names words;
   for (std::size_t i = 0; i < array->size(); ++i) words.push_back(as_text((*array)[i], place_in(*array, i, place)));
   return words;
@@ -43,7 +52,7 @@ FaultEntry read_fault(const JsonValue& value, const Place& place) {
     if (key == keys.end()) refuse_key(each.key, at, keys);
     const Option& option = options[static_cast<std::size_t>(key - keys.begin())];
     if (!option.value.empty())
-      call.given.push_back({option.name, words_of(each.value, at, option.repeated)});
+      call.given.push_back({option.name, words_of(each.value, at, option)});
     else if (as_flag(each.value, at))
       call.given.push_back({option.name, {}});
   }

@@ -7,6 +7,7 @@
 #include "../session.hpp"
 #include "base/text.hpp"
 #include "difference.hpp"
+#include "merge_faults.hpp"
 #include "settings.hpp"
 
 namespace clusctl::file {
@@ -37,12 +38,18 @@ void enable_quarantine(Object& cluster) {
   cluster.common.emplace(clus::fold_case(kThreshold), default_setting(cluster, Scope::Common, kThreshold));
 }
 
-bool sets_service(const Object& node) { return node.state == kDown && (states_reason(node) || differs(node, "state")); }
+bool sets_service(const Object& node) {
+  return node.state == kDown && (states_reason(node) || differs(node, "state") || differs(node, "service"));
+}
+
+bool stops_waiting_to_join(const Object& node) {
+  return node.state == kDown && node.present && node.present->service == kStarted && node.service != kStarted;
+}
 
 // Null: it stays as it is. Only a node that fails is isolated.
 Json service_to_set(const Object& node, MembershipStep step) {
   if (!sets_service(node)) return nullptr;
-  if (step == MembershipStep::BeforeFaults) return node.isolated ? kOff : kStopped;
+  if (step != MembershipStep::AfterFaults) return node.isolated ? kOff : kStopped;
   return node.service.empty() ? kStopped : node.service;
 }
 
@@ -91,6 +98,9 @@ void merge_membership(Object& wanted, const Object& present) {
   if (present.is_real) wanted.places.erase("forced");
   if (!wanted.places.contains("forced") || wanted.forced == present.forced.value_or(false))
     wanted.forced = present.forced;
+  const bool loses_network_fault = !present.is_real && std::ranges::any_of(present.faults, [&](const FaultEntry& each) {
+    return clus::faults::takes_down(each.fault.kind) && !fault_stays(wanted, each.fault);
+  });
   for (Object& node : wanted.nodes) {
     const Object* const old = node.present;
     if (old == nullptr) continue;
@@ -99,14 +109,19 @@ void merge_membership(Object& wanted, const Object& present) {
     node.paused = old->paused;  // these two are decided as it goes down
     node.isolated = old->isolated;
     if (states_reason(node) && !present.is_real) continue;
-    node.service = old->service;
+    const bool would_join = loses_network_fault && old->service == kStarted && node.places.contains("state");
+    node.service = would_join ? "" : old->service;
     for (const auto& [key, flag] : kFlagsOfDownNode) node.*flag = old->*flag;
   }
 }
 
 void set_membership(const Object& wanted, MembershipStep step) {
-  const bool has_voters = wanted.places.contains("voters"), has_forced = wanted.places.contains("forced");
-  const auto is_described = [](const Object& node) { return sets_service(node) || node.places.contains("failures"); };
+  const bool is_first = step == MembershipStep::BeforeLifting;
+  const bool has_voters = !is_first && wanted.places.contains("voters");
+  const bool has_forced = !is_first && wanted.places.contains("forced");
+  const auto is_described = [&](const Object& node) {
+    return is_first ? stops_waiting_to_join(node) : sets_service(node) || node.places.contains("failures");
+  };
   if (wanted.present->is_real) return;
   if (!has_voters && !has_forced && std::ranges::none_of(wanted.nodes, is_described)) return;
   Json arguments = Json::object({{"nodes", Json::array()}});

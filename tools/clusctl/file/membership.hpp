@@ -13,8 +13,9 @@ void check_membership(const Object& cluster);
 // Gives `wanted` what the cluster has, where the file is silent or cannot change it.
 void merge_membership(Object& wanted, const Object& present);
 
-// A started node may need a fault to stay down, so it is only started afterwards.
-enum class MembershipStep { BeforeFaults, AfterFaults };
+// A started node may need a fault to stay down. So it is stopped before faults are lifted, and only started after they
+// are stored.
+enum class MembershipStep { BeforeLifting, BeforeFaults, AfterFaults };
 void set_membership(const Object& wanted, MembershipStep step);
 
 // Warns if the file forces a quorum that has ended at once.

@@ -9,6 +9,7 @@
 #include "base/text.hpp"
 #include "defaults.hpp"
 #include "membership.hpp"
+#include "merge_faults.hpp"
 #include "model/state/resources/standard_types.hpp"
 #include "possible_owners.hpp"
 #include "settings.hpp"
@@ -170,11 +171,10 @@ class Merge {
       wanted_.folder = present_.folder;
       wanted_.lower_priority_node = present_.lower_priority_node;
     }
-    const auto isolates = [](const FaultEntry& each) { return clus::faults::takes_down(each.fault.kind); };
-    if (wanted_.faults != present_.faults || std::none_of(wanted_.faults.begin(), wanted_.faults.end(), isolates))
-      return;
-    for (Object& node : wanted_.nodes)
-      if (node.present && node.present->state == kDown) node.state = kDown;  // those faults may keep it down
+    merge_faults(wanted_, present_);
+    if (!network_faults_stay(wanted_)) return;
+    for (Object& node : wanted_.nodes)  // those faults keep a started node from joining
+      if (node.present && node.present->state == kDown && node.present->service == kStarted) node.state = kDown;
   }
 
   void fill_interfaces(Object& node) const {
@@ -198,13 +198,14 @@ class Merge {
   void fill_place(Object& group) const {
     const Object* old = rest_ == Rest::IsOfCreate ? nullptr : group.present;
     if (old && group.sort == Sort::Volume && group.folder.empty()) group.folder = old->folder;
-    const Object* asked = named(wanted_.nodes, group.node);
-    const bool stays_down = asked && asked->state == kDown && asked->present && asked->present->state == kDown;
-    if (asked && !stays_down) return;
+    if (named(wanted_.nodes, group.node) && !stays_down(wanted_, group.node)) return;
     group.node = default_node(wanted_, group);
     if (!old || !named(wanted_.nodes, old->node)) return;
-    const bool has_to_leave = can_run_on(present_, *old, old->node) && !can_run_on(present_, group, old->node);
-    if (!has_to_leave || !can_run_on(present_, group, group.node)) group.node = old->node;
+    // A drain can leave a group on a node that may not own it. It stays there, unless the file opens a better one.
+    const bool was_stranded = !can_run_on(present_, *old, old->node) && can_run_on(present_, *old, group.node);
+    const bool has_to_leave = !can_run_on(present_, group, old->node) && !was_stranded;
+    if (!has_to_leave || !can_run_on(present_, group, group.node) || stays_down(wanted_, group.node))
+      group.node = old->node;
   }
 
   // What holds for the file alone need not hold together with what stays, or without what goes.
@@ -246,6 +247,11 @@ class Merge {
 }  // namespace
 
 void merge(Object& wanted, const Object& present, Rest rest) { Merge(wanted, present, rest).run(); }
+
+bool stays_down(const Object& wanted, std::string_view node) {
+  const Object* const found = named(wanted.nodes, node);
+  return found && found->state == kDown && found->present && found->present->state == kDown;
+}
 
 std::vector<const Object*> left_over(const Object& wanted, const Object& present) {
   std::set<const Object*> taken;

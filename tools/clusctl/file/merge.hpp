@@ -18,4 +18,7 @@ void merge(Object& wanted, const Object& present, Rest rest);
 // Returns the objects that have to go.
 std::vector<const Object*> left_over(const Object& wanted, const Object& present);
 
+// Returns whether the node is Down both in the cluster and in the merged description.
+bool stays_down(const Object& wanted, std::string_view node);
+
 }  // namespace clusctl::file

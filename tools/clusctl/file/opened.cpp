@@ -66,4 +66,16 @@ Settings settings_in(std::string_view bytes) {
 
 std::string owner_of(HGROUP group) { return clus::client::group_state(group).second; }
 
+CLUSTER_RESOURCE_STATE state_of(const clus::client::Handle& resource) {
+  return GetClusterResourceState(resource.resource(), nullptr, nullptr, nullptr, nullptr);
+}
+
+std::string group_name(HCLUSTER cluster, const Object& group) {
+  return group.sort == Sort::Volume ? group_of(open_resource(cluster, group.name).resource()) : group.name;
+}
+
+void check_begun(DWORD result) {
+  if (result != ERROR_IO_PENDING) check(result);
+}
+
 }  // namespace clusctl::file

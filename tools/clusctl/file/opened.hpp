@@ -21,7 +21,14 @@ class Opened : public clus::client::Handle {
 };
 
 Settings settings_in(std::string_view bytes);  // of a property list
+CLUSTER_RESOURCE_STATE state_of(const clus::client::Handle& resource);
 std::string owner_of(HGROUP group);
 using clus::client::group_of;
+
+// Returns the name of a described group, or of the group that holds a described shared volume.
+std::string group_name(HCLUSTER cluster, const Object& group);
+
+// Accepts ERROR_IO_PENDING.
+void check_begun(DWORD result);
 
 }  // namespace clusctl::file

@@ -1,0 +1,124 @@
+// The steps of an Applier that bring groups to their nodes, and resources to their groups.
+#include "../relations.hpp"
+#include "applier.hpp"
+#include "base/text.hpp"
+#include "difference.hpp"
+#include "merge.hpp"
+#include "possible_owners.hpp"
+#include "tasks/parts.hpp"
+#include "values.hpp"
+
+namespace clusctl::file {
+namespace {
+
+// Returns a group that has only the name and the properties of `group` which can keep it from moving.
+Object pins_of(const Object& group) {
+  Object pins{Sort::Group, group.name};
+  for (const char* name : {"LockedFromMoving", "AntiAffinityClassNames"})
+    if (const Setting* setting = setting_in(group.common, name)) put(pins.common, *setting);
+  return pins;
+}
+
+}  // namespace
+
+bool Applier::is_paused(const std::string& node) const {
+  const Object* const described = named(wanted_.nodes, node);
+  if (described != nullptr && described->state.empty()) return false;  // ready_nodes() has resumed it
+  return GetClusterNodeState(open_node(cluster_, node).node()) == ClusterNodePaused;
+}
+
+// A paused node takes no group and starts nothing. retire_nodes() pauses it again.
+void Applier::resume(const std::string& node) {
+  if (is_paused(node)) check(ResumeClusterNode(open_node(cluster_, node).node()));
+}
+
+// Only begins the move. A group whose node stays Down remains where it is.
+void Applier::move_group(const std::string& group, const std::string& node) {
+  const Handle opened = open_group(cluster_, group);
+  if (same_name(owner_of(opened.group()), node)) return;
+  const Handle target = open_node(cluster_, node);
+  if (stays_down(wanted_, node) && GetClusterNodeState(target.node()) == ClusterNodeDown) return;
+  resume(node);
+  check_begun(MoveClusterGroup(opened.group(), target.node()));
+}
+
+// Begins the move of a group or shared volume to its described node, whatever its properties say.
+void Applier::place_group(const Object& group, const std::string& name) {
+  at(group, "node");
+  const bool is_stated = group.places.contains("node") && can_run_on(wanted_, group, group.node);
+  if (!is_stated && !differs(group, "node")) return;
+  wait_for(name);  // a pending group refuses to move, and may be about to leave its node
+  if (same_name(owner_of(open_group(cluster_, name).group()), group.node)) return;
+  if (const Object pins = pins_of(group); group.sort == Sort::Group && !pins.common.empty()) {
+    Object without{Sort::Group, name};
+    without.present = &pins;
+    set_properties(Opened(cluster_, Sort::Group, name), without, Scope::Common);
+    unpinned_.insert(&group);
+    at(group, "node");
+  }
+  move_group(name, group.node);
+}
+
+void Applier::pin_again(const Object& group) {
+  set_properties(Opened(cluster_, Sort::Group, group.name), pins_of(group), Scope::Common);
+}
+
+// Lets a resource pass through a node that may not own it. set_owners() takes that back.
+void Applier::admit(const Opened& resource, const std::string& node) {
+  if (has_name(possible_owners(resource.resource()), node)) return;
+  check(AddClusterResourceNode(resource.resource(), open_node(cluster_, node).node()));
+  admitted_.insert(clus::fold_case(resource.name()));
+}
+
+// A resource can change only between groups on one node. Otherwise a temporary group carries it, so that neither of
+// the two has to move.
+void Applier::move_resource(const Opened& resource, const std::string& group) {
+  const std::string from = group_of(resource.resource());
+  if (same_name(from, group)) return;
+  disturbed_.insert({clus::fold_case(from), clus::fold_case(group)});
+  wait_for(from);
+  wait_for(group);
+  const Handle source = open_group(cluster_, from), target = open_group(cluster_, group);
+  if (same_name(owner_of(source.group()), owner_of(target.group())))
+    return check(ChangeClusterResourceGroup(resource.resource(), target.group()));
+
+  stop(resource);
+  admit(resource, owner_of(target.group()));
+  const std::string name = tasks::free_name(tasks::Handle(cluster_), "Resource in transit");
+  owned(CreateClusterGroup(cluster_, wide(name).c_str()), CloseClusterGroup);
+  const Handle carrier = open_group(cluster_, name);
+  const auto change = [&](const Handle& beside, const Handle& to) {
+    move_group(name, owner_of(beside.group()));
+    wait_for(name);
+    check(ChangeClusterResourceGroup(resource.resource(), to.group()));
+  };
+  try {
+    change(source, carrier);
+    change(target, target);
+  } catch (const Failure&) {
+    if (group_of(resource.resource()) == name) change(source, source);
+    DeleteClusterGroup(carrier.group());
+    throw;
+  }
+  check(DeleteClusterGroup(carrier.group()));
+}
+
+// A resource gets new owners before its group moves, and loses the others afterwards.
+void Applier::set_owners(const Object& resource, bool adds) {
+  if (!differs(resource, "possibleOwners") && !(has_new_nodes_ && resource.present) &&
+      !admitted_.contains(clus::fold_case(resource.name)))
+    return;
+  at(resource, "possibleOwners");
+  const Handle opened = open_resource(cluster_, resource.name);
+  const Names present = possible_owners(opened.resource());
+  for (const std::string& node : names_of(cluster_, Kind::Node)) {
+    const bool is_wanted = resource.owners.empty() || has_name(resource.owners, node);
+    if (is_wanted != adds || has_name(present, node) == adds) continue;
+    if (!adds && same_name(owner_of(open_group(cluster_, group_of(opened.resource())).group()), node))
+      stop(Opened(cluster_, Sort::Resource, resource.name));  // its group has no node that is up to go to
+    check((adds ? AddClusterResourceNode : RemoveClusterResourceNode)(opened.resource(),
+                                                                      open_node(cluster_, node).node()));
+  }
+}
+
+}  // namespace clusctl::file
