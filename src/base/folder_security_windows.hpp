@@ -40,7 +40,8 @@ class FolderSecurity {
     bool is_inheritable;
   };
 
-  // Returns the ACL's allow entries. Returns nullopt if the folder has no ACL, or the ACL has conditional entries.
+  // Returns the ACL's allow entries. Returns nullopt if the owner or ACL is missing or unreadable, or if an entry is
+  // neither a plain allow nor a plain deny.
   std::optional<std::vector<Grant>> grants() const;
 
   DWORD open_error_ = ERROR_SUCCESS;

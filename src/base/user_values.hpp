@@ -1,7 +1,6 @@
 #pragma once
-// Parses values that users type. Command-line options, the configuration and cluster files all use these functions, so
-// each kind of value has one syntax. Each returns nullopt for invalid text. windows_release.hpp and ip_address.hpp have
-// further parsers.
+// Parses values that users type in command-line options, the configuration and cluster files. Each function returns
+// nullopt for invalid text. windows_release.hpp and ip_address.hpp have further parsers.
 #include <charconv>
 #include <cstdint>
 #include <optional>

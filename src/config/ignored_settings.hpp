@@ -26,9 +26,9 @@ Result<Config> load(const Environment& environment, Problem& problem, std::vecto
 // folders where the program may have its own copy of the library.
 std::vector<Ignored> ignored_files(const Config& config, const std::string& library_folder);
 
-// Returns the setting that error messages should recommend for changing the state folder, as a string literal. This is
-// the key "state_dir" if a configuration file decides the folder, and otherwise CLUSAPI_STATE_DIR, which would disable
-// clusapi.json.
+// Returns the setting that error messages should recommend for changing the state folder, as a string literal: the key
+// "state_dir" if a configuration file was read and CLUSAPI_STATE_DIR is unset, and otherwise that variable. Setting the
+// variable would disable clusapi.json.
 const char* setting_of_state_folder(const Environment& environment, const Config& config);
 
 }  // namespace clus::config

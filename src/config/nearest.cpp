@@ -10,7 +10,7 @@ namespace clus::config {
 
 namespace {
 
-constexpr std::size_t kLongest = 40;  // longer words get no suggestion; every known word is shorter
+constexpr std::size_t kLongest = 40;  // longer words get no suggestion
 
 // Returns only the word's letters and digits, in lower case, so that "createMs" matches "create_ms".
 std::string bare(std::string_view word) {

@@ -12,13 +12,13 @@
 namespace clus::engine {
 
 // Registers a program as running on the simulated `computer`, until the returned object is destroyed. That object must
-// not outlive the engine, and is null on real machines. With `has_grace`, a graceful shutdown does not wait for the
-// program to die; only a power loss does.
+// not outlive the engine, and is null with the clusnode engine. With `has_grace`, a graceful shutdown does not wait for
+// the program to die; only a power loss does.
 Result<std::unique_ptr<store::Owners::Hold>> attach_program(Engine& engine, const std::string& computer,
                                                             bool has_grace);
 
-// Waits until all programs on simulated computers that have shut down are dead. The caller itself may be one of them.
-// Fails with Timeout after 30 seconds.
+// Waits until the registered programs of simulated computers that have shut down are dead, except those that
+// `has_grace` exempts. The caller itself may be one of them. Fails with Timeout after 30 seconds.
 Status await_killed_programs(Engine& engine);
 
 }  // namespace clus::engine

@@ -15,8 +15,8 @@ using ReachedCluster = std::function<Status(const model::ClusterView&)>;
 // returns the state of a running node.
 Result<ComputerState> computer_state(Engine& engine, const NameMatch& match, const ReachedCluster& reached = {});
 
-// Makes OpenCluster fail for a simulated computer that is not a node: with RpcServerUnavailable if the computer is off,
-// otherwise with EndpointNotRegistered. Succeeds for any other name.
+// Makes OpenCluster fail for a computer that a test has described: with RpcServerUnavailable if it is off and not the
+// caller's own, or else with EndpointNotRegistered if it is not a node. Succeeds for any other name.
 Status check_described_computer(Engine& engine, const NameMatch& match);
 
 }  // namespace clus::engine

@@ -9,8 +9,8 @@ struct FunctionCall;
 
 namespace clus::engine {
 
-// An API call in progress: its function and raw arguments. To keep calls cheap, the arguments are decoded only if the
-// function has an injected fault.
+// An API call in progress: its function and raw arguments. To keep calls cheap, the arguments are decoded only when the
+// call is matched against injected faults.
 struct ExportCall {
   const char* function = nullptr;
   const char* prototype = nullptr;

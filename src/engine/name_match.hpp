@@ -4,7 +4,7 @@
 //
 // The loopback address of a simulated name is first replaced by that name. Then the first match wins:
 //   1. a cluster or a node, by name, unambiguous NetBIOS name or address; the address of a role
-//   2. a name of the caller's own computer: an empty one, its host name, localhost
+//   2. a name of the caller's own computer: an empty one, its host name, localhost. If it opens no cluster, 3 wins
 //   3. the name of a role that is online
 //   4. a computer that a test has described, or a former node
 //   5. the name of any other network name resource
@@ -45,7 +45,8 @@ Result<std::vector<std::string>> simulated_names(Engine& engine);
 // Returns the address in 127/8 to which a simulated name resolves, so that no packet for it leaves the host.
 std::string loopback_address_of(const std::string& host_name);
 
-// Applies the cluster's expired timers, and returns its state, even without quorum. Null if the state is unreadable.
+// Applies the cluster's expired timers, and returns its state, even without quorum. If the state is unreadable, returns
+// the last one read, or null.
 std::shared_ptr<const model::ClusterView> settled_view(Engine& engine, model::ViewCache& views);
 
 // Applies the due timers of every cluster, and ignores errors.

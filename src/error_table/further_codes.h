@@ -114,7 +114,7 @@
 #define RPC_S_SEC_PKG_ERROR 1825L
 #endif
 
-/* Disk, network and domain errors of a Windows cluster. Here they occur only as injected faults. */
+/* Disk, network and domain errors of a Windows cluster, for tests to inject as faults. */
 #ifndef ERROR_NOT_READY
 #define ERROR_NOT_READY 21L
 #endif

@@ -1,5 +1,5 @@
 #pragma once
-// Creates and starts the cluster's IP address and name resources, in the last store commit of CreateCluster. Their
+// Creates and starts the cluster's IP address and name resources, in the store commit that completes the cluster. Their
 // setup phases are reported after that commit, so faults injected into these phases are triggered here, in advance.
 #include <vector>
 

@@ -24,7 +24,7 @@ class Failures {
 
   // Returns whether the last failure with this status was injected. False if there was no such failure.
   bool is_injected(Error status) const;
-  // Returns the error text for the last failure with this status. Empty if there was no such failure.
+  // Returns the error text for the failure that last_with() finds, or an empty string if it finds none.
   std::string cause_of(Error status) const;
 
   // Returns a log text for the call's result: the status, and the phase, node and injected fault that caused it.

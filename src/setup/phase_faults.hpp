@@ -126,7 +126,7 @@ class PhaseFaults {
   std::string_view call_;
   std::string cluster_;
   const config::Scenario* scenario_ = nullptr;
-  bool has_faults_ = false;  // whether the setup call has any injected fault; if not, phases skip all checks
+  bool has_faults_ = false;  // whether the setup call may have an injected fault; if not, phases skip all checks
 
   std::vector<faults::Fault> stored_;
   Entries of_phases_;

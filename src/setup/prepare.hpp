@@ -1,7 +1,7 @@
 #pragma once
 // Validates a CreateCluster request, and plans the cluster. prepare() defines the order of the checks.
 //
-// src/api/cluster has already rejected unreadable requests (a null pointer, too many nodes) and threads without COM.
+// src/api/cluster has already rejected null pointers and too many nodes, and in strict mode threads without COM.
 #include "model/state/objects/plan.hpp"
 #include "setup/computer_plan.hpp"
 #include "setup/environment.hpp"

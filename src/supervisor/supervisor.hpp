@@ -4,8 +4,9 @@
 //   store --- each change, in order ---> supervisor --> cluster supervisor --> resource proxy --> host --> DLL
 //     ^------------ reports, and replies to control codes -----------'
 //
-// Everything runs in one thread, which never waits for a DLL. That thread reads the state at the revision of each
-// change. So a DLL is notified even of a short-lived dependency, and a node that is down only briefly loses its hosts.
+// Everything runs in one thread, which waits for a DLL only while its host exits. That thread reads the state at the
+// revision of each change. So a DLL is notified even of a short-lived dependency, and a simulated node that is down
+// only briefly loses its hosts.
 #include <functional>
 #include <memory>
 #include <string>
