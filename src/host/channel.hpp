@@ -20,13 +20,13 @@ class Channel {
   ~Channel();
   std::intptr_t handle() const { return handle_; }
 
-  // Sends all bytes, blocking while the buffer is full. Returns false if the other end is closed, or if stop_sending()
-  // interrupts.
+  // Sends all bytes, blocking while the buffer is full. Returns false on any error, as when the other end is closed or
+  // stop_sending() interrupts.
   bool send(std::string_view bytes);
   void stop_sending();  // makes a blocked send() fail; any thread may call this
 
-  // Returns the received bytes, which are valid until the next call. Returns an empty view on timeout, and nullopt if
-  // the other end is closed.
+  // Returns the received bytes, which are valid until the next call. Returns an empty view after a timeout or a signal,
+  // and nullopt if the other end is closed or the read fails.
   std::optional<std::string_view> receive(int timeout_ms);
 
  private:

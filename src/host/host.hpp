@@ -16,18 +16,18 @@
 //     requests, but must not destroy the Host or wait for another answer. Exception: a request made after the process
 //     has exited is answered immediately, on the calling thread.
 //   - The requests for one resource reach the DLL one at a time and in order, except that terminate() goes first, and
-//     that controls and checks do not wait for a pending Online or Offline. Resources do not wait for each other.
+//     that only online() and offline() wait for a pending Online or Offline. Resources do not wait for each other.
 //   - Do not hold a transaction while waiting for an answer, because the DLL calls the cluster API.
 //   - When a resource fails, the failure is reported only after the DLL's Terminate has returned.
 //
 // Node and cluster
-//   The host process inherits the environment, and therefore uses the same state folder or site. It also gets
-//   CLUSAPI_COMPUTER_NAME=<node>, so that OpenCluster(NULL) in the DLL opens that node's cluster. The resource key
-//   that Open receives is opened through the public API.
+//   With the default starter, the host process inherits the environment, and so uses the same state folder or site.
+//   If Launch names a node, CLUSAPI_COMPUTER_NAME is set, so that OpenCluster(NULL) in the DLL opens that node's
+//   cluster. The resource key that Open receives is opened through the public API.
 //
 // Shutdown
 //   When the Host is destroyed or its owning process exits, the host process terminates and closes its resources, and
-//   exits. After kGraceMs it exits regardless of the DLL. Processes that the DLL has started end with the host.
+//   exits. After kGraceMs it exits regardless of the DLL. Its process group or job object ends with it.
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -61,7 +61,8 @@ struct Launch {
 
 // Callbacks for the events of a resource host. Each callback is optional.
 struct Listener {
-  // Called when an online resource fails: by a health check, its event handle, SignalFailure or a status report.
+  // Called when an online resource fails: by a health check, its event handle, SignalFailure, LostQuorumResource or a
+  // status report.
   std::function<void(const std::string& id, const Answer&)> failed;
   // Called when the DLL logs a line with LogEvent, or when the host warns that the DLL broke a rule. The text names the
   // resource concerned, if any.

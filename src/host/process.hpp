@@ -19,8 +19,8 @@ class Process {
   // Returns how the process ended, such as "with status 3", or nullopt while it runs.
   virtual std::optional<std::string> ending() = 0;
 
-  // Kills the process with its process group or job object, and waits until the process is gone. Safe to call after the
-  // process has exited.
+  // Kills the process with its process group, job object or PID namespace, and waits until the process is gone. Safe to
+  // call after the process has exited.
   virtual void kill() = 0;
 };
 
@@ -28,8 +28,8 @@ class Process {
 // under which the child inherits `channel`; the caller keeps its own. A failure records an error message (cause::keep).
 using Starter = std::function<Result<std::unique_ptr<Process>>(const std::string& program, std::intptr_t channel)>;
 
-// Starts the resource host `program` as a child process that inherits `channel`. The child has no standard input,
-// prints to this process's standard error, and does not receive Ctrl+C.
+// Starts the resource host `program` as a child process that inherits `channel`, on POSIX as its standard input. The
+// child prints to this process's standard error, and does not receive Ctrl+C.
 Result<std::unique_ptr<Process>> start_process(const std::string& program, std::intptr_t channel);
 
 }  // namespace clus::host

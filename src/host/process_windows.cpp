@@ -29,7 +29,7 @@ const char* exception_name(DWORD code) {
   }
 }
 
-// A resource host process. The host puts itself in a job object, so its descendants end when it does.
+// A resource host process. The host puts itself in a job object, so its descendants end with it unless they break away.
 class ChildProcess final : public Process {
  public:
   explicit ChildProcess(const PROCESS_INFORMATION& started) : process_(started.hProcess), id_(started.dwProcessId) {}

@@ -42,7 +42,7 @@ class Monitor : private ResourceMachine::Outside {
   void log(Handle handle, log::Level level, const std::string& text);
 
   // Logs a warning that the DLL broke a rule of the Resource API. `deed` says what the DLL did, and each deed is logged
-  // once per resource. `detail` is appended to the message.
+  // once while the resource is open. `detail` is appended to the message.
   void warn(Handle handle, Rule rule, const std::string& deed, const std::string& detail);
   void warn(Handle handle, Rule rule, const std::string& deed) override { warn(handle, rule, deed, ""); }
   void note_duration(const Call& call, Millis took_ms);

@@ -98,7 +98,7 @@ class ResourceMachine {
   bool has_ended_ = false;
   std::deque<Request> queue_;
   std::optional<Entry> running_;  // the entry point in progress, other than Terminate
-  std::uint64_t asked_ = 0;       // number of the request in progress, which is still to be answered; 0 for none
+  std::uint64_t asked_ = 0;       // number of the running Open, Close, Online, Offline or check request; or 0
 
   // The time from which PendingTimeout counts: the return of Online or Offline, or the last new checkpoint.
   Millis progressed_ = 0;

@@ -26,7 +26,7 @@ using Function = void (*)();
 Function find(void* library, const std::string& name, int stack_bytes);
 Function find_in_clusapi(const char* name);
 
-// Returns whether the event is signalled, without waiting. An invalid handle or descriptor counts as signalled.
+// Returns whether the event is signalled, without waiting. A closed handle or descriptor counts as signalled.
 bool is_signalled(Event event);
 
 // Kills this process with its process group or job object. Runs no cleanup code of the DLL, because the DLL's threads
