@@ -13,7 +13,7 @@ namespace clus::launch {
 
 enum class Gap {
   Missing,    // a program used a command, or another part of Windows, that is not simulated
-  Changed,    // a program on a simulated node ran a command that changes the real machine
+  Changed,    // a program on a simulated computer used a command or function that changes the real machine
   Unguarded,  // a program under WSL started a Windows program, which runs outside the simulation
   Desktop,    // Windows PowerShell ran without importing our module; recorded by process ID
   Supplied    // a script checked whether a command, module or drive exists, and found clusapi's simulated one

@@ -20,9 +20,9 @@ void link_spellings(const std::filesystem::path& library, std::initializer_list<
   }
 }
 
-// Adds our hook library to LD_PRELOAD, so that any descendant process can see a simulated computer name and cannot shut
-// down the real machine. LD_PRELOAD has no quoting, so if the path has special characters, the library is linked into
-// `folder` and found through LD_LIBRARY_PATH.
+// Adds our hook library to LD_PRELOAD, so that the descendants that load it can see a simulated computer name and
+// cannot shut down the real machine. LD_PRELOAD has no quoting, so if the path has special characters, the library is
+// linked into `folder` and found through LD_LIBRARY_PATH.
 void preload_hooks(const std::filesystem::path& library, const std::filesystem::path& folder, ChildSetup& setup) {
   if (!exists(library)) {
     setup.warnings.push_back(library.string() + " is missing, so programs keep the host's name and can shut it down.");
