@@ -1,6 +1,6 @@
 #pragma once
-// Alternative IP addresses for reaching a host over other networks if its usual address fails. They apply to all
-// connections of this process.
+// Alternative IP addresses for reaching a host over other networks if its usual address fails. They apply to every
+// HttpConnection of this process.
 #include <map>
 #include <string>
 #include <vector>

@@ -49,8 +49,8 @@ void keep_from_children(Socket& socket) {
 #endif
 }
 
-// Makes the kernel break the connection when data or a single keepalive stays unacknowledged for about two seconds. The
-// daemon can then reconnect over another network before its lease expires.
+// On Linux, makes the kernel break the connection when data or a single keepalive stays unacknowledged for about two
+// seconds. The daemon can then reconnect over another network before its lease expires.
 void break_when_silent([[maybe_unused]] Socket& socket) {
 #if defined(TCP_USER_TIMEOUT)
   constexpr int kOn = 1, kEverySecond = 1, kSilence_ms = 1'900;

@@ -29,9 +29,9 @@ struct Answer {
 // A keep-alive connection to an HTTP server. An error closes the connection, and connect() reopens it. The exception is
 // a timeout in answer() or line(), which can then be called again. Not thread-safe, except for wake().
 //
-// Errors; all but WaitTimeout may come with a message (cause::keep):
+// The main errors; all but WaitTimeout may come with a message (cause::keep):
 //   WaitTimeout           the deadline has passed
-//   HostNodeNotAvailable  no server listens at the address, or the host name is unknown
+//   HostNodeNotAvailable  the address is unreachable or has no server, or the host name is unknown
 //   MutualAuthFailed      the server's certificate is not trusted, or is for another host
 //   AccessDenied          the server rejects the client certificate, or this user may not use the Unix socket. A
 //                         rejected certificate may be reported only when the response is read, not by connect().

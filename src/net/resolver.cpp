@@ -22,8 +22,8 @@ struct Found {
   std::map<std::string, boost::asio::ip::address> preferred;
 };
 
-// Whether any host has fallback addresses, which only the daemon sets. While false, resolving a numeric address skips
-// the mutex, which a client program's fork() could leave locked.
+// Whether any host has fallback addresses, which only clusnode sets. While false, resolving a numeric address skips the
+// mutex, which a client program's fork() could leave locked.
 constinit std::atomic<bool> has_any_fallbacks{false};
 
 // Returns the process-wide address cache. The cache is never destroyed, because a lookup thread may still run at exit.

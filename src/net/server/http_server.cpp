@@ -172,7 +172,7 @@ class HttpServer::Core {
     error_code error;
     try {
       open_socket(*acceptor, where.socket, error);
-    } catch (const boost::system::system_error& e) {  // the socket path is too long
+    } catch (const boost::system::system_error& e) {  // for example, the socket path is too long
       error = e.code();
     }
     if (error) return refuse(where, error.message());

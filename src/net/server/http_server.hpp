@@ -26,8 +26,8 @@ struct Limits {
   // Maximum size of a request body (status 413).
   std::size_t request_bytes = 16u << 20;
 
-  // Maximum number of connected clients; further clients get status 503. Separately limits the connections that are in
-  // their TLS handshake, of which the oldest is then closed.
+  // Maximum number of connected clients; further clients get status 503, or on TCP without TLS may displace the oldest.
+  // Separately limits the connections that are in their TLS handshake, of which the oldest is then closed.
   std::size_t connections = 500;
 
   // Time allowed for a request to arrive after its first byte (status 408). A client that reads nothing of a response
@@ -84,8 +84,8 @@ class Caller {
   // Closes the connection asynchronously. A request in progress gets no response.
   virtual void disconnect() = 0;
 
-  // Returns whether the connection has ended, for example because the client closed it or died, or its machine was
-  // unreachable for 10 seconds. An idle client never times out.
+  // Returns whether the connection has ended, for example because the client closed it or died, or the machine of a TLS
+  // client was unreachable for 10 seconds. An idle client never times out.
   virtual bool gone() const = 0;
 
   // Runs `action` once on a handler thread when the connection ends. If it has already ended, runs `action` immediately

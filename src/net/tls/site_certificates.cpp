@@ -42,7 +42,7 @@ using Owned = std::unique_ptr<T, Free<free>>;
 using Key = Owned<EVP_PKEY, EVP_PKEY_free>;
 using Certificate = Owned<X509, X509_free>;
 
-// Throws if an OpenSSL call failed. The calls in this file can fail only for lack of memory.
+// Throws if an OpenSSL call failed, as for lack of memory.
 template <class T>
 T require(T result) {
   if (!result) throw std::runtime_error(std::string("OpenSSL fails: ") + ERR_reason_error_string(ERR_get_error()));
