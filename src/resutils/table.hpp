@@ -55,7 +55,7 @@ class Table {
 
   // Validates a property list against the table, and returns the new data for the table's properties. Fails with
   // InvalidParameter for a read-only property, a wrong format or a disallowed unknown property, and with InvalidData
-  // for a number out of range.
+  // for a number out of range or surplus values.
   Result<std::vector<Setting>> settings_of(const Properties& properties, bool allow_unknown) const;
 
  private:

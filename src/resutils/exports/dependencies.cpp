@@ -13,8 +13,8 @@ namespace {
 
 constexpr Error kNotPresent = from_win32(ERROR_RESOURCE_NOT_PRESENT);
 
-// Searches the dependencies of `self` breadth-first, and returns the first for which `fits` is true. Fails with
-// NoMoreItems if there is no match.
+// Searches the direct dependencies of `self`, or with `recurse` all breadth-first, and returns the first for which
+// `fits` is true. Fails with NoMoreItems if there is no match.
 template <class Fits>
 Result<Closing<HRESOURCE>> find_dependency(HCLUSTER cluster, HRESOURCE self, bool recurse, DWORD access,
                                            const Fits& fits) {

@@ -4,8 +4,8 @@
 
 namespace clus::resutils::os {
 
-// Returns a Windows path in absolute form, with backslashes and without "." and "..". Linux paths and paths that begin
-// with \\?\ are returned unchanged.
+// Returns a Windows path in absolute form, with backslashes and without "." and "..". Paths that begin with \\?\ are
+// returned unchanged, and on Linux so are all paths that do not begin with a drive's root.
 Text full_path(const Text& path);
 
 // Returns the mount point of the volume that contains a full path, with a trailing separator. The path need not exist.
