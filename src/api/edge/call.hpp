@@ -1,9 +1,9 @@
 #pragma once
 // Tracks which exported function a thread is executing, so that faults injected for that function can trigger.
 //
-// Each export's wrapper (trace/entry.hpp) declares a Call, which sets the thread's current function; a nested Call
-// keeps the outer function. The first access to a cluster clears the current function (call_faults.hpp), so faults
-// trigger only once per call.
+// An export's wrapper (trace/entry.hpp) declares a Call, which sets the thread's current function; a nested Call keeps
+// the outer function. The first access to a cluster clears the current function (call_faults.hpp), so faults trigger
+// only once per call.
 #include "engine/export_call.hpp"
 
 namespace clus::api {

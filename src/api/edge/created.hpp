@@ -1,5 +1,5 @@
 #pragma once
-// Opens a handle to a newly created object. If that fails for lack of memory, the creation is rolled back, because the
+// Opens a handle to a newly created object. If that fails for any reason, tries to roll the creation back, because the
 // caller sees a failure.
 #include "api/edge/guard.hpp"
 

@@ -3,8 +3,8 @@
 // last handle. wineserver cannot close a file that another process has locked, so a program that keeps reopening the
 // folder would exhaust the server's descriptors.
 //
-// An open folder cannot be deleted, so only a folder inherited from `clusctl` or a test fixture is cached; these delete
-// it after the process ends. Caching starts after 100 opens, or at once for a program that runs as a node, since
+// An open folder cannot be deleted, so only a folder inherited from `clusctl` or a test fixture is cached; these keep
+// it while the process runs. Caching starts after 100 opens, or at once for a program that runs as a node, since
 // clusctl then always has the folder open.
 //
 // A change of the environment, the configuration file or the folder drops the cached engine. A process that caches has

@@ -64,7 +64,7 @@ Result<Json> stored_resources(model::Context context, const std::string& id) {
   Json all = Json::array();
   for (const model::Described& each : *resources) {
     const auto status = model::resource_status(context, id, each.id);
-    if (!status) continue;  // the resource was deleted after it was listed
+    if (!status) continue;  // skip a resource that cannot be read, such as one deleted since it was listed
     all.push_back({{"name", each.name},
                    {"id", each.id},
                    {"state", static_cast<int>(status->state)},
@@ -240,8 +240,8 @@ Result<Json> show_configuration(const TestRequest& request) {
   return Json::object({{"release", std::move(release)}, {"strict", config.strict}});
 }
 
-// Returns a number that grows with every change of the store. Polling is cheap, because other machines are contacted
-// only after the local replica has changed.
+// Returns a number that grows with every change of the store. To keep polling cheap, the revision is fetched only when
+// the store's change count has moved.
 Result<Json> tell_revision(const TestRequest& request) {
   Session& session = request.session;
   store::Store& store = request.engine().model().store;

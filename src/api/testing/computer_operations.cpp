@@ -45,8 +45,8 @@ Result<std::string> prepare_change(const TestRequest& request) {
 }
 
 Result<Json> read_reply(const TestRequest& request, const std::function<Json(model::Transaction&)>& read) {
-  // Roll back any unfinished CreateCluster or similar call whose process has died. Ignore errors, because this process
-  // may have only read access.
+  // Clean up after any CreateCluster or similar call whose process has died. Ignore errors, because this process may
+  // have only read access.
   (void)setup::recover(request.engine().setup());
   engine::settle_all_clusters(request.engine());  // run expired timers, which may complete a simulated reboot
   Json reply;
@@ -126,8 +126,8 @@ Result<Json> set_computer(const TestRequest& request) {
   return empty_reply(model::switch_computer(context, *name, !asked.is_off));
 }
 
-// Builds the reply to a command such as "computer off". The reply warns if the name belongs to a cluster or role, or is
-// unknown although a cluster exists, and so is probably mistyped.
+// Builds the reply to a command such as "computer off". The reply warns of a probable mistake: an unknown name although
+// a cluster exists or, without the flag "administrator", the name of a cluster or role.
 Json reply_for_changed(const TestRequest& request, const engine::NamedComputer& named) {
   if (named.kind != engine::NamedComputer::Kind::Computer && !request.flag("administrator"))
     return Json::object({{"warning", named.host_name + " is not a computer. The command acted on its owner, " +
@@ -144,8 +144,8 @@ Result<std::string> computer_to_change(const TestRequest& request, const engine:
 }
 
 // Runs a command, such as a reboot, by calling `act` for the requested computer. If the request has the flag
-// "administrator", the computer must be reachable, and tracing and fault injection treat the command as a call of the
-// Win32 `function`, if given.
+// "administrator", the computer's reachability is checked, and tracing and fault injection treat the command as a call
+// of the Win32 `function`, if given.
 Result<Json> act_on_computer(const TestRequest& request, const char* done_text, const char* function,
                              Status (*act)(model::Context, const std::string&)) {
   const auto named = named_computer(request, request.text("name"));

@@ -309,7 +309,7 @@ Result<Json> release_resource(const TestRequest& request) {
       engine::release_operation(request.engine(), request.cluster, request.text("resource"), result.status));
 }
 
-// Implements "fault end", which removes one injected fault. Succeeds even if the fault or its cluster no longer exists.
+// Implements "fault end", which removes one injected fault. Succeeds even if the fault no longer exists.
 Result<Json> end_stored_fault(const TestRequest& request) {
   const auto number = request.arguments.at("number").get<std::uint32_t>();
   const auto holder = find_holder_of_fault(request);

@@ -2,8 +2,8 @@
 // Helpers for the test operations that act on a simulated computer.
 //
 // By default, a request comes from the test itself, and can always cut or restore power. A request with the flag
-// "administrator" comes from the program under test, through a cmdlet, WMI or a hooked function. Such a request needs a
-// reachable computer, and is traced and fault-injected like the equivalent Win32 call, if there is one.
+// "administrator" comes from the program under test, as through a cmdlet or WMI. Such a request can fail if the
+// computer is unreachable, and is traced and fault-injected like the equivalent Win32 call, if there is one.
 #include <functional>
 #include <string>
 

@@ -65,8 +65,9 @@ struct Operation {
   std::string_view name;
   Parameters parameters;
   Result<Json> (*perform)(const TestRequest&);
-  // Whether the operation may switch a simulated computer off. If so, a test's request returns only after the programs
-  // on that computer have been killed. Requests with the flag "administrator" do not wait.
+  // Whether the operation may switch a simulated computer off. If so, a test's request waits until the programs on that
+  // computer have been killed, except those that get a grace period. Requests with the flag "administrator" do not
+  // wait.
   bool cuts_power = false;
 };
 inline constexpr bool kCutsPower = true;

@@ -1,6 +1,6 @@
 #pragma once
-// A log file of API calls, which tests read to verify what a program has called. A process appends its calls if the
-// file exists when the process opens the state folder. A mark is a position in the log. Thread-safe.
+// A log file of API calls, which tests read to verify what a program has called. A program under test appends its calls
+// if the file exists when the program opens the state folder. A mark is a position in the log. Thread-safe.
 #include <filesystem>
 #include <functional>
 #include <string>

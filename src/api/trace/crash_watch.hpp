@@ -3,7 +3,7 @@
 //
 //   - The program's own handlers still run, and the process ends as it otherwise would.
 //   - Runtimes survive some signals, such as a null reference in .NET. So the record is withdrawn if the program's
-//     handler returns and leaves the signal's action unchanged, or if the process exits normally.
+//     handler recovers from a signal other than SIGABRT, or if the process exits normally.
 //   - A handler that the program installs later hides the crash, unless it calls or restores the previous handler.
 // ExploredProcess installs and removes the handlers. They run on the crashing thread, and neither allocate nor lock.
 #include <string>

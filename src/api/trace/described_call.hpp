@@ -1,6 +1,7 @@
 #pragma once
 // Builds the trace record of an API call: arguments, result and outputs. The types and names in the prototype decide
-// how each argument is read. Passwords, property values and registry values are never shown.
+// how each argument is read. Passwords, property values and registry values are omitted, but an error text may quote a
+// value that is not secret.
 #include <span>
 #include <string>
 #include <vector>

@@ -66,7 +66,7 @@ bool asks_cluster(std::string_view function) {
          !starts_with_any(function, {"GetClusterFrom", "ClusterRegCreateBatch", "ClusterRegCreateReadBatch"});
 }
 
-// Returns the documented errors that even a correct call of `function` can return.
+// Returns the errors that `clusctl explore` injects into `function`. Even a correct call can return them.
 std::vector<std::uint32_t> errors_of(std::string_view function) {
   // These functions get no error: a notification port reports a lost connection as an event, and a failing
   // ClusterRegClose* would still have to free its handle.
@@ -279,7 +279,8 @@ class OtherProgram {
     return {};
   }
 
-  // Returns the name of the cluster that the call's first argument refers to; empty for the local cluster.
+  // Returns the name of the cluster that the call's first argument refers to. If that is unknown, as for a registry
+  // key, returns an empty string, which selects the local cluster.
   std::string name_of_cluster() const {
     if (call_.words.empty() || call_.words[0] == 0) return {};
     const std::string_view type = call_.prototype.parameters[0].type;

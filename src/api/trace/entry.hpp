@@ -1,6 +1,6 @@
 #pragma once
-// The wrapper that entries.cmake generates for each exported function. It records the function's name for fault
-// injection, and passes the call to the trace.
+// The wrapper that entries.cmake generates for the exports that have a public prototype, except ClusapiTest*. It
+// records the function's name for fault injection, and passes the call to the trace.
 #include <array>
 #include <cstring>
 #include <type_traits>

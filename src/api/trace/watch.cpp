@@ -70,7 +70,7 @@ Trace& trace_of_process() {
     if (const std::unique_lock lock(known->mutex, std::try_to_lock); lock) made->outputs = known->outputs;
   }
   made->of_parent = known;
-  process();  // construct the Process singleton now: its exit handler tells process exit from library unload
+  process();  // construct the Process singleton now: on Linux, its exit handler tells exit from library unload
   has_old_settings = true;
   if (!the_trace.compare_exchange_strong(known, made.get())) return *known;
   Trace& trace = *made.release();
@@ -195,7 +195,7 @@ Word Watch::end(Word result) noexcept {
   if (!begun_) return result;
   if (begun_->explored) result = begun_->explored->deliver(result, *this);
   const KeptLastError kept;
-  const DWORD error = last_error();  // save the last error first: on Windows, reading the error text clears it
+  const DWORD error = last_error();  // save the last error first: with MinGW, reading the error text clears it
   const auto took = std::chrono::steady_clock::now() - begun_->start;
   try {
     Json record = begun_->call.finish(result, error, cause::of_last_failure(),
@@ -207,7 +207,7 @@ Word Watch::end(Word result) noexcept {
     begun_->trace.write(begun_->outputs, record);
     if (begun_->outputs.calls) begun_->outputs.calls->append(record);
     if (begun_->explored) begun_->explored->end(std::move(record));
-  } catch (...) {  // out of memory: drop the record
+  } catch (...) {  // drop the record on any exception, such as lack of memory
   }
   begun_.reset();
   return result;
@@ -231,7 +231,7 @@ void end_trace(bool is_unloaded) noexcept {
       if (lock) trace->write(trace->outputs, record);
       if (trace->explored) trace->explored->write(record);
     }
-  } catch (...) {  // out of memory: drop the leak reports
+  } catch (...) {  // drop the leak reports on any exception, such as lack of memory
   }
   if (is_unloaded) delete the_trace.exchange(nullptr);
 }
