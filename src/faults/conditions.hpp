@@ -48,14 +48,15 @@ std::string_view family_of(std::string_view function);
 bool includes_function(std::string_view name, std::string_view called);
 
 // Returns a sentence that explains why a call of the fault's function, or of a variant, did not trigger the fault.
-// Returns an empty string if the call matches, or is of an unrelated function.
+// Returns an empty string if the call meets all conditions, including `nth`, or is of an unrelated function.
 std::string near_miss(const Fault& fault, const FunctionCall& call);
 
 // Returns whether an API function modifies the cluster, as marked in exports.def. Returns false for functions such as
 // ClusterControl, where that depends on the control code.
 bool changes_cluster(std::string_view function);
 
-// Returns whether the call leaves the cluster unchanged, judging by its control code or else by its function.
+// Returns whether the call counts as a read: its control code lacks CLCTL_MODIFY_MASK or, without a code, its function
+// changes nothing. A few modifying codes, such as CLUSCTL_CLUSTER_SHUTDOWN, also lack that bit.
 bool only_reads(const FunctionCall& call);
 
 // The Win32 function names under which tests inject faults into a simulated computer's shutdown or reboot, and into the

@@ -29,7 +29,8 @@ enum class Step : std::uint32_t {
 };
 
 inline constexpr std::uint32_t kAlways = 0;
-// Wildcard target for faults in a configuration file: matches every node or resource that has no fault of its own.
+// Wildcard target for faults in a configuration file: matches each resource that has no entry of its own, and each node
+// that has none for the current phase.
 inline constexpr std::string_view kEvery = "*";
 
 // The values of Fault::name that select a setup call: CreateCluster, AddClusterNode, EvictClusterNode, DestroyCluster.
@@ -87,7 +88,7 @@ struct Effect {
   std::uint32_t fault = 0;  // number of the stored fault that caused the error or hang, or 0
   bool loses_reply = false;
   bool prevents_creation = false;  // the error comes from a Step::Create fault, so the resource is not created
-  bool is_of_scenario = false;     // the error or hang comes from a configuration file, not from a stored fault
+  bool is_of_scenario = false;     // the error or hang of a setup phase comes from a configuration file
 
   bool is_injected() const { return fault != 0 || is_of_scenario; }
   bool has_outcome() const { return hangs || status != Error::None; }

@@ -38,7 +38,7 @@ Kind kind_called(std::string_view word);
 Step step_called(std::string_view word);
 
 // Fills in the options that the user omitted from an injected fault. For example, a resource fault applies to the
-// resource's start by default, and a fault with no error, hang or delay gets a generic error.
+// resource's start by default, and a start fault with no error, hang or delay gets a generic error.
 void fill_defaults(Fault& fault);
 
 // A function that returns the name of a CLUSTER_SETUP_PHASE, or null for an unknown one.
