@@ -19,7 +19,7 @@ struct Interest {
   bool groups = false;
   bool registry = false;  // whether the port wants events of cluster registry keys
   bool derived = false;   // whether the port wants changes of computed properties, or of implicit possible owners
-  bool cluster = false;   // whether the port wants events of the cluster, networks, interfaces or resource types
+  bool cluster = false;   // whether the port needs all nodes, networks, interfaces and resource types in memory
 
   Detail detail() const {
     if (groups) return Detail::Groups;

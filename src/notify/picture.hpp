@@ -1,6 +1,6 @@
 #pragma once
 // An in-memory snapshot of a cluster's objects at one revision. It implements the Store interface, so the usual query
-// functions can fill an event with the state at the time of the change, however late the event is fetched.
+// functions can fill an event with the state at the time of the change, not at the time when the event is fetched.
 #include <map>
 #include <memory>
 #include <string>

@@ -118,7 +118,7 @@ void tell_key(Transition& transition, const ObjectKind& kind, const std::string&
   const Object* const object = transition.staying(kind.type, folded_id);
   const Id id{kind.type, folded_id};
   if (!object || !has_common(id, key)) return;
-  // Skip the event at the lowest detail level: such a port has not registered for properties, and reading them is slow.
+  // Skip the event at the lowest detail level: such a port wants no common properties, and reading them is slow.
   if (transition.mirror().picture().detail() == Detail::ChangedNodes) return;
   if (kind.type == ObjectType::GroupSet)  // the content of group set events is undocumented, so send no property list
     transition.tell_property(kind.type, kind.common_flag, *object);

@@ -1,6 +1,6 @@
 #pragma once
-// Translates the committed transactions of a cluster into notification events. Ports in one process share a Translator,
-// so that each transaction is translated only once.
+// Translates the committed transactions of a cluster into notification events. Ports in one process share a Translator
+// where they can, to avoid translating a transaction repeatedly.
 #include <atomic>
 #include <cstddef>
 #include <deque>
