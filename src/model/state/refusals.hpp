@@ -32,7 +32,7 @@ inline constexpr Error kBadNodeWeight = from_win32(5954);   // ERROR_CLUSTER_INV
 inline constexpr Error kGroupQueued = from_win32(5959);     // ERROR_CLUSTER_GROUP_QUEUED
 inline constexpr Error kQuorumIsForced = from_win32(5974);  // ERROR_CLUSTER_UPGRADE_FIX_QUORUM_NOT_SUPPORTED
 
-// Errors for an unmet prerequisite of a simulated computer, such as a network, a service or a disk.
+// Errors for an unmet prerequisite, such as a network, the cluster service or a free computer account.
 inline constexpr Error kNoNetworkPath = from_win32(53);          // ERROR_BAD_NETPATH
 inline constexpr Error kNoClusterService = from_win32(1060);     // ERROR_SERVICE_DOES_NOT_EXIST
 inline constexpr Error kUnsuitableNetwork = from_win32(5054);    // ERROR_CLUSTER_INVALID_NETWORK

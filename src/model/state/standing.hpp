@@ -33,7 +33,7 @@ bool is_seen(const Record& cluster);
 // cluster is still being created, and otherwise with RpcServerUnavailable.
 Result<Record> complete_cluster(Transaction& tx, const std::string& cluster_id);
 
-// Returns the row of a fully created cluster, even without quorum. Meant for automatic changes, which need no quorum.
+// Returns the row of a fully created cluster, even without quorum. For changes that need none, such as starting a node.
 Result<Record> standing_cluster(Transaction& tx, const std::string& cluster_id);
 
 }  // namespace clus::model

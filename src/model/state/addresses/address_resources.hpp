@@ -54,12 +54,12 @@ class AddressResources {
   // resource have failed.
   Rejection failed_link(const std::string& resource_id, std::uint32_t node);
 
-  // Validates changed private properties of an address resource. Rejects only a malformed address or mask, an unknown
-  // network, or an address in use; the other checks wait until the resource starts.
+  // Validates changed private properties of an address resource, in every mode. Rejects only a malformed address or
+  // mask, an unknown network, or an address in use.
   Error objection_to_change(const Record& resource, const Record& before, const Record& after);
 
-  // Sets the Network property to the network that contains the resource's static address, because on Windows callers
-  // cannot set that property.
+  // Sets the Network property to the network that contains the resource's static address. Used when a caller sets
+  // Address without Network.
   void choose_network(const Record& resource, Record& parameters);
 
   // Returns why Windows would refuse changed private properties of an address resource, for example because the address

@@ -26,14 +26,14 @@ std::string resource_behind(Transaction& tx, const std::string& cluster_id, cons
 }
 
 // Returns whether clients can reach an access point, which requires its `resource` to be online. A cluster name without
-// a resource counts as reachable, unless the cluster was explicitly created without an access point.
+// a resource counts as reachable, unless CreateCluster was told to omit the access point, or failed to create it.
 bool answers_clients(Transaction& tx, const std::string& cluster_id, const std::optional<Record>& resource) {
   return resource ? static_cast<ResourceState>(resource->number(value::kState)) == ResourceState::Online
                   : row_or_empty(tx, keys::cluster(cluster_id)).number(kDeclinedName) == 0;
 }
 
-// Returns whether this network name or IP address was set while its resource was online, and so needs a restart of the
-// resource to take effect.
+// Returns whether this IP address or role name was set while its resource was online, and so needs a restart of the
+// resource to take effect. Always false for the cluster's own name.
 bool awaits_restart(Transaction& tx, const std::string& cluster_id, const AccessName& named) {
   if (named.resource_id.empty()) return false;
   const Record parameters = running_parameters(tx, cluster_id, named.resource_id);

@@ -23,7 +23,7 @@ NamesOfResource reported_names(Transaction& tx, const std::string& cluster_id, c
 
 struct AccessName {
   std::string name{}, netbios_name{};  // for an IP address, `name` is the address and `netbios_name` is empty
-  std::string resource_id{};  // ID of the Network Name or IP Address resource; empty for the cluster's own name
+  std::string resource_id{};           // ID of the name or address resource; may be empty for the cluster's own name
   bool is_core = false;
   std::string resource{};  // name of the resource that provides this network name
 };
@@ -39,8 +39,8 @@ struct AccessPointState {
 };
 Result<AccessPointState> access_point_state(Context context, const std::string& cluster_id, const AccessName& named);
 
-// Returns why clients cannot connect to this name or address. Returns an empty string if they can, or if its group is
-// in a pending state.
+// Returns why clients cannot connect to this name or address. Returns an empty string if they can, or if its resource
+// is not online while its group is pending.
 Result<std::string> why_silent(Context context, const std::string& cluster_id, const AccessName& named);
 
 // The Windows service of a Generic Service resource. It counts as installed on every node, and runs on the group's

@@ -47,7 +47,7 @@ struct Validation {
   std::vector<std::vector<Defect>> defects;  // the defects of each computer, in the order of `computers`
 
   // The cluster's DNS domain; an empty string means a workgroup. Like the following members, it ignores computers that
-  // failed validation.
+  // an earlier check has rejected.
   std::optional<std::string> domain{};
   const WindowsRelease* release = nullptr;
   std::vector<FoundNetwork> networks{};  // the computers' subnets; empty if no computer specifies adapters

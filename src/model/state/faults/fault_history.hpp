@@ -15,7 +15,7 @@ inline constexpr std::uint32_t kRememberedFaults = 10'000;
 struct FaultHistory {
   faults::Fault fault;  // the fault as it was originally added
   std::uint64_t hits = 0;
-  std::string near_miss{};  // why the first near-matching API call did not trigger the fault; empty if there was none
+  std::string near_miss{};  // why the first near-matching API call before any hit did not trigger; may be empty
 };
 
 // Creates the entry that counts how often a newly injected fault triggers. Update an entry only in a transaction that

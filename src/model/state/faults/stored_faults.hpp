@@ -37,7 +37,7 @@ class StoredFaults {
   StoredFaults(Transaction& tx, std::string cluster_id);
 
   // Opens the injected faults that are stored by cluster name, because they were added before the cluster's creation or
-  // target it. The transaction must guard the global sequence key, keys::kSeq.
+  // target it. The transaction must guard the global sequence key, keys::kSeq, or rely_on() the faults' key.
   static StoredFaults of_create(Transaction& tx, const std::string& cluster_name);
 
   const std::vector<faults::Fault>& all();  // returns the faults, sorted by number

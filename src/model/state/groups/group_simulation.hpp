@@ -1,7 +1,7 @@
 #pragma once
 // Stores in a group's row how its resources are simulated: start and stop durations, and injected faults. The settings
 // come from the last process that gave the group a command, so that other processes simulate later starts and stops
-// alike.
+// alike. A process that causes an event, such as a node loss, replaces them only if its own are not the defaults.
 #include <optional>
 #include <string>
 #include <vector>

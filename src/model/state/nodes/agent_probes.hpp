@@ -2,9 +2,9 @@
 // The stored results of OCF agent probes, with which each machine checks that it is not running resources whose locks
 // it does not hold.
 //
-// Each change of a resource's lock makes all machines probe again, and store the lock's revision with the result. The
-// lock holder can thus distinguish fresh results from stale ones. The results outlive the machine's lease, because a
-// resource such as a mount does, too.
+// When a machine acquires a resource's lock, the other machines that may run the agent probe again, and store the
+// lock's revision with the result. The lock holder can thus distinguish fresh results from stale ones. The results
+// outlive the machine's lease, because a resource such as a mount does, too.
 #include <cstdint>
 #include <map>
 #include <string>

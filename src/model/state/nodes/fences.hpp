@@ -1,7 +1,7 @@
 #pragma once
 // Stored requests to fence (power off) a machine. A machine has at most one request, whose row remains afterwards as a
-// record. Only runners, the processes that run real resources, write requests; runner/core/fences.hpp has the rules.
-// Other code reads requests to report them and to place groups.
+// record. Runners, the processes that run real resources, and the fence test command write requests;
+// runner/core/fences.hpp has the rules. Other code reads requests to report them and to place groups.
 #include <cstdint>
 #include <map>
 #include <optional>

@@ -10,8 +10,8 @@
 
 namespace clus::model {
 
-// Version of the state format that a site's machines and programs share. They cooperate only if their versions are
-// equal. Purely additive changes to the format keep the version.
+// Version of the state format that a site's machines and programs share. Setup refuses a machine with another version.
+// Purely additive changes to the format keep the version.
 inline constexpr std::uint32_t kSiteFormat = 1;
 
 // The contents of a machine's heartbeat key.

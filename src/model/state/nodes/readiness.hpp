@@ -34,8 +34,8 @@ struct Readiness {
 
 std::string encode_readiness(const Readiness& readiness);
 
-// Returns a machine's readiness report. Returns nothing if the machine runs no real resources, or its version publishes
-// no report.
+// Returns a machine's last readiness report. Returns nothing if the machine is not set up to run real resources, or has
+// not published a report.
 std::optional<Readiness> readiness_of(Transaction& tx, const std::string& machine);
 Result<std::optional<Readiness>> read_readiness(store::Store& store, const std::string& machine);
 

@@ -8,7 +8,8 @@
 
 namespace clus::model {
 
-// Flag in a cluster's row: new resources get the property defaults observed on Windows instead of the documented ones.
+// Flag in a cluster's row: on Windows Server 2022 or later, new resources get the property defaults observed on Windows
+// instead of the documented ones.
 inline constexpr char kHasReleaseDefaults[] = "ReleaseDefaults";
 
 inline bool gets_release_defaults(const StrictMode& strict, bool is_real) {

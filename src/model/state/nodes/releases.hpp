@@ -11,12 +11,12 @@
 
 namespace clus::model {
 
-// Returns whether a user chose a Windows Server release for the cluster, in the configuration or a cluster file.
-// Release-specific behaviour that could break existing tests applies only then.
+// Returns whether a user chose a Windows Server release for the cluster: when creating it, in a cluster file, by adding
+// a newer node, or by an upgrade. Only then are the properties of later releases hidden.
 bool has_chosen_release(const Record& root);
 bool has_chosen_release(Transaction& tx, const std::string& cluster_id);
 
-// Flag in a cluster's row: the program that created the cluster had a Windows Server release configured.
+// Flag in a cluster's row: at its creation, the configuration or a simulated computer named a Windows Server release.
 inline constexpr char kCreatedWithRelease[] = "WithRelease";
 
 // Returns the version at which the cluster operates, made of its functional level and upgrade version.

@@ -1,9 +1,9 @@
 #pragma once
 // Node quarantine settings, and the isolation of lost nodes.
 //
-// A node is isolated if it was running virtual machines when it was lost. The virtual machines stay on the node,
-// unmonitored, and continue if the node returns in time. The node's row holds the start and end of the isolation. The
-// row is not updated when the isolation expires.
+// A lost node is isolated if it was running virtual machines that have a resiliency period. The virtual machines stay
+// on the node, unmonitored, and continue if the node returns in time. The node's row holds the start and end of the
+// isolation, and keeps them when the isolation expires.
 #include <cstdint>
 #include <string>
 #include <vector>

@@ -2,8 +2,8 @@
 // The leases of runners, the processes that run the resources of real clusters. See docs/design/multi-machine.md.
 //
 // A `Shift` is one lease of a machine's runner. The runner opens the lease, and closes it after stopping all resources.
-// A daemon closes the lease if renewals cease. Once a lease is closed, its resources no longer run, except for state
-// that an OCF agent left in the kernel. A machine without a lease row has no runner.
+// A daemon closes the lease if renewals cease. Once a lease is closed, its resources no longer run, except for those
+// that require fencing. A machine without a lease row has no runner.
 #include <optional>
 #include <string>
 #include <string_view>

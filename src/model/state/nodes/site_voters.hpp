@@ -1,7 +1,7 @@
 #pragma once
-// The votes of a real cluster are those of its site's etcd members. The cluster reports these votes, and never changes
-// them. The cluster's state can change only while etcd has a majority, so the cluster has quorum whenever one of its
-// nodes is up.
+// Once all daemons support it, the votes of a real cluster are those of its site's etcd members. The cluster reports
+// these votes, and never changes them. The cluster's state can change only while etcd has a majority, so the cluster
+// has quorum whenever one of its nodes is up.
 //
 // The elected daemon (the keeper) stores the voters in site/voters, and copies them to each cluster's row run/quorum.
 #include <cstddef>
@@ -30,7 +30,7 @@ void put_voters(Record& row, const SiteVoters& voters);
 SiteVoters voters_in(const Record& row);
 
 // Returns the machines that are voting members of etcd. Returns nothing if no daemon has published them, as when no
-// machine runs real resources.
+// machine is set up to run real resources.
 std::optional<SiteVoters> read_site_voters(Transaction& tx);
 
 // Flag in a real cluster's row: the cluster uses etcd's votes instead of counting its own. Set once, when all daemons

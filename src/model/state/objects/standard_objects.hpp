@@ -13,7 +13,7 @@ inline constexpr char kFunctionalLevel[] = "ClusterFunctionalLevel", kUpgradeVer
 // Version values in a node's registry key.
 inline constexpr char kNodeHighestVersion[] = "NodeHighestVersion", kNodeLowestVersion[] = "NodeLowestVersion";
 
-// Value in the root registry key: the cluster's DNS domain. Missing if the cluster is in a workgroup.
+// Value in the root registry key: the cluster's DNS domain. Missing if it is unknown, or the cluster is in a workgroup.
 inline constexpr char kDnsDomain[] = "DnsDomain";
 
 // The domain name reported for a computer that is not in a domain.
@@ -36,7 +36,7 @@ inline constexpr const char* kHolderKeys[] = {holder_name(ObjectKind::AffinityRu
 // Value in the root registry key. 0 turns dynamic quorum off, so that votes are never adjusted.
 inline constexpr char kDynamicQuorum[] = "DynamicQuorum";
 
-// Cluster properties that turn on node quarantine and isolation when any of them is set, even to its default.
+// Properties that turn on node quarantine and isolation in a simulated cluster when any is set, even to its default.
 inline constexpr const char* kResiliencyProperties[] = {"QuarantineDuration", "QuarantineThreshold",
                                                         "ResiliencyDefaultPeriod", "ResiliencyLevel"};
 

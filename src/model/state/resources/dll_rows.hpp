@@ -30,8 +30,8 @@ inline constexpr char kOfferedDlls[] = "dlls";
 
 inline constexpr Error kNoDll = from_win32(5079);  // ERROR_CLUSTER_RESTYPE_NOT_SUPPORTED
 
-// Extra time added to the stored deadlines of DLL resources, so that the resource host's own timer expires first and
-// the host can report the reason.
+// Extra time added to the stored deadlines of a simulated cluster's DLL resources, so that the resource host's own
+// timer expires first and the host can report the reason.
 inline constexpr Millis kHostLead_ms = 10'000;
 
 inline bool is_among(const std::vector<std::string>& types, std::string_view type) {

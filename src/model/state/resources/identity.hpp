@@ -12,8 +12,8 @@ namespace clus::model {
 // differ from those of the previous start. The run-time row must already be saved.
 bool record_identity(Transaction& tx, const std::string& cluster_id, const failover::Resource& resource);
 
-// Returns a resource's private properties. For an online resource, Name, DnsName and Address are those with which it
-// was started.
+// Returns a resource's private properties. For an online name or address resource, Name, DnsName, Address and Network
+// are those with which it was started.
 Record running_parameters(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
 
 }  // namespace clus::model

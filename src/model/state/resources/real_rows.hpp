@@ -20,8 +20,8 @@ bool is_real_type(std::string_view type);
 bool is_real_resource(const Record& row);
 
 // Flags in the row of a real resource. kLacksTimeouts: the OCF agent's timeouts have not yet been read from its
-// metadata. kLimitsFirstCheck: the service or application must pass its first health check within a time limit.
-// Resources created before version 0.4.0 have neither flag, and so keep their timeouts.
+// metadata. kLimitsFirstCheck: unless PendingTimeout is set, the service or application has a fixed time to pass its
+// first health check. Resources created before version 0.4.0 have neither flag, and so keep their timeouts.
 inline constexpr char kLacksTimeouts[] = "LacksTimeouts", kLimitsFirstCheck[] = "LimitsFirstCheck";
 // Flags a new OCF agent resource until its first successful start.
 inline constexpr char kNeverStarted[] = "NeverStarted";
