@@ -1,6 +1,6 @@
 #pragma once
 // The secondary indexes that are stored with a cluster. An index maps terms to rows, such as a node number to the
-// node's groups. Transaction updates all indexes at each commit, and queries them in Transaction::find().
+// node's groups. Transaction maintains the indexes when it commits, and queries them in Transaction::find().
 #include <span>
 #include <string>
 #include <string_view>

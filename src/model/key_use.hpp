@@ -5,8 +5,8 @@
 namespace clus::model::keys {
 
 enum class Use {
-  Data,       // the cluster registry with its objects, and all unknown keys
-  Running,    // run-time state, timers and setup calls in progress; bounded by the number of objects
+  Data,       // the cluster registry with its objects, and all other keys
+  Running,    // run-time state, timers, histories and setup calls in progress
   Index,      // secondary index entries, which do not count as user data
   Signature,  // per-commit sequence keys, which are overwritten and so do not accumulate
 };

@@ -25,7 +25,7 @@ struct NodeImpact {
   std::map<std::string, std::string> unready;  // other nodes that are not ready, with a reason such as "is down"
   std::vector<std::string> leaving;            // other nodes that are still up, but are shutting down
   bool is_up = false;
-  bool loses_quorum = false;  // quorum is lost if this node and all `leaving` nodes go down
+  bool loses_quorum = false;  // quorum survives the `leaving` nodes, but not also the stop of this node
 };
 
 Result<NodeImpact> read_node_impact(Context context, const std::string& cluster_id, const std::string& node);

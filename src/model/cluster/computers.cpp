@@ -77,7 +77,7 @@ NodePower power_of(Transaction& tx, const ComputerStatus& status) {
   return {tx, tx.context(), status.cluster_id, status.node};
 }
 
-// Stores the power of a computer, but not its effect on the node. Returns whether the computer was off.
+// Stores a computer's power, but leaves a node's own row to the caller. Returns whether the computer was off.
 bool write_power(Transaction& tx, const ComputerStatus& status, bool on) {
   Computer computer = status.computer;
   const bool was_off = std::exchange(computer.is_off, status.node == 0 && !on);

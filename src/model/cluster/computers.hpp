@@ -8,7 +8,7 @@
 //    '----------------------------+--------------------------------------------------------'
 //
 // Power is independent of these states. A computer with its own stored row, which most operations create, is called
-// "described". Operations fail with InvalidState on a real machine, or while cluster setup is using the computer.
+// "described". Operations fail with InvalidState on a node that is a real machine, or while setup uses the computer.
 #include <functional>
 #include <set>
 #include <string>
@@ -55,14 +55,14 @@ enum class Cleanup {
   ByName,      // the node's configuration was already cleared; clean up the computer that now has its name
 };
 
-// Prepares the eviction of a simulated node: saves its computer's state, and returns whether that computer can be
-// cleaned up. If so, the caller does the cleanup. Call this before erasing the node, in a transaction that guards
+// Prepares the eviction of a simulated node, and returns whether its computer can be cleaned up. If so, the caller does
+// the cleanup. Saves the computer's state if needed. Call this before erasing the node, in a transaction that guards
 // keys::kSeq.
 Cleanup part_with_computer(Transaction& tx, const std::string& cluster_id, std::uint32_t number,
                            const std::string& name);
 
-// Saves the state of all simulated computers of a cluster that is being erased. With `is_rollback`, for a failed
-// CreateCluster, the computers are not remembered as former nodes.
+// Saves the state of an erased cluster's computers that a test has configured or, in strict mode, that are unreachable.
+// With `is_rollback`, for a failed CreateCluster, the computers are not remembered as former nodes.
 void part_with_computers(Transaction& tx, const std::string& cluster_id, bool is_rollback);
 
 // Returns the case-folded names of the unreachable computers that DestroyCluster cannot clean up. Warns if the

@@ -33,8 +33,8 @@ class TestClock final : public Clock {
   mutable Millis advanced_ms_ = 0;
 };
 
-// Advances the test clock by `by_ms`, stopping at each timer. At each stop, `settle` runs every cluster's due timers,
-// so that none fires late. Fails with InvalidParameter beyond kMostAdvance_ms, and with NoSystemResources after
+// Advances the test clock by `by_ms`, stopping at each timer except repeated join attempts. At each stop, `settle` runs
+// every cluster's due timers. Fails with InvalidParameter beyond kMostAdvance_ms, and with NoSystemResources after
 // kMostClockSteps.
 Status advance_clock(Context context, Millis by_ms, const std::function<Status(const std::string& cluster_id)>& settle);
 

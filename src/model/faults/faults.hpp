@@ -1,5 +1,5 @@
 #pragma once
-// Adds, lists and clears injected faults. None of these functions needs quorum.
+// Adds, lists and clears injected faults. Of these functions, only release_operation() needs quorum.
 //
 // Faults are normally stored with their cluster. Faults that target CreateCluster are stored under the cluster's name
 // instead, until they are cleared or consumed. Other faults that are added before their cluster exists wait under that

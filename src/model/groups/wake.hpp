@@ -8,7 +8,7 @@
 
 namespace clus::model {
 
-// Schedules a re-evaluation of each listed group that may be waiting to start or to fail back.
+// Schedules a re-evaluation of each listed group that is not fully online, and may be waiting to start or fail back.
 inline void wake_waiting(Transaction& tx, Hosting& hosting, const std::string& cluster_id,
                          const std::vector<std::string>& group_ids) {
   for (const std::string& id : without_most_online(tx, cluster_id, group_ids))

@@ -129,8 +129,8 @@ Result<Assignments> read_assignments(Context context, const Shift& shift) {
     auto found = look<Assignments>(context, id, [&](Transaction& tx) -> Result<Assignments> {
       is_own = has_machine(tx, id, shift.machine);
       Assignments assignments = assignments_in(tx, id, shift);
-      // Read the lease timeout from the cluster's properties. A cluster that is still being created has none, and keeps
-      // our default instead of Windows' 20 seconds.
+      // Read the lease timeout from the cluster's properties. A cluster that is being created may have none yet, and
+      // keeps our default instead of Windows' 20 seconds.
       if (const auto root = is_own ? tx.read(keys::reg(id, "")) : std::nullopt)
         assignments.hold_ms = hold_time_in(*root);
       if (is_own) assignments.dll_types = tx.read(keys::cluster(id)).value_or(Record{}).list(kDllTypes);

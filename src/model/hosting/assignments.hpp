@@ -30,7 +30,7 @@ struct ResourceSpec {
   PropertyTexts properties{};    // the writable private properties, including defaults
   HostName name{};               // this Network Name, or the one on which the resource depends
   std::string network{};         // an address resource's subnet, such as "10.0.0.0/24"; may be empty
-  std::string leased{};          // the address that the resource last got through EnableDhcp
+  std::string leased{};          // with EnableDhcp: the stored Address, normally the last lease
   bool follows_another = false;  // the resource last ran with this address on another node
   bool operator==(const ResourceSpec&) const = default;
 };
@@ -39,7 +39,7 @@ struct ResourceSpec {
 // resource keeps the one with which it was started.
 struct Assignment {
   std::string cluster_id{}, resource_id{}, group_id{};
-  std::string name{};                          // the resource's name, for the log only
+  std::string name{};                          // the resource's name, for messages only
   std::uint32_t order = 0;                     // the number of the resource's latest operation
   failover::Task task = failover::Task::None;  // the pending operation; None: the resource is online
   ResourceSpec spec{};
@@ -57,9 +57,9 @@ struct Assignment {
 
 struct Assignments {
   std::vector<Assignment> assignments{};
-  std::vector<HostName> names{};     // the Network Names of all the site's real clusters that are or should be online
-  Millis hold_ms = kDefaultHold_ms;  // the lease timeout of this machine's cluster
-  std::string cluster_id{};          // this machine's real cluster; empty if it has none
+  std::vector<HostName> names{};         // all real clusters' Network Names that are online, or were and should be
+  Millis hold_ms = kDefaultHold_ms;      // the lease timeout of this machine's cluster
+  std::string cluster_id{};              // this machine's real cluster; empty if it has none
   std::vector<std::string> dll_types{};  // the resource types that DLLs run in this machine's cluster
   std::vector<std::string> stuck{};      // IDs of the resources on this machine whose termination has failed
 };

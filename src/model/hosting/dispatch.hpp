@@ -25,7 +25,7 @@ class Dispatch final : public failover::Mailbox {
   // Sets the simulation settings, such as delays and injected faults, for a group's operations.
   void simulate(const std::string& group_id, faults::Simulation simulation);
 
-  // Queues a result from another process, which receive() returns when the group is next evaluated.
+  // Queues an operation's result, which receive() returns when the group is next evaluated.
   void deliver(const std::string& resource_id, failover::Report report);
 
   // Completes a simulated resource's pending operation now, ignoring injected faults.

@@ -50,8 +50,8 @@ struct DllResources {
   std::map<std::string, std::optional<DllResource>> dll_resources{};
 };
 
-// Which clusters the supervisor of resource DLLs serves. A supervisor that runs as root serves only RealClusters,
-// because any local user can write to simulated ones.
+// Which clusters the supervisor of resource DLLs serves. A real machine's supervisor runs as root, and so serves only
+// RealClusters: any local user can write to simulated ones.
 enum class Reach { AllClusters, RealClusters };
 
 Result<DllResources> read_dll_resources(Context context, const std::string& cluster_id, Reach reach);

@@ -6,7 +6,8 @@
 //       ^                                  ^----------- another one offers it ----------------'   |
 //       '------------------------------ forget_dll(), or the type is deleted ---------------------'
 //
-// A cluster with a bound type is read-only for older library versions. In a real cluster, only forget_dll() unbinds.
+// A bound type makes its cluster read-only for libraries without DLL support. In a real cluster, only forget_dll()
+// unbinds.
 #include <string>
 #include <vector>
 

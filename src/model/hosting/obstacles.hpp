@@ -1,5 +1,5 @@
 #pragma once
-// Explains why a group or resource cannot run. Each message names the object, the node, the reason and the remedy.
+// Explains why a group or resource cannot run, and usually how to remedy that.
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -22,8 +22,8 @@ std::string why_lacking(const failover::Group& group, std::size_t resource);
 
 std::string why_locked(const failover::Resource& resource);
 
-// Explains why a resource stays offline on its group's owner: the node is outside its subnet, or is not a possible
-// owner.
+// Explains why a resource stays offline on its group's owner: the node is outside its subnet, is not connected to its
+// disk, or is not a possible owner.
 std::string why_on_standby(const failover::Group& group, std::size_t resource, const failover::World& world);
 
 // Explains why the group cannot run on `node`. If `node` is 0, gives the reason for each ineligible node.

@@ -27,7 +27,7 @@ bool answers_probes(Transaction& tx, const std::string& machine) {
   return shift.takes_orders() && (readiness.shares_fencing || readiness.shift != shift.id);
 }
 
-// Returns whether the machine's lease has expired. A lease that was closed cleanly, as for a reboot, does not count.
+// Returns whether the machine's lease has expired or is missing. A clean shutdown, as for a reboot, does not count.
 bool has_lost_its_shift(Transaction& tx, const std::string& machine) {
   const Shift shift = shift_of(tx, machine).value_or(Shift{});
   return !shift.is_open && !shift.is_ending;

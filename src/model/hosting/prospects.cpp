@@ -89,7 +89,7 @@ Prospect Prospects::of_what_is_wanted(const failover::Group& group, Part part) {
   return {};
 }
 
-// Returns whether the group's stored state may be outdated, because a timer is due or node events are still queued.
+// Returns whether the group's stored state may be outdated, because a timer is due or events are still queued.
 bool Prospects::is_due(const std::string& group_id) {
   const std::string entry = tx_.read(keys::run_group(cluster_id_, group_id)).value_or(Record{}).text(value::kAgenda);
   return (!entry.empty() && keys::agenda_time(entry) <= world_.now_ms) || !Backlog(tx_, cluster_id_).empty();
@@ -218,7 +218,7 @@ std::optional<Prospect> Prospects::bar_of_place(const failover::Group& group, co
 }
 
 // Returns IoPending if a group that cannot start may soon get a node: a possible owner is joining, or a group that
-// shares an affinity rule with it is changing.
+// shares an affinity rule or anti-affinity class with it is changing.
 std::optional<Prospect> Prospects::hope_for_place(const failover::Group& group) {
   const std::string waits = "Group " + in_quotes(group.name) + " waits for ";
   for (const failover::Node& node : world_.nodes) {

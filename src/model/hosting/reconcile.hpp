@@ -1,6 +1,6 @@
 #pragma once
-// Recomputes a cluster's members, votes and quorum; nothing else changes them. Call these functions in the transaction
-// that changed an input, such as a node's power or a link's state.
+// Recomputes a cluster's members, votes and quorum. Call these functions in the transaction that changed an input, such
+// as a node's power or a link's state.
 #include <string>
 
 #include "model/state/nodes/membership_rows.hpp"

@@ -8,8 +8,8 @@
 
 namespace clus::model {
 
-// Runs `body` in a transaction on the cluster, and applies due timers before and after it. A late result thus always
-// finds its operation timed out.
+// Runs `body` in a transaction on the cluster, and applies due timers before and after it, so that a late result finds
+// its operation timed out.
 Status change_on_time(Context context, const std::string& cluster_id,
                       const std::function<Status(Transaction&, Context)>& body);
 

@@ -20,7 +20,7 @@ Status settle_groups(Context context, const std::string& cluster_id, const Other
 // as a full disk, because the change is already committed; the timers stay due.
 Status and_settle(Status done, Context context, const std::string& cluster_id);
 
-// Runs `body` in a transaction on a fully created cluster, and then re-evaluates the groups that `body` has scheduled.
+// Runs `body` in a transaction on a fully created cluster with quorum, and then re-evaluates the scheduled groups.
 Status change_conditions(Context context, const std::string& cluster_id,
                          const std::function<Status(Transaction&, Hosting&)>& body);
 

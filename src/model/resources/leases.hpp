@@ -8,7 +8,7 @@
 namespace clus::model {
 
 // Renews a simulated DHCP lease by resetting its start and expiry times. Fails with InvalidFunction if the resource is
-// not an IP address, and with InvalidState if the address is static.
+// not an IP address, and with InvalidState unless its EnableDhcp is set.
 Status renew_lease(Context context, const std::string& cluster_id, const std::string& id);
 
 // Frees a DHCP address if its resource is offline, and otherwise does nothing. Fails as renew_lease() does.

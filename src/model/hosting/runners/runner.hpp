@@ -2,7 +2,8 @@
 // The interface through which a transaction hands resource operations to their executor, the "runner".
 //
 // A transaction may be retried, so these methods only read and write the store. A runner with its own process reads its
-// operations from the rows, and replies through assignments.hpp. Other runners return a scheduled result (Pledge).
+// operations from the rows, and replies through assignments.hpp or reports.hpp. Other runners return a scheduled result
+// (Pledge).
 //
 // To add a kind of runner, write its file here and name it in the list `runners` of src/model/CMakeLists.txt.
 #include <memory>
