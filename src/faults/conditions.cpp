@@ -113,9 +113,16 @@ bool changes_cluster(std::string_view function) {
   return kWriting.find(' ' + std::string(function) + ' ') != std::string_view::npos;
 }
 
+bool code_modifies(std::uint32_t code) {
+  constexpr std::uint32_t kModifyMask = 1U << 22U, kAccessMask = 3, kWriteAccess = 2, kFunctionMask = 0x00FF'FFFF;
+  // These three have neither mark: CLCTL_SHUTDOWN, CLCTL_NETNAME_RESET_VCO and CLCTL_STORAGE_REMAP_DRIVELETTER.
+  constexpr std::uint32_t kUnmarked[] = {0x4D, 0x185, 0x201};
+  return (code & kModifyMask) != 0 || (code & kAccessMask) == kWriteAccess ||
+         std::ranges::count(kUnmarked, code & kFunctionMask) != 0;
+}
+
 bool only_reads(const FunctionCall& call) {
-  constexpr std::uint32_t kModifies = 1U << 22U;  // CLCTL_MODIFY_MASK: set in control codes that modify state
-  return call.code ? (*call.code & kModifies) == 0 : !changes_cluster(call.function);
+  return call.code ? !code_modifies(*call.code) : !changes_cluster(call.function);
 }
 
 }  // namespace clus::faults

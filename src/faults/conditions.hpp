@@ -55,8 +55,10 @@ std::string near_miss(const Fault& fault, const FunctionCall& call);
 // ClusterControl, where that depends on the control code.
 bool changes_cluster(std::string_view function);
 
-// Returns whether the call counts as a read: its control code lacks CLCTL_MODIFY_MASK or, without a code, its function
-// changes nothing. A few modifying codes, such as CLUSCTL_CLUSTER_SHUTDOWN, also lack that bit.
+// Returns whether a control code modifies the cluster.
+bool code_modifies(std::uint32_t code);
+
+// Returns whether the call changes nothing, by its control code or else by its function.
 bool only_reads(const FunctionCall& call);
 
 // The Win32 function names under which tests inject faults into a simulated computer's shutdown or reboot, and into the

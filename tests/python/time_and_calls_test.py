@@ -200,6 +200,11 @@ class WithoutCluster(unittest.TestCase):
             api.CloseClusterNode(node)
             self.assertEqual(["PauseClusterNode"], [each.function for each in cluster.changes()])
 
+    def test_a_shutdown_of_the_cluster_is_a_change(self):
+        with Cluster() as cluster:
+            cluster.api.ClusterControl(cluster.handle, None, constants.CLUSCTL_CLUSTER_SHUTDOWN, None, 0, None, 0, None)
+            self.assertEqual(["ClusterControl"], [each.function for each in cluster.changes()])
+
     def test_each_test_chooses_its_trace(self):
         for name in "first", "second":
             with Cluster([]) as cluster, unittest.mock.patch.dict(os.environ, CLUSAPI_TRACE=str(cluster.folder / "t")):

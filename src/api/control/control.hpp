@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "api/edge/objects.hpp"
+#include "faults/conditions.hpp"
 #include "model/properties/properties.hpp"
 
 namespace clus::api {
@@ -24,12 +25,8 @@ Result<std::string> control(const ControlTarget& target, DWORD code, std::string
 // A code without its object.
 constexpr DWORD function_of(DWORD code) { return code & 0x00FF'FFFF; }
 
-// Whether a code changes something: then a handle for reading may not send it. Some say so by their access alone, and three not even so.
-inline bool modifies(DWORD code) {
-  return (code & CLCTL_MODIFY_MASK) != 0 || (code & CLUSCTL_ACCESS_MODE_MASK) == CLUS_ACCESS_WRITE ||
-         function_of(code) == CLCTL_STORAGE_REMAP_DRIVELETTER || function_of(code) == CLCTL_SHUTDOWN ||
-         function_of(code) == CLCTL_NETNAME_RESET_VCO;
-}
+// Whether a code changes something: then a handle for reading may not send it.
+inline bool modifies(DWORD code) { return faults::code_modifies(code); }
 
 // Whether a null input is BadStubData, as the pages say of what takes a property list, and of maintenance.
 inline bool needs_input(DWORD code) {
