@@ -79,9 +79,7 @@ Trace& trace_of_process() {
 }
 
 // Returns where trace records go. Rereads the settings after a change, and at every call while no state folder is open.
-// `sets_test_up` marks a ClusapiTest* call, which may be about to choose another state folder, and so must not load the
-// configuration file.
-Outputs outputs_of(Trace& trace, bool sets_test_up) {
+Outputs outputs_of(Trace& trace) {
   const std::lock_guard lock(trace.mutex);
   Outputs& outputs = trace.outputs;
   if (!has_old_settings.exchange(false)) return outputs;
@@ -94,8 +92,7 @@ Outputs outputs_of(Trace& trace, bool sets_test_up) {
   }
   Process::ConfiguredTrace configured;
   if (!outputs.variable) {
-    const bool is_wanted = !is_trace_off && (engine || !sets_test_up);
-    if (is_wanted) configured = process().configured_trace();
+    if (!is_trace_off) configured = process().configured_trace();
     outputs.setting = configured.setting;
     trace.has_complained = true;  // no warning on stderr: the cluster log already reports an unwritable trace file
   }
@@ -175,7 +172,7 @@ Watch::Watch(const char* prototype, std::span<const Word> arguments) noexcept {
       (void)try_callback([&] { observer(name.c_str()); });
     }
     Trace& trace = trace_of_process();
-    Outputs outputs = outputs_of(trace, name_in(prototype).starts_with("ClusapiTest"));
+    Outputs outputs = outputs_of(trace);
     if (outputs.calls && !is_under_test(prototype)) outputs.calls.reset();
     if (outputs.setting.is_on || outputs.calls || trace.explored)
       begun_ = std::make_unique<Begun>(trace, std::move(outputs), prototype, arguments);
