@@ -8,6 +8,7 @@
 #include "messages.hpp"
 #include "properties.hpp"
 #include "task_options.hpp"
+#include "tasks/networks.hpp"
 #include "tasks/roles.hpp"
 #include "tasks/virtual_machines.hpp"
 #include "unused_options.hpp"
@@ -91,12 +92,20 @@ bool has_own_resources(DWORD group_type) {
          group_type == ClusGroupTypeVirtualMachine || scales_out(group_type);
 }
 
-void advise_of_unused_parts(const Call& call, const tasks::RoleRequest& role) {
+void advise_of_unused_parts(const Call& call, const tasks::Handle& cluster, const tasks::RoleRequest& role) {
   if (role.defaults == tasks::Defaults::Minimal)
     return advise_if_given(call, "--ignore-network", "only --windows-defaults adds addresses by itself");
   if (scales_out(role.kind) || role.kind == ClusGroupTypeVirtualMachine)
     for (const char* option : {"--ip", "--ignore-network"})
       advise_if_given(call, option, "a role of this --type has no address of its own");
+  for (const std::string& each : scales_out(role.kind) ? tasks::Texts() : role.addresses) {
+    const tasks::Address address = tasks::read_address(each);
+    if (!address.has_prefix) continue;
+    const std::vector<tasks::Network> networks = tasks::networks_of(cluster);
+    const tasks::Network* const network = tasks::client_network_of(networks, address.ip);
+    if (network != nullptr && network->subnet.prefix != address.prefix)
+      advise("The prefix of " + each + " has no effect, because --windows-defaults takes that of the network.");
+  }
   const ServiceKind* const service = service_kind_of(call);
   if (service && has_own_resources(role.group_type.value_or(ClusGroupTypeUnknown)))
     advise(std::string(service->option) + " replaces the resources that --windows-defaults adds for this --type. " +
@@ -139,7 +148,7 @@ int create_group(const Call& call) {
       failed.hint = "The group is incomplete. Delete it: clusctl group delete --force " + for_shell(role.name);
     throw;
   }
-  advise_of_unused_parts(call, role);
+  advise_of_unused_parts(call, cluster, role);
   return kDone;
 }
 

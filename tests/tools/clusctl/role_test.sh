@@ -59,7 +59,9 @@ role_warns_of_options_without_effect() {
   expect_err '--service replaces the resources'
   succeeds role create Web --ip 10.0.0.53 --ignore-network 10.9.0.0/24
   expect_err 'no effect, because only --windows-defaults'
-  does role create Share --windows-defaults --type FileServer --ip 10.0.0.54
+  succeeds role create Narrow --windows-defaults --ip 10.0.0.56/16
+  expect_err 'prefix of 10.0.0.56/16 has no effect'
+  does role create Share --windows-defaults --type FileServer --ip 10.0.0.54/24
   does role create Daemon --windows-defaults --type GenericService --service httpd --ip 10.0.0.55
 }
 
