@@ -44,7 +44,8 @@ bool is_local(std::string_view host);
 
 // Returns whether `host` names a simulated computer, whose root\cimv2 this engine serves.
 bool is_simulated_computer(const std::string& host);
-// Throws a Failure if the simulated computer `host` is unreachable.
+// Throws a Failure if the simulated computer `host` is off, or in strict mode if it is cut off from the network. The
+// name of an offline role fails too.
 void reach_computer(const std::string& host);
 
 // Returns whether the user has turned on this rule of strict mode, so that calls which Windows rejects fail here too.
@@ -53,7 +54,7 @@ bool is_selected(Leniency leniency);
 // and otherwise records a warning. `call` names the call, and `remedy` says how to fix it.
 void refuse(Leniency leniency, const Failure& failure, const std::string& call, const std::string& remedy);
 
-// Returns whether the computer has root\MSCluster. Having the clustering feature is enough, even without a cluster.
+// Returns whether the computer is reachable and has root\MSCluster, for which the clustering feature is enough.
 bool has_namespace(const Target& target);
 void require_namespace(const Target& target);
 
@@ -67,8 +68,8 @@ Instance get_object(const Target& target, const Instance& path);
 
 void modify_instance(const Target& target, const Instance& path, const NamedValues& changes);
 
-// Returns whether a WMI method's parameter is ignored. Only the embedded object "Parameters" is, because no simulated
-// resource reads it.
+// Returns whether a WMI method's parameter is the embedded object "Parameters". Its argument is dropped unchecked,
+// because no simulated resource reads it.
 bool is_ignored(const Member& parameter);
 
 // Validates a method's arguments, and returns them converted to the declared types. Does not call the method.

@@ -131,7 +131,7 @@ std::string reply_to(const char* request, int (*is_cancelled)()) try {
 #pragma GCC visibility push(default)
 #endif
 
-// Performs a JSON request, and passes the JSON reply to `take`. If memory runs out, `take` is not called.
+// Performs a JSON request, and passes the JSON reply to `take`. If memory runs out, `take` might not be called.
 extern "C" void ClusapiCimRequest(const char* request, int (*is_cancelled)(), void (*take)(const char*, int)) try {
   const std::string reply = clus::cim::reply_to(request, is_cancelled);
   if (std::in_range<int>(reply.size())) take(reply.data(), static_cast<int>(reply.size()));

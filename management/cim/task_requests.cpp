@@ -196,7 +196,7 @@ Json reply_to_task(const char* text, Caller caller) try {
 using ClusapiTextSink = void (*)(const char*, int);
 
 // Runs the management task, such as creating a cluster, that the JSON `request` describes, and passes the JSON reply to
-// `take`. If memory runs out, `take` is not called. All callbacks run on the caller's thread.
+// `take`. If memory runs out, `take` might not be called. All callbacks run on the caller's thread.
 extern "C" void ClusapiTaskRequest(const char* request, int (*is_cancelled)(), ClusapiTextSink warn,
                                    PCLUSTER_SETUP_PROGRESS_CALLBACK progress, ClusapiTextSink take) try {
   const auto give = [](ClusapiTextSink sink, const std::string& text) {

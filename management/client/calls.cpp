@@ -119,7 +119,7 @@ Texts read_names(const std::function<DWORD(DWORD, WCHAR*, DWORD*)>& read) {
 void read_items(const std::function<DWORD(DWORD, void*, DWORD*)>& read, const std::function<void(const void*)>& take) {
   std::vector<std::byte> item(4096);
   for (DWORD index = 0;;) {
-    item[0] = std::byte{1};  // each enumeration item begins with its version, which must be 1
+    item[0] = std::byte{1};  // each enumeration item begins with its structure version, 1
     auto cb = static_cast<DWORD>(item.size());
     const DWORD code = read(index, item.data(), &cb);
     if (code == ERROR_NO_MORE_ITEMS) return;

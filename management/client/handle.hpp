@@ -27,7 +27,8 @@ class Handle {
   HRESOURCE resource() const { return as<HRESOURCE>(); }
   HGROUPSET set() const { return as<HGROUPSET>(); }
 
-  // Open another object of this cluster. try_open() returns nothing if the object is not found.
+  // Open another object of this cluster. try_open() returns nothing if the object is not found. Resource types and
+  // affinity rules have no API handle, so opening them does not check that they exist.
   Handle open(CLUSTER_CONTROL_OBJECT kind, const std::string& name) const { return {cluster(), kind, name}; }
   std::optional<Handle> try_open(CLUSTER_CONTROL_OBJECT kind, const std::string& name) const;
 

@@ -1,5 +1,5 @@
 /* libclusapi-preload.so: gives a Linux process the name and the domain of the computer in CLUSAPI_COMPUTER_NAME.
- * Without that variable, each function forwards to the C library. `clusctl run` loads this library into every
+ * Without that variable, the process sees the real name and domain. `clusctl run` loads this library into every
  * process, so it has no other dependencies. */
 #include <dlfcn.h>
 #include <errno.h>

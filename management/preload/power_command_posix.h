@@ -1,8 +1,8 @@
 #pragma once
 /* Recognizes the command lines that shut Linux down, also behind wrappers such as sudo.
  *
- * Only programs in the system's folders count, so a test's own stub named "reboot" still runs. This code runs after
- * vfork(), so it neither allocates nor locks. */
+ * Only programs in the system's folders count, so a test's own stub named "reboot" still runs. Behind a wrapper, a
+ * name without a slash always counts. This code runs after vfork(), so it neither allocates nor locks. */
 #include <stdbool.h>
 
 typedef enum {

@@ -6,8 +6,8 @@
 //   the program's node  simulated        system, plus MSCluster   see own_node.hpp   system
 //   other simulated     simulated        simulated                simulated          do not exist
 //
-// clusapi decides which host names are simulated. The system's WMI is never asked to connect to such a name. Any thread
-// may call these functions.
+// clusapi decides which host names are simulated. The system's WMI never connects to such a name. Any thread may call
+// these functions.
 #include <windows.h>
 
 #include "cim/engine.hpp"

@@ -2,8 +2,8 @@
 // Finds the instances that WMI associations link. An association has two keys, and the parameter `end` says which one
 // refers to the starting instance: 0 for GroupComponent or Antecedent, and 1 for the other key.
 //
-// The cluster stores no associations, so each is derived from an enumeration or an owner. That may work in only one
-// direction; the reverse direction then tests every candidate. Results borrow the Connection of `start`.
+// The cluster stores no associations, so each is derived, mostly from an enumeration or an owner. That may work in only
+// one direction; the reverse direction then tests every candidate. Results borrow the Connection of `start`.
 #include "cim/provider/subject.hpp"
 
 namespace clus::cim {

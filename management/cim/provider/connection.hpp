@@ -18,7 +18,7 @@ class Connection {
   const Handle& cluster();
   HCLUSTER raw() { return cluster().as<HCLUSTER>(); }
   Handle open(CLUSTER_CONTROL_OBJECT kind, const std::string& name) { return {raw(), kind, name}; }
-  // Opens a cluster object by name or ID. Returns nullopt if there is no such object.
+  // Opens a cluster object by name or ID. Returns nullopt if it is missing; types and affinity rules are not checked.
   std::optional<Handle> try_open(CLUSTER_CONTROL_OBJECT kind, const std::string& name);
 
   const RegistryKey& registry();

@@ -54,7 +54,7 @@ struct MethodBody {
 std::span<const MethodBody> object_methods();     // methods of nodes, groups and resources
 std::span<const MethodBody> creation_methods();   // methods that create or delete groups, resources and types
 std::span<const MethodBody> placement_methods();  // methods of group sets and affinity rules
-std::span<const MethodBody> cluster_methods();    // methods of MSCluster_Cluster
+std::span<const MethodBody> cluster_methods();    // methods that create, change or destroy the cluster
 std::span<const MethodBody> control_methods();    // methods that send a single control code
 std::span<const MethodBody> storage_methods();    // methods of disks, CSVs and Storage Spaces Direct
 std::span<const MethodBody> fault_domain_methods();

@@ -26,7 +26,7 @@ class Properties {
 };
 
 // These set a cluster object's common or private properties with a single control code. Each value is converted to the
-// property's existing format, and null restores the default.
+// property's existing format. Null removes the stored value, so that any default applies.
 void set_common(const Handle& handle, const NamedValues& values);
 void set_private(const Handle& handle, const NamedValues& values);
 

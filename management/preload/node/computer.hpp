@@ -73,7 +73,7 @@ class Computers {
   // Returns the status of the computer that answers to `name`, which may begin with backslashes.
   ComputerStatus status(const std::wstring& name) const;
   // Returns a computer's status as a network request would: throws RPC_S_SERVER_UNAVAILABLE if another simulated
-  // computer is unreachable.
+  // computer is unreachable. A network partition counts only in strict mode.
   ComputerStatus reach(const std::wstring& name) const;
   // Return a computer's services, and its major and minor Windows version. Both throw if another node is unreachable.
   std::vector<ServiceFacts> services(const std::wstring& computer) const;
@@ -108,7 +108,7 @@ bool is_local_machine(const std::wstring& machine);
 bool has_state_folder();
 
 // Returns the status of the simulated computer that `machine` names, or nothing for a real computer. Throws a Refusal
-// with the code `if_unreachable` if the simulated computer does not answer.
+// with the code `if_unreachable` if the simulated computer is unreachable, as Computers::reach() defines it.
 std::optional<ComputerStatus> reach_simulated(const std::wstring& machine, DWORD if_unreachable);
 
 }  // namespace clus::preload

@@ -12,7 +12,7 @@ namespace clus::preload::names {
 
 inline std::wstring own_domain() { return Computers().status(own_name()).domain; }
 
-// Returns the network name that the cluster passes to a role's program in the _CLUSTER_NETWORK_* variables, or "". The
+// Returns the network name that a resource passed to this program in the _CLUSTER_NETWORK_* variables, or "". The
 // program sees that name as its computer name. Source: Microsoft, "GetHostNameW".
 inline std::wstring network_name_in(COMPUTER_NAME_FORMAT format) {
   constexpr const wchar_t* kVariables[] = {L"_CLUSTER_NETWORK_NAME_", L"_CLUSTER_NETWORK_HOSTNAME_",

@@ -3,7 +3,7 @@
 // CLUSAPI_REMOTE_SESSION set. powershell/src/Computer/Guard covers cmdlets. The aim is to stop careless scripts, not
 // hostile scripts.
 //
-// 1. A Windows program that changes the system is terminated before its first instruction, however it was started.
+// 1. A known Windows tool that would change the system is terminated at startup, however it was started.
 // 2. Any other program opens the host's keys and services without write access, so Windows itself rejects changes.
 //
 // CLUSAPI_ALLOW_ON_HOST lifts both rules for the programs and subjects that it lists. Rule 2 also applies outside a

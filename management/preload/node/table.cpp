@@ -53,8 +53,8 @@ NodeHook of_node(const Exporter& exporter, const char* function) {
 
 void* WINAPI find_function(HMODULE module, const char* name);
 
-// All hooked functions. The ntdll.dll functions are hooked in the imports of kernelbase.dll. The others are hooked in
-// the imports of the program and its own DLLs, so Windows itself still sees the real name and services.
+// The hooks that simulate computers. The ntdll.dll functions are hooked in the imports of kernelbase.dll. The others
+// are hooked in the imports of the program and its own DLLs, so Windows itself still sees the real name and services.
 NodeHook node_hooks[] = {
     row<&find_function>(kernel32, "GetProcAddress"),
 
@@ -242,8 +242,8 @@ void* WINAPI find_function(HMODULE module, const char* name) {
   return nullptr;
 }
 
-// Returns whether the imports of `module` must not be hooked. That holds for our own DLLs, which need the real computer
-// names, and for system DLLs, except WScript.Network and the HTTP clients, which act only for the program.
+// Returns whether the imports of `module` must not be hooked. That holds for three of our DLLs, which need the real
+// computer names, and for system DLLs, except WScript.Network and the HTTP clients, which act only for the program.
 bool keeps_originals(HMODULE module) {
   if (module == GetModuleHandleW(nullptr)) return false;
   const auto is_among = [module](std::initializer_list<const wchar_t*> files) {

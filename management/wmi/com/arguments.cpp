@@ -10,8 +10,8 @@ void check_flags(const char* method, LONG flags, LONG allowed) {
               method, "Pass only the flags that the method's reference page lists.");
 }
 
-// Refuses the credentials that Microsoft's "IWbemLocator::ConnectServer" forbids: a user name for a local connection, a
-// malformed authority, or a domain in both the authority and the user name.
+// Checks for the credentials that Microsoft's "IWbemLocator::ConnectServer" forbids: a user name for a local
+// connection, a malformed authority, or a domain in both the authority and the user name.
 void check_credentials(bool is_local, const std::string& user, const std::string& authority) {
   if (is_local && !user.empty())
     cim::refuse(Leniency{"wmi-local-credentials"},

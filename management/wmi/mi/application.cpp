@@ -1,5 +1,5 @@
-// Implements MI_Application. Where Windows has its own MI library, that library creates the option objects and input
-// instances, because the client may later use them in an operation that is forwarded to it.
+// Implements MI_Application. Where Windows has its own MI library, that library creates the option objects and the
+// instances not based on one of our MI_Classes, because the client may later use them in a forwarded operation.
 #include "preload/wmi.hpp"
 #include "wmi/mi/errors.hpp"
 #include "wmi/mi/operation.hpp"
