@@ -198,8 +198,8 @@ void AgentProber::collect(Job& job, model::AgentProbe& probe) {
     if (probe.owes_stop && job.lingers) distrust_absence(state);
     if (!job.monitor.cancel.stop_requested()) {
       job.excusers = excusers;
-      // A failed probe leaves `is_absent` as it is. That is safe: its unknown state blocks the role until a stop
-      // succeeds.
+      // A failed probe leaves `is_absent` as it is. That is safe: its unknown state blocks the role until a probe or
+      // stop succeeds.
       if (!state.is_unknown) job.is_absent = job.lingers && !state.runs.value_or(true);
       if (state.runs.has_value()) job.confirmed_ms.reset();
       note_state(job, probe, state);

@@ -7,9 +7,10 @@
 //   - Each probe yields a result by its timeout, even if the agent cannot be killed.
 //   - A failed probe does not undo an earlier "running". Only "not running", a reboot, a start on this machine or
 //     root's confirmation does.
-//   - After a failed probe, the state is unknown. If a start elsewhere is waiting, the agent's "stop" runs to settle
-//     the state. If that stop fails, the resource is stuck and can get this machine fenced, unless the start is on the
-//     resource's last owner. Before a resource's first start, only a stop that hangs makes it stuck.
+//   - A failed probe leaves a resource that requires fencing in an unknown state, unless its agent cannot work here. If
+//     a start elsewhere is waiting, the agent's "stop" runs to settle the state. If that stop fails, the resource is
+//     stuck and can get this machine fenced, unless the start is on the resource's last owner. Before a resource's
+//     first start, or after its properties have changed, only a stop that hangs makes it stuck.
 //   - Once a stop has failed, "not running" no longer settles the state. A repeated stop does so only as
 //     runner/core/agent_rules.hpp permits. That also holds for a new resource with the same lock.
 //   - A start on this machine first cancels the probes of its lock, so the cluster's own resource is never reported.

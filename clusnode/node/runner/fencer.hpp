@@ -3,7 +3,7 @@
 // lost machine that blocks a start, and of its own machine after a failed stop. It also executes stored requests with
 // the devices in its fencing.json.
 //
-//   - The Fencer lives in the lease holder's process, so it acts only while this machine is with the majority.
+//   - The Fencer lives in the lease holder's process, so it acts only until this machine's lease ends.
 //   - It makes no request unless some running machine has a device for the target.
 //   - It has its own thread, plus one per attempt. The public methods are thread-safe, and never wait for an agent.
 #include "node/daemon/rounds.hpp"

@@ -100,8 +100,8 @@ bool MachineHands::lingers(const model::Assignment& assignment) {
   return grant != nullptr && tools_.processes.lingers(*grant).value_or(true);
 }
 
-// Acquires an OCF agent's lock, and waits until the other nodes' probes show that the resource does not run there. The
-// lock is written twice: to request the probes, and again directly before the start.
+// Acquires an OCF agent's lock and, if the resource requires fencing, waits until the other nodes' probes show that it
+// does not run there. The lock is written twice: to request the probes, and again directly before the start.
 Result<runner::Hands::Claim> MachineHands::claim_agent(const model::Assignment& assignment, runner::Grant grant) {
   const auto held = holdings_.find(assignment.resource_id);
   auto inquiry = held != holdings_.end() && held->second.grant.lock == grant.lock ? held->second.inquiry : std::nullopt;
@@ -127,8 +127,8 @@ Result<runner::Hands::Claim> MachineHands::claim_agent(const model::Assignment& 
   return claim_lock(assignment, grant);
 }
 
-// Acquires a resource's lock, first arming the watchdog if the resource requires fencing. Waits while an earlier
-// lease's locks depend on the watchdog: other machines rely on its expiry, so it must not be fed.
+// Acquires a resource's lock, first arming any configured watchdog if the resource requires fencing. Arming waits while
+// an earlier lease's locks depend on the watchdog: other machines rely on its expiry, so it must not be fed.
 Result<runner::Hands::Claim> MachineHands::claim_lock(const model::Assignment& assignment, const runner::Grant& grant) {
   runner::Lock wanted{.name = grant.lock,
                       .cluster_id = assignment.cluster_id,

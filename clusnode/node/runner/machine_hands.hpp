@@ -64,7 +64,8 @@ class MachineHands final : public runner::Hands {
   // the Fencer, applies root's stop confirmations, and disarms an unneeded watchdog.
   void tidy(runner::Foreman& foreman);
 
-  // Returns a warning for each lock that may never be released without a fence, a reboot or root's confirmation.
+  // Returns a warning for each lock that is kept because its resource requires fencing, and has failed to stop or is no
+  // longer permitted by the allowlist.
   std::vector<model::Readiness::Warning> describe_kept_locks(const runner::Foreman& foreman) const;
 
   // Reports the resources that the cluster lists as failed to terminate, but that have since stopped, so that their

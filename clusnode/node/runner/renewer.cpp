@@ -104,7 +104,7 @@ void Renewer::keep_renewing(const std::stop_token& stop) {
   }
 }
 
-// While a lease renewal is overdue, sends extra renewals to every etcd member, because a member with a stalled disk
+// While a lease renewal is overdue, sends extra renewals to every etcd voter, because a member with a stalled disk
 // accepts a request and never answers. No renewal waits for another, so delays do not add up.
 void Renewer::watch_renewals(const std::stop_token& stop) {
   runner::raise_thread_priority(runner::Priority::Leases);

@@ -1,7 +1,7 @@
 #pragma once
-// Access to the cluster state for the runner and root's commands. Reads use the daemon's local replica, but writes go
-// directly to etcd. So the daemon need not accept writes to locks and leases, and its restart does not interrupt
-// renewals.
+// Access to the cluster state for the runner and root's commands. Reads use the daemon's local replica, except in
+// builds with the system's SQLite. Writes go directly to etcd, so the daemon need not accept writes to locks and
+// leases, and its restart does not interrupt renewals.
 #include <functional>
 #include <memory>
 

@@ -6,8 +6,8 @@
 
 namespace clus::node {
 
-// Makes the kernel send ARP or neighbor solicitations to the hosts that do not answer the daemon's probes. Throws on
-// failure.
+// Makes the kernel send ARP or neighbor solicitations to the hosts that do not answer the daemon's probes. Throws if
+// the kernel's tables cannot be read.
 void solicit_silent_hosts(SiteLine& site);
 
 }  // namespace clus::node

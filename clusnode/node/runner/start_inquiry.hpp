@@ -1,6 +1,6 @@
 #pragma once
-// Decides when an OCF agent that has its lock may start. The start waits for the other nodes' probes, for the end of
-// this machine's own probe, and for a new resource's advised timeouts. The wait for other nodes is unlimited. A hanging
+// Decides when an OCF agent that has its lock may start. The start waits for the end of this machine's own probe, for a
+// new resource's advised timeouts and, if it requires fencing, without limit for the other nodes' probes. A hanging
 // local agent delays the start only for a while, so that the start can fail and the role can move.
 //
 // MachineHands keeps one StartInquiry per waiting start, in the main thread.

@@ -28,7 +28,7 @@ struct Adoption {
 void sort_providers_first(std::vector<Leftover>& leftovers);
 
 // Selects, among the resources left by an earlier lease, those that may be stopped, and keeps their order. Omits each
-// resource that is no longer in the allowlist, and its providers.
+// resource that is no longer in the allowlist or whose agent is missing or unsafe, and its providers.
 std::vector<Adoption> plan_adoptions(const std::vector<Leftover>& leftovers, runner::Permissions& permissions);
 
 // Returns the resources for which an earlier lease has left these locks, providers before their dependents.

@@ -113,8 +113,8 @@ Outcome AgentRules::terminate() {
 
 bool AgentRules::accepts_confirmation() { return is_confirmed_.exchange(false) && accepts_absence(true); }
 
-// Returns whether "monitor" finds the resource gone, and if so clears the record of its failed stop. After root's
-// confirmation, any result but "running" will do.
+// Kills the resource's processes, and returns true if they exit and "monitor" finds the resource gone, which clears the
+// record of its failed stop. After root's confirmation, any result but "running" will do.
 bool AgentRules::accepts_absence(bool is_confirmed) {
   // All processes must exit before "monitor" runs: a blocked umount has already left the mount table, but may still
   // write.

@@ -5,8 +5,9 @@
 // times out or is killed, a stop is *owed*: the lock stays until the machine is fenced or rebooted, or root confirms
 // the stop. agent_rules.cpp has the two exceptions, each with its safety argument. Do not add one without an argument.
 //
-// Such an agent's processes and its running action outlast the runner. The next runner waits for that action, and kills
-// the processes only after a stop. Killing a server first could make the stop skip the resource's other parts.
+// In a cgroup, such an agent's processes and a running start or stop outlast the runner. The next runner waits for that
+// action, and kills the processes only after a stop. Killing a server first could make the stop skip the resource's
+// other parts.
 //
 // The driver of an agent owns one AgentRules, and calls it as driver.hpp describes. AgentRules has no clock and starts
 // no process, so tests can run it against a model of an agent.

@@ -25,7 +25,7 @@ class Closer {
   bool knows(const model::Shift& shift) const;
 
   // Returns when to close the next lease, unless a renewal arrives. Leases that expire moments apart are closed
-  // together, so that a dead machine's vote and groups do not go to another that died with it.
+  // together, so that a dead machine's groups do not go to another that died with it.
   std::optional<Millis> next_ms() const;
   std::optional<Closing> due(Millis now_ms) const;
   void hear(const Closing& closing, const store::TxnResult& result, Millis now_ms);

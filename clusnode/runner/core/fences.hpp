@@ -10,7 +10,7 @@
 //
 //   - A fence never costs the majority. begin() counts no voter whose own fence has begun or is in doubt, and is
 //     committed only if no request has changed since it was read.
-//   - A request names the lock or probe result that makes it necessary. begin() commits only while that is unchanged.
+//   - Except for a test, begin() commits only while the lock or probe result that justifies the fence is unchanged.
 //   - A lock is freed only if it was read before the power went off, is unchanged, and its lease has been closed.
 //   - Every change of a request or lock is guarded by its revision, so a stale view or a late message changes nothing.
 //
@@ -67,8 +67,8 @@ bool is_abandoned_test(const FenceView& view, const model::Fence& fence);
 
 Result<FenceView> read_fence_view(store::Store& store);
 
-// Creates and executes fence requests on behalf of one lease. request() and begin() return Aborted, and change nothing,
-// if the rows on which they rely have changed since `view` was read.
+// Creates and executes fence requests on behalf of one lease. request() returns Aborted, and changes nothing, if the
+// target's request has changed since `view` was read. begin() also guards all requests, both leases and the reason.
 class Fences {
  public:
   struct Attempt {

@@ -245,8 +245,8 @@ void FloatingAddresses::fit_all() {
   }
 }
 
-// Adds the address or updates its lifetime, so that it expires by the lease's deadline. Removes the address if it would
-// otherwise outlive that deadline.
+// Adds the address or updates its lifetime, so that it expires by `until_ms_`, the deadline from prolong(). Removes the
+// address if it would otherwise outlive that deadline.
 void FloatingAddresses::fit(Held& held) try {
   while (!held.failure) {
     const Millis now_ms = boot_time_ms();

@@ -1,7 +1,7 @@
 #pragma once
 // Adds, maintains and removes the cluster's floating IP addresses on this machine. May be used from several threads.
 //
-//   - An address is in the kernel only between hold() and release(), and expires by the lease's deadline.
+//   - An address is in the kernel only between hold() and release(), and expires by the deadline given to prolong().
 //   - One mutex covers each clock reading together with the netlink call that uses it. Nobody waits while holding it.
 //   - A watcher thread follows link changes and repeats announcements. Only that thread reports failures by Voice.
 #include <condition_variable>

@@ -1,5 +1,5 @@
 #pragma once
-// Computes the lifetime of a floating address, so that the kernel has removed the address when the runner's lease ends.
+// Computes the lifetime of a floating address, so that the kernel has removed the address by a given deadline.
 #include <algorithm>
 #include <cstdint>
 #include <ctime>

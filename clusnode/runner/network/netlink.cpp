@@ -217,7 +217,7 @@ void Netlink::solicit(int link, const Ip& address, const Neighbour* entry) {
   else
     header.ndm_flags = NTF_USE;
   mnl_attr_put(request, NDA_DST, address.size(), address.bytes.data());
-  // Send the request. Ignore an error, which means that the neighbour entry is permanent or has just changed.
+  // Send the request. Ignore any error, as when the neighbour entry is permanent or has just changed.
   exchange({});
 }
 

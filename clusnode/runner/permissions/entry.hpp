@@ -57,8 +57,8 @@ bool have_same_properties(const Entry& a, const Entry& b);
 
 std::string lock_of(const Entry& entry);
 
-// Returns the permission to run an entry's program, or a refusal if its files are missing here or other users can
-// change them.
+// Returns the permission to run an entry's program, or a refusal, as when its files or its user are missing here, or
+// other users can change the files.
 Verdict grant_of(const Entry& entry);
 
 std::string digest_of(std::string_view bytes);  // the first 32 hexadecimal digits of the SHA-256 hash

@@ -1,6 +1,6 @@
 #pragma once
 // The recorder is a process between the runner and an action of an OCF resource agent. It records the action's start
-// and result even if the runner is killed meanwhile, as when its lease expires.
+// and result. In a cgroup, it does so even if the runner is killed meanwhile, as when its lease expires.
 //
 //   runner --- clusapi-action --- AGENT stop
 //

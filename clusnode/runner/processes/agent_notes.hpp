@@ -4,7 +4,7 @@
 //
 // The notes are files below /run, so they need no etcd majority, and are valid for one boot. Once they exist, they are
 // only renamed or overwritten in place, which needs no free space. The agent's driver owns them, on the resource's
-// owner or on a standby node. Methods throw a Failure.
+// owner or on a standby node. Methods throw on failure.
 #include <filesystem>
 #include <memory>
 #include <optional>
@@ -60,7 +60,7 @@ class AgentNotes {
   Recording recording_of_start() const;
   Recording recording_of_stop(bool counts) const;
 
-  // Returns whether an action of the agent is still running, even one that an earlier runner began.
+  // Returns whether an action that runs under a Recording has not ended, even one that an earlier runner began.
   bool has_running_action() const;
 
  private:

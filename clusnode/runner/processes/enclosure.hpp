@@ -31,7 +31,7 @@ struct Ending {
   std::string text() const { return ending_text(by_signal, number); }
 };
 
-// Runs and contains the processes of one resource. Methods throw a Failure, also when their token is stopped.
+// Runs and contains the processes of one resource. Methods throw on failure, also when their token is stopped.
 class Enclosure {
  public:
   struct Child;

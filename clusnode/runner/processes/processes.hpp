@@ -36,7 +36,8 @@ class Processes {
   // could say otherwise. Returns only when the action has exited, which on a hung disk may be long after the timeout.
   virtual AgentState probe(const Grant& grant, Millis timeout_ms, const std::stop_token& token) = 0;
 
-  // Returns whether the agent with this lock is running an action, even one that an earlier runner began.
+  // Returns whether a driver of the agent with this lock, even an earlier runner's, is running an action. Does not see
+  // probe(), or an agent that needs no fencing.
   virtual bool has_running_action(const std::string& lock) = 0;
 
   // Clears the record of an agent's unconfirmed stop. No driver may be using the lock.
@@ -47,8 +48,8 @@ class Processes {
   // active.
   virtual Outcome write_off(const std::string& lock) = 0;
 
-  // Returns whether the resource requires fencing, which for a unit can depend on its file. Returns nothing if systemd
-  // is busy; ask again later. Returns soon, and must always be called from the same thread.
+  // Returns whether the resource requires fencing, which for a unit can depend on its file; false if systemd fails.
+  // Returns nothing if systemd is busy; ask again later. Returns soon, and must always be called from the same thread.
   virtual std::optional<bool> lingers(const Grant& grant) = 0;
 
   // Ensures that an unmount propagates to the mount namespaces of clusapi's own processes, or returns why it would not.
