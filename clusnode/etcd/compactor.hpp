@@ -13,7 +13,7 @@ class Compactor {
   Compactor(Store& store, Kept kept) : store_(store), kept_(kept) {}
 
   // Measures the changes since the last call, and compacts the store if its history exceeds the limits. The first call,
-  // and the first after a store error, measures the whole existing history.
+  // and the first after a store error, measures the existing history, up to the limit on revisions.
   Status run();
 
  private:

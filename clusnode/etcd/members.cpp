@@ -160,8 +160,8 @@ void Members::give_back(std::unique_ptr<Line> line) {
   idle_.push_back(std::move(line));
 }
 
-// Sends a request; for a write, first checks that the member has a leader. After an error, the member has not received
-// the request.
+// Sends a request; unless it is `repeatable`, first checks that the member has a leader. After an error, the member has
+// not received the request.
 Status Members::send(Line& line, const Request& request, bool repeatable, net::Deadline& last) {
   if (const Status connected = line.http.connect(std::min(last, Clock::now() + timing_.proof)); !connected)
     return connected;
@@ -192,7 +192,7 @@ Status Members::follow_leader(Line& line, net::Deadline& last) {
 }
 
 // Waits for the response while the member keeps the leader that it had when the request was sent. A leader change
-// usually loses the request, which the member itself would report only after 7 seconds.
+// usually loses the request, which the member itself would report only after more than 5 seconds.
 Result<net::Answer> Members::await_answer(Line& line, net::Deadline& last) {
   std::optional<Line> other;
   for (const auto longest = Clock::now() + timing_.longest; Clock::now() < longest;) {

@@ -2,11 +2,12 @@
 // Sends requests to an etcd cluster, using one member until it fails. A request ends with a response, a rejection,
 // Unavailable or, for a write, OutcomeUnknown.
 //
-// - A write is sent only to a member that has just shown that it has a leader, so writes are rarely lost.
 // - A request waits up to kPatience for a leader, and then fails with Unavailable.
-// - An idempotent request is retried on any member. Any other write is never resent if it may have been applied.
-// - etcd can apply the write that exceeds its quota and still report an error. So a write fails with DiskFull only if
-//   the revision is unchanged, and otherwise with OutcomeUnknown.
+// - An idempotent request is retried on any member.
+// - Any other write is sent only to a member that has just shown that it has a leader, so it is rarely lost. It is
+//   never resent if it may have been applied.
+// - etcd can apply the write that exceeds its quota and still report an error. So a write that is not idempotent fails
+//   with DiskFull only if the revision is unchanged, and otherwise with OutcomeUnknown.
 #include <atomic>
 #include <chrono>
 #include <memory>

@@ -39,8 +39,8 @@ class Keeper {
   Keeper(Inputs inputs, const std::string& term)
       : inputs_(std::move(inputs)), store_(inputs_.store, kKeeperKey, term) {}
 
-  // Updates all clusters; call it several times a second. An error in one cluster is logged and does not block the
-  // others. Returns Aborted if a write finds that this term is over.
+  // Updates all clusters whose nodes are machines; call it several times a second. An error that concerns only one
+  // cluster is logged and does not block the others. Returns Aborted if a write finds that this term is over.
   Status round();
 
   // Returns how long the caller may wait before the next round() if the store does not change.

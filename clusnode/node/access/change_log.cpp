@@ -52,8 +52,8 @@ class Summary {
  private:
   static constexpr std::size_t kMostNamed = 5;
 
-  // Returns whether `key` is a sequence key, which transactions update only to signal a change. The log names it only
-  // if nothing else has changed.
+  // Returns whether `key` is a sequence key, which transactions update only to signal a change. The log names a
+  // transaction's first sequence key only if nothing else has changed.
   static bool is_signature(std::string_view key) {
     constexpr std::size_t kId = 2;  // offset of the cluster ID, after "c/"
     if (key == model::keys::kSeq) return true;

@@ -14,8 +14,8 @@ class Managers {
   Managers();  // looks up the group clusapi now
   explicit Managers(gid_t group) : group_(group) {}
 
-  // Returns whether the client may change real clusters. Uses the process's groups on a Unix socket. Over TCP only the
-  // user is known, so the groups come from the user database.
+  // Returns whether the client is a local user who may change real clusters. Uses the process's groups on a Unix
+  // socket. Over TCP only the user is known, so the groups come from the user database.
   bool include(const net::Peer& peer) const;
 
  private:

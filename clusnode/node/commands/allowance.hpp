@@ -23,7 +23,8 @@ struct AllowOptions {
   bool is_role = false;  // `resource` names a group; allow all its real resources
 };
 
-void check_ranges(const Files& files, const Ranges& ranges);  // throws if `ranges` or the allowlist is invalid
+// Throws if `ranges` or the allowlist is invalid. Checks nothing if `ranges` is empty.
+void check_ranges(const Files& files, const Ranges& ranges);
 void allow_ranges(const Files& files, const Ranges& ranges, bool is_dry_run = false);
 
 // Shows the allowlist entries that a resource or role needs, and adds them after confirmation. Adds exactly what was

@@ -15,7 +15,7 @@ namespace clus::node {
 // ordering cycle and dependencies outside the cluster's control. `listed` already includes the unit.
 void check_unit(const Files& files, const std::string& name, const std::set<std::string>& listed);
 
-// Returns a warning for each mount or service that the unit pulls in outside the cluster's control.
+// Returns a warning for each mount, swap area or service that the unit pulls in outside the cluster's control.
 std::vector<std::string> dangers_of_unit(const Files& files, const std::string& name,
                                          const std::set<std::string>& listed);
 

@@ -1,8 +1,9 @@
 #pragma once
 // The paths of clusnode's files, and safe access to them. Failures are thrown.
 //
-// Without --root, the folders of data(), run() and log() belong to the system user, who can put anything there. Inside
-// them, root follows no symbolic links, and gives what it writes to the folder's owner.
+// Without --root, the folders of data(), run() and log() belong to the system user, who can put anything there. When
+// root uses the functions below inside them, it follows no symbolic links, and make_folder() and write_file() give what
+// they create to the folder's owner.
 #include <sys/types.h>
 
 #include <filesystem>

@@ -167,7 +167,7 @@ void add_health(Metrics& metrics, const model::Health& health) {
                 each.urgency);
 }
 
-// Adds the metrics for the etcd voters, each cluster's health, and the nodes, networks, groups and resources of this
+// Adds the metrics for the etcd voters, the health of each cluster whose nodes are machines, and the objects of this
 // machine's cluster. Other clusters' objects are omitted, because windows_exporter's metrics have no cluster label.
 void add_site(Metrics& metrics, model::Context context, const std::string& machine) {
   const model::SiteVoters voters = stored_voters(context.store);

@@ -1,7 +1,7 @@
 #pragma once
-// Saves a site's state to a backup file, and loads it into a new store. A backup omits what belongs to the machines and
-// to running programs: the machine list, heartbeat keys, interfaces, readiness reports, fence requests, probe results,
-// the election key, and the keys of calls in progress. Failures are thrown.
+// Saves a site's state to a backup file, and loads it into a new store. The saved keys omit what belongs to the
+// machines and to running programs: the machine list, heartbeat keys, interfaces, readiness reports, fence requests,
+// probe results, the election key, and the callers' liveness keys and tickets. Failures are thrown.
 #include <set>
 #include <string>
 

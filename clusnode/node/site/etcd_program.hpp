@@ -25,8 +25,8 @@ void check_etcd_fits(const EtcdProgram& program, const Settings& settings, const
 // machine joins a site or becomes a voter. For a voter, throws unless its etcd is compatible.
 void settle_etcd(Settings& settings, const Tls& tls);
 
-// Returns the command that runs etcd in `folder`, without flags. The command has a clean environment, because etcd
-// treats every ETCD_* variable as a flag.
+// Returns the command that runs etcd in `folder`, without flags. The command inherits only a few environment variables,
+// because etcd treats every ETCD_* variable as a flag.
 Command etcd_command(const Path& program, const Path& folder, const std::vector<std::string>& variables = {});
 
 // Returns the path of the file that records the etcd version last started on this machine.

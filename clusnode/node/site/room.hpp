@@ -24,8 +24,8 @@ class Room {
   // nearly full despite that limit, because one unhealthy machine must not stop the site.
   std::optional<Capacity> demand() const;
 
-  // Records another machine's capacity limit. The limit still applies while that machine is down, until it leaves the
-  // site.
+  // Records another machine's capacity limit, in memory. The limit still applies while that machine is down, until it
+  // leaves the site or this daemon restarts.
   void note_demand(const Machine& machine, const std::optional<Capacity>& demand);
   void keep_only(const Roster& roster);
 

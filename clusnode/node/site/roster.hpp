@@ -39,7 +39,7 @@ struct Roster {
   std::vector<Machine> machines{};  // in the order in which they joined
 
   // Machines of the sites that a restore or recovery has replaced with this one, until a machine joins at the same
-  // address. They are polled, because they may have recovered separately.
+  // address or `clusnode leave NAME` drops them. They are polled, because they may have recovered separately.
   std::vector<Machine> former{};
 
   const Machine* find(const std::string& name) const;  // ignores case; returns null if not found

@@ -30,8 +30,8 @@ struct Dismissal {
 
 Dismissal taken_out(const Settings& settings, const Roster& site);
 
-// Returns why this machine no longer belongs to its site, or nothing. A daemon's list may be stale, so a removal counts
-// only if an etcd majority confirms it.
+// Returns why this machine no longer belongs to its site, or nothing. One daemon's answer proves that the site was
+// replaced. But its machine list may be stale, so a removal counts only if an etcd majority confirms it.
 std::optional<Dismissal> judge_standing(const Settings& settings, const std::vector<Sighting>& sightings,
                                         const Tls& tls);
 

@@ -35,7 +35,7 @@ class Supervisor {
   const Files& files_;
   Settings settings_;  // this machine's settings, with the latest saved list of machines
   const net::SiteKeys& keys_;
-  std::optional<PeerProxy> proxy_;  // lets etcd reach its peers over other networks; only if the machine has several
+  std::optional<PeerProxy> proxy_;  // lets etcd reach its peers at their fallback addresses; absent if not needed
   std::optional<Member> member_;
   Clock::time_point started_{}, next_start_{};
   std::chrono::seconds pause_{0};
