@@ -1,4 +1,4 @@
-"""The command `clusctl` that pip installs. It starts the program inside the package."""
+"""The entry point of the `clusctl` command that pip installs. It runs the native executable bundled in the wheel."""
 import os
 import signal
 import subprocess
@@ -12,12 +12,14 @@ def main() -> int:
     command = [str(program), *sys.argv[1:]]
     try:
         if sys.platform == "win32":
-            for number in (signal.SIGINT, signal.SIGBREAK):  # The console sends these to the program, too.
+            # Leave Ctrl+C and Ctrl+Break to the child process, which gets them from the console, too.
+            for number in (signal.SIGINT, signal.SIGBREAK):
                 signal.signal(number, signal.SIG_IGN)
             status = subprocess.call(command)
-            return status - (1 << 32) if status >= 1 << 31 else status  # sys.exit takes a signed number
+            return status - (1 << 32) if status >= 1 << 31 else status  # sys.exit needs a signed 32-bit value
         else:
-            for number in (signal.SIGPIPE, signal.SIGXFSZ):  # Python ignores these, and the program would inherit that.
+            # Python ignores these signals. Restore their defaults, or clusctl would still ignore them after the exec.
+            for number in (signal.SIGPIPE, signal.SIGXFSZ):
                 signal.signal(number, signal.SIG_DFL)
             os.execv(program, command)
     except OSError as error:

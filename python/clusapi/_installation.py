@@ -1,4 +1,4 @@
-"""Where the library and clusctl are in the installation that this package belongs to."""
+"""Locates the native library and the clusctl program that were installed together with this Python package."""
 import pathlib
 import sys
 import sysconfig
@@ -6,7 +6,7 @@ from typing import List
 
 
 def _windows_processor() -> str:
-    """Returns the processor of this Python, which under emulation is not that of the computer."""
+    """Returns the interpreter's architecture: arm64, x64 or x86. Under emulation, it differs from the hardware's."""
     platform = sysconfig.get_platform()
     if "arm64" in platform or "aarch64" in platform:
         return "arm64"
@@ -14,13 +14,16 @@ def _windows_processor() -> str:
 
 
 def wheel_folder() -> pathlib.Path:
-    """Returns the folder in which a wheel has its binaries."""
+    """Returns the folder that holds the native binaries if this package was installed from a wheel."""
     native = pathlib.Path(__file__).resolve().with_name("_native")
     return native / _windows_processor() / "bin" if sys.platform == "win32" else native
 
 
 def folders() -> List[pathlib.Path]:
-    """Returns the folders of its libraries and programs; none for a package that was copied elsewhere."""
+    """Returns the folders to search for the native libraries and programs that were installed with this package.
+
+    The list is empty if the package is neither from a wheel nor in its usual place in an installation.
+    """
     if wheel_folder().is_dir():
         return [wheel_folder()]
     above = pathlib.Path(__file__).resolve().parent.parent

@@ -1,4 +1,4 @@
-"""What the codes of the library mean, for systems that have no texts for Win32 codes.
+"""Messages for the Win32 error codes that the library returns, for systems without FormatMessage.
 
 Written by tools/write-error-texts from src/error_table/error_texts.inc; not to be edited.
 """

@@ -6,7 +6,10 @@ from . import ClusterError
 
 
 def _message(line: str) -> Dict[str, Any]:
-    """A line of another program, such as the command of `run`, is a message without a level."""
+    """Parses one line of clusctl's standard error.
+
+    A line that is not a JSON message, such as output of the child of `clusctl run`, gets the level None.
+    """
     try:
         message = json.loads(line)
     except ValueError:
@@ -22,7 +25,9 @@ def _with_hint(message: Dict[str, Any], key: str) -> str:
 def error_of(status: int, said: str, output: str = "") -> Exception:
     messages = [_message(line) for line in said.splitlines()]
     text = "\n".join(_with_hint(each, "text") for each in messages)
-    if output.strip() and not any(each["level"] == "error" for each in messages):  # the status is a command's result
+    # Output without an error message means that the command ran, and that its exit status is a result, as with
+    # `clusctl health`. So do not read the status as a timeout or a usage error.
+    if output.strip() and not any(each["level"] == "error" for each in messages):
         return RuntimeError(f"{text}\n{output}".strip())
     if status == 2:
         return TimeoutError(text)
@@ -33,6 +38,10 @@ def error_of(status: int, said: str, output: str = "") -> Exception:
 
 
 def warnings_in(said: str) -> List[str]:
-    """Leaves out those about the scenario, whose names a later command may create. Cluster.close() checks them."""
+    """Returns the texts of the warnings in `said`, which is clusctl's standard error.
+
+    Omits warnings about unknown object names in the configured faults (topic "scenario"), because a later command may
+    create those objects. Cluster.close() reports the names that never matched.
+    """
     return [each["text"] for each in map(_message, said.splitlines())
             if each["level"] == "warning" and each.get("topic") != "scenario"]

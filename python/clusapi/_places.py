@@ -1,4 +1,7 @@
-"""Tells `clusctl explore` which line of Python makes a call, because the native stack only shows ctypes."""
+"""Reports the Python source line of each API call to `clusctl explore`, the tool that injects faults into calls.
+
+The native stack trace cannot identify the caller, because it shows only ctypes and the interpreter.
+"""
 import atexit
 import ctypes
 import json
@@ -7,7 +10,7 @@ import sys
 from typing import Any, List
 
 _PACKAGE = os.path.dirname(__file__)
-_observers: List[Any] = []  # keeps them alive
+_observers: List[Any] = []  # keeps the ctypes callback from being garbage-collected while the library can call it
 
 
 def report_to(library: Any, callback_type: Any) -> None:

@@ -6,7 +6,10 @@ import sys
 
 
 def _has_link_of_linux(path: str) -> bool:
-    """Wine hides a symbolic link of Linux from shutil, and deletes the link's target in its place."""
+    """Returns whether Python runs under Wine and `path` is, or contains, a Linux symbolic link.
+
+    Wine hides these links from shutil.rmtree, which would then delete their targets.
+    """
     if sys.platform != "win32" or not hasattr(ctypes.windll.ntdll, "wine_get_version") or os.lstat(path).st_reparse_tag:
         return False
     folder, name = os.path.split(os.path.abspath(path))
@@ -16,9 +19,9 @@ def _has_link_of_linux(path: str) -> bool:
 
 
 def remove_tree(folder: str) -> None:
-    """Deletes as much as possible. Under Wine, a folder that contains a link of Linux stays."""
+    """Deletes a folder tree, ignoring errors. Under Wine, deletes nothing if the tree has a Linux symbolic link."""
     try:
         if not _has_link_of_linux(folder):
             shutil.rmtree(folder, ignore_errors=True)
-    except OSError:  # the folder is missing, or cannot be checked
+    except OSError:  # the folder is missing or cannot be scanned for links, so leave it alone
         pass

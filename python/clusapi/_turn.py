@@ -1,8 +1,8 @@
-"""The right to the one state folder of the process.
+"""Allows only one open testing.Cluster per process, because the library can use only one folder of cluster state.
 
-A second Cluster is refused while the first is in use. But the setup of a test can fail after it has created its
-Cluster, and then nothing closes that. So the next Cluster closes one that is abandoned: it is unreachable, or the test
-or fixture that created it is over.
+Creating a second Cluster raises RuntimeError. But a test that fails may never close its Cluster, so a new Cluster
+first closes an abandoned one. A Cluster is abandoned when it is garbage-collected, when the unittest case that created
+it ends, or when the pytest test or fixture that created it fails.
 """
 from __future__ import annotations
 
@@ -26,7 +26,10 @@ def _running_test_case() -> Any:
 
 
 class Turn:
-    """`end` is the method that closes its Cluster, and that calls release()."""
+    """The exclusive right to be this process's open Cluster, held from construction until release().
+
+    `end` is a bound method that closes that Cluster and calls release(). The next Turn calls it after abandon().
+    """
 
     def __init__(self, end: Callable[[], object]) -> None:
         global holder
@@ -44,7 +47,10 @@ class Turn:
             case.addCleanup(self.abandon)
 
     def abandon(self, end: Optional[Callable[[], object]] = None) -> None:
-        """A finalizer passes the method again, because weak references are gone by then."""
+        """Marks the owning Cluster as abandoned, so that the next new Cluster closes it instead of failing.
+
+        Cluster.__del__ passes its closing method as `end`, because the weak reference to it may already be cleared.
+        """
         if holder is self:
             self._end_if_abandoned = end or self._end_if_abandoned or self._weak_end()
 

@@ -9,12 +9,12 @@ AnyLibrary = TypeVar("AnyLibrary", bound=ctypes.CDLL)
 
 
 def is_system_folder(folder: pathlib.Path) -> bool:
-    """Returns whether Windows keeps its DLLs there. An elevated command prompt starts in such a folder."""
+    """Returns whether `folder` is a Windows system folder, such as System32, whose clusapi.dll must not be used."""
     return sys.platform == "win32" and (folder / "kernel32.dll").exists()
 
 
 def search(name: str, load: Callable[[str], AnyLibrary]) -> AnyLibrary:
-    """Tries the DLL search order of Python, and then PATH. Raises OSError if neither has this project's library."""
+    """Loads this project's DLL by Python's DLL search order, or else from PATH. Raises OSError if neither has it."""
     folders = [folder for folder in map(pathlib.Path, os.get_exec_path())
                if folder.is_absolute() and os.path.isfile(folder / name) and not is_system_folder(folder)]
     problems = []
@@ -27,6 +27,7 @@ def search(name: str, load: Callable[[str], AnyLibrary]) -> AnyLibrary:
         if hasattr(library, "ClusapiGetErrorCause"):
             return library
         problems.append(f"{candidate} is the system's library, which is used only if you give its path")
-        if sys.platform == "win32":  # Otherwise later imports of that name would bind to it.
+        # Unload Windows' own DLL, or modules that later import a DLL of this name would bind to it.
+        if sys.platform == "win32":
             ctypes.WinDLL("kernel32").FreeLibrary(ctypes.c_void_p(library._handle))
     raise OSError("; ".join(problems))

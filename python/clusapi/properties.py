@@ -1,7 +1,7 @@
-"""Property lists, and the properties of objects as dictionaries.
+"""Converts cluster property lists to and from dictionaries, and reads and writes the properties of cluster objects.
 
-A `str` is a text, an `int` a DWORD, a list of `str` several texts, and `bytes` are binary. The classes here stand for
-the other formats, so that what is read can be written back as it was.
+`str` maps to the format SZ, `int` to DWORD, a list of `str` to MULTI_SZ, and `bytes` to BINARY. The subclasses in this
+module mark the other formats, so that a value that was read is written back in its original format.
 """
 from __future__ import annotations
 
@@ -14,38 +14,39 @@ from . import constants as c
 
 
 class Word(int):
-    """A number of 16 bits."""
+    """A property value of format WORD: an unsigned 16-bit integer."""
 
 
 class Long(int):
-    """A number of 32 bits with a sign."""
+    """A property value of format LONG: a signed 32-bit integer."""
 
 
 class ULargeInteger(int):
-    """A number of 64 bits."""
+    """A property value of format ULARGE_INTEGER: an unsigned 64-bit integer."""
 
 
 class LargeInteger(int):
-    """A number of 64 bits with a sign."""
+    """A property value of format LARGE_INTEGER: a signed 64-bit integer."""
 
 
 class FileTime(int):
-    """Tenths of microseconds since 1601."""
+    """A property value of format FILETIME: 100-nanosecond intervals since 1601."""
 
 
 class ExpandSz(str):
-    """A text with environment variables."""
+    """A property value of format EXPAND_SZ: a string with unexpanded %VARIABLE% references."""
 
 
 class ExpandedSz(str):
-    """Such a text after they were replaced."""
+    """A property value of format EXPANDED_SZ: a string whose environment variables have been expanded."""
 
 
 class SecurityDescriptor(bytes):
     """A self-relative security descriptor."""
 
 
-# A class stands before the one that it derives from. Numbers have their layout.
+# Maps each property format to its Python type and, for numbers, its `struct` format. Subclasses must precede their
+# base classes, because encoding takes the first type that matches.
 _FORMATS: Dict[int, Tuple[Any, str]] = {
     c.CLUSPROP_FORMAT_WORD: (Word, "<H"),
     c.CLUSPROP_FORMAT_LONG: (Long, "<i"),
@@ -93,7 +94,7 @@ def _value_entry(name: str, value: Any) -> bytes:
 
 
 def encode(properties: Mapping[str, Any]) -> bytes:
-    """Returns the property list of these names and values."""
+    """Encodes a mapping of names to values as a binary property list (CLUSPROP_LIST)."""
     entries = (_entry(c.CLUSPROP_SYNTAX_NAME, _text_bytes(name, name)) + _value_entry(name, value) + _END
                for name, value in properties.items())
     return struct.pack("<I", len(properties)) + b"".join(entries) + _END
@@ -110,7 +111,7 @@ def _value(number: int, data: bytes) -> Any:
 
 
 def _entries(data: bytes) -> Iterator[Tuple[int, bytes]]:
-    """Yields the syntax and the bytes of each entry behind the count, and raises struct.error at the end."""
+    """Yields the CLUSPROP_SYNTAX and data of each entry of a property list. Raises struct.error when the data ends."""
     at = 4
     while True:
         if data[at:at + 4] == _END:
@@ -123,7 +124,7 @@ def _entries(data: bytes) -> Iterator[Tuple[int, bytes]]:
 
 
 def decode(data: bytes) -> Dict[str, Any]:
-    """Returns the names and values of a property list. Of a property with several values, the first counts."""
+    """Decodes a binary property list into a dictionary. If a property has several values, keeps only the first."""
     properties: Dict[str, Any] = {}
     entries = _entries(data)
     try:
@@ -139,8 +140,7 @@ def decode(data: bytes) -> Dict[str, Any]:
     return properties
 
 
-# ---- objects ---------------------------------------------------------------------------------------------------------
-
+# Maps each handle type to its control function, and to the object type that goes into its control codes.
 _CONTROLS: Dict[type, Tuple[str, int]] = {
     HCLUSTER: ("ClusterControl", c.CLUS_OBJECT_CLUSTER),
     HNODE: ("ClusterNodeControl", c.CLUS_OBJECT_NODE),
@@ -162,7 +162,7 @@ def _send(api: Library, handle: HANDLE, code: int, data: bytes, resource_type: O
     if not code >> c.CLUSCTL_OBJECT_SHIFT:
         code |= kind << c.CLUSCTL_OBJECT_SHIFT
     size, status = DWORD(4096), errors.ERROR_MORE_DATA
-    while status == errors.ERROR_MORE_DATA:  # somebody may make the answer longer between two tries
+    while status == errors.ERROR_MORE_DATA:  # a loop, because the output can grow again between two calls
         answer = ctypes.create_string_buffer(size.value)
         status = getattr(api, function)(*target, None, code, data or None, len(data), answer, len(answer), size)
     if status not in (errors.ERROR_SUCCESS, errors.ERROR_RESOURCE_PROPERTIES_STORED):
@@ -171,12 +171,12 @@ def _send(api: Library, handle: HANDLE, code: int, data: bytes, resource_type: O
 
 
 def control(api: Library, handle: HANDLE, code: int, data: bytes = b"", resource_type: Optional[str] = None) -> bytes:
-    """Sends a CLUSCTL_ or CLCTL_ code to an object, or to a resource type of a cluster, and returns the answer."""
+    """Sends a control code (CLUSCTL_ or CLCTL_) to a cluster object or resource type, and returns the output buffer."""
     return _send(api, handle, code, data, resource_type)[1]
 
 
 def read(api: Library, handle: HANDLE, private: bool = False, resource_type: Optional[str] = None) -> Dict[str, Any]:
-    """Returns the common or the private properties of an object, with those that are read-only."""
+    """Returns an object's common properties, or its private properties if `private`, including the read-only ones."""
     codes = ((c.CLCTL_GET_PRIVATE_PROPERTIES, c.CLCTL_GET_RO_PRIVATE_PROPERTIES) if private else
              (c.CLCTL_GET_COMMON_PROPERTIES, c.CLCTL_GET_RO_COMMON_PROPERTIES))
     writable, read_only = (decode(control(api, handle, code, b"", resource_type)) for code in codes)
@@ -185,9 +185,10 @@ def read(api: Library, handle: HANDLE, private: bool = False, resource_type: Opt
 
 def write(api: Library, handle: HANDLE, properties: Mapping[str, Any], private: bool = False,
           resource_type: Optional[str] = None) -> bool:
-    """Sets all of the properties, or none. A plain `int`, `str` or `bytes` takes the format that its property has.
+    """Sets common or private properties of an object, atomically.
 
-    Returns False if they take effect only when the resource next comes online.
+    A plain `int`, `str` or `bytes` value is converted to the existing property's format, such as LONG or EXPAND_SZ.
+    Returns False if the values were stored, but take effect only when the resource next comes online.
     """
     present = {name.upper(): value for name, value in read(api, handle, private, resource_type).items()}
     fitted = {}

@@ -1,4 +1,6 @@
-"""The fixture `cluster` of pytest. pip registers it. Without pip, a conftest.py or a file of tests gets it by
+"""A pytest plugin that provides the `cluster` fixture.
+
+`pip install` registers the plugin. Without pip, put this line in conftest.py or in the test module:
 
     pytest_plugins = ["clusapi.pytest_plugin"]
 """
@@ -23,10 +25,14 @@ def pytest_configure(config: pytest.Config) -> None:
 
 @pytest.fixture
 def cluster(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Cluster]:
-    """A cluster of N1, N2 and N3 for this test alone. The marker `cluster` takes the arguments of Cluster."""
+    """Provides a new simulated cluster for each test, by default with the nodes N1, N2 and N3.
+
+    To configure it, pass the arguments of clusapi.testing.Cluster to @pytest.mark.cluster(...).
+    """
     request.node.stash[_HAS_CLUSTER] = True
     options: dict[str, Any] = {"folder": tmp_path_factory.mktemp("cluster")}
-    for marker in reversed(list(request.node.iter_markers("cluster"))):  # that of the test overrides that of its module
+    # Apply the outermost marker first, so that a test's marker overrides the markers of its class and module.
+    for marker in reversed(list(request.node.iter_markers("cluster"))):
         if marker.args:
             if "nodes" in marker.kwargs or (len(marker.args) > 1 and not all(isinstance(x, str) for x in marker.args)):
                 raise TypeError("the marker takes its nodes once, as names or as one list, and all else by keyword")
@@ -36,13 +42,14 @@ def cluster(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFac
         options["file"] = request.path.parent / os.path.expanduser(options["file"])
     with Cluster(**options) as made:
         yield made
-        if not request.node.stash.get(_HAS_PASSED, True):  # a test that ends early leaves handles and faults
+        # A failed or skipped test may leave open handles and untriggered faults. Do not fail it for those warnings.
+        if not request.node.stash.get(_HAS_PASSED, True):
             made._fails_on_warnings = False
 
 
-@pytest.hookimpl(hookwrapper=True)  # type: ignore[misc]  # pluggy has no types before 1.3
+@pytest.hookimpl(hookwrapper=True)  # type: ignore[misc]  # the decorator is untyped before pluggy 1.3
 def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, None]:
-    """Adds the end of the log to the report of a test that has failed."""
+    """Records whether the test passed, and adds the last lines of the cluster log to the report of a failed test."""
     report = (yield).get_result()
     item.stash[_HAS_PASSED] = report.passed
     made = getattr(item, "funcargs", {}).get("cluster")
@@ -62,26 +69,32 @@ def pytest_runtest_call(item: pytest.Item) -> Generator[None, Any, None]:
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
-    """The marker of a class or module has an effect if any of its tests has the fixture."""
+    """Flags a test that uses the `cluster` fixture, and its class and module, to avoid the unused-marker warning."""
     if "cluster" in getattr(item, "fixturenames", ()):
         for node in item.listchain():
             node.stash[_HAS_CLUSTER] = True
 
 
 def _advise_of_unused_marker(item: pytest.Item) -> None:
-    """The marker does not request the fixture itself, because the test may open a Cluster of its own."""
+    """Warns if a `cluster` marker has arguments, but no test that it covers uses the `cluster` fixture.
+
+    The marker does not request the fixture automatically, because the test may create its own Cluster.
+    """
     marked = [node for node, each in item.iter_markers_with_node("cluster") if each.args or each.kwargs]
     if _HAS_CLUSTER in item.stash or all(_HAS_CLUSTER in node.stash for node in marked):
         return
     text = 'The marker "cluster" has no effect, because the test lacks the argument "cluster".'
     try:
         item.warn(pytest.PytestWarning(text))
-    except pytest.PytestWarning:  # a filter turns warnings into errors
+    except pytest.PytestWarning:  # raised if warnings are errors (-W error), but this one must not fail the test
         print("Warning:", text, file=sys.stderr)
 
 
 def _abandon_cluster_after_failure() -> Generator[None, Any, None]:
-    """pytest keeps the traceback of a failure, and with it a Cluster that the failed step has left open."""
+    """Wraps a test or fixture setup. If that fails and leaves a new Cluster open, lets the next Cluster close it.
+
+    Garbage collection would not find the leaked Cluster, because pytest keeps the failure's traceback.
+    """
     before = _turn.holder
     if (yield).excinfo and _turn.holder and _turn.holder is not before:
         _turn.holder.abandon()

@@ -1,11 +1,12 @@
-"""A cluster for one test, with its faults. It needs no test framework; pytest_plugin makes a fixture of it.
+"""Creates a simulated cluster for one test, and injects faults into it. Works with any test framework, or none.
 
     with clusapi.testing.Cluster() as cluster:
         cluster.add_group("Web", owner="N1")
         cluster.node_down("N1")
         assert cluster.owner("Web") != "N1"
 
-It uses the library's test interface, and the program clusctl for what takes that program's options.
+clusapi.pytest_plugin provides a Cluster as a pytest fixture. The methods call the library's test interface
+(clusapi/testing.h), or run the clusctl program.
 """
 from __future__ import annotations
 
@@ -34,22 +35,26 @@ from ._turn import Turn
 Path = Union[str, "os.PathLike[str]"]
 Names = Union[str, Sequence[str]]
 
-_TEST_VERSION = 3  # of library 0.4.0, which lacks only changes() and the following of a cluster
+# The version of the library's test interface to request. It is not the newest, so that releases from 0.4.0 accept it.
+_TEST_VERSION = 3
 _DEFAULT_NODES = ("N1", "N2", "N3")
-_LASTING = ("connect ", "dll host", "agent start")  # operations that need their session until the test ends
+# Name prefixes of the test interface operations after which the session (ClusapiTestOpen) must stay open until the
+# test ends. By default, each request opens and closes its own session.
+_LASTING = ("connect ", "dll host", "agent start")
 _SHOWN_LINES = 40
 
-# What clusctl says becomes an exception, and a trace is to show the code under test.
+# Environment variables for running clusctl. Its messages are JSON, so that they can be turned into exceptions. Logging
+# to standard error and call tracing are off, because they are meant for the code under test.
 _QUIET = {"CLUSAPI_LOG": "", "CLUSAPI_TRACE": "", "CLUSCTL_MESSAGES": "json"}
 _SETTING_UP = {"CLUSCTL_BYPASS_FAULTS": "1"}
 
 
 class ClusterWarning(UserWarning):
-    """A warning of clusctl, or one at the end of a test, such as a fault that was never triggered."""
+    """A warning from clusctl or from the test's Cluster, for example that an injected fault was never triggered."""
 
 
 class ClusterAdvisory(UserWarning):
-    """A call that Windows may fail. It is shown, but never fails a test."""
+    """A warning that never fails a test, for example that real Windows might reject a call that succeeded here."""
 
 
 def _find_clusctl(api: Library) -> str:
@@ -63,9 +68,10 @@ def _find_clusctl(api: Library) -> str:
 
 
 def _options(**values: Any) -> List[str]:
-    """Returns the options of clusctl: True is a flag, a list repeats its option, and None or False leaves it out.
+    """Converts keyword arguments to command-line options for clusctl.
 
-    An empty list becomes an empty value, which clusctl refuses where it would mean all.
+    True gives a bare flag, a list repeats the option, and None or False omits it. An empty list gives an empty value,
+    so that clusctl can reject it where omitting the option would mean "all".
     """
     words = []
     for name, value in values.items():
@@ -78,7 +84,7 @@ def _options(**values: Any) -> List[str]:
 
 @dataclasses.dataclass(frozen=True)
 class Call:
-    """A call of the API, with the values of the JSON trace. `error` is its Win32 code, or 0."""
+    """One recorded cluster API call, with its values as in the JSON trace. `error` is its Win32 error code, or 0."""
     function: str
     arguments: Dict[str, Any]
     result: Any
@@ -86,23 +92,23 @@ class Call:
     outputs: Dict[str, Any]
     process: int
     computer: str = ""
-    time: Optional[datetime.datetime] = None  # by the clock of the cluster, in UTC
-    cause: str = ""  # of the error
+    time: Optional[datetime.datetime] = None  # when the call began, in UTC, by the cluster's simulated clock
+    cause: str = ""  # the library's explanation of why the call failed, if known
 
 
 class Fault:
-    """A stored fault. At the end of a `with`, it is cleared."""
+    """An injected fault, as returned by Cluster.fault(). As a context manager, it clears the fault on exit."""
 
     def __init__(self, cluster: Cluster, number: int) -> None:
         self.cluster, self.number = cluster, number
 
     def is_stored(self) -> bool:
-        """Returns False once it is cleared or used up."""
+        """Returns whether the fault is still active: it was not cleared, and has not used up its `times` count."""
         return any(fault["number"] == self.number for fault in self.cluster.faults())
 
     @property
     def hits(self) -> int:
-        """How often it was triggered, also after it is cleared or used up."""
+        """The number of times that the fault was triggered. The count remains available after the fault is cleared."""
         return int(self.cluster.request("fault hits", {"number": self.number})["hits"])
 
     def clear(self) -> None:
@@ -116,7 +122,7 @@ class Fault:
 
 
 class Agent:
-    """A program in the background on a simulated computer. It is stopped at the end of a `with`, or of the test."""
+    """A background program on a simulated computer. It is killed when its `with` block or the test ends."""
 
     def __init__(self, cluster: Cluster, number: int) -> None:
         self.cluster, self.number = cluster, number
@@ -126,17 +132,17 @@ class Agent:
 
     @property
     def exit_code(self) -> Optional[int]:
-        """None while it runs. It is 137 after stop(), or after its computer was switched off."""
+        """The program's exit code, or None while it runs. 137 if stop() or a power-off of its computer killed it."""
         code: Optional[int] = self._request("status")["exitCode"]
         return code
 
     @property
     def output(self) -> str:
-        """What it has written to standard output and standard error so far."""
+        """The program's standard output and standard error so far, limited to the last MiB."""
         return str(self._request("output")["output"])
 
     def wait(self, timeout_ms: int = 60_000) -> int:
-        """Waits for its end, and returns its exit code. Raises TimeoutError."""
+        """Waits for the program to exit, and returns its exit code. Raises TimeoutError after `timeout_ms`."""
         deadline = time.monotonic() + timeout_ms / 1000
         while (code := self.exit_code) is None:
             if time.monotonic() >= deadline:
@@ -145,7 +151,7 @@ class Agent:
         return code
 
     def stop(self) -> None:
-        """Kills it and its child processes, and waits for their end."""
+        """Kills the program and its child processes, and waits until they have exited."""
         if self.cluster._is_open:
             self._request("stop")
 
@@ -157,7 +163,7 @@ class Agent:
 
 
 class Computer:
-    """A simulated computer, whether or not it is a node."""
+    """Controls a simulated computer, which need not be a cluster node."""
 
     def __init__(self, cluster: Cluster, name: str) -> None:
         self.cluster, self.name = cluster, name
@@ -166,11 +172,14 @@ class Computer:
         return self.cluster.request("computer " + verb, {**arguments, "name": self.name})
 
     def show(self) -> Dict[str, Any]:
-        """Returns what `clusctl computer show --json` prints."""
+        """Returns the computer's settings, service state and cluster membership, like `clusctl computer show`."""
         return dict(self._request("show"))
 
     def set(self, **description: Any) -> None:
-        """The keywords are those of a cluster file: domain, release, feature, power, adapters and disks."""
+        """Changes the computer's settings, such as domain, release, feature, power, adapters and disks.
+
+        The keywords are the keys of a computer in a cluster file (docs/reference/file-keys.md).
+        """
         self._request("set", **description)
 
     def off(self) -> None:
@@ -183,30 +192,34 @@ class Computer:
         self._request("reboot")
 
     def reinstall(self, **description: Any) -> None:
-        """The computer forgets its cluster, which still lists the node. The keywords are those of set()."""
+        """Simulates reinstalling Windows: the computer loses its cluster configuration, but its node is not evicted.
+
+        The keywords change the computer's settings, as in set().
+        """
         self._request("reinstall", **description)
 
     def clear(self) -> None:
-        """Deletes its cluster configuration, as Clear-ClusterNode does."""
+        """Deletes the computer's cluster configuration, as Clear-ClusterNode does."""
         self._request("clear")
 
 
 class Cluster:
-    """A new cluster in a state folder of its own, which this process and its children use until close().
+    """A new simulated cluster for one test, which this process and its children use until close().
 
-    nodes, addresses  those of the cluster; without nodes there is no cluster yet, and `handle` is null
-    file              a cluster file, in place of nodes and addresses
-    computers         descriptions by name, as in a cluster file; they exist before the cluster is created
-    name              of the cluster; the default is that of the file, or C1. Without nodes and a name, the
-                      fixture follows the cluster that the program creates
-    instant           nothing takes time, so nothing is pending; CLUSAPI_INSTANT also turns it on
-    strict            whether calls fail as on Windows instead of warning; the default is that of the environment
-    release           of Windows Server, such as 2019
-    computer_name     the node on which this process and its children run
-    config            the keys of a configuration file, in place of CLUSAPI_CONFIG
-    folder            an empty folder, which stays; the default is a temporary one, which stays only after a failure
-    fail_on_warnings  close() raises AssertionError if there was a warning
-    windows_defaults  the cluster gets its disks, a witness and sites, as with New-Cluster
+    nodes, addresses  node names and cluster IP addresses; with no nodes, no cluster is created and `handle` is null
+    file              a JSON file that describes the cluster, instead of nodes and addresses
+    computers         settings of simulated computers by name, as in that file; applied before the cluster is created
+    name              the cluster's name; by default the one in the file, or C1. With no nodes and no name, the
+                      methods act on the first cluster that the code under test creates
+    instant           starts, stops and moves complete before the call returns; CLUSAPI_INSTANT also enables this
+    strict            calls that Windows rejects fail, instead of causing a warning; by default from the environment
+    release           the Windows Server release to simulate, such as 2019
+    computer_name     the simulated computer on which this process and its children appear to run
+    config            the contents of a configuration file, used instead of CLUSAPI_CONFIG
+    folder            an empty folder for the cluster's state, which is kept; by default a temporary folder, which is
+                      kept only after a failure
+    fail_on_warnings  close() raises AssertionError if there was a ClusterWarning
+    windows_defaults  also adds what New-Cluster adds, such as shared disks, a witness and sites
     """
 
     def __init__(self, nodes: Names = _DEFAULT_NODES, *, addresses: Names = (), file: Optional[Path] = None,
@@ -225,7 +238,7 @@ class Cluster:
         self.handle = HCLUSTER()
         self._name: str = name or ("" if file else "C1")
         self._follows: bool = False
-        self._ids: Dict[str, str] = {}  # by the names that the clusters had at the start
+        self._ids: Dict[str, str] = {}  # initial cluster name -> cluster ID, to find a cluster after a rename
         self._has_file: bool = bool(file)
         self._clusctl = _find_clusctl(self.api)
         self._is_temporary = folder is None
@@ -250,7 +263,8 @@ class Cluster:
             elif nodes:
                 members = _options(node=nodes, ip=addresses or None)
                 self._set_up("cluster", "create", *defaults, *members, "--", self.name)
-            if (file or nodes) and (created := self.request("cluster list")):  # a file may have only computers
+            # Open the cluster if one was created. A file that describes only computers creates none.
+            if (file or nodes) and (created := self.request("cluster list")):
                 opened = self.request("test open")
                 self.name, self.handle = opened["name"], HCLUSTER(opened["handle"])
                 self._ids = {each["name"]: each["id"] for each in created}
@@ -269,7 +283,9 @@ class Cluster:
     def name(self) -> str:
         """The name of the cluster that the methods act on."""
         if self._follows and self._is_open:
-            with contextlib.suppress(ClusterError, ValueError):  # the request that needs the name tells why
+            # Ask for the name of the cluster that the code under test has created. On failure, keep the previous name,
+            # and leave it to the request that uses the name to report the error.
+            with contextlib.suppress(ClusterError, ValueError):
                 self._name = self._request("C1", "test follow", None)["name"]
         return self._name
 
@@ -308,15 +324,17 @@ class Cluster:
                 os.environ[name] = value
 
     def close(self, *, failed: bool = False) -> None:
-        """Closes all handles of the process, restores the environment, and warns of what the test has left.
+        """Ends the test: closes all cluster handles of the process, and restores the environment variables.
 
-        If the test has `failed`, it prints failure_report() and keeps the folder.
+        Warns of problems such as leaked handles and faults that never triggered. With `failed`, prints
+        failure_report() and keeps the state folder, except under `clusctl explore`.
         """
         if not self._is_open:
             return
         found = self._end()
         fails_now = self._fails_on_warnings and not failed and bool(self.warnings or found)
-        if (failed or fails_now) and not os.environ.get("CLUSAPI_EXPLORE_FOLDER"):  # explore fails tests on purpose
+        # After a failure, print the log and keep the folder, unless `clusctl explore` is making tests fail on purpose.
+        if (failed or fails_now) and not os.environ.get("CLUSAPI_EXPLORE_FOLDER"):
             print("Cluster log:", self.failure_report(), sep="\n", file=sys.stderr)
         else:
             self._delete_folder()
@@ -336,7 +354,7 @@ class Cluster:
                 return []
             self._show_advisories()
             return list(self.request("test end"))
-        except (ClusterError, ValueError):  # the test has damaged its state folder or its configuration
+        except (ClusterError, ValueError):  # finish the teardown even if the test corrupted the state or configuration
             return []
         finally:
             self._restore()
@@ -345,7 +363,7 @@ class Cluster:
         for each in self.request("warning list").get("advisories", []):
             try:
                 warnings.warn(each["text"], ClusterAdvisory, stacklevel=4)
-            except ClusterAdvisory:  # a filter turns warnings into errors
+            except ClusterAdvisory:  # raised if warnings are errors (-W error), but an advisory must not fail the test
                 print("Warning:", each["text"], file=sys.stderr)
 
     def _restore(self) -> None:
@@ -364,22 +382,20 @@ class Cluster:
         if kind is not None and kind.__name__ in ("SkipTest", "Skipped", "XFailed", "KeyboardInterrupt"):
             self._fails_on_warnings = False
             kind = None
-        # What pytest.fail() raises is no Exception.
+        # An exception means that the test failed. pytest.fail() raises `Failed`, which does not derive from Exception.
         self.close(failed=kind is not None and (issubclass(kind, Exception) or kind.__name__ == "Failed"))
 
-    # ---- any command -------------------------------------------------------------------------------------------------
-
     def ctl(self, *words: str) -> str:
-        """Runs a command of clusctl on this cluster, and returns what it prints.
+        """Runs a clusctl command on this cluster, and returns its standard output.
 
-        Raises ClusterError for a Win32 code, TimeoutError for a wait, ValueError for wrong usage, or RuntimeError.
-        If the output is a negative result, as that of `health` can be, the RuntimeError contains it.
-        Its warnings become a ClusterWarning each.
+        Raises ClusterError for a Win32 error, TimeoutError for a timeout, ValueError for wrong usage, or RuntimeError.
+        If the command reports a negative result, as `health` can, the RuntimeError contains its output.
+        The command's warnings are issued as ClusterWarning.
         """
         return self._run_and_warn(words, {})
 
     def _set_up(self, *words: str) -> str:
-        """The same for a command that is to trigger no fault of a function."""
+        """Runs a clusctl command like ctl(), but without triggering the faults injected into API functions."""
         return self._run_and_warn(words, _SETTING_UP)
 
     def _run_and_warn(self, words: Sequence[str], variables: Mapping[str, str]) -> str:
@@ -390,7 +406,8 @@ class Cluster:
     def _run(self, words: Sequence[str], variables: Mapping[str, str]) -> subprocess.CompletedProcess[str]:
         if not self._is_open:
             raise RuntimeError("the Cluster is closed")
-        # After a file with only computers, an applied file keeps its own name, which --cluster would replace.
+        # If the constructor's file created no cluster, omit --cluster for `apply`: the option would override the
+        # cluster name in the file that is now applied.
         name = "" if self._follows and self._has_file and "apply" in words else self.name
         done = subprocess.run([self._clusctl, *_options(cluster=name or None), *words], stdin=subprocess.DEVNULL,
                               capture_output=True, encoding="utf-8", errors="replace", check=False,
@@ -400,13 +417,14 @@ class Cluster:
         return done
 
     def json(self, *words: str) -> Any:
-        """Returns the data that a command prints with --json."""
+        """Runs a clusctl command with --json, and returns its parsed output."""
         return json.loads(self.ctl("--json", *words))
 
     def request(self, operation: str, arguments: Optional[Mapping[str, Any]] = None) -> Any:
-        """Performs an operation of the test interface on this cluster, and returns its reply.
+        """Performs a test operation, such as "node down", on this cluster, and returns its parsed JSON reply.
 
-        Raises ValueError for a wrong argument, and ClusterError for any other Win32 code.
+        docs/reference/test-interface.md lists the operations. Raises ValueError for an invalid argument, and
+        ClusterError for any other Win32 error.
         """
         if not self._is_open:
             raise RuntimeError("the Cluster is closed")
@@ -431,22 +449,23 @@ class Cluster:
         raise ValueError(error.cause) if code == errors.ERROR_INVALID_PARAMETER else error
 
     def log(self) -> str:
-        """Returns the log in the state folder."""
+        """Returns the text of the cluster's log file, or "" if there is none yet."""
         file = self.folder / "cluster.log"
         return file.read_text(encoding="utf-8", errors="replace") if file.exists() else ""
 
     def failure_report(self) -> str:
-        """Returns the end of the log, and the command that shows the cluster."""
+        """Returns the text to show for a failed test: the last log lines, and a command to inspect the cluster."""
         folder = str(self.folder)
         setting = ("$env:CLUSAPI_STATE_DIR = '%s';" % folder.replace("'", "''") if os.name == "nt" else
                    "CLUSAPI_STATE_DIR=" + shlex.quote(folder))
         lines = self.log().splitlines()[-_SHOWN_LINES:]
         return "\n".join([*lines, f"Inspect the cluster with: {setting} clusctl show"])
 
-    # ---- groups and states -------------------------------------------------------------------------------------------
-
     def add_group(self, name: str, resources: Optional[Mapping[str, str]] = None, owner: Optional[str] = None) -> None:
-        """Makes a group and brings it online. `resources` maps names to types; the default is a service of its name."""
+        """Creates a group and brings it online, on the node `owner` if given.
+
+        `resources` maps resource names to types. The default is one Generic Service that is named like the group.
+        """
         self._set_up("group", "create", "--", name)
         for resource, kind in ({name: "Generic Service"} if resources is None else resources).items():
             self._set_up("resource", "create", "--placeholders", *_options(group=name, type=kind), "--", resource)
@@ -463,14 +482,21 @@ class Cluster:
         return str(self._show(kind, name)["state"])
 
     def get_property(self, kind: str, name: str, property_name: str, *, private: bool = False) -> Any:
-        """Returns a property of such an object, of a "type", or of the "cluster", for which `name` is ignored."""
+        """Returns the value of a common or private property of a cluster object.
+
+        `kind` is "node", "group", "resource", "network", "interface", "type" (a resource type) or "cluster". For
+        "cluster", `name` is ignored.
+        """
         names = [property_name] if kind == "cluster" else [name, property_name]
         value, = self.json(kind, "get", *_options(private=private), "--", *names).values()
         return value
 
     def wait(self, kind: str, name: str, state: Optional[str] = None, *, on: Names = (), not_on: Names = (),
              appear: bool = False, timeout_ms: Optional[int] = None) -> None:
-        """Waits until such an object has a state, as `clusctl wait` does. The default is Online or Up."""
+        """Waits until a node, group, resource or other object reaches `state`, by default Online or Up.
+
+        The keywords are the options of `clusctl wait`. Raises TimeoutError if the time runs out.
+        """
         if on == []:
             self._warn(["on names no node, so the wait accepts any owner"])
         options = _options(on=None if on in ((), []) else on, not_on=None if not_on in ((), []) else not_on,
@@ -481,11 +507,9 @@ class Cluster:
         """Waits until no group is pending, moving or about to be restarted."""
         self.ctl("wait", "settled", *_options(timeout=timeout_ms))
 
-    # ---- time and calls ----------------------------------------------------------------------------------------------
-
     def advance(self, duration: Optional[datetime.timedelta] = None, *, until: Optional[str] = None,
                 **parts: float) -> None:
-        """Advances the clock by a timedelta or its keywords (hours=6), or until a local time ("02:00")."""
+        """Advances the cluster's clock by a timedelta, by its keywords (hours=6), or `until` a local time ("02:00")."""
         if duration is not None and not isinstance(duration, datetime.timedelta):
             raise TypeError("give a timedelta, or name the unit: advance(seconds=30)")
         total = (duration or datetime.timedelta()) + datetime.timedelta(**parts)
@@ -494,27 +518,30 @@ class Cluster:
                                        "until": until})
 
     def now(self) -> datetime.datetime:
-        """Returns the local time of the cluster."""
+        """Returns the current local time by the cluster's simulated clock."""
         return datetime.datetime.fromisoformat(self.request("clock show")["localTime"])
 
     def hold(self, resource: str, at: str = "start") -> None:
-        """Keeps the next start or stop of a resource pending, until release() or its PendingTimeout."""
+        """Keeps a resource's next start or stop pending until release() is called or its PendingTimeout expires."""
         self.request("resource hold", {"resource": resource, "at": at})
 
     def release(self, resource: str, error: Union[int, str, None] = None) -> None:
-        """Completes the pending operation of a resource, with success or with an error."""
+        """Completes the start or stop that hold() keeps pending: successfully, or with `error` if given."""
         self.request("resource release", {"resource": resource, "error": error})
 
     def mark(self) -> int:
-        """Returns the present position among the calls."""
+        """Returns the current position in the record of API calls, to pass as `since` to calls() or changes()."""
         return int(self.request("calls mark")["mark"])
 
     def calls(self, function: Optional[str] = None, *, since: int = 0) -> List[Call]:
-        """Returns the calls of all processes since a mark. The name of a function includes its Ex forms."""
+        """Returns the cluster API calls that the test's processes, except clusctl, have made.
+
+        `since` is a position from mark(). `function` selects one function and its later forms, such as Ex and Ex2.
+        """
         return self._calls(function=function, since=since)
 
     def changes(self, *, since: int = 0) -> List[Call]:
-        """Returns those of calls() that changed something."""
+        """Returns the recorded API calls like calls(), but only the writing calls that succeeded or are pending."""
         return self._calls(changes=True, since=since)
 
     def _calls(self, **selection: Any) -> List[Call]:
@@ -522,8 +549,6 @@ class Cluster:
                      each.get("outputs", {}), each["process"], each.get("computer", ""),
                      datetime.datetime.fromisoformat(each["time"].replace("Z", "+00:00")), each.get("cause", ""))
                 for each in self.request("calls list", selection)]
-
-    # ---- computers ---------------------------------------------------------------------------------------------------
 
     def computer(self, name: str) -> Computer:
         return Computer(self, name)
@@ -537,44 +562,52 @@ class Cluster:
         return Agent(self, started["number"])
 
     def computer_account(self, name: str, *, delete: bool = False) -> None:
-        """Leaves an enabled computer account behind, which blocks a new cluster of that name, or deletes it."""
+        """Adds an enabled computer account to the simulated domain, or with `delete` removes the account.
+
+        Like a leftover in Active Directory, the account blocks the creation of a cluster with that name.
+        """
         self.request("computer account", {"name": name, "delete": delete})
 
-    # ---- faults: each returns at once, and what follows from it takes its time ---------------------------------------
-
     def node_down(self, node: str) -> None:
+        """Makes a node fail. Does not wait for its groups to fail over."""
         self.request("node down", {"node": node})
 
     def node_up(self, node: str, *, clear_quarantine: bool = False) -> None:
+        """Starts a node that is down. Does not wait for it to join the cluster."""
         self.request("node up", {"node": node, "clearQuarantine": clear_quarantine})
 
     def split(self, *nodes: str) -> None:
-        """Cuts these nodes off from the others. The side without quorum stops."""
+        """Partitions the network between `nodes` and the other nodes. The side without quorum stops."""
         self.request("cluster split", {"nodes": nodes})
 
     def heal(self) -> None:
+        """Ends the network partition that split() created. Does not wait for the nodes to rejoin."""
         self.request("cluster heal")
 
     def fail_resource(self, resource: str) -> None:
+        """Makes a resource fail once. Does not wait for its restart or failover."""
         self._set_up("resource", "fail", "--", resource)
 
     def cut_quorum(self) -> None:
+        """Makes enough nodes fail for the cluster to lose quorum, until restore_quorum()."""
         self.request("quorum cut")
 
     def restore_quorum(self) -> None:
         self.request("quorum restore")
 
     def fault(self, **options: Any) -> Fault:
-        """Stores a fault. The keywords are the options of `clusctl fault add`: resource="App", error=1067, times=2."""
-        words = _options(lost_reply=options.pop("lostReply", None)) + _options(**options)  # as in a cluster file
+        """Injects a fault. The keywords are the options of `clusctl fault add`: resource="App", error=1067, times=2."""
+        # Also accept `lostReply`, which is how cluster description files spell the option --lost-reply.
+        words = _options(lost_reply=options.pop("lostReply", None)) + _options(**options)
         return Fault(self, int(self.ctl("fault", "add", *words)))
 
     def faults(self) -> List[Dict[str, Any]]:
-        """Returns the faults that are not used up, also after the cluster was renamed."""
+        """Returns the injected faults that are still active. Works even if the test has renamed the cluster."""
         try:
             return list(self.request("fault list"))
         except ClusterError as error:
-            if error.winerror != errors.RPC_S_SERVER_UNAVAILABLE:  # no cluster has that name
+            # RPC_S_SERVER_UNAVAILABLE means that no cluster has this name, so look for a renamed cluster by its ID.
+            if error.winerror != errors.RPC_S_SERVER_UNAVAILABLE:
                 raise
         renamed = [each["name"] for each in self.request("cluster list") if each["id"] == self._ids.get(self.name)]
         return list(self._request(renamed[0], "fault list", None)) if renamed else []
