@@ -29,7 +29,8 @@ def _run(program: str, *arguments: Union[str, Path]) -> None:
 
 def _cmake_arguments() -> list[str]:
     arguments = ["-DCLUSAPI_TESTS=OFF", "-DCLUSAPI_SAMPLES=ON", "-DCLUSAPI_TLS=OFF"]
-    if os.name != "nt":  # the flags of the preset `linux`, which compile in a third of the time
+    if os.name != "nt":
+        # Use -Og, like the CMake preset `linux`, because it compiles in a third of the time of a release build.
         os.environ.setdefault("CMAKE_BUILD_TYPE", "Debug")
         arguments += [f"-DCMAKE_{language}_FLAGS_DEBUG=-Og -DNDEBUG" for language in ("C", "CXX")]
     elif "VCPKG_ROOT" in os.environ:
@@ -43,7 +44,7 @@ def _cmake_arguments() -> list[str]:
 
 
 def _configuration(build: Path) -> list[str]:
-    """Returns the option that a generator with several configurations needs."""
+    """Returns `--config Release` if the build uses a multi-configuration CMake generator, or else no arguments."""
     return ["--config", "Release"] if b"CMAKE_CONFIGURATION_TYPES:" in (build / "CMakeCache.txt").read_bytes() else []
 
 
@@ -66,7 +67,7 @@ def build_wheel(wheel_directory: str, config_settings: Settings = None,
 
 
 def build_sdist(sdist_directory: str, config_settings: Settings = None) -> str:
-    """Packs the last commit of a checkout."""
+    """Writes a source distribution of git's HEAD, without uncommitted changes, and returns its file name."""
     archive = Path(sdist_directory, NAME + ".tar.gz").resolve()
     with tempfile.TemporaryDirectory() as folder:
         information = Path(folder, "PKG-INFO")

@@ -5,7 +5,7 @@ from pathlib import Path
 
 from project import ROOT, Files, tree
 
-# The runtime identifier of .NET and the platform tag of Python, by the machine in the header of the library.
+# Map the machine type in a library's PE or ELF header to its .NET runtime identifier and its wheel platform tag.
 _WINDOWS = {0x8664: ("win-x64", "win_amd64"), 0x14C: ("win-x86", "win32"), 0xAA64: ("win-arm64", "win_arm64")}
 _LINUX = {62: ("linux-x64", "linux_x86_64"), 183: ("linux-arm64", "linux_aarch64"), 3: ("linux-x86", "linux_i686")}
 
@@ -22,7 +22,7 @@ def _platform_of(library: Path) -> tuple[str, str]:
 
 
 class Installation:
-    """An installation prefix for one platform."""
+    """The files that `cmake --install` has written under one prefix, and the platform that they were built for."""
 
     def __init__(self, prefix: Path) -> None:
         libraries = [*prefix.glob("bin/clusapi.dll"), *sorted(prefix.glob("lib*/**/libclusapi.so.1"),
@@ -40,19 +40,19 @@ class Installation:
         omitted = {"clusnode", "console_caller", "sample_resource",
                    *(source.stem for source in ROOT.glob("tools/programs/*.c"))}
         found = [file for file in (self.prefix / "bin").iterdir() if file.is_file() and file.stem not in omitted]
-        # These packages cannot hold symbolic links, so each shared library goes in once, under its SONAME.
+        # Wheels and NuGet packages cannot hold symbolic links, so take each shared library once, under its SONAME.
         found += [file for file in self._library_folder.glob("*.so*")
                   if re.search(r"\.so\.\d+$", file.name) or (file.suffix == ".so" and not file.is_symlink())]
         return sorted(found)
 
     def manual(self, prefix: str) -> Files:
-        """Returns the manual and the licenses."""
+        """Returns the documentation and license files, to pack under `prefix`."""
         folder = self.prefix if self.is_windows else self.prefix / "share/doc/clusapi"
         pages = sorted([*folder.glob("*.md"), *folder.glob("LICENSE"), *folder.glob("THIRD-PARTY-NOTICES.txt")])
         return {**{prefix + page.name: page for page in pages}, **tree(folder / "docs", prefix + "docs/")}
 
     def samples(self, prefix: str) -> Files:
-        """Returns the sample cluster files, their schema, and the examples of tests."""
+        """Returns the sample cluster descriptions, their JSON schema and the example tests, to pack under `prefix`."""
         folder = self.prefix if self.is_windows else self.prefix / "share/clusapi"
         return {**{prefix + schema.name: schema for schema in folder.glob("*.schema.json")},
                 **tree(folder / "clusters", prefix + "clusters/"), **tree(folder / "examples", prefix + "examples/")}

@@ -18,12 +18,14 @@ def _files(installations: Sequence[Installation]) -> Files:
              "build/netstandard2.0/clusapi.targets": ROOT / "dotnet/targets/managed.targets",
              "buildTransitive/netstandard2.0/clusapi.targets": ROOT / "dotnet/targets/managed.targets"}
     for each in installations:
-        for name, file in each.manual("").items():  # the notices differ, because each system has its own runtime
+        # The third-party license notices differ between platforms, so each platform gets its own copy of that file.
+        for name, file in each.manual("").items():
             files[f"licenses/{each.runtime}/{name}" if name == NOTICES else name] = file
         files.update(each.samples(""))
         files.update(tree(each.prefix / "include", "build/native/include/"))
+        # Omit the WMI libraries. A build would copy our mi.dll beside the user's program, where it would hide Windows'.
         files.update({f"runtimes/{each.runtime}/native/{file.name}": file for file in each.binaries()
-                      if file.stem not in ("mi", "clusapi-cim")})  # mi.dll would be copied beside each program
+                      if file.stem not in ("mi", "clusapi-cim")})
         files.update({f"build/native/lib/{each.processor}/{file.name}": file for file in each.prefix.glob("lib/*.lib")})
     return files
 
@@ -40,7 +42,7 @@ def _add_aliases(library: Path) -> None:
 
 
 def write_nuget_package(output: Path, installations: Sequence[Installation]) -> Path:
-    """Returns the new file."""
+    """Writes one NuGet package with the binaries of all installations into the folder `output`. Returns its path."""
     with tempfile.TemporaryDirectory() as folder:
         contents = Path(folder, "contents")
         for name, file in _files(installations).items():
@@ -53,5 +55,6 @@ def write_nuget_package(output: Path, installations: Sequence[Installation]) -> 
                         f"-p:Description={DESCRIPTION}", f"-p:PackageContents={contents}"], check=True)
         name = f"clusapi.{VERSION}.nupkg"
         output.mkdir(parents=True, exist_ok=True)
-        shutil.copy(Path(folder, name), output)  # MSBuild cannot write to a path with an apostrophe
+        # The package was built in the temporary folder because MSBuild cannot write to a path with an apostrophe.
+        shutil.copy(Path(folder, name), output)
     return output / name

@@ -1,4 +1,4 @@
-"""Makes a wheel of each installation, and one NuGet package of all. It runs on Linux and Windows."""
+"""Builds a wheel from each `cmake --install` prefix, and one NuGet package from them all. Runs on Linux and Windows."""
 import argparse
 import shutil
 import subprocess

@@ -1,4 +1,4 @@
-"""Writes the wheel of an installation, as the specification "Binary distribution format" describes it."""
+"""Writes a Python wheel from a `cmake --install` prefix, following the specification "Binary distribution format"."""
 import base64
 import csv
 import hashlib
@@ -17,7 +17,8 @@ NAME = f"clusapi-{VERSION}"
 INFO_FOLDER = NAME + ".dist-info"
 _NATIVE_FOLDER = "clusapi/_native/"
 
-# The plug-in has the name of its module, so that pytest loads it once if a test also lists it in pytest_plugins.
+# The wheel's entry_points.txt. The pytest plugin is registered under its module name, so that pytest does not load it
+# twice if a test also lists it in pytest_plugins.
 _ENTRY_POINTS = """\
 [console_scripts]
 clusctl = clusapi._clusctl:main
@@ -46,12 +47,14 @@ Description-Content-Type: text/markdown
 
 def _binaries(installation: Installation) -> Files:
     folder = _NATIVE_FOLDER + (installation.processor + "/bin/" if installation.is_windows else "")
-    files = [*installation.binaries(), *installation.prefix.glob("wheel/*.so")]  # see cmake/install_wheel.cmake
+    # A library in wheel/ has OpenSSL linked statically, as manylinux requires (cmake/install_wheel.cmake). It comes
+    # last, so that it replaces the ordinary library of the same name.
+    files = [*installation.binaries(), *installation.prefix.glob("wheel/*.so")]
     return {folder + file.name: file for file in files if file.suffix != ".pdb"}
 
 
 def _platform(installation: Installation) -> str:
-    """Returns the platform tag. It is a manylinux tag only if the binaries meet its rules."""
+    """Returns the wheel's platform tag. It is a manylinux tag only if objdump shows that the binaries qualify."""
     if installation.is_windows or not shutil.which("objdump"):
         return installation.wheel_platform
     return installation.wheel_platform.replace("linux", oldest_tag(list(_binaries(installation).values())) or "linux")
@@ -68,13 +71,17 @@ def _record(contents: dict[str, bytes]) -> bytes:
 
 
 def write_wheel(output: Path, installation: Installation, others: Sequence[Installation] = ()) -> Path:
-    """Returns the new file. A Windows wheel also gets the other bitness from `others`, for `clusctl run`."""
+    """Writes the wheel for `installation` into the folder `output`, and returns its path.
+
+    A Windows wheel also gets the binaries of the Windows installations in `others`, so that `clusctl run` can load the
+    library into both 32-bit and 64-bit programs.
+    """
     files = {**tree(ROOT / "python/clusapi", "clusapi/"), **installation.manual("clusapi/manual/"),
              **installation.samples("clusapi/"),
-             **tree(ROOT / "include", "clusapi/include/")}  # the manual refers to their comments
+             **tree(ROOT / "include", "clusapi/include/")}  # the packaged manual refers to the C headers
     for each in [installation, *(other for other in others if other.is_windows and installation.is_windows)]:
         files.update(_binaries(each))
-    tag = "py3-none-" + _platform(installation)  # ctypes needs no ABI of Python
+    tag = "py3-none-" + _platform(installation)  # ABI tag "none": the package uses ctypes, not Python's C API
     contents = {name: file.read_bytes() for name, file in files.items()}
     contents[INFO_FOLDER + "/LICENSE"] = (ROOT / "LICENSE").read_bytes()
     contents[INFO_FOLDER + "/METADATA"] = metadata()
