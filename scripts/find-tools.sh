@@ -1,10 +1,11 @@
 # shellcheck shell=bash
-# Finds what the Debian packages of scripts/versions provide, on a system with other packages. To be sourced by
-# scripts/install-dependencies.
+# Checks for dependencies on systems other than Debian, by looking for a header, file or command of each Debian package
+# that scripts/versions lists. Sourced by scripts/install-dependencies.
 # shellcheck source=scripts/find-wine.sh
 . "$(dirname "${BASH_SOURCE[0]}")/find-wine.sh"
 
-# Prints what stands for a package: a <header>, a /path, python:MODULE or a command. Nothing: the scripts do without it.
+# Prints what to look for to detect the software of the Debian package $1: a <header>, a /path, python:MODULE or a
+# command. Prints nothing for an optional package, which is not checked.
 sign_of() {
   case $1 in
     ccache | tcl | xz-utils | dpkg-dev | file | fonts-* | libbenchmark-dev | libsqlite3-dev | libclang-rt-dev | wine32:*) ;;
@@ -61,7 +62,7 @@ is_present() {
   esac >/dev/null 2>&1
 }
 
-# Prints a line for each PACKAGE=VERSION that this system lacks. Only the versions of the compiler and CMake are checked.
+# Prints a line for each PACKAGE=VERSION argument that this system lacks. Checks the version only for g++ and CMake.
 list_missing_tools() {
   local entry name least sign
   for entry; do

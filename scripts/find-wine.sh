@@ -1,8 +1,8 @@
-# shellcheck shell=bash disable=SC2034  # the scripts that source this read the variables
+# shellcheck shell=bash disable=SC2034  # the variables look unused, but scripts that source this file read them
 # Finds Wine in CLUSAPI_WINE_FOLDER, or else where the packages of Debian and Ubuntu put it. To be sourced.
-# Sets wine_folder, wine_server, and the loaders wine_x64 and wine_x86. The files that they name may be missing.
+# Sets wine_folder, wine_server, and the loaders wine_x64 and wine_x86, without checking that these paths exist.
 #
-# The older layout has all three programs in /usr/lib/wine. The newer one has a folder for each architecture.
+# Older Wine packages put all three programs in /usr/lib/wine. Newer packages have a folder for each architecture.
 wine_folder=${CLUSAPI_WINE_FOLDER:-/usr/lib/wine}
 if [[ -z ${CLUSAPI_WINE_FOLDER-} && -x /usr/lib/x86_64-linux-gnu/wine/wine ]]; then
   wine_folder=/usr/lib/x86_64-linux-gnu/wine

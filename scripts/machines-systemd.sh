@@ -1,8 +1,9 @@
-# shellcheck shell=bash disable=SC2154  # scripts/machines sets the variables
-# The part of scripts/machines for machines whose process 1 is systemd. That systemd does not touch this computer:
-#   - it sees one folder of the cgroups, a read-only /proc/sys and /sys, and a /dev without disks, consoles or watchdogs;
-#   - it has a few targets and a journal, and none of this computer's units, generators or settings;
-#   - what it changes in /usr and in the database of dpkg stays in the machine's folder.
+# shellcheck shell=bash disable=SC2154  # scripts/machines sources this file, and sets the variables used here
+# Functions of scripts/machines for test machines (sets of Linux namespaces) that run systemd as process 1.
+# That systemd is isolated from the host:
+#   - it sees only its own cgroup subtree, a read-only /proc/sys and /sys, and no disks, consoles or watchdogs in /dev;
+#   - it has a few targets and a journal, and none of the host's units, generators or settings;
+#   - its changes to /usr and to dpkg's database go to overlays in the machine's folder.
 
 has_systemd() { [[ -d $1/systemd ]]; }
 
@@ -24,7 +25,7 @@ make_systemd_files() {
     '[Service]' Type=notify ExecStart=/lib/systemd/systemd-journald StandardOutput=null >"$units/systemd-journald.service"
 }
 
-# Moves this shell into a new cgroup below its own.
+# Creates a cgroup for the test machine in the folder $1, below the current cgroup, and moves this shell into it.
 enter_cgroup() {
   local home=$1 top cgroup
   remove_cgroup "$home"
@@ -38,14 +39,15 @@ enter_cgroup() {
 remove_cgroup() {
   local cgroup tries
   cgroup=$(cat "$1/systemd/cgroup" 2>/dev/null) || return 0
-  for ((tries = 0; tries < 500; ++tries)); do   # its last process may still be on its way out
+  for ((tries = 0; tries < 500; ++tries)); do   # retry, because the cgroup's last process may still be exiting
     if [[ ! -d $cgroup ]] || find "$cgroup" -depth -type d -delete 2>/dev/null; then return; fi
     sleep 0.02
   done
   die "$cgroup cannot be removed"
 }
 
-# Runs in the machine's namespaces and in its folder, before it gets its /etc and /var.
+# Mounts the private /usr, /dev, /sys and dpkg database that isolate a test machine's systemd from the host. Must run in
+# the machine's namespaces and folder, before the machine's own /etc and /var are mounted.
 mount_for_systemd() {
   local name
   mount -t overlay -o lowerdir=/var/lib/dpkg,upperdir=systemd/dpkg,workdir=systemd/dpkg-work dpkg var/lib/dpkg
@@ -69,7 +71,8 @@ mount_for_systemd() {
   mount -t cgroup2 cgroup2 /sys/fs/cgroup
 }
 
-# The argument stays in its command line, by which the machine is found.
+# Waits for eth0, and then replaces this shell with systemd. Passes $1, the test machine's folder, to systemd only so
+# that process_of can recognize the machine by its command line.
 become_systemd() {
   cd /
   until [[ $(ip link show eth0 up 2>/dev/null) ]]; do sleep 0.02; done
@@ -77,7 +80,7 @@ become_systemd() {
     env -i container=other /lib/systemd/systemd "$1"
 }
 
-# Returns when its units have started, or have failed.
+# Waits until systemd on the test machine $1 has finished booting, even if some units failed.
 await_systemd() {
   until [[ $( (run "$1" systemctl is-system-running --wait) 2>/dev/null) =~ running|degraded ]]; do
     process_of "$1" >/dev/null || die "systemd does not start on $1: $(cat "$folder/$1/boot.log")"
@@ -85,7 +88,7 @@ await_systemd() {
   done
 }
 
-# Gives a machine the daemon and its units, unless it has some.
+# Installs the clusnode daemon and its systemd units on the test machine $1, unless clusnode.service is already there.
 install_units() {
   local units=$folder/$1/systemd/units
   if [[ -e $units/clusnode.service ]]; then return; fi

@@ -1,8 +1,9 @@
 # shellcheck shell=bash
-# MSBuild and the builds of SQLite and OpenSSL cannot take every path, such as one with a space. To be sourced.
+# Functions for building in a temporary folder whose path has no spaces or other special characters, which would break
+# MSBuild and the builds of SQLite and OpenSSL. To be sourced.
 
-# make_plain_folder PREFERRED: creates a temporary folder whose path has only plain characters, and prints that path.
-# It is in PREFERRED if possible, or else in the system's folder for temporary files.
+# make_plain_folder PREFERRED: creates a temporary folder whose path has no spaces or other special characters, and
+# prints that path. The folder is in PREFERRED if possible, or else in $TMPDIR or /tmp.
 make_plain_folder() {
   local parent LC_ALL=C
   for parent in "$1" "${TMPDIR:-/tmp}" /tmp; do
@@ -13,7 +14,7 @@ make_plain_folder() {
   return 1
 }
 
-# move_whole FOLDER NEW_PATH: the folder appears there whole or not at all, also from another file system.
+# move_whole FOLDER NEW_PATH: moves a folder so that it appears at NEW_PATH atomically, even across file systems.
 move_whole() {
   rm -rf "$2.part"
   mv "$1" "$2.part"

@@ -1,9 +1,9 @@
 # shellcheck shell=bash
-# Fetches from the Debian mirrors that this system is configured with, and leaves the system's own package lists as they are.
-# To be sourced. It needs no root. The package client checks each file against the signed index.
+# Functions that download packages from this system's Debian mirrors, without root and without changing the system's
+# package lists. APT checks each file against the signed index. To be sourced.
 
-# private_apt FOLDER: makes FOLDER the place of the lists and downloads of the functions below. The caller then writes the
-# sources into FOLDER/parts.
+# private_apt FOLDER: sets apt_options so that APT keeps its sources, package lists and cache in FOLDER. Next, call
+# use_own_sources or use_suite, or write source lists into FOLDER/parts.
 private_apt() {
   apt_folder=$1
   mkdir -p "$apt_folder"/{parts,lists/partial,cache/archives/partial,got}
@@ -13,7 +13,7 @@ private_apt() {
   if ((EUID == 0)); then apt_options+=(-o APT::Sandbox::User=root); fi
 }
 
-# use_own_sources: takes the source packages of all that this system installs from.
+# use_own_sources: adds the system's APT repositories to the private APT folder as deb-src, and fetches their indexes.
 use_own_sources() {
   local file
   for file in /etc/apt/sources.list /etc/apt/sources.list.d/*.list; do
@@ -25,22 +25,27 @@ use_own_sources() {
   apt-get "${apt_options[@]}" update
 }
 
-# use_suite deb|deb-src SUITE: takes another release of Debian, from the mirror of this system's release.
+# use_suite deb|deb-src SUITE: points the private APT folder at the Debian release SUITE, on the mirrors that this
+# system already uses, and fetches the indexes.
 use_suite() {
   local list=$apt_folder/parts/suite.list codename name
   codename=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
-  for name in "$codename" stable oldstable testing unstable sid; do  # sources may name the release by its role
+  # Find the system's mirrors. Its APT sources may name the release by its codename, or by an alias such as "stable".
+  for name in "$codename" stable oldstable testing unstable sid; do
     apt-get indextargets --no-release-info --format "$1 \$(REPO_URI) $2 main" 'Created-By: Packages' "Release: $name"
   done | sort -u >"$list"
   [[ -s $list ]] || { echo "APT has no mirror of this system's release ($codename)." >&2; return 1; }
-  # Repositories of others use the same names, and lack this suite. If Debian's is missing, the download fails.
+  # Ignore errors, because the list may include third-party repositories that lack the requested suite. If Debian's own
+  # index is missing, the later download fails.
   apt-get "${apt_options[@]}" update || true
 }
 
-# download_upstream PACKAGE: prints the path of the upstream archive of the newest source package that the mirror serves.
+# download_upstream PACKAGE: downloads the upstream tarball of a source package, in the newest version that the mirror
+# serves, and prints the tarball's path.
 download_upstream() {
   local version
-  # The newest version may be in the index and yet not on the mirror; an older one mostly has the same archive.
+  # Try each version, newest first. The index may list a version that the mirror lacks, and an older package revision
+  # usually has the same upstream tarball.
   for version in $(apt-cache "${apt_options[@]}" showsrc "$1" | sed -n 's/^Version: //p' | sort -rV | uniq); do
     rm -f "$apt_folder"/got/*
     if (cd "$apt_folder/got" && apt-get "${apt_options[@]}" source --download-only --tar-only "$1=$version") >&2; then
@@ -50,5 +55,5 @@ download_upstream() {
   return 1
 }
 
-# has_checksum FILE SHA256
+# has_checksum FILE SHA256: succeeds if the file has that SHA-256 checksum.
 has_checksum() { echo "$2  $1" | sha256sum --check --status 2>/dev/null; }

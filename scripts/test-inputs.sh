@@ -1,9 +1,10 @@
-# shellcheck shell=bash disable=SC2053,SC2154  # the patterns are to match; scripts/test-stages.sh has the rings
-# Which files each stage of scripts/test depends on. To be sourced by it. In a pattern, * also matches slashes.
+# shellcheck shell=bash disable=SC2053,SC2154  # unquoted globs are intended; test-stages.sh sets the *_ring arrays
+# Maps source files to the test stages that depend on them, so that scripts/test can skip unaffected stages.
+# Sourced by scripts/test. In the patterns, * also matches slashes.
 shopt -s extglob
 
-# Sets `readers` to the only stages that use a file, or to `all`. This must be complete: a stage that is not named keeps
-# its pass when the file changes.
+# Sets `readers` to the test stages that use the file $1, or to `all`. Each list must be complete: a stage that is left
+# out still counts as passed after the file changes, and is not run again.
 find_readers() {
   case $1 in
     docs/operations/deploy.md | docs/operations/postgresql.md) readers='docs site-docs' ;;
@@ -11,7 +12,8 @@ find_readers() {
     docs/@(start|guides)/*) readers='docs package-docs wine' ;;
     docs/* | CONTRIBUTING.md | tests/*README.md) readers=docs ;;
     */CMakeLists.txt) readers=all ;;
-    *) find_readers_of_code "$1" && readers+=' lint docs' || readers=all ;;  # the manual links to sources
+    # Source files also affect the lint stage, and the docs stage, because the manual links to them.
+    *) find_readers_of_code "$1" && readers+=' lint docs' || readers=all ;;
   esac
 }
 
@@ -39,15 +41,16 @@ find_readers_of_code() {
   esac
 }
 
-# What a stage of the third ring tests that the first two do not. `scripts/test changed` selects it for these files.
-# The products on top of the library are selected as a whole, so that a new folder or dependency in them needs no change.
+# The slow (third ring) test stages that `scripts/test changed` adds for a change in one of these top-level folders.
+# Each folder is listed as a whole, so that a new subfolder or dependency in it needs no change here.
 declare -A stages_of_folder=(
   [clusnode]='more-asan old-library site-docs long-site newer-etcd'
   [management]='asan more-asan more-wine newer-wine wine-pwsh compare wmi x86 mixed processes explore earlier-release site-docs long-site'
   [tools]='more-asan more-wine compare mixed processes explore more-browser earlier-release site-docs long-site'
 )
-# Each folder of src needs a pattern that names it, which tests/scripts/stages_test.py checks.
 on_windows='@(src|tools|tests)/*@(windows|mingw)* scripts/@(wine|find-wine.sh)'
+# Maps slow (third ring) test stages to patterns of the files for which `scripts/test changed` selects them.
+# Every folder of src must appear in a pattern; tests/scripts/stages_test.py checks that.
 declare -A subjects=(
   [simulators]='src/@(failover|faults|membership|model|setup)/* clusnode/runner/core/* tests/sim/*'
   [consumers]='src/*CMakeLists.txt src/*.cmake scripts/@(sqlite-source|plain-folder.sh) tests/consumers/*'
@@ -84,7 +87,7 @@ declare -A subjects=(
   [newer-etcd]='tests/@(store/etcd|node/site)/* scripts/newer-etcd'
 )
 
-# Prints the stages that a change of a file can break.
+# Prints the test stages that a change to the file $1 can break.
 stages_affected_by() {
   local readers stage pattern patterns
   find_readers "$1"
@@ -102,7 +105,8 @@ stages_affected_by() {
   done
 }
 
-# Prints a hash of the files that a stage uses, and of the variables that steer tests. Fails outside a git checkout.
+# Prints a hash of the inputs of the test stage $1: its files, and the CLUS* and GTEST_* environment variables.
+# scripts/test skips a stage that has passed with the same hash. Fails outside a git checkout.
 hash_inputs() {
   local file readers files=() uncommitted
   uncommitted=$(git status --porcelain --no-renames 2>/dev/null) || return
@@ -115,7 +119,7 @@ hash_inputs() {
     sha256sum -- "${files[@]}"
     stat --format=%a -- "${files[@]}"
     env | grep -E '^(CLUS|GTEST_)' | sort
-    # These test the last commit, too, so a pass does not cover what is committed later.
+    # These two stages also test git's HEAD. Hash the names of uncommitted files, so that committing reruns the stages.
     if [[ $1 == @(packages|consumers) ]]; then cut -c 4- <<<"$uncommitted" | grep -Fxf <(printf '%s\n' "${files[@]}"); fi
     true
   } | sha256sum | cut -d ' ' -f 1

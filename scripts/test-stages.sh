@@ -1,19 +1,20 @@
-# shellcheck shell=bash disable=SC2034  # scripts/test reads the variables
-# The stages of scripts/test: which ring each is in, what it needs, and what it runs.
+# shellcheck shell=bash disable=SC2034  # the variables look unused, but scripts/test reads them
+# Defines the test stages of scripts/test, with their dependencies and commands. The stages are grouped into three
+# tiers, called rings, from the quickest to the most thorough.
 # To be sourced by scripts/test, which provides build, run_tests, run_counting, check and skip.
 
 first_ring=(quick)
 second_ring=(lint wine-build docs front-ends sim install powershell released wine site)
-# Stages with the same preset are adjacent, so that the rest of an interrupted run needs few builds.
+# The slowest test stages. Keep stages that share a CMake preset together, so that a resumed run needs few builds.
 third_ring=(simulators consumers analyzer workflows release asan more-asan tsan system-sqlite newest-tools more-wine newer-wine
   wine-pwsh compare wmi msvc-abi x86 packages package-docs mixed processes explore more-browser released-api
   earlier-release old-library site-docs long-site newer-etcd)
-# These only compute, and no result of theirs depends on time. They use what the other stages leave of the processors.
+# CPU-bound stages whose results do not depend on timing. They can run at the lowest priority beside the other stages.
 background_stages=(wine-build simulators consumers analyzer)
-# These run in real time, so they wait until the background is done.
+# Timing-sensitive stages, which start only after the background stages have finished.
 undisturbed_stages=(site long-site newer-etcd)
 
-# Prints the group of scripts/install-dependencies that a stage needs.
+# Prints the package groups that the test stage $1 needs, as arguments for scripts/install-dependencies.
 needs_of() {
   case $1 in
     old-library) echo fencing ;;
@@ -32,24 +33,25 @@ needs_of() {
   esac
 }
 
-# A stage takes the tests that match such a pattern, and another stage the rest.
+# Patterns of CTest names that divide a set of tests between stages: one stage runs the matches, and another the rest.
 wine_first='^(.*exports_test|function_test_.*|not_implemented_test|(api|resutils)_tests|c_caller_.*|test_interface_.*|old_caller_test|left_open_test'
 wine_first+='|trace_test|lifecycle_tests|path_forms_tests|create_contract_tests|docs\.(c_programs|demo_folder|first_steps))$'
 asan_first='^(api_tests|state_folder_tests|store_tests|fuzz\..*|stress\..*)$'
 site_first='^(site\..*|runner_(core|processes)_tests)$'
 simulators='^sim\.' long_site='^(site\.|store_etcd_|net_etcd_)' old_library='^old_version' consumers='^consumers\.'
-# The tests that read the manual. Name a new one docs.*.
+# Matches the CTest names of the tests that read the manual. Name any new test of this kind docs.*, so that it matches.
 docs='^(docs\..*|every_function_is_tested_and_on_its_page|clusctl\.(pages_are_.*|file\.schema)|host\.page_.*'
 docs+='|python_test(\.constants)?)$'
 site_docs='^site\.(deploy|nodes|postgresql)$' package_docs='^(packages\.(tar|zip_.*)|docs\.package_commands)$'
-etcd_update='^site\.etcd_update$'  # takes two versions of etcd
+etcd_update='^site\.etcd_update$'  # this test needs two etcd versions, so only the newer-etcd stage runs it
 
-# Adds the PowerShell module to the linux build, once in a run.
+# Builds the PowerShell module for the `linux` preset, unless this run of scripts/test has already done so.
 build_module() { ((${has_module-0})) || { prepare powershell/test --build && has_module=1; }; }
 
 last_release=322e2fc1
 
-# test_release COMMIT [--api]
+# test_release COMMIT [--api]: runs the tests of the release at COMMIT against the current build, to check backward
+# compatibility. With --api, runs that release's tests of the C API instead.
 test_release() {
   git cat-file -e "$1^{commit}" 2>/dev/null || { skip "the tests of release $1, which this tree's history lacks"; return; }
   powershell/tests/isolate true || { skip "the tests of release $1, which need namespaces"; return; }
@@ -59,11 +61,11 @@ test_release() {
   run_counting tests/released/run "$1"
 }
 
-# ---- the first ring: scripts/test ------------------------------------------------------------------------------------
+# ---- First ring: the quick tests, which `scripts/test` runs by default -----------------------------------------------
 
 stage_quick() { build linux quick_tests && run_tests quick -E "$docs"; }
 
-# ---- the second ring: every submission -------------------------------------------------------------------------------
+# ---- Second ring: the stages that `scripts/test wider` runs, as CI does for every submitted change -------------------
 
 stage_docs() { build linux quick_tests && run_tests docs -R "$docs"; }
 stage_front-ends() { build linux front_end_tests && run_tests front-ends -E "$docs"; }
@@ -90,7 +92,7 @@ stage_site() {
 
 stage_lint() { check scripts/lint; }
 
-# ---- the third ring: scripts/test all --------------------------------------------------------------------------------
+# ---- Third ring: the slow stages, which `scripts/test all` runs before a release -------------------------------------
 
 stage_release() { build release api_tests unload_test && run_tests release -R '^(api_tests|unload_test)$'; }
 stage_processes() { build linux && run_tests long -E "$simulators|$long_site|$old_library|$consumers|^browser\."; }
@@ -123,7 +125,7 @@ stage_asan() {
 stage_newer-etcd() {
   local etcd
   etcd=$(scripts/newer-etcd) || { skip "the store and the daemon on a newer etcd, which is not to be had"; return; }
-  # The user who runs etcd on a machine may not enter the cache.
+  # Copy etcd into the build tree, because the tests run it as a system user who may have no access to the cache folder.
   build linux && install -D "$etcd" build/linux/newer-etcd/etcd &&
     CLUS_ETCD=$PWD/build/linux/newer-etcd/etcd run_tests newer-etcd
 }
