@@ -19,12 +19,12 @@
 namespace clus::tasks {
 namespace {
 
-// Stands between the library and the caller's callback, and notes what was not right.
+// The progress callback for CreateCluster. Records failed phases, and forwards each report to the caller's callback.
 struct SetupWatch {
   const Caller& caller;
   std::vector<SetupProblem> problems{};
   std::optional<Error>
-      rejection{};  // of the first node that has failed validation; one that is only slow does not count
+      rejection{};  // the error of the first node that failed validation; a node that is merely slow does not count
   std::string last_explanation{};
   std::map<std::string, DWORD> retried{};
   bool creates_account = false;
@@ -41,7 +41,8 @@ struct SetupWatch {
     return !next.progress || next.progress(next.progress_argument, phase, type, severity, percent, object, status);
   }
 
-  // The call may end while it still validates or retries a node, whose phase then ends as timed out or aborted.
+  // Records the error of a node that fails validation. If CreateCluster ends during the node's retries, the phase
+  // reports a timeout or abort, so the error of the last retry is used instead.
   void note_validation(const std::string& object, CLUSTER_SETUP_PHASE_TYPE type, DWORD status) {
     if (type == ClusterSetupPhaseReport) last_explanation = object;
     if (type == ClusterSetupPhaseContinue && status != ERROR_SUCCESS) retried[object] = status;
@@ -54,10 +55,11 @@ struct SetupWatch {
 std::vector<Network> described_networks(const Texts& nodes) try {
   return networks_of_computers(nodes);
 } catch (const Error&) {
-  return {};  // CreateCluster reports it
+  return {};  // CreateCluster will report the error
 }
 
-// Each client network that is not ignored gets a static address, or else a lease, which its own address stands for.
+// Returns the IP addresses to pass to CreateCluster. With Defaults::Windows, adds the subnet address, which requests
+// DHCP, for each client network that has no static address and is not ignored.
 std::vector<Address> plan_cluster_addresses(const ClusterRequest& request, const std::vector<Network>& networks) {
   const std::vector<Address> ignored = read_addresses(request.ignored_networks);
   if (request.access_point == CLUSTER_MGMT_POINT_TYPE_NONE && request.defaults == Defaults::Windows) return {};
@@ -68,9 +70,8 @@ std::vector<Address> plan_cluster_addresses(const ClusterRequest& request, const
       addresses.push_back(read_address(kDefaultNetwork));
     return addresses;
   }
-  const auto is_misplaced = [&](const Address& each) {
-    return !client_network_of(networks, each.ip);
-  };  // CreateCluster refuses it
+  // CreateCluster refuses an address that is on no client network, so such a request is passed on unchanged.
+  const auto is_misplaced = [&](const Address& each) { return !client_network_of(networks, each.ip); };
   if (request.name_type == CLUSTER_MGMT_POINT_RESTYPE_DNN || std::ranges::any_of(addresses, is_misplaced))
     return addresses;
   for (const Network& each : networks) {
@@ -101,7 +102,8 @@ Handle call_create_cluster(const ClusterRequest& request, const std::vector<Addr
   config.ppszNodeNames = nodes.data();
   config.cIpEntries = static_cast<DWORD>(entries.size());
   config.pIpEntries = entries.data();
-  std::memcpy(&config.managementPointType, &request.access_point, sizeof(DWORD));  // the library checks both
+  // Copy bytes, because the values may be outside their enumerations. CreateCluster validates them.
+  std::memcpy(&config.managementPointType, &request.access_point, sizeof(DWORD));
   std::memcpy(&config.managementPointResType, &request.name_type, sizeof(DWORD));
   return {nullptr, CLUS_OBJECT_CLUSTER, owned(CreateCluster(&config, SetupWatch::call, &watch), CloseCluster)};
 }
@@ -111,7 +113,8 @@ bool is_member_of_cluster(const std::string& node) {
   return GetNodeClusterState(wide(node).c_str(), &state) == ERROR_SUCCESS && state > ClusterStateNotConfigured;
 }
 
-// Names the node or the address that has failed the creation. Windows checks the nodes before the name.
+// Refines an error of CreateCluster, so that it names the node or address at fault. As on Windows, a node that already
+// belongs to a cluster is reported in preference to a duplicate cluster name.
 Error explain_creation(const Error& error, const ClusterRequest& request, const std::vector<Network>& networks,
                        const SetupWatch& watch) {
   if (const auto& node = watch.rejection) {
@@ -129,7 +132,7 @@ Error explain_creation(const Error& error, const ClusterRequest& request, const 
   return error;
 }
 
-std::optional<Error> objection_to(const Handle& cluster, const SetupWatch& watch) {
+std::optional<Error> reason_to_undo(const Handle& cluster, const SetupWatch& watch) {
   if (watch.rejection) return watch.rejection;
   for (const SetupProblem& each : watch.problems) {
     if (each.phase != ClusterSetupPhaseCreateIPAddressResources || each.status != ERROR_CLUSTER_IPADDR_IN_USE) continue;
@@ -141,7 +144,8 @@ std::optional<Error> objection_to(const Handle& cluster, const SetupWatch& watch
   return std::nullopt;
 }
 
-// The cluster stands without a witness, so a failure is a warning.
+// Makes a disk of Available Storage the witness, if the node count calls for one. If no disk is accepted, only warns,
+// because the cluster also works without a witness.
 void choose_disk_witness(const Caller& caller, const Handle& cluster) {
   if (resources_of_type(cluster, kDiskType).empty()) return;
   const Handle storage = system_group(cluster, ClusGroupTypeAvailableStorage);
@@ -150,7 +154,7 @@ void choose_disk_witness(const Caller& caller, const Handle& cluster) {
   const std::size_t nodes = cluster.list(CLUSTER_ENUM_NODE).size();
   const bool wants_one = nodes % 2 == 0 || (nodes > 1 && is_selected(Leniency{"odd-witness"}));
   if (!wants_one || disks.empty() || is_real(cluster) || !witness_of(cluster).empty()) return;
-  const auto unreachable = disks_without_path(cluster);  // the core group must be able to run on every node
+  const auto unreachable = disks_without_path(cluster);  // a witness disk must be reachable from every node
   std::erase_if(disks, [&](const std::string& name) { return unreachable.contains(name); });
   if (disks.empty()) return;
   for (const std::string& name : disks)
@@ -166,7 +170,8 @@ bool has_hyper_v(const std::string& node) {
   return std::ranges::any_of(features, [](const std::string& each) { return same_folded(each, "Hyper-V"); });
 }
 
-// Sources: public transcripts of version 1803, of Azure Stack HCI, and of Windows Server 2025.
+// Adds the resources that a new cluster has by default in its Windows Server release. Sources: public transcripts of
+// version 1803, Azure Stack HCI and Windows Server 2025.
 void add_objects_of_release(const Caller& caller, const Handle& cluster) {
   constexpr char kUserManager[] = "User Manager";
   constexpr std::uint32_t kBuildOf1803 = 17134;
@@ -179,7 +184,8 @@ void add_objects_of_release(const Caller& caller, const Handle& cluster) {
                                    [&](const Handle& group) { create_resource(group, kUserManager, kUserManager); }));
 }
 
-// Microsoft's cluster service does this by itself.
+// Adds what Microsoft's cluster service creates by itself: a site for each subnet and, in strict mode, the release's
+// default resources. Skips real clusters.
 void add_sites_and_objects(const Caller& caller, const Handle& cluster) {
   if (!client::has_test_interface() || is_real(cluster)) return;
   create_subnet_sites(cluster);
@@ -204,13 +210,14 @@ CreatedCluster create_cluster(const Caller& caller, const ClusterRequest& reques
   }();
   if (!is_windows) return {cluster, std::move(watch.problems)};
 
-  if (const auto objection = objection_to(cluster, watch)) {
-    // It releases every node, even if it returns an error for one. A prestaged account stays.
+  if (const auto objection = reason_to_undo(cluster, watch)) {
+    // Undo the creation. DestroyCluster frees all nodes even if it returns an error. Keep a prestaged computer account.
     DestroyCluster(cluster.cluster(), nullptr, nullptr, watch.creates_account ? TRUE : FALSE);
     raise(*objection);
   }
+  // CreateCluster has added the shared disks. Delete their resources if the request wants no storage.
   for (const std::string& each : request.takes_disks ? Texts() : resources_of_type(cluster, kDiskType))
-    delete_resource(caller, cluster.open(CLUS_OBJECT_RESOURCE, each));  // the library has added all that the nodes see
+    delete_resource(caller, cluster.open(CLUS_OBJECT_RESOURCE, each));
   choose_disk_witness(caller, cluster);
   if (request.has_storage_spaces) enable_storage_spaces(caller, cluster, {});
   add_sites_and_objects(caller, cluster);

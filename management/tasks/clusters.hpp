@@ -1,11 +1,11 @@
 #pragma once
 // Creates a cluster, and adds a node.
 //
-// With Defaults::Minimal, each is its one call of the API. Defaults::Windows does what the cmdlets do around it:
+// Defaults::Minimal only calls CreateCluster or AddClusterNode. Defaults::Windows adds what Microsoft's cmdlets do:
 //   - Each client network gets an address, by DHCP if none is given.
-//   - A node that is unreachable, or an address that is in use, fails the creation.
-//   - The cluster gets its disks, a disk witness and a site for each subnet; in strict mode, the objects of its release.
-// A cluster or a node stays if one of those last steps fails.
+//   - An unreachable node, or an address that is in use, fails the creation.
+//   - The cluster gets disks, a disk witness and a site for each subnet; in strict mode, also the default resources of
+//     its Windows release. If one of these steps fails, the new cluster or node is not removed.
 #include "tasks/task.hpp"
 
 namespace clus::tasks {
@@ -26,16 +26,17 @@ struct SetupProblem {
 
 struct CreatedCluster {
   Handle cluster;
-  std::vector<SetupProblem> problems;  // the phases that have ended badly
-  Texts quorum_warnings{};             // of a simulated cluster with Defaults::Windows
+  std::vector<SetupProblem> problems;  // the setup phases that ended with an error
+  Texts quorum_warnings{};             // threats to quorum; only for a simulated cluster with Defaults::Windows
 };
 
 CreatedCluster create_cluster(const Caller& caller, const ClusterRequest& request);
 
-// Takes those last steps for a cluster that a file has just created. What it has already stays.
+// Gives a cluster that `clusctl apply` has just created what New-Cluster would add: shared disks, a disk witness and
+// sites. Keeps the disks, witness and sites that the cluster already has.
 void complete_cluster(const Caller& caller, const Handle& cluster);
 
-// Raises a RejectedNode if AddClusterNode fails. After any other error, the node stays.
+// Adds a node. Throws Error::Kind::RejectedNode if AddClusterNode fails. If a later step fails, the node stays added.
 void add_node(const Caller& caller, const Handle& cluster, const std::string& name, Defaults defaults,
               bool takes_disks = true);
 

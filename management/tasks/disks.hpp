@@ -1,6 +1,5 @@
 #pragma once
-// Adds shared disks to a cluster.
-// The resource of an added disk stays if its start fails.
+// Adds shared disks to a cluster. A new disk resource is kept even if it fails to come online.
 #include <map>
 
 #include "tasks/task.hpp"
@@ -9,18 +8,18 @@ namespace clus::tasks {
 
 inline constexpr char kDiskType[] = "Physical Disk";
 
-// Returns the names that so many new disks get.
+// Returns `count` unused resource names of the form "Cluster Disk N".
 Texts free_disk_names(const Handle& cluster, std::size_t count);
 
-// Puts a disk into Available Storage, and starts it if the owner sees it.
-// `id` is its GUID, or its signature in decimal.
+// Creates a disk resource in Available Storage, and brings it online if that group's owner sees the disk. `id` is the
+// disk's GUID, or its signature in decimal.
 Handle add_disk(const Caller& caller, const Handle& cluster, const std::string& id, const std::string& name);
-// Does that with each disk that the nodes share, and that is no resource yet. Those before a failure stay.
+// Adds each disk that the nodes share and that is not clustered yet. After a failure, the disks added so far stay.
 void add_available_disks(const Caller& caller, const Handle& cluster);
-// Lets a resource stand for that disk.
+// Binds a Physical Disk resource to the disk with this GUID or decimal signature.
 void attach_disk(const Handle& resource, const std::string& id);
 
-// Returns the clustered disks that some of these nodes cannot reach, with those nodes. The default is all that run.
+// Maps each clustered disk that some of `nodes` cannot reach to those nodes. An empty `nodes` means all running nodes.
 std::map<std::string, Texts> disks_without_path(const Handle& cluster, const Texts& nodes = {});
 
 }  // namespace clus::tasks

@@ -27,7 +27,7 @@ std::string elements_below(ChildrenByParent& children, const FaultDomain* parent
 
 class TopologyReader {
  public:
-  // The parser calls itself for each level, so the limit comes first.
+  // Parses the XML. Limits the number of tags first, because deep nesting would overflow the recursive parser's stack.
   explicit TopologyReader(const std::string& text)
       : text_(text.substr(std::min(text.find_first_not_of(" \t\r\n"), text.size()))), parsed_(text_) {
     constexpr int kMostTags = 4000;
@@ -85,7 +85,7 @@ class TopologyReader {
   }
 
   const std::string text_;
-  std::string parsed_;  // the parser changes it, and its nodes point into it
+  std::string parsed_;  // a copy of text_ that the parser modifies in place; document_ points into this copy
   const std::unique_ptr<xml::xml_document<>> document_ = std::make_unique<xml::xml_document<>>();
   std::map<std::string, FaultDomain> before_;
   std::set<std::string> placed_;

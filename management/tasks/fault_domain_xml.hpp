@@ -1,12 +1,14 @@
 #pragma once
-// The fault domains as a Topology with nested Site, Rack, Chassis and Node elements. Case does not count in names.
+// Reads and writes a cluster's fault domains as XML: a Topology element with nested Site, Rack, Chassis and Node
+// elements. Names are case-insensitive.
 #include "tasks/fault_domains.hpp"
 
 namespace clus::tasks {
 
 std::string fault_domain_xml(const Handle& cluster);
 
-// A domain that stays keeps its ID, and a node that is not named goes to the top. It takes at most 4,000 tags.
+// Replaces all fault domains with those in the XML, which may have up to 4,000 tags. A domain with an unchanged name
+// and type keeps its ID. Nodes that the XML omits lose their parent.
 void set_fault_domain_xml(const Handle& cluster, const std::string& text);
 
 }  // namespace clus::tasks

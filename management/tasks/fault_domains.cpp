@@ -40,7 +40,7 @@ std::string stored_text(const client::RegistryKey& key, const char* name) {
   raise({0, "The fault domain '" + name + "' " + why, Error::Kind::Refused});
 }
 
-// Returns the commands that write each domain, by the path of its key.
+// Returns the registry batch commands that write each fault domain, keyed by the path of the domain's registry key.
 std::map<std::string, Batch> keys_of(const FaultDomains& tree) {
   std::map<std::string, Batch> keys;
   for (const auto& [folded, each] : tree.all()) {
@@ -66,7 +66,7 @@ std::map<std::string, Batch> keys_of(const FaultDomains& tree) {
   return keys;
 }
 
-// Returns false if the command at `condition` does not hold.
+// Commits a registry batch. Returns false if the command at index `condition` fails, and throws for other failures.
 bool commit_batch(const client::RegistryKey& root, const Batch& commands, INT condition) {
   HREGBATCH batch = nullptr;
   INT failed = -1;
@@ -84,7 +84,7 @@ bool commit_batch(const client::RegistryKey& root, const Batch& commands, INT co
   return code == ERROR_SUCCESS;
 }
 
-// Returns each site by the name of its network. A workgroup has none.
+// Maps the name of each IPv4 client network to the name of its site. Returns an empty map for a workgroup cluster.
 std::map<std::string, std::string> subnet_sites_of(const Handle& cluster) {
   std::map<std::string, std::string> sites;
   if (model::domain_of(cluster.ask_text(CLCTL_GET_FQDN)).empty()) return sites;
@@ -135,7 +135,8 @@ FaultDomains::FaultDomains(const Handle& cluster) : cluster_(cluster.cluster()) 
     const Texts above = values.texts("FaultDomain");
     const FaultDomain* const parent = above.empty() ? nullptr : find(above.back().substr(above.back().find(':') + 1));
     const std::string id = node->id();
-    if (auto namesake = all_.extract(fold_case(name))) {  // it stays listed, but the name means the node
+    // If a site, rack or chassis has this node's name, move it to another map key, so that lookups find the node.
+    if (auto namesake = all_.extract(fold_case(name))) {
       namesake.key() += '\0';
       all_.insert(std::move(namesake));
     }
@@ -145,7 +146,7 @@ FaultDomains::FaultDomains(const Handle& cluster) : cluster_(cluster.cluster()) 
   }
 }
 
-// Any program can write the registry, so a parent that cannot be one is passed over.
+// Reads the sites, racks and chassis from the registry. Ignores invalid parent links, which any program could write.
 void FaultDomains::read_domains(const client::RegistryKey& holder) {
   std::map<std::string, std::pair<FaultDomain*, std::string>> with_parent_ids;
   const auto next = [&](DWORD index, WCHAR* name, DWORD* cch) {
@@ -236,7 +237,7 @@ void FaultDomains::set(const std::string& name, const FaultDomainChanges& change
 
   std::string texts = changes.description.value_or("") + changes.location.value_or("");
   std::erase_if(texts, [](char each) { return each == '\t' || each == '\r' || each == '\n'; });
-  if (has_controls(texts))  // XML could not hold it
+  if (has_controls(texts))  // XML cannot represent control characters
     refuse_argument("The description or the location of '" + domain.name + "' has a control character.");
   domain.description = changes.description.value_or(domain.description);
   domain.location = changes.location.value_or(domain.location);
@@ -244,7 +245,8 @@ void FaultDomains::set(const std::string& name, const FaultDomainChanges& change
   if (!changes.name || *changes.name == domain.name) return;
   if (domain.type == FaultDomain::kNode) refuse_change(domain.name, "is a node, and keeps the name of its computer.");
   if (!same_folded(*changes.name, domain.name)) check_new_name(*changes.name);
-  auto entry = all_.extract(fold_case(domain.name));  // which keeps its address
+  // re-key in place, so that the children's `parent` pointers stay valid
+  auto entry = all_.extract(fold_case(domain.name));
   entry.key() = fold_case(entry.mapped().name = *changes.name);
   all_.insert(std::move(entry));
 }

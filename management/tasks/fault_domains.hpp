@@ -1,6 +1,6 @@
 #pragma once
-// The tree of a cluster's fault domains. Sites, racks and chassis are keys below FaultDomains in the cluster registry. A
-// node names those above it in its property FaultDomain, from the top, which is what affinity rules go by.
+// The tree of a cluster's fault domains. Sites, racks and chassis are subkeys of FaultDomains in the cluster registry.
+// A node lists its ancestors, outermost first, in its FaultDomain property, which affinity rules use.
 #include <map>
 
 #include "tasks/task.hpp"
@@ -13,37 +13,37 @@ struct FaultDomain {
   std::string id{}, name{};
   std::uint32_t type = 0;
   std::string description{}, location{};
-  const FaultDomain* parent = nullptr;  // of a higher type, so the tree has no circles
+  const FaultDomain* parent = nullptr;  // null at the top level; a parent has a smaller `type`, which rules out cycles
 };
 
 std::string fault_domain_type_name(std::uint32_t type);
-// Ignores case. Returns 0 for an unknown one.
+// Returns the FaultDomain::Type with this name, ignoring case, or 0 if the name is unknown.
 std::uint32_t fault_domain_type_named(std::string_view name);
 
-// What is missing stays as it is. An empty parent is the top.
+// Changes to a fault domain. Unset members change nothing. An empty `parent` moves the domain to the top level.
 struct FaultDomainChanges {
   std::optional<std::string> name{}, parent{}, description{}, location{};
 };
 
-// A copy of the tree.
+// An in-memory copy of a cluster's fault domain tree.
 class FaultDomains {
  public:
   explicit FaultDomains(const Handle& cluster);
   FaultDomains(const FaultDomains&) = delete;
 
-  // Stores what `edit` does in one step. If somebody else was faster, it runs again on the new tree.
+  // Runs `edit` on the current tree, and stores the result atomically. Repeats both after a concurrent change.
   static void change(const Handle& cluster, const std::function<void(FaultDomains&)>& edit);
 
-  // By their folded names.
+  // Returns all fault domains, including nodes, keyed by case-folded name.
   const std::map<std::string, FaultDomain>& all() const { return all_; }
   const FaultDomain* find(const std::string& name) const;
 
-  // Without an ID it gets a new one.
+  // Adds a site, rack or chassis. Generates an ID if `id` is empty.
   void add(const std::string& name, std::uint32_t type, const FaultDomainChanges& values = {},
            const std::string& id = {});
   void set(const std::string& name, const FaultDomainChanges& changes);
   void remove(const std::string& name);
-  // Leaves only the nodes, at the top.
+  // Removes all sites, racks and chassis, which leaves the nodes without parents.
   void clear();
 
  private:
@@ -52,13 +52,14 @@ class FaultDomains {
   void read_domains(const client::RegistryKey& holder);
 
   HCLUSTER cluster_;
-  std::string revision_;  // the bytes of that value; empty: there is none
+  std::string revision_;  // raw data of the registry value FaultDomains\Revision; empty if the value is missing
   std::map<std::string, FaultDomain> all_;
 };
 
-// A cluster in a domain has a site for each client subnet. The first function places all nodes that are at the top. The
-// second places a new node, as long as the cluster uses such sites.
+// Puts each node that has no parent into a site named after its IPv4 client subnet, as Windows does for a cluster in an
+// Active Directory domain. Does nothing in a workgroup.
 void create_subnet_sites(const Handle& cluster);
+// Puts a new node into the site of its subnet, but only if the cluster already uses per-subnet sites.
 void extend_subnet_sites(const Handle& cluster, const std::string& node);
 
 }  // namespace clus::tasks

@@ -50,10 +50,11 @@ std::vector<Network> networks_of_computers(const Texts& names) {
   return found;
 }
 
-// Source: Microsoft, "Add-ClusterFileServerRole", -IgnoreNetwork: a network with DHCP is always included.
 bool is_left_out(const Network& network, const std::vector<Address>& ignored) {
   if (!contains_any(network.subnet, ignored)) return false;
   if (!network.has_dhcp) return true;
+  // Windows cannot ignore a network with DHCP (Microsoft, "Add-ClusterFileServerRole", -IgnoreNetwork). Strict mode
+  // does the same; otherwise the network is ignored, with an advisory.
   if (is_selected(Leniency{"ignored-dhcp-network"})) return false;
   test_request({}, "warning add",
                {{"code", 0},

@@ -1,5 +1,5 @@
 #pragma once
-// Addresses as users write them, and the networks on which they lie.
+// Parses the IP addresses that users give, and finds the cluster networks that contain them.
 #include "model/state/addresses/subnet.hpp"
 #include "tasks/task.hpp"
 
@@ -7,36 +7,37 @@ namespace clus::tasks {
 
 using model::Subnet;
 
-// The network of a cluster that was created without addresses. It stands for whatever network a test has in mind.
+// The placeholder subnet of a cluster that was created without addresses. While it is the only network, a role with
+// Defaults::Windows may take an address from any subnet.
 inline constexpr char kDefaultNetwork[] = "192.0.2.0/24";
 
 struct Address {
-  std::string text;  // without the prefix length
+  std::string text;  // the address as typed, without "/PREFIX"
   IpAddress ip;
-  std::uint32_t prefix = 0;  // 24 or 64 unless it was given
+  std::uint32_t prefix = 0;  // prefix length; defaults to 24 for IPv4 and 64 for IPv6
   bool has_prefix = false;
 };
 
-// Reads "10.0.0.50" or "10.0.0.50/16".
+// Parses "10.0.0.50" or "10.0.0.50/16". Throws if the text is not an IP address.
 Address read_address(const std::string& text);
 std::vector<Address> read_addresses(const Texts& texts);
 
 struct Network {
-  std::string name{};  // empty before there is a cluster
+  std::string name{};  // empty if no cluster exists yet
   Subnet subnet{};
   bool is_for_clients = false, has_dhcp = false;
 };
 
-// Returns one for each subnet of each network, by name. It does not tell DHCP.
+// Returns an entry for each subnet of each cluster network, sorted by network name. `has_dhcp` is always false.
 std::vector<Network> networks_of(const Handle& cluster);
-// Returns those of the described adapters of these computers.
+// Returns the networks that a new cluster would get from the configured adapters of these simulated computers.
 std::vector<Network> networks_of_computers(const Texts& names);
 
-// Returns the client network of an address, or null. Of nested ones it takes the smallest, as routing does.
+// Returns the client network that contains `address`, or null. The longest prefix wins, as in routing.
 const Network* client_network_of(const std::vector<Network>& networks, const IpAddress& address);
 bool contains_any(const Subnet& subnet, const std::vector<Address>& addresses);
 
-// Returns whether a client network gets no address, because one of `ignored` lies on it.
+// Returns whether to give a client network no address, because the user's `ignored` list has an address in its subnet.
 bool is_left_out(const Network& network, const std::vector<Address>& ignored);
 
 [[noreturn]] void refuse_unconfigured(const Subnet& subnet);

@@ -95,8 +95,8 @@ std::optional<Handle> find_group(const Handle& cluster, DWORD type) {
   return std::nullopt;
 }
 
-// The usual name spares a search through all groups.
 Handle system_group(const Handle& cluster, DWORD type) {
+  // Try the group's default name first, to avoid a search through all groups.
   const std::string usual = type == ClusGroupTypeCoreCluster ? "Cluster Group" : "Available Storage";
   auto group = cluster.try_open(CLUS_OBJECT_GROUP, usual);
   if (!group || group_type_of(*group) != type) group = find_group(cluster, type);
@@ -131,7 +131,7 @@ std::string free_name(const Handle& cluster, const std::string& wanted, const st
 Handle create_group(const Handle& cluster, const std::string& name, DWORD type,
                     const std::function<void(const Handle&)>& fill, const std::vector<Handle>& spared) {
   CLUSTER_CREATE_GROUP_INFO info{CLUSTER_CREATE_GROUP_INFO_VERSION, ClusGroupTypeUnknown};
-  std::memcpy(&info.groupType, &type, sizeof type);  // also one that the enumeration lacks
+  std::memcpy(&info.groupType, &type, sizeof type);  // copy bytes, because `type` may be outside the enumeration
   Handle group(cluster.cluster(), CLUS_OBJECT_GROUP,
                owned(CreateClusterGroupEx(cluster.cluster(), wide_name(name).c_str(), &info), CloseClusterGroup));
   try {

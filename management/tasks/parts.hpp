@@ -1,18 +1,18 @@
 #pragma once
-// The steps of which tasks are made: properties, groups, resources, and waiting for them.
+// Helpers for the management tasks: read and set properties; create, start, stop and wait for groups and resources.
 #include <map>
 
 #include "tasks/waiting.hpp"
 
 namespace clus::tasks {
 
-// A number is written in decimal, and gets the format that its property has.
+// Property names and values. A numeric property's value is written in decimal, and converted when it is set.
 using Settings = std::vector<std::pair<std::string, std::string>>;
 
 void set_common(const Handle& object, const Settings& settings);
 void set_private(const Handle& object, const Settings& settings);
 
-// The properties that some CLCTL_GET_*_PROPERTIES return. One that is missing is 0 or empty.
+// A snapshot of an object's properties, read with CLCTL_GET_*_PROPERTIES. A missing property reads as 0 or empty.
 class Properties {
  public:
   explicit Properties(const Handle& object, std::initializer_list<DWORD> functions = {CLCTL_GET_COMMON_PROPERTIES,
@@ -33,32 +33,35 @@ DWORD group_type_of(const Handle& group);
 bool has_type(const Handle& resource, std::string_view type);
 std::optional<Handle> find_group(const Handle& cluster, DWORD type);
 Handle system_group(const Handle& cluster, DWORD type);
-// Sorted by name. A type that does not exist has none.
+// Returns the sorted names of all resources of a type. Returns an empty list if the type does not exist.
 Texts resources_of_type(const Handle& cluster, const std::string& type);
 bool has_resource_type(const Handle& cluster, const std::string& type);
 void ensure_resource_type(const Handle& cluster, const std::string& type, const char* dll);
 
-// Returns that name of a resource, or the same with a number. `own` counts as free.
+// Returns an unused resource name: `wanted`, or else "wanted (2)" and so on. The name `own` counts as unused.
 std::string free_name(const Handle& cluster, const std::string& wanted, const std::string& own = {});
 
-// If `fill` throws, the group is destroyed with all that is in it, unless it holds one of the `spared` resources.
+// Creates a group, and calls `fill` to populate it. If `fill` throws, destroys the group with its resources, unless the
+// group contains one of the `spared` resources.
 Handle create_group(const Handle& cluster, const std::string& name, DWORD type,
                     const std::function<void(const Handle&)>& fill = {}, const std::vector<Handle>& spared = {});
 Handle create_resource(const Handle& group, const std::string& type, const std::string& name,
                        const Settings& settings = {}, DWORD flags = 0);
-// `word` is "and" or "or".
+// Sets the dependency expression of `resource` to `providers`, joined by `word`, which is "and" or "or".
 void depend(const Handle& resource, const char* word, const std::vector<Handle>& providers);
 
-// These wait until the object rests. If it has not reached its goal, a CLUSAPI_GOAL_*, that is a warning.
+// The wait_for_*() functions wait until the group or resource is no longer pending. They warn, and do not throw, if it
+// has missed `goal`, a CLUSAPI_GOAL_*.
 void wait_for_group(const Caller& caller, const Handle& group, DWORD goal, std::optional<std::uint32_t> seconds = {});
 void wait_for_resource(const Caller& caller, const Handle& resource, DWORD goal);
 void start_group(const Caller& caller, const Handle& group, std::optional<std::uint32_t> seconds = {});
 void start_resource(const Caller& caller, const Handle& resource);
 void stop_resource(const Caller& caller, const Handle& resource);
 
-// Stops it first.
+// Takes a resource offline, and deletes it.
 void delete_resource(const Caller& caller, const Handle& resource);
-// If one of the two groups is Available Storage, that first moves to the node of the other.
+// Moves a resource to the group `to`. If either group is Available Storage, first moves Available Storage to the other
+// group's node.
 void change_group(const Caller& caller, const Handle& resource, const Handle& to);
 
 }  // namespace clus::tasks

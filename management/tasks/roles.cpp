@@ -19,8 +19,6 @@ struct PlannedResource {
   Settings settings{};
 };
 
-// ---- the addresses ---------------------------------------------------------------------------------------------------
-
 PlannedResource plan_static_address(const std::string& name, const Address& address, const Network& network) {
   const std::uint32_t prefix = network.subnet.prefix;
   Settings settings{{"Address", address.text}, {"Network", network.name}};
@@ -62,8 +60,9 @@ bool has_nodes(const Handle& cluster, const Network& network) {
   return !cluster.open(CLUS_OBJECT_NETWORK, network.name).list(CLUSTER_NETWORK_ENUM_NETINTERFACES).empty();
 }
 
-// Machines report neither DHCP nor gateways, and each of their bridges is a client network. Their runners lease one
-// address from the allowlist.
+// Reduces `open`, the client networks without a static address, to those that get a DHCP address. Throws if a simulated
+// network lacks DHCP. Real machines do not report DHCP, and every bridge counts as a client network. So a real role
+// gets one address from the machines' allowlist, and only if it has no static address.
 void keep_leasable(const Handle& cluster, std::vector<Network>& open, bool has_static) {
   if (is_real(cluster)) return open.resize(has_static ? 0 : 1);
   const std::set<std::string> with_dhcp = networks_with_dhcp(cluster);
@@ -104,26 +103,26 @@ std::vector<PlannedResource> plan_windows_addresses(const Handle& cluster, const
   if (planned.empty())
     refuse_argument(
         "No network is left for the address of the role. Give it a static address, or ignore fewer networks.");
+  // planned): Since Windows Server 2016, new IPv4 address resources have NetBIOS disabled (KB4556018).
   for (PlannedResource& each : planned)
-    if (each.type == "IP Address") each.settings.emplace_back("EnableNetBIOS", "0");  // KB4556018
+    if (each.type == "IP Address") each.settings.emplace_back("EnableNetBIOS", "0");
   return planned;
 }
-
-// ---- the main resource -----------------------------------------------------------------------------------------------
 
 bool begins_with_drive(std::string_view text) {
   return text.size() > 1 && text[1] == ':' && std::isalpha(static_cast<unsigned char>(text[0])) != 0;
 }
 
-// Without quotes, the program ends at its file's extension or at an argument.
+// Returns whether the program's path in a command line ends where `rest` begins: at a quote, at an extension such as
+// ".exe ", at an option or another path, or at the end of the line.
 bool ends_program(std::string_view rest) {
   for (const std::string_view each : {"\"", ".exe ", ".com ", ".bat ", ".cmd ", " -", " /"})
     if (same_folded(rest.substr(0, each.size()), each)) return true;
   return rest.empty() || (rest[0] == ' ' && begins_with_drive(rest.substr(1)));
 }
 
-// Only a full Windows path without variables has a known folder. A runner on Linux cannot enter C:\, and two slashes
-// begin a share of Windows.
+// Returns the default working directory for a command line: the program's folder, if that is a full Windows path
+// without variables. Otherwise returns "/" for a Linux path, and "C:\" for anything else.
 std::string folder_of_program(std::string_view line) {
   const std::size_t begin = std::min(line.find_first_not_of(" \t\"'"), line.size());
   const bool is_quoted = line.substr(0, begin).ends_with('"');
@@ -163,14 +162,13 @@ std::optional<PlannedResource> plan_main_resource(const RoleRequest& request) {
   }
 }
 
-// ---- the whole role --------------------------------------------------------------------------------------------------
-
 struct RolePlan {
   std::vector<PlannedResource> addresses;
   std::optional<PlannedResource> name, main;
 };
 
-// The name of a scale-out file server has the addresses of the nodes.
+// Plans a role's resources without creating them. With Defaults::Windows, a scale-out file server gets no address
+// resources, because its distributed name uses the nodes' addresses.
 RolePlan plan_role(const Handle& cluster, const RoleRequest& request) {
   const bool is_windows = request.defaults == Defaults::Windows;
   const bool scales_out =
@@ -191,7 +189,8 @@ RolePlan plan_role(const Handle& cluster, const RoleRequest& request) {
   return plan;
 }
 
-// No source says that Windows refuses the disk of another role, so strict mode does not either.
+// Opens the disks for a new role. A disk outside Available Storage only causes a warning, even in strict mode, because
+// no source says that Windows refuses it.
 std::vector<Handle> review_disks(const Caller& caller, const Handle& cluster, const RoleRequest& request) {
   std::vector<Handle> disks;
   for (const std::string& name : request.disks) {
@@ -205,7 +204,8 @@ std::vector<Handle> review_disks(const Caller& caller, const Handle& cluster, co
   return disks;
 }
 
-// A role that fails is destroyed with what is in it, so the disks go back first. A disk takes along what depends on it.
+// Moves the disks into a new role, and makes `dependent` depend on them. On failure, moves the disks back, because the
+// role will be destroyed with its resources. The dependencies are removed first, or `dependent` would move along.
 void take_disks(const Caller& caller, const Handle& group, const std::vector<Handle>& disks,
                 const std::optional<Handle>& dependent) {
   Texts origins;
@@ -253,11 +253,11 @@ void fill_role(const Caller& caller, const Handle& group, const RoleRequest& req
   if (!plan.main) return take_disks(caller, group, disks, std::nullopt);
 
   const Handle main = create(*plan.main, {});
-  if (runs_on_machines &&
-      !request.health_check.empty())  // restarted in place, it would wait out its PendingTimeout there
+  // After a failed health check, fail over at once: a local restart could wait for the whole PendingTimeout.
+  if (runs_on_machines && !request.health_check.empty())
     set_common(main, {{"RestartThreshold", "0"}, {"LooksAlivePollInterval", "2000"}, {"IsAlivePollInterval", "5000"}});
   depend(main, "or", providers);
-  request.configure(main, plan.main->settings);  // UseNetworkName needs the dependency
+  request.configure(main, plan.main->settings);  // last, because UseNetworkName needs the dependency on the name
   for (const std::string& key : request.checkpoints)
     main.tell(CLCTL_ADD_REGISTRY_CHECKPOINT, property_list::text_bytes(key));
   take_disks(caller, group, disks, main);

@@ -1,5 +1,6 @@
 #pragma once
-// Adds a role: addresses, a name that needs one of them, disks, and a main resource that needs the name and the disks.
+// Adds a role: IP addresses, a network name that depends on any of them, disks, and a main resource (such as a Generic
+// Service) that depends on the name and the disks.
 //
 //                       Defaults::Windows                      Defaults::Minimal
 //   addresses           also by DHCP, on each client network   only the given ones
@@ -8,26 +9,26 @@
 //   working directory   the program's folder                   /
 //   afterwards          online                                 offline
 //
-// In a real cluster, a role keeps failing over with either: Windows would give up for an hour.
+// A role on real machines also gets an unlimited FailoverThreshold, because Windows' default gives up for an hour.
 #include "tasks/parts.hpp"
 
 namespace clus::tasks {
 
 struct RoleRequest {
   std::string name{};
-  DWORD kind = ClusGroupTypeUnknown;  // the CLUSGROUP_TYPE that selects the main resource
-  std::optional<DWORD> group_type{};  // if it is another one
+  DWORD kind = ClusGroupTypeUnknown;  // the CLUSGROUP_TYPE that decides which main resource the role gets
+  std::optional<DWORD> group_type{};  // the type of the new group, if it differs from `kind`
   Defaults defaults = Defaults::Windows;
-  std::string program{}, arguments{};  // the service, command line or script
+  std::string program{}, arguments{};  // the service name, program or script to run; a program's arguments
   std::string health_check{};
   std::string network_name{};
   Texts addresses{}, ignored_networks{}, disks{}, checkpoints{}, preferred_owners{};
   std::optional<std::uint32_t> wait_s{};
-  // Stores the private properties of the main resource, for a front end that adds the user's.
+  // Sets the main resource's private properties. clusctl replaces this function to add the properties of --set.
   std::function<void(const Handle&, const Settings&)> configure = set_private;
 };
 
-// Returns its group. A role that fails to start stays, with a warning.
+// Adds a role, and returns its group. If the role fails to come online, keeps the role and warns.
 Handle add_role(const Caller& caller, const Handle& cluster, const RoleRequest& request);
 
 void set_preferred_owners(const Handle& group, const Texts& nodes);

@@ -10,7 +10,8 @@ namespace {
 
 constexpr char kManagementType[] = "SDDC Management";
 
-// S2DCacheBehavior has two bits for each kind of drive, and one for storage class memory.
+// Stores the given settings in the cluster's S2D* properties. S2DCacheBehavior packs the cache modes: two bits for
+// HDDs, two for SSDs, and one for storage class memory.
 void store_cache_settings(const Handle& cluster, const StorageSpacesSettings& given) {
   const std::uint64_t before = Properties(cluster).number("S2DCacheBehavior");
   std::uint64_t behavior = before, buses = 0;

@@ -1,12 +1,13 @@
 #pragma once
-// Storage Spaces Direct: its settings, roles and resources. There are no drives. A task that has failed can be repeated.
+// Manages the settings, groups and resources of Storage Spaces Direct. Physical drives are not simulated. If one of
+// these functions fails, it undoes nothing and can be called again.
 #include "tasks/task.hpp"
 
 namespace clus::tasks {
 
 inline constexpr char kPoolType[] = "Storage Pool";
 
-// What is missing stays as it is.
+// The cache and bus settings of Storage Spaces Direct. Unset members keep the cluster's current value.
 struct StorageSpacesSettings {
   std::optional<std::uint64_t> cache_state{}, metadata_bytes{}, page_kb{}, mode_of_hdd{}, mode_of_ssd{}, scm_use{};
   std::optional<std::vector<std::uint32_t>> bus_types{};
@@ -14,16 +15,16 @@ struct StorageSpacesSettings {
 
 struct StorageSpacesRequest {
   StorageSpacesSettings settings{};
-  std::string topology{}, pool_name{};  // each may be empty
+  std::string topology{}, pool_name{};  // optional: the fault domains as XML, and the name of a new pool
   bool has_pool = true, has_history = true;
 };
 
-// Returns the IDs of its groups.
+// Enables Storage Spaces Direct and starts its groups. Returns the IDs of those groups.
 Texts enable_storage_spaces(const Caller& caller, const Handle& cluster, const StorageSpacesRequest& request);
-// The pool goes offline. The resources stay, as scripts remove them by hand.
+// Takes the storage pools offline, and disables Storage Spaces Direct. Keeps the resources, which scripts delete.
 void disable_storage_spaces(const Caller& caller, const Handle& cluster);
 void set_storage_spaces(const Handle& cluster, const StorageSpacesSettings& settings);
-// Starts the pool.
+// Brings the storage pools online. Throws if Storage Spaces Direct is not enabled.
 void repair_storage_spaces(const Caller& caller, const Handle& cluster);
 
 }  // namespace clus::tasks

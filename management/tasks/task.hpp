@@ -1,10 +1,10 @@
 #pragma once
-// What all tasks share. A task is something that an administrator does in one command, and the API in many calls.
+// Common definitions for tasks. A task is one administrator command that takes many API calls, such as adding a role.
 //
-//   - It exists once. clusctl, the cmdlets and WMI translate their arguments and its errors, and hold no rules.
-//   - It uses only the public API and the test interface, so faults, accounts and the trace apply.
-//   - It runs on the caller's thread, and keeps no state. The caller owns the cluster's handle.
-//   - It raises a client::Error. Unless its header says otherwise, it has then removed what it had created.
+//   - Each task is implemented once. The front ends (clusctl, cmdlets, WMI) only translate its arguments and errors.
+//   - A task uses only the public API and the test interface, so injected faults, access checks and tracing apply.
+//   - A task runs on the caller's thread and keeps no state. The caller owns the cluster handle.
+//   - A failed task throws a client::Error. It first removes what it created, unless its header says otherwise.
 #include <nlohmann/json_fwd.hpp>
 
 #include "base/leniencies.hpp"
@@ -15,15 +15,15 @@ namespace clus::tasks {
 using client::check, client::check_started, client::Error, client::Handle, client::owned, client::raise, client::Texts,
     client::wide, client::wide_name;
 
-// Released front ends differ in what they add to a request.
+// Selects how much a task creates beyond the request. The cmdlets use `Windows`; clusctl defaults to `Minimal`.
 enum class Defaults {
-  Windows,  // all that Microsoft's cmdlet creates, under its names
-  Minimal   // only what was asked for
+  Windows,  // everything that Microsoft's cmdlet creates, with the same names
+  Minimal   // only the objects that the request names
 };
 
-// How a task talks to its front end. Each member is optional.
+// The callbacks through which a task reports to its front end (clusctl, a cmdlet or WMI). All members are optional.
 struct Caller {
-  std::string command{};  // for the warnings of strict mode
+  std::string command{};  // the name of the user's command, for use in warnings
   std::function<void(const std::string&)> take_warning{};
   std::function<bool()> is_cancelled{};
   PCLUSTER_SETUP_PROGRESS_CALLBACK progress = nullptr;
@@ -31,20 +31,22 @@ struct Caller {
 
   void warn(const std::string& text) const;
   void check_cancelled() const;
-  // Fails in strict mode, and otherwise leaves a warning for the test's report. The remedy names no object.
+  // Reports a request that Windows would reject. Throws if the strict-mode rule `leniency` is on, and otherwise records
+  // a warning for the test report. `remedy` must not name an object.
   void refuse(Leniency leniency, DWORD code, const std::string& reason, const std::string& remedy,
               const std::string& cluster = {}) const;
 };
 
-// Ends the remedy of a rule whose code is our choice.
+// A suffix for error messages whose Win32 code was chosen by this project.
 inline constexpr char kCodeIsOurs[] = " (Windows' own code is unpublished.)";
 
-// Returns whether Windows' behavior applies. With Microsoft's DLL it always does.
+// Returns whether the strict-mode rule `leniency` is on, so that the task must behave like Windows. Always true with
+// Microsoft's DLL.
 bool is_selected(Leniency leniency, const std::string& cluster = {});
 
 nlohmann::json test_request(const std::string& cluster, const char* operation, const nlohmann::json& arguments);
 
-// Returns whether its resources run on machines.
+// Returns whether the cluster runs on real machines, as opposed to being simulated.
 bool is_real(const Handle& cluster);
 std::uint32_t build_of(const Handle& cluster);
 

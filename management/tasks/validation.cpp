@@ -14,7 +14,8 @@
 namespace clus::tasks {
 namespace {
 
-// An ID is the name without spaces and hyphens. Windows Admin Center also passes Networking.
+// Normalizes the name or ID of a test or category for comparison: drops spaces and hyphens, and folds case. Accepts
+// "Networking", which Windows Admin Center passes, for "Network".
 std::string id_of_test(std::string name) {
   std::erase_if(name, [](char each) { return each == ' ' || each == '-'; });
   return fold_case(same_folded(name, "Networking") ? "Network" : name);
@@ -31,8 +32,7 @@ bool is_wanted(const ValidationTest& test, const ValidationRequest& request) {
   return (request.included.empty() || is_among(test, request.included)) && !is_among(test, request.ignored);
 }
 
-// Returns the computers that are nodes of a cluster, those with a running cluster service first. A computer with only
-// the leftovers of a cluster is no node.
+// Returns the computers that are cluster nodes, running nodes first. Omits evicted nodes that were never cleaned up.
 Texts clustered_among(const Texts& computers) {
   Texts running, stopped;
   for (const std::string& each : computers) {
@@ -48,12 +48,12 @@ Texts clustered_among(const Texts& computers) {
 }
 
 struct FoundCluster {
-  std::optional<Handle> handle;  // if it runs
+  std::optional<Handle> handle;  // unset if there is no cluster, or the cluster has no quorum
   std::string name;
 };
 
-// The tests examine computers, so a node that does not serve its cluster is no obstacle. Source: Microsoft's remedy for
-// event 1177, a loss of quorum, is to run the network tests.
+// Finds the cluster to which one of the computers belongs, even if that node is down or the cluster has no quorum.
+// Validation must work then: Microsoft's remedy for a loss of quorum (event 1177) is to run the network tests.
 FoundCluster cluster_of_any(const Texts& computers) {
   const Texts nodes = clustered_among(computers);
   if (nodes.empty()) return {};
@@ -83,7 +83,8 @@ Texts with_running_nodes(Texts nodes, const Handle& cluster) {
   return nodes;
 }
 
-// Source: a public transcript of April 2025, in which Test-Cluster passes only after Install-WindowsFeature.
+// Throws in strict mode, and otherwise warns, if a computer lacks the Failover Clustering feature. Source: a public
+// transcript of April 2025, in which Test-Cluster passes only after Install-WindowsFeature.
 void require_feature(const Caller& caller, const Examined& it) {
   constexpr char kRemedy[] = "Run Install-WindowsFeature Failover-Clustering there first.";
   for (const auto& each : it.findings.at("problems")) {
@@ -97,7 +98,7 @@ void require_feature(const Caller& caller, const Examined& it) {
   }
 }
 
-// Returns one spelling of a name, a signature or a GUID.
+// Normalizes the name, signature or GUID of a disk or pool for comparison.
 std::string storage_key(const std::string& text) {
   const auto signature = read_dword(text);
   return signature ? std::to_string(*signature) : fold_case(plain_guid(text).value_or(text));
@@ -122,7 +123,8 @@ bool is_used_by_role(const Handle& resource) {
   return type != ClusGroupTypeAvailableStorage && type != ClusGroupTypeStoragePool;
 }
 
-// Returns a sentence for each that cannot be tested. Source: Microsoft, "Test-Cluster", -Disk and -Pool.
+// Records in `it` which of the requested disks and pools can be tested. Returns a message for each of the others.
+// Source: Microsoft, "Test-Cluster", -Disk and -Pool.
 Texts choose_storage(Examined& it, const ValidationRequest& request) {
   Texts chosen, untested;
   const auto choose = [&](const char* type, const std::string& given, const Texts& unclustered) {
@@ -163,7 +165,8 @@ Examined examine(const Caller& caller, const FoundCluster& cluster, const Texts&
   return it;
 }
 
-// Returns nothing if a test of that name or category has run, or all were ignored.
+// Explains why the requested test or category `name` did not run. Returns "" if any of its tests ran, or the user
+// excluded all of them.
 std::string why_unexamined(const std::string& name, const std::vector<TestResult>& results) {
   const auto is_meant = [&](const auto& test) { return is_among(test, {name}); };
   if (std::ranges::none_of(validation_tests(), is_meant))
@@ -185,10 +188,10 @@ const char* name_of(TestOutcome outcome) {
   return kNames[static_cast<std::size_t>(outcome)];
 }
 
-// Some tests never run here, and a plain validation on Windows leaves some out, too.
 std::string Validation::verdict() const {
   constexpr const char* kVerdicts[] = {"NotApplicable", "ClusterApproved", "ClusterConditionallyApproved",
                                        "HadFailures"};
+  // Always report unselected tests, because some tests are not simulated. A default run on Windows skips some, too.
   return std::string("HadUnselectedTests, ") + kVerdicts[static_cast<std::size_t>(outcome)];
 }
 

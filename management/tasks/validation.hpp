@@ -1,18 +1,18 @@
 #pragma once
-// Validates computers or a cluster, as Test-Cluster does. It changes nothing.
+// Validates computers or a cluster, as Test-Cluster does, without changing anything.
 //
-// It knows Microsoft's tests by name, and runs those that the facts of a simulated computer can answer. It never
-// approves what it has not examined: a test or a category that was asked for and could not run is a warning, and a
-// computer that does not answer is a failure whatever was selected.
+// Microsoft's tests are known by name, but only those that apply to simulated computers run. Nothing unexamined is
+// approved: a requested test or category that cannot run gives a warning, and a computer that does not answer always
+// fails the validation.
 #include "tasks/task.hpp"
 
 namespace clus::tasks {
 
 struct ValidationRequest {
-  Texts nodes{};                // none: those of the cluster
-  Texts included{}, ignored{};  // tests or categories, by name or ID; nothing included: all
-  Texts disks{}, pools{};       // for the storage tests, by resource name, signature, GUID or pool name; none: all
-  bool includes_used_storage = false;  // even if a role has one of those online
+  Texts nodes{};                // the computers to validate; empty means all nodes of the cluster
+  Texts included{}, ignored{};  // names or IDs of tests or categories; an empty `included` means all tests
+  Texts disks{}, pools{};       // the storage to test, by resource name, signature, GUID or pool name; empty means all
+  bool includes_used_storage = false;  // also test a named disk or pool that is online in a role (-Force)
 };
 
 enum class TestOutcome { NotRun, Success, Warning, Failure };
@@ -27,18 +27,18 @@ struct TestResult {
 struct Validation {
   Texts nodes;
   std::vector<TestResult> results{};
-  Texts unexamined{};  // sentences about what was asked for in vain
+  Texts unexamined{};  // a message for each requested computer, test, disk or pool that could not be examined
   TestOutcome outcome = TestOutcome::NotRun;
 
-  std::string verdict() const;  // in the words of Windows, such as "HadUnselectedTests, ClusterApproved"
+  std::string verdict() const;  // the result as Test-Cluster words it: "HadUnselectedTests, ClusterApproved"
   std::string summary() const;
 };
 
 // Returns the selected tests without running them.
 std::vector<TestResult> list_tests(const ValidationRequest& request);
 
-// It first refuses the names that CreateCluster refuses.
-// Without a cluster it takes that of the first node that has one, and adds its running nodes.
+// Runs the selected tests. Throws for node names that CreateCluster would refuse. If `cluster` is unset and a requested
+// computer belongs to a cluster, validates that cluster, including its other running nodes.
 Validation validate(const Caller& caller, std::optional<Handle> cluster, const ValidationRequest& request);
 
 }  // namespace clus::tasks

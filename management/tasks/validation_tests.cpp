@@ -29,7 +29,7 @@ nlohmann::json ask_cluster(const Examined& it, const char* operation) {
   return test_request(it.cluster_name, operation, {});
 }
 
-// Returns a list of the cluster's stored state, which needs no quorum.
+// Reads a list, such as "networks" or "resources", from the cluster's stored state. Works without quorum.
 nlohmann::json stored_list(const Examined& it, const char* list) {
   return test_request(it.cluster_name, "cluster show", {{"with", Texts{list}}}).at(list);
 }
@@ -49,7 +49,7 @@ TestFinding of_each_computer(const Examined& it, std::string (*describe)(const C
   return {TestOutcome::Success, lines};
 }
 
-// Returns a sentence, or nothing.
+// A function that returns a report line about a cluster object, or "" if there is nothing to report.
 using Describe = std::function<std::string(const Handle&)>;
 
 TestFinding of_each_object(const Examined& it, TestOutcome if_any, DWORD listed, CLUSTER_CONTROL_OBJECT kind,
@@ -104,7 +104,8 @@ std::string problem_of_resource(const Handle& resource) {
   return "The resource " + resource.name() + (state == ClusterResourceFailed ? " has failed." : " is pending.");
 }
 
-// The list of resources may or may not have the shared volumes.
+// Warns of failed and pending resources. Lists shared volumes separately and drops duplicates, because
+// CLUSTER_ENUM_RESOURCE may or may not include them.
 TestFinding check_resources(const Examined& it) {
   if (!it.cluster) return needs_cluster(it);
   Texts problems;
@@ -161,7 +162,7 @@ std::size_t network_count(const Examined& it) {
   return it.cluster ? it.cluster->list(CLUSTER_ENUM_NETWORK).size() : it.findings.at("networks").size();
 }
 
-// Returns the simulated computers that answer, whether or not their cluster service runs.
+// Returns the names of the reachable simulated computers, whether or not their cluster service runs.
 Texts tested_nodes(const Examined& it) {
   Texts names;
   for (const ComputerFacts& each : it.computers) names.push_back(each.at("name").get<std::string>());
@@ -188,7 +189,8 @@ bool has_fault(const Examined& it, const std::string& interface_name) {
   });
 }
 
-// The cluster does not know the interfaces of a node that is down, but validation needs no cluster service.
+// Returns a message if a network interface has failed, or else "". The interfaces of a down node are only Unavailable,
+// so for them this checks for an injected fault.
 std::string why_disconnected(const Examined& it, const Handle& adapter) {
   const CLUSTER_NETINTERFACE_STATE state = state_of_interface(adapter);
   if (state == ClusterNetInterfaceStateUnknown) return unknown_state(adapter);
@@ -220,7 +222,8 @@ Texts problems_of_interfaces(const Examined& it, const Describe& describe) {
       .details;
 }
 
-// A stopped cluster reports no interfaces, so these come from the adapters of the tested computers.
+// Reports the failed and, with `checks_reach`, unreachable adapters of the tested computers. Used for a stopped
+// cluster, whose network interfaces cannot be queried.
 Texts problems_of_adapters(const Examined& it, bool checks_reach) {
   Texts problems;
   for (const std::string& node : tested_nodes(it)) {
@@ -243,7 +246,8 @@ TestFinding check_addresses(const Examined& it) {
                     problems_of_interfaces(it, [&](const Handle& each) { return why_disconnected(it, each); }));
 }
 
-// Both sides of a split answer a workstation, but not each other.
+// Reports the split-off nodes if the tested nodes lie on both sides of a network partition. Pinging would miss this,
+// because both sides still answer a workstation.
 Texts problems_of_split(const Examined& it) {
   Texts problems;
   if (it.cluster_name.empty() || it.computers.empty()) return problems;
@@ -260,7 +264,8 @@ Texts problems_of_split(const Examined& it) {
   return has_other_side ? problems : Texts();
 }
 
-// Source: Microsoft, "Understanding Cluster Validation Tests: Network". It does not say that one broken network fails.
+// Runs "Validate Network Communication". A broken network only warns, because Microsoft's "Understanding Cluster
+// Validation Tests: Network" does not call that a failure.
 TestFinding check_communication(const Examined& it) {
   if (!it.silent.empty()) return {TestOutcome::Failure, it.silent};
   if (Texts split = problems_of_split(it); !split.empty()) return {TestOutcome::Failure, std::move(split)};
@@ -273,7 +278,7 @@ TestFinding check_communication(const Examined& it) {
   return finding_of(TestOutcome::Warning, std::move(problems));
 }
 
-// The disks of a stopped cluster cannot be opened, so their stored faults tell which paths are lost.
+// Lists the lost disk paths of a stopped cluster. Reads the injected faults, because the disks cannot be opened.
 Texts path_faults(const Examined& it) {
   Texts problems;
   for (const auto& each : ask_cluster(it, "fault list")) {
@@ -299,7 +304,7 @@ Texts lost_paths(const Examined& it) {
     for (const std::string& node : !it.chosen_storage || contains(it.chosen_resources, disk) ? nodes : Texts())
       problems.push_back("The node " + node + " has no path to " + disk + '.');
   if (!problems.empty()) return problems;
-  // A fault for the type also cuts off the disks that are not clustered.
+  // A path fault injected for a whole resource type also affects shared disks that are not clustered.
   for (const auto& each : ask_cluster(it, "fault list"))
     if (each.at("kind") == "type" && each.at("at") == "path") return {"A node has no path to the shared disks."};
   return {};
@@ -335,7 +340,7 @@ TestFinding check_services(const Examined& it) {
 constexpr char kClusterCategory[] = "Cluster Configuration", kHyperVCategory[] = "Hyper-V Configuration",
                kSystemCategory[] = "System Configuration";
 
-// List Nodes and Validate Node Membership are ours.
+// All validation tests. "List Nodes" and "Validate Node Membership" are our additions to Microsoft's list.
 constexpr ValidationTest kValidationTests[] = {
     {kClusterCategory, "List Cluster Core Groups", "Lists the groups and their owners.", list_groups},
     {kClusterCategory, "List Cluster Network Information", "Lists the networks of the cluster.", list_networks},

@@ -1,5 +1,5 @@
 #pragma once
-// The tests of validation.hpp. Source of their names: Microsoft, the output of Test-Cluster -List.
+// The individual tests of cluster validation. Their names come from the output of Microsoft's Test-Cluster -List.
 #include <nlohmann/json.hpp>
 #include <span>
 
@@ -7,15 +7,15 @@
 
 namespace clus::tasks {
 
-// What the tests look at.
+// The facts about computers and their cluster that the validation tests examine.
 struct Examined {
-  std::optional<Handle> cluster;            // if it runs
-  std::string cluster_name;                 // also if it is stopped; empty: the computers are in no cluster
-  nlohmann::json findings;                  // of "computer validate"
-  std::vector<nlohmann::json> computers{};  // "computer status" of the simulated ones that answer
-  Texts silent{};                           // a sentence for each that does not
-  std::optional<Texts> chosen_storage{};    // the same for each disk or pool of the request that can be tested
-  Texts chosen_resources{};                 // the names of those that are clustered
+  std::optional<Handle> cluster;            // unset if there is no cluster, or the cluster has no quorum
+  std::string cluster_name;                 // empty if the computers belong to no cluster
+  nlohmann::json findings;                  // the reply of the test interface's "computer validate"
+  std::vector<nlohmann::json> computers{};  // the "computer status" reply of each reachable simulated computer
+  Texts silent{};                           // a message for each computer that does not answer
+  std::optional<Texts> chosen_storage{};    // if disks or pools were requested, a message for each testable one
+  Texts chosen_resources{};                 // the resource names of the requested disks and pools that are clustered
 
   bool is_stopped() const { return !cluster && !cluster_name.empty(); }
 };

@@ -28,7 +28,6 @@ void refuse_known_machine(const Handle& cluster, const std::string& id) {
 
 }  // namespace
 
-// No Hyper-V has given the machine an ID, so by default it takes that of its group.
 Handle add_virtual_machine(const Caller& caller, const Handle& cluster, const VirtualMachineRequest& request) {
   const bool is_windows = request.defaults == Defaults::Windows;
   if (!request.id.empty()) refuse_known_machine(cluster, request.id);

@@ -45,7 +45,7 @@ Error await_with(const Caller& caller, const Handle& object, DWORD goal, const s
   return outcome;
 }
 
-// Returns the explanation after a space, if the library has one.
+// Returns a space and the reason for the group's last move, or "" if the library reports none.
 std::string last_move_of(const Handle& group) {
   const auto explain = CLUS_FIND_FUNCTION(ClusapiGetExplanation);
   const auto read = [&](WCHAR* buffer, DWORD* cch) {
@@ -86,8 +86,8 @@ bool has_reached(const Handle& object, DWORD goal) {
              : is_online(state_of_resource(object), ClusterResourceOnline, ClusterResourceFailed);
 }
 
-// The state is much cheaper to ask for, and it is enough unless the group has failed.
 bool is_on_its_way(const Handle& group) {
+  // Check the state first, which is much cheaper than ClusapiGetOutcome. Only a failed group needs that call.
   const auto state = GetClusterGroupState(group.group(), nullptr, nullptr);
   if (state == ClusterGroupStateUnknown) check(GetLastError());
   if (state != ClusterGroupFailed) return state == ClusterGroupPending;
@@ -113,7 +113,7 @@ std::string warning_of_other_owner(const Handle& group, const std::string& node)
   if (same_folded(owner, wanted)) return {};
   return "Group \"" + group.name() + "\" is on " + owner + ", not on " + wanted + '.' + last_move_of(group);
 } catch (const Error&) {
-  return {};  // the change itself has succeeded
+  return {};  // a failed read must not fail the move or start, which has already succeeded
 }
 
 }  // namespace clus::tasks

@@ -1,9 +1,9 @@
 #pragma once
-// How the tasks and all front ends wait for the end of a change. A goal is a CLUSAPI_GOAL_* of clusapi/outcome.h, and an
-// object is a group, a resource or a node. Microsoft's DLL tells no outcomes, so there the object's state has to do.
+// Waits for an operation on a group, resource or node to end. A `goal` is a CLUSAPI_GOAL_* of clusapi/outcome.h. With
+// Microsoft's DLL, which lacks ClusapiGetOutcome, only the object's state is checked.
 //
-// Waiting polls on the caller's thread, because a simulated cluster applies what is due when somebody looks. It raises
-// Error::Kind::Cancelled if the caller asks for that. The front end decides what a timeout or a failed outcome means.
+// Waits poll on the caller's thread, because a simulated cluster runs its timers only during calls. A cancelled wait
+// throws Error::Kind::Cancelled. The front end decides how to treat a timeout or a missed goal.
 #include <chrono>
 
 #include "clusapi/outcome.h"
@@ -11,25 +11,26 @@
 
 namespace clus::tasks {
 
-using WaitLimit = std::optional<std::chrono::milliseconds>;  // 0 looks once
+using WaitLimit = std::optional<std::chrono::milliseconds>;  // a timeout; unset waits forever, and 0 checks once
 
-// Returns false at the limit.
+// Polls `is_done` until it returns true. Returns false on timeout.
 bool wait_until(const Caller& caller, const std::function<bool()>& is_done, WaitLimit limit = {});
 
-// Returns how far it has come: success, ERROR_IO_PENDING, or why it never will.
+// Returns ERROR_SUCCESS if the object has reached `goal`, ERROR_IO_PENDING if it still may, or else the obstacle.
 Error outcome_of(const Handle& object, DWORD goal);
-// Raises the reason if it never will.
+// Returns whether the object has reached `goal`. Throws if the object will not get there without intervention.
 bool has_reached(const Handle& object, DWORD goal);
-// Returns whether something of the group is pending, or has failed and is about to be restarted or moved.
+// Returns whether the group is pending, or has a failed resource that is about to be restarted or failed over.
 bool is_on_its_way(const Handle& group);
 
-// Both return the outcome, which is ERROR_IO_PENDING at the limit. The second also waits until nothing of a group or
-// resource is pending: a resource can be online while one of several providers, of which it needs any, still starts.
+// Waits until the object has reached or missed `goal`. Returns the outcome, which is ERROR_IO_PENDING on timeout.
 Error await_outcome(const Caller& caller, const Handle& object, DWORD goal, WaitLimit limit = {});
+// Like await_outcome(), but also waits until the object is no longer pending. For a resource coming online, this
+// includes its dependencies: with an "or" dependency, one may still be starting.
 Error await_rest(const Caller& caller, const Handle& object, DWORD goal, WaitLimit limit = {});
 
-// Returns a warning, with the reason of the last move, if a group has settled on another node than the one that was
-// asked for. Empty: the group is on that node, is still on its way, or cannot be read.
+// Returns a warning, with the reason for the last move, if `group` has settled on a node other than `node`. Returns ""
+// if the group is on `node`, is still pending, or cannot be read.
 std::string warning_of_other_owner(const Handle& group, const std::string& node);
 
 }  // namespace clus::tasks

@@ -12,12 +12,13 @@ namespace {
 
 constexpr char kShareType[] = "File Share Witness", kCloudType[] = "Cloud Witness";
 
-// A share or a cloud is nothing without its vote.
+// Returns whether a resource is a file share or cloud witness, which has no use other than voting.
 bool is_made_for_quorum(const Handle& resource) {
   return has_type(resource, kShareType) || has_type(resource, kCloudType);
 }
 
-// The current cloud witness can be replaced, which is how its key is changed.
+// Creates a witness resource in the core group. Strict mode refuses a second cloud witness, unless the first is the
+// current witness: replacing that one is how users change its key.
 Handle create_witness_resource(const Caller& caller, const Handle& cluster, const std::string& type) {
   const std::string name = free_name(cluster, type);
   const Handle core = system_group(cluster, ClusGroupTypeCoreCluster);
@@ -33,7 +34,8 @@ Handle create_witness_resource(const Caller& caller, const Handle& cluster, cons
   }
 }
 
-// Windows reports the witness's own error. Released scripts expect ERROR_RESOURCE_FAILED.
+// Creates a witness resource and brings it online, or deletes it again and throws. In strict mode, the error is the
+// resource's own, as on Windows. Otherwise it is ERROR_RESOURCE_FAILED, which existing scripts expect.
 Handle start_new_witness(const Caller& caller, const Handle& cluster, const std::string& type,
                          const Settings& settings) {
   Handle witness = create_witness_resource(caller, cluster, type);
@@ -53,7 +55,7 @@ Handle start_new_witness(const Caller& caller, const Handle& cluster, const std:
   return witness;
 }
 
-// The type knows what can be a witness: a share that is not on one of the nodes.
+// Creates and starts a file share witness. CLCTL_VALIDATE_PATH first rejects unsuitable shares, such as one on a node.
 Handle start_share_witness(const Caller& caller, const Handle& cluster, const std::string& share) {
   namespace lists = property_list;
   cluster.open(CLUS_OBJECT_RESOURCE_TYPE, kShareType)
@@ -111,11 +113,12 @@ void set_witness(const Caller& caller, const Handle& cluster, const WitnessReque
   if (request.defaults == Defaults::Minimal) return;
 
   if (witness) wait_for_resource(caller, *witness, CLUSAPI_GOAL_ONLINE);
-  caller.check_cancelled();  // as by -WarningAction Stop
+  caller.check_cancelled();  // the user may have cancelled after a warning, as with -WarningAction Stop
   if (before && (!witness || before->id() != witness->id())) retire_witness(caller, *before);
   if (!witness || !is_made_for_quorum(*witness)) return;
+  // Give the new witness its default name, which the previous witness may have held until now.
   const std::string own = witness->name(), name = free_name(cluster, witness->ask_text(CLCTL_GET_RESOURCE_TYPE), own);
-  if (name != own) check(SetClusterResourceName(witness->resource(), wide(name).c_str()));  // the previous one had it
+  if (name != own) check(SetClusterResourceName(witness->resource(), wide(name).c_str()));
 }
 
 std::string witness_of(const Handle& cluster) {
@@ -126,8 +129,8 @@ std::string witness_of(const Handle& cluster) {
       .first;
 }
 
-// A real cluster has the votes of its site.
 Texts quorum_warnings(const Handle& cluster) {
+  // A real cluster's quorum depends on its voting machines, so ask the library for the warnings.
   if (is_real(cluster))
     if (const auto shown = test_request(client::name_of_cluster(cluster.cluster()), "cluster show", {});
         shown.contains("site"))
