@@ -1,5 +1,5 @@
 #pragma once
-// What the commands do; each returns the exit status of the program. Failures are thrown.
+// The handlers of clusctl's commands. Each returns the exit status, or throws a Failure or WrongUsage.
 #include <functional>
 
 #include "command.hpp"
@@ -7,31 +7,31 @@
 
 namespace clusctl {
 
-// show_actions.cpp
+// Handlers of the commands that display a whole cluster.
 int show_all(const Call& call);
 int watch(const Call& call);
 int dump(const Call& call);
 
-// object_actions.cpp: the same for all kinds of objects
+// Handlers of list, show, get, set and rename, which several kinds of objects share.
 int list_objects(const Call& call);
 int show_object(const Call& call);
 int get_properties(const Call& call);
 int set_properties(const Call& call);
 int rename_object(const Call& call);
 
-// cluster_actions.cpp
+// Handlers of the `clusctl cluster` commands.
 int list_clusters(const Call& call);
 int create_cluster(const Call& call);
 int validate_cluster(const Call& call);
 int destroy_cluster(const Call& call);
 
-// node_actions.cpp
+// Handlers of the `clusctl node` commands.
 int add_node(const Call& call);
 int evict_node(const Call& call);
 int pause_node(const Call& call);
 int resume_node(const Call& call);
 
-// fault_actions.cpp
+// Handlers of the commands that inject or end a node failure, partition or quorum loss.
 int lose_node(const Call& call);
 int bring_node_back(const Call& call);
 int split_cluster(const Call& call);
@@ -39,17 +39,17 @@ int heal_cluster(const Call& call);
 int cut_quorum(const Call& call);
 int restore_quorum(const Call& call);
 
-// fault_store_actions.cpp
+// Handlers of the `clusctl fault` commands.
 int add_fault(const Call& call);
 int list_faults(const Call& call);
 int clear_faults(const Call& call);
 
-// quorum_actions.cpp
+// Handlers of the `clusctl quorum` commands.
 int show_quorum(const Call& call);
 int set_witness(const Call& call);
 int set_majority(const Call& call);
 
-// group_actions.cpp
+// Handlers of the `clusctl group` commands.
 int show_group_history(const Call& call);
 int create_group(const Call& call);
 int delete_group(const Call& call);
@@ -58,7 +58,7 @@ int offline_group(const Call& call);
 int move_group(const Call& call);
 int group_owners(const Call& call);
 
-// resource_actions.cpp
+// Handlers of the `clusctl resource` commands.
 int create_resource(const Call& call);
 int delete_resource(const Call& call);
 int online_resource(const Call& call);
@@ -70,15 +70,16 @@ int move_resource(const Call& call);
 int resource_owners(const Call& call);
 int resource_dependencies(const Call& call);
 
-// run.cpp
+// Implements `clusctl run`.
 int run_command(const Call& call);
 
-// Does the same, but `start`, if given, runs the command in the prepared folder and returns its status.
 class OwnStateFolder;
 using StartCommand = std::function<int(const OwnStateFolder&, const Variables& of_command)>;
+// Prepares a temporary state folder as `clusctl run` does, and runs the user's command. Returns the exit status.
+// If `start` is set, calls that function to run the command.
 int run_in_own_folder(const Call& call, const StartCommand& start);
 
-// help.cpp and completion.cpp
+// Handlers of the commands for help and shell completion.
 int help(const Call& call);
 int completion(const Call& call);
 int complete(const Call& call);

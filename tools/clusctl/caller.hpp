@@ -1,5 +1,6 @@
 #pragma once
-// CLUSAPI_ACCOUNT and CLUSAPI_DOMAIN are for programs under test. clusctl reaches and administers every cluster.
+// Hides CLUSAPI_ACCOUNT and CLUSAPI_DOMAIN from the library inside clusctl. These variables restrict a program under
+// test, whereas clusctl must be able to administer every cluster.
 #include <string>
 
 #include "environment.hpp"
@@ -10,13 +11,13 @@ struct Caller {
   std::string account, domain;
 };
 
-// Returns what the variables have said, or what was put here since. New clusters get this domain.
+// Returns the saved CLUSAPI_ACCOUNT and CLUSAPI_DOMAIN, which `clusctl run` may override. New clusters get this domain.
 Caller& caller();
 
-// Takes the variables out of the environment. Call it before any thread starts.
+// Moves CLUSAPI_ACCOUNT and CLUSAPI_DOMAIN from the environment into caller(). Call this before any thread starts.
 void set_caller_aside();
 
-// Returns them, for a program that is started.
+// Returns the saved CLUSAPI_ACCOUNT and CLUSAPI_DOMAIN as environment variables for a child process.
 Variables caller_variables();
 
 }  // namespace clusctl

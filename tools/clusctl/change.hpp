@@ -1,5 +1,5 @@
 #pragma once
-// What the commands that change something have in common.
+// Helpers for commands that change a cluster: handling of --wait, and common messages.
 #include <functional>
 #include <string>
 #include <vector>
@@ -8,19 +8,19 @@
 
 namespace clusctl {
 
-// How a change ends that the API has begun with this result, on these groups: prints `pending` when it goes on by itself, or with
-// --wait returns once it is complete, which is when `reached` says so. No other call of the API may fail between the change and
-// this function, or the cause of an error is lost.
+// Completes a command whose API call returned `result`. With --wait, waits until `reached` is true and `groups` are
+// stable; otherwise prints "pending" if the operation continues. Call this before any other API call can fail, or the
+// explanation of an error is lost.
 int finish_change(const Call& call, HCLUSTER cluster, DWORD result, const std::vector<std::string>& groups,
                   const std::function<bool()>& reached);
 
-// With --wait, waits until the groups have reacted to a fault. A cluster that has no quorum has nothing to wait for.
+// With --wait, waits until all groups are stable after an injected fault. Also succeeds if quorum is lost.
 int finish_fault(const Call& call);
 
-// Says that something is stored, and when it takes effect.
+// Prints that a change was stored, and takes effect when the resource next comes online.
 void tell_stored();
 
-// Returns a command for a hint, which can be pasted into a shell: `words` for the object of the call, with --wait.
+// Returns a shell command to suggest in a hint: "clusctl WORDS OBJECT --wait", with the object and cluster of `call`.
 std::string waiting_command(const Call& call, const std::string& words);
 
 }  // namespace clusctl

@@ -1,16 +1,16 @@
 #pragma once
-// Applies src/launch to the environment of this process, which its children inherit: a command, and the
-// hosts of resource DLLs. Create it before any other thread starts, and destroy it after all have ended.
+// Sets up clusctl's environment so that its child processes load our cluster libraries. Create a ChildEnvironment
+// before any other thread starts, and destroy it after all threads have ended.
 #include "launch/children.hpp"
 #include "process.hpp"
 
 namespace clusctl {
 
-// This program, and the library that it has loaded.
+// Returns the locations of the clusctl executable and of the cluster library that clusctl has loaded.
 clus::launch::Installation own_installation();
 
-// Sets the variables that give the programs of a run our libraries. It restores them, and deletes the folder of links,
-// when it ends. A failure is a warning.
+// Sets the environment variables that make child processes load our cluster libraries. The destructor restores the
+// variables, and deletes the folder of library links. Setup problems only cause warnings.
 class ChildEnvironment {
  public:
   ChildEnvironment(const OwnStateFolder& folder, Preload preload);
@@ -18,7 +18,7 @@ class ChildEnvironment {
   ChildEnvironment(const ChildEnvironment&) = delete;
   ChildEnvironment& operator=(const ChildEnvironment&) = delete;
 
-  void delete_links() const;  // earlier, so that they are no part of the state
+  void delete_links() const;  // Deletes the library links early, so that they do not make the state folder look used.
 
  private:
   std::string link_folder_;

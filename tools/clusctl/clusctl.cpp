@@ -1,5 +1,4 @@
-// Shows clusters, changes them, and does to them what happens to clusters: for those who manage them, and for those who test
-// programs that have to notice.
+// clusctl displays and changes failover clusters, and injects faults into them, for administrators and testers.
 #include <cstdio>
 #include <cstdlib>
 #include <new>
@@ -22,8 +21,8 @@
 namespace clusctl {
 namespace {
 
-// Faults of functions are for the program under test. Only a command that is one step of a test triggers them, by the
-// change that it makes.
+// Returns whether all API calls of a command bypass injected API faults, which are meant for the program under test.
+// Other commands bypass these faults only for reads.
 bool only_sets_up(const Command& command) {
   const char* const asked = std::getenv("CLUSCTL_BYPASS_FAULTS");
   return command.words == "apply" || command.carries || (asked != nullptr && std::string(asked) == "1");
@@ -60,7 +59,7 @@ int run(const std::vector<std::string>& arguments) {
     sandbox::arrive();
     choose_message_format();
     set_caller_aside();
-    put_variable("CLUSAPI_EXPLORE_FOLDER", {});  // in an explored script, clusctl is not the program under test
+    put_variable("CLUSAPI_EXPLORE_FOLDER", {});  // under `clusctl explore`, do not disturb clusctl's own calls
     return perform(read_command_line(arguments));
   } catch (const WrongUsage& wrong) {
     print_error(wrong);

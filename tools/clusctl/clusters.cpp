@@ -51,10 +51,10 @@ std::string cluster_without_quorum(const std::string& name) {
   return stored.is_null() || stored.at("quorum") == true ? std::string() : stored.at("name").get<std::string>();
 }
 
-// A list that cannot be read is left empty: this is shown where nothing else can be.
 Json read_all_without_quorum(const std::string& cluster, bool with_resources) {
   Json stored = stored_cluster(cluster);
   if (stored.is_null()) return stored;
+  // Show an unreadable list as empty, because this output is the only diagnosis available without quorum.
   const auto list = [&](const char* name) {
     Json with_list = stored_cluster(cluster, {name});
     return with_list.is_null() ? Json::array() : std::move(with_list[name]);

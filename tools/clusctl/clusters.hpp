@@ -1,5 +1,5 @@
 #pragma once
-// What no function of the API tells: which clusters the state folder has, and which of them have no quorum.
+// Reads through the test interface what the cluster API cannot report: which clusters exist, and which lack quorum.
 #include <cstddef>
 #include <string>
 #include <vector>
@@ -14,19 +14,20 @@ struct KnownCluster {
   std::size_t nodes = 0, nodes_up = 0;
 };
 
-// By name. Throws the failure of a configuration or a state folder that cannot be read.
+// Returns all clusters, sorted by name. Throws if the configuration or the state folder cannot be read.
 std::vector<KnownCluster> read_clusters();
 
-// The same for hints, which have none when there is such a failure.
+// Returns all clusters, or an empty list on any failure. Meant for hints and shell completion.
 std::vector<KnownCluster> known_clusters();
 
-// Returns the reply of the operation "cluster show" with these lists, and changes nothing. Null: it cannot be read.
+// Returns a cluster's stored state, including `lists` such as "groups", or null on failure. Needs no quorum, and runs
+// no timers.
 Json stored_cluster(const std::string& name, const std::vector<std::string>& lists = {});
 
-// The name of the cluster that a name, or an empty one, stands for if it has lost its quorum; else an empty text.
+// Returns the cluster's name if it has lost quorum, or else "". An empty `name` means the local cluster.
 std::string cluster_without_quorum(const std::string& name);
 
-// Returns whether the configuration has the engine clusnode.
+// Returns whether the configuration selects real machines (the clusnode engine) instead of a local simulation.
 bool uses_site();
 
 }  // namespace clusctl

@@ -53,7 +53,7 @@ const Command* find_command(const std::vector<std::string>& words) {
   const std::string wanted = joined(canonical_words(words), " ");
   for (const auto& command : commands()) {
     if (command.words == wanted) return &command;
-    const std::size_t last = command.words.rfind(' ') + 1;  // 0 where there is one word
+    const std::size_t last = command.words.rfind(' ') + 1;  // npos + 1 is 0, for a one-word command
     if (!command.alias.empty() && command.words.substr(0, last) + command.alias == wanted) return &command;
   }
   return nullptr;

@@ -1,6 +1,6 @@
 #pragma once
-// What the commands of clusctl are called, what they take and what they do. From this one description come the parser, the help,
-// the manual page, a table in Markdown and what a shell completes.
+// Describes clusctl's commands: their names, arguments, options and handlers. The parser, the help, the manual page and
+// shell completion are all derived from these descriptions.
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,75 +11,76 @@ namespace clusctl {
 
 class Call;
 
-enum class Count { One, Optional, Several, Any };  // Several: at least one
+enum class Count { One, Optional, Several, Any };  // how often an argument may occur; Several means at least once
 
 struct Argument {
   std::string name;
   Count count = Count::One;
-  std::optional<Kind> names = {};                   // what it is the name of, if a shell can complete it
-  std::vector<std::string> (*choices)() = nullptr;  // or the words that it can be
+  std::optional<Kind> names = {};                   // the kind of object that the argument names, if any
+  std::vector<std::string> (*choices)() = nullptr;  // returns the fixed values to offer in shell completion
 };
 
 struct Option {
   std::string name;
-  std::string value = {};  // what it is called in the help; N and MS are numbers; empty: a flag
+  std::string value = {};  // the value's placeholder in the help; "N" and "MS" require a number; empty for a flag
   std::string text;
   bool repeated = false;
   std::optional<Kind> names = {};
-  unsigned long least = 0;                          // of a number
-  std::vector<std::string> (*choices)() = nullptr;  // values that a shell can complete without a cluster
+  unsigned long least = 0;                          // the smallest value that a numeric option accepts
+  std::vector<std::string> (*choices)() = nullptr;  // returns the fixed values to offer in shell completion
 };
 
 struct Command {
-  std::string words;  // "group move"
-  std::string alias;  // another last word, may be empty
+  std::string words;  // the command's name, such as "group move"
+  std::string alias;  // an alternative last word, such as "start" for "group online"; may be empty
   std::vector<Argument> arguments;
   std::vector<Option> options;
-  std::string summary;  // one line without a full stop
-  std::string details;  // paragraphs, each on a line of its own; may be empty
+  std::string summary;  // one line of help, without a final period
+  std::string details;  // further help text, one paragraph per line; may be empty
   int (*run)(const Call& call) = nullptr;
-  Kind kind = Kind::Cluster;  // what it is about, for those that do the same to all kinds of objects
-  bool hidden = false;        // for shells
-  bool carries = false;       // the arguments are another program's command line
+  Kind kind = Kind::Cluster;  // the kind of object, for handlers that serve several kinds
+  bool hidden = false;        // an internal command, omitted from help and completion
+  bool carries = false;       // the arguments are another program's command line, as in `clusctl run`
 };
 
 const std::vector<Command>& commands();
 
-// What every command takes.
+// Returns the options that every command accepts.
 const std::vector<Option>& common_options();
 
-// "clusctl group move GROUP [NODE] [options]"
+// Returns a command's usage line, such as "clusctl group move [options] GROUP [NODE]".
 std::string synopsis(const Command& command);
 
 // Replaces the alias "role" with "group" in the words that name a command.
 std::vector<std::string> canonical_words(std::vector<std::string> words);
 
-// The other long name of an option, or an empty string.
+// Returns an option's alternative long name ("--role" for "--group"), or "".
 std::string alias_of(const Option& option);
 
-// The option with this name or alias, or null.
+// Returns the option with this name or alias, or null.
 const Option* find_option(const std::vector<Option>& options, const std::string& name);
 
-// The command of these words, or null.
+// Returns the command that `words` name, or null.
 const Command* find_command(const std::vector<std::string>& words);
 
-// The words that may stand behind the first one of a command; empty: the first ones.
+// Returns the subcommands of `first`, or all top-level command words if `first` is empty.
 std::vector<std::string> next_words(const std::string& first);
 
-// A command as it was given: texts are UTF-8.
+// One invocation of a command, with its parsed arguments and options. All strings are UTF-8.
 class Call {
  public:
   const Command* command = nullptr;
-  std::string cluster;  // empty: that of this computer
+  std::string cluster;  // the value of --cluster; empty means the local cluster
   std::vector<std::string> words;
 
   std::string word(std::size_t index) const { return index < words.size() ? words[index] : std::string(); }
 
   bool has(const std::string& option) const;
-  std::string text(const std::string& option) const;                // the last one; empty without
-  std::vector<std::string> texts(const std::string& option) const;  // all
-  std::vector<std::string> list(const std::string& option) const;   // all; several may stand in one word, with commas
-  // Returns list(), but refuses an option that is given without an item, as by a variable that a script has not set.
+  std::string text(const std::string& option) const;                // returns the option's last value, or ""
+  std::vector<std::string> texts(const std::string& option) const;  // returns all values of the option
+  std::vector<std::string> list(const std::string& option) const;   // returns all values, split at commas
+
+  // Like list(), but throws WrongUsage if the option is present and empty, as happens with an unset shell variable.
   std::vector<std::string> filled_list(const std::string& option) const;
   unsigned long number(const std::string& option, unsigned long otherwise, unsigned long least = 0) const;
 
@@ -87,7 +88,7 @@ class Call {
     std::string option;
     std::vector<std::string> values;
   };
-  std::vector<Given> given;  // options
+  std::vector<Given> given;  // the options on the command line, with their values
 
  private:
   const std::vector<std::string>* values(const std::string& option) const;

@@ -12,7 +12,7 @@ namespace {
 
 using Words = std::vector<std::string>;
 
-// Whether a command begins so, and has more words.
+// Returns whether `word` has subcommands, as "group" does.
 bool begins_a_command(const std::string& word) {
   return std::any_of(commands().begin(), commands().end(), [&](const Command& each) {
     return each.words.size() > word.size() && each.words.starts_with(word + " ");
@@ -39,7 +39,8 @@ bool takes_value(const std::string& word) {
   });
 }
 
-// Options may stand anywhere, also in front of the words that name the command; those go behind them.
+// A command line, separated into the words that name the command and all other arguments. Options that preceded the
+// command's name go into `rest`, too.
 struct Split {
   Words command, rest;
 };
@@ -68,8 +69,6 @@ Split split(const Words& arguments) {
   return found;
 }
 
-// ---- what stands behind the command ---------------------------------------------------------------------------------
-
 void declare(CLI::App& app, const Option& option) {
   std::string name = option.name == "--help" ? "-h,--help" : option.name;
   if (const std::string alias = alias_of(option); !alias.empty()) name += "," + alias;
@@ -79,7 +78,7 @@ void declare(CLI::App& app, const Option& option) {
     app.add_option(name)->expected(1)->allow_extra_args(false)->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
 }
 
-// Of an option without a value, which scripts also write as --force=false. By itself it has the value "true".
+// Parses the value of a flag, as in --force=false. The parser passes "true" for a flag without a value.
 bool is_switched_on(const Option& option, const std::string& value, const Call& call) {
   for (const auto& [on, off] : {std::pair("true", "false"), {"yes", "no"}, {"on", "off"}, {"1", "0"}})
     if (same_name(value, on) || same_name(value, off)) return same_name(value, on);
@@ -125,8 +124,8 @@ bool counts(const Option& option) { return option.value == "N" || option.value =
 
 bool reads_as_option(const std::string& word) { return word.size() > 1 && word.starts_with('-') && word != "--"; }
 
-// The words that are no options; up to "--" what looks like one is wrong. Of a command that is carried only the first one is looked
-// at.
+// Returns the positional arguments. Rejects an unknown option before "--". If the arguments are another program's
+// command line, checks only the first.
 Words plain_words(const CLI::App& app, const Command& command) {
   Words words = app.remaining();
   const auto mark = std::find(words.begin(), words.end(), "--");
@@ -137,7 +136,8 @@ Words plain_words(const CLI::App& app, const Command& command) {
   return words;
 }
 
-// Other bytes would become U+FFFD, and so another name. The words of a command that is carried are passed on as they are.
+// Rejects arguments that are not UTF-8, because conversion would insert U+FFFD and so change a name. Another program's
+// command line is not checked.
 void check_encoding(const Call& call) {
   Words all = call.command->carries ? Words() : call.words;
   for (const auto& each : call.given) all.insert(all.end(), each.values.begin(), each.values.end());
@@ -171,10 +171,10 @@ void read_rest(Words rest, CommandLine& line) {
   for (const auto* options : {&command.options, &common_options()}) {
     for (const auto& option : *options) declare(app, option);
   }
-  std::reverse(rest.begin(), rest.end());  // as it takes them
+  std::reverse(rest.begin(), rest.end());  // CLI11 expects the arguments in reverse order
   try {
     app.parse(std::move(rest));
-  } catch (const CLI::ArgumentMismatch&) {  // there is one way: nothing is behind the last option
+  } catch (const CLI::ArgumentMismatch&) {  // only happens if the last option lacks its value
     throw WrongUsage{last + " needs a value", command.words};
   } catch (const CLI::ParseError& error) {
     throw WrongUsage{error.what(), command.words};

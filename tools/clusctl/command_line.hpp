@@ -1,5 +1,5 @@
 #pragma once
-// Reads the command line.
+// Parses clusctl's command line.
 #include <string>
 #include <vector>
 
@@ -8,16 +8,16 @@
 namespace clusctl {
 
 struct CommandLine {
-  Call call;  // without a command: help or version was asked for
+  Call call;  // `call.command` is null if --help or --version was given without a command
   bool help = false;
   bool version = false;
-  std::string about;  // words with which commands begin, when help is asked for that is about no single one
+  std::string about;  // for `clusctl group --help` and the like: the word whose subcommands to list
 };
 
-// Returns whether the arguments end with the command line of another program.
+// Returns whether the arguments include another program's command line, as for `clusctl run`.
 bool carries_command(const std::vector<std::string>& arguments);
 
-// Without the name of the program. WrongUsage quotes the word that is wrong, and suggests the right one.
+// Parses the arguments that follow the program name. Throws a WrongUsage that quotes the wrong word and suggests a fix.
 CommandLine read_command_line(const std::vector<std::string>& arguments);
 
 }  // namespace clusctl

@@ -33,7 +33,7 @@ const std::vector<Option> kWaits{kWait, kTimeout};
 
 const char* const kExits = "If --wait times out, the exit status is 2 and the operation continues in the background.";
 
-// list, show, get and set, as every kind of object has them.
+// Adds the commands list, show, get and set for one kind of object.
 void add_common(std::vector<Command>& all, const std::string& noun, Kind kind, const std::string& nouns,
                 const std::string& shown) {
   const std::string name = noun == "type" ? "TYPE" : noun == "interface" ? "INTERFACE" : info(kind).noun;

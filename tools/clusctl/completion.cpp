@@ -17,7 +17,7 @@ struct Shell {
   const char *name, *script;
 };
 
-// Each asks the program itself what may stand in place of the last word.
+// The completion script for each shell. All of them get their candidates from `clusctl complete`.
 constexpr Shell kShells[] = {
     {"bash", R"script(# Written by "clusctl completion bash".
 _clusctl() {
@@ -79,12 +79,12 @@ const Option* option_of(const Command* command, const std::string& name) {
   return nullptr;
 }
 
-// What stands in front of the last word.
+// The parsed part of a command line that precedes the word being completed.
 struct Before {
   const Command* command = nullptr;
-  Words words;  // of the command while it is not complete, then its arguments
+  Words words;  // the words of the command's name until `command` is found; then its arguments
   std::string cluster;
-  const Option* open = nullptr;  // the last word is its value
+  const Option* open = nullptr;  // the option whose value is being completed, if any
 };
 
 Before read_before(const Words& words) {
@@ -141,7 +141,7 @@ Words candidates(const Before& before, const std::string& last) {
   return arguments[index].choices ? arguments[index].choices() : objects(before, arguments[index].names);
 }
 
-// Prints the candidates that go on from `typed`, each behind what stands before it in the same word.
+// Prints each completion that starts with `typed`, prefixed with `front`. Returns whether there was any.
 bool offer(const Before& before, const std::string& front, const std::string& typed) {
   bool any = false;
   for (const auto& each : candidates(before, typed)) {
@@ -177,11 +177,11 @@ int complete(const Call& call) {
       before.open = option_of(before.command, last.substr(0, equals));
       if (before.open) value = equals + 1;
     }
-    const std::size_t item = last.rfind(',') + 1;  // 0 without a comma
+    const std::size_t item = last.rfind(',') + 1;  // start of the last list item; npos + 1 is 0
     if (!offer(before, last.substr(0, value), last.substr(value)) && before.open && before.open->repeated &&
         item > value)
       offer(before, last.substr(0, item), last.substr(item));
-  } catch (const Failure&) {  // nobody wants to read of it in the middle of a line
+  } catch (const Failure&) {  // an error message would garble the line that the user is typing
   }
   return kDone;
 }

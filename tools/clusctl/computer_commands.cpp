@@ -56,7 +56,8 @@ Json description_in_options(const Call& call) {
   return description;
 }
 
-// The operation has the name of the command. An invalid name changes no computer.
+// Runs the test operation that has this command's name on each named computer in turn. Checks all names first, so that
+// an invalid name changes nothing.
 int change_computers(const Call& call) {
   Json arguments = description_in_options(call);
   const Session session;
@@ -69,7 +70,8 @@ int change_computers(const Call& call) {
   return kDone;
 }
 
-// Several computers lose power in one request, so that their cluster sees one event.
+// Implements `computer off` and `computer reinstall`. Sends all names in one request, so that the cluster loses the
+// nodes simultaneously.
 int cut_power(const Call& call) {
   if (call.words.size() == 1) return change_computers(call);
   Json arguments = description_in_options(call);

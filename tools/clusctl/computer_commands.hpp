@@ -1,5 +1,5 @@
 #pragma once
-// clusctl computer: simulated computers, with or without a cluster. docs/reference/computers.md
+// The `clusctl computer` commands, which manage simulated computers. See docs/reference/computers.md.
 #include <vector>
 
 #include "command.hpp"

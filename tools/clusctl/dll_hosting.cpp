@@ -12,7 +12,7 @@
 namespace clusctl {
 namespace {
 
-// A file may have "=" in its name, so the first one counts.
+// Parses TYPE=FILE. Splits at the first "=", because a file name may contain more.
 Json read_mapping(const Call& call, const std::string& word) {
   const std::size_t cut = word.find('=');
   if (cut == 0 || cut == std::string::npos || cut + 1 == word.size())
@@ -20,7 +20,7 @@ Json read_mapping(const Call& call, const std::string& word) {
   return {{"type", word.substr(0, cut)}, {"file", path_of(word.substr(cut + 1))}};
 }
 
-void WINAPI tell_author(PVOID /*context*/, const char* text) {
+void WINAPI print_dll_notice(PVOID /*context*/, const char* text) {
   std::fprintf(stderr, "clusctl: %s\n", one_line(text).c_str());
 }
 
@@ -40,7 +40,7 @@ HostedDlls::HostedDlls(const Call& call, const std::vector<std::string>& mapping
   Json types = Json::array();
   for (const std::string& word : mappings) types.push_back(read_mapping(call, word));
   try {
-    session_.emplace(tell_author).request("dll host", {}, {{"types", types}});
+    session_.emplace(print_dll_notice).request("dll host", {}, {{"types", types}});
   } catch (const Refusal& refused) {
     if (refused.code == ERROR_INVALID_PARAMETER) throw WrongUsage{refused.cause, call.command->words};
     if (refused.code == ERROR_OBJECT_ALREADY_EXISTS) throw failure_of_second_host();

@@ -1,5 +1,5 @@
 #pragma once
-// Resource DLLs for the clusters of a state folder: the commands "dll", and what "run --resource-dll" needs of them.
+// Hosts users' resource DLLs for simulated clusters: implements `clusctl dll` and `clusctl run --resource-dll`.
 #include <optional>
 #include <string>
 #include <vector>
@@ -9,13 +9,13 @@
 
 namespace clusctl {
 
-// Hosts the DLLs for as long as it lives. Without any it does nothing. Its functions throw a Failure or a WrongUsage.
+// Hosts resource DLLs for the lifetime of this object; does nothing if none are given. Throws Failure or WrongUsage.
 class HostedDlls {
  public:
-  // Takes words of the form TYPE=FILE. A type that a program registers from now on is run by its DLL.
+  // Starts hosting. Each of `mappings` is TYPE=FILE: the DLL in FILE runs the resources of that resource type.
   HostedDlls(const Call& call, const std::vector<std::string>& mappings);
 
-  // Registers the types in the clusters that lack them.
+  // Registers the hosted resource types in all clusters that lack them.
   void register_types() const;
 
  private:

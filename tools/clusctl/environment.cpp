@@ -25,12 +25,12 @@ std::wstring environment_with(const Variables& changes) {
   const auto is_before = [](const std::wstring& left, const std::wstring& right) {
     return CompareStringOrdinal(left.c_str(), -1, right.c_str(), -1, TRUE) == CSTR_LESS_THAN;
   };
-  std::map<std::wstring, std::wstring, decltype(is_before)> entries;  // by name, in the order that Windows asks for
+  std::map<std::wstring, std::wstring, decltype(is_before)> entries;  // sorted by name, as CreateProcessW requires
   const std::unique_ptr<wchar_t, decltype(&FreeEnvironmentStringsW)> own(GetEnvironmentStringsW(),
                                                                          FreeEnvironmentStringsW);
   for (const wchar_t* next = own.get(); next != nullptr && *next != 0;) {
     const std::wstring entry = next;
-    entries.emplace(entry.substr(0, entry.find(L'=', 1)), entry);  // the name of a drive's folder begins with '='
+    entries.emplace(entry.substr(0, entry.find(L'=', 1)), entry);  // start at 1: names such as "=C:" begin with '='
     next += entry.size() + 1;
   }
   for (const auto& [name, value] : changes) {

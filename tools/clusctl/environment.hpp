@@ -1,8 +1,8 @@
 #pragma once
-// The environment of clusctl, and that of the programs which it starts.
+// Changes clusctl's environment variables, and builds the environments of its child processes.
 //
-// The library's threads read the environment, and start resource hosts with it. So clusctl changes its own only while it
-// has a single thread, and gives a program its further variables when it starts it.
+// The library's threads read the environment, so clusctl changes its own only while single-threaded. Later variables
+// are passed to each child when it starts.
 #include <string>
 #include <vector>
 
@@ -12,12 +12,12 @@ namespace clusctl {
 
 using clus::launch::Variables;
 
-// Sets a variable of this process, which must have a single thread. The value is UTF-8; an empty one removes it.
+// Sets an environment variable; an empty `value` removes it. `value` is UTF-8. The process must have only one thread.
 void put_variable(const char* name, const std::string& value);
 
-// Returns the environment of this process with these changes, in the form that starts a program. Threads: any.
+// Returns this process's environment with `changes` applied, ready to pass to a new process. Thread-safe.
 #if defined(_WIN32)
-std::wstring environment_with(const Variables& changes);  // for CREATE_UNICODE_ENVIRONMENT
+std::wstring environment_with(const Variables& changes);  // a block for CreateProcessW with CREATE_UNICODE_ENVIRONMENT
 #else
 std::vector<std::string> environment_with(const Variables& changes);
 #endif

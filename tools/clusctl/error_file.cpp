@@ -19,7 +19,7 @@ namespace {
 constexpr int kErrors = 2;
 
 #if defined(_WIN32)
-// O_APPEND would only work in this process.
+// Opens a file with append-only access. Unlike the C runtime's O_APPEND, this also holds in child processes.
 int open_to_append(const std::string& file) {
   const HANDLE opened =
       CreateFileW(wide(file).c_str(), FILE_GENERIC_WRITE & ~FILE_WRITE_DATA,
@@ -30,7 +30,7 @@ int open_to_append(const std::string& file) {
 int copy_of_errors() { return _dup(kErrors); }
 
 void move_to_errors(int descriptor) {
-  _dup2(descriptor, kErrors);  // which also sets the standard handle
+  _dup2(descriptor, kErrors);  // also updates the Win32 handle STD_ERROR_HANDLE
   _close(descriptor);
 }
 #else

@@ -1,11 +1,12 @@
 #pragma once
-// Standard error in a file, for a PowerShell session: its client takes any line of that stream for a broken connection.
+// Redirects standard error to a file. Needed in PowerShell remote sessions, whose client treats any output on that
+// stream as a broken connection.
 #include <string>
 
 namespace clusctl {
 
-// While it lives, this process and those that it starts append their standard error to the file.
-// Nothing changes if the name is empty, or the file cannot be opened.
+// Appends the standard error of this process and its new children to a file, until this object is destroyed. Does
+// nothing if the file name is empty or the file cannot be opened.
 class ErrorFile {
  public:
   explicit ErrorFile(const std::string& file);
@@ -14,7 +15,7 @@ class ErrorFile {
   ErrorFile& operator=(const ErrorFile&) = delete;
 
  private:
-  int before_ = -1;  // a copy of the earlier descriptor
+  int before_ = -1;  // a duplicate of the original standard error, to restore later
 };
 
 }  // namespace clusctl

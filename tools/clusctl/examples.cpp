@@ -5,7 +5,7 @@
 namespace clusctl {
 namespace {
 
-// An example belongs to the command that follows "clusctl".
+// Example command lines. Each appears in the help of the command whose name follows "clusctl".
 constexpr std::string_view kExamples[] = {
     "clusctl show --cluster C1 --json",
     "clusctl health --cluster C1",

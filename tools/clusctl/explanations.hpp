@@ -1,6 +1,6 @@
 #pragma once
-// What the library says of a group or a resource beyond its state. Released libraries and Windows' own say nothing, and then
-// the state has to do.
+// Reads the library's explanations of why a group or resource waits, failed or moved (ClusapiGetExplanation). Older
+// versions of the library and Microsoft's DLL provide none.
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -10,23 +10,23 @@
 
 namespace clusctl {
 
-// Prints the last failure on standard error if the group is Failed.
+// If the group is in the Failed state, prints its last failure as a warning.
 void warn_if_failed(HGROUP group);
 
-// Warns if a group has settled on another node than the one that was asked for. Returns whether there was a warning.
+// Warns if `group` has settled on a node other than the requested `node`. Returns whether it warned.
 bool warn_if_elsewhere(const Handle& group, const std::string& node);
 
 struct Explanation {
-  std::string time;  // such as 2026-03-01T12:00:00.250Z
+  std::string time;  // in UTC, such as 2026-03-01T12:00:00.250Z
   std::string text;
   bool operator==(const Explanation&) const = default;
 };
 
-std::string time_in_utc(std::int64_t unix_ms);  // in that form
+std::string time_in_utc(std::int64_t unix_ms);  // returns a time such as 2026-03-01T12:00:00.250Z
 
 bool library_explains();
 
-// Returns nothing if there is nothing to tell about the topic, a CLUSAPI_EXPLAIN_*.
+// Returns the library's explanation for `topic`, a CLUSAPI_EXPLAIN_*, or nullopt if there is none.
 std::optional<Explanation> explanation_of(HANDLE object, DWORD topic);
 
 }  // namespace clusctl

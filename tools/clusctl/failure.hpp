@@ -1,34 +1,35 @@
 #pragma once
-// How a command ends early.
+// The exceptions that end a clusctl command, and the exit statuses.
 #include <string>
 
 #include "client/calls.hpp"
 
 namespace clusctl {
 
-// The exit statuses of the program, beside those of `watch` and `run`.
+// clusctl's usual exit statuses. `watch`, `run` and `health` define others.
 enum Exit : int { kDone = 0, kFailed = 1, kTimeUp = 2, kWrongUsage = 64 };
 
 struct Failure {
   int status = kFailed;
-  std::string text;            // what has failed
-  std::string hint;            // what the user may do about it; may be empty
-  DWORD code = ERROR_SUCCESS;  // of the call that has failed, if it was one
-  std::string cause{};         // `text` without that code
+  std::string text;            // the error message
+  std::string hint;            // a suggested remedy; may be empty
+  DWORD code = ERROR_SUCCESS;  // the Win32 error, if an API call failed
+  std::string cause{};         // the error message without the Win32 code
 };
 
-// The failure of a call that has just been made on this thread: the library is asked for the cause, which the next call forgets.
+// Builds a Failure for the API call that just failed on this thread, including the library's explanation. Call this
+// before the next API call, which discards that explanation.
 Failure failure(DWORD code, std::string hint = {});
 
-// One of no such call, with its cause if that is known.
+// Builds a Failure from a Win32 code and an explanation, which may be null.
 Failure failure_for(DWORD code, const char* cause);
 
-// Throws the failure of a call unless it was a success.
+// check(code) throws a Failure unless `code` is ERROR_SUCCESS.
 using clus::client::check;
 
 struct WrongUsage {
   std::string text;
-  std::string command;  // whose help tells more; empty: that of the program
+  std::string command;  // the command whose --help to suggest; empty for the general help
 };
 
 }  // namespace clusctl

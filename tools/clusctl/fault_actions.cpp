@@ -12,7 +12,8 @@ void cause_fault_at_once(const Call& call, const char* operation, const Json& ar
     Session().request(operation, call.cluster, arguments);
   } catch (const Failure& refused) {
     if (refused.code == ERROR_CLUSTER_NODE_NOT_FOUND && !arguments.contains("node")) throw;
-    const bool has_hint = refused.code == ERROR_CLUSTER_NODE_NOT_FOUND;  // which tells more than the cause
+    // For an unknown node, drop the library's explanation: the hint added below says more.
+    const bool has_hint = refused.code == ERROR_CLUSTER_NODE_NOT_FOUND;
     const Failure failed = has_hint ? failure_for(refused.code, nullptr) : refused;
     const auto cluster = try_open_cluster(call.cluster);
     if (cluster) fail_to_open(failed, cluster->cluster(), Kind::Node, call.word(0));
@@ -20,13 +21,13 @@ void cause_fault_at_once(const Call& call, const char* operation, const Json& ar
   }
 }
 
-// A fault happens at once; what follows from it takes its time.
+// Injects a fault through the test interface. With --wait, also waits for the resulting failovers.
 int cause_fault(const Call& call, const char* operation, const Json& arguments) {
   cause_fault_at_once(call, operation, arguments);
   return finish_fault(call);
 }
 
-// Unlike the wait after a fault, the wait after a repair fails if the cluster still has no quorum.
+// Ends an injected fault. With --wait, waits until the groups are stable, and fails if the cluster still has no quorum.
 int repair_fault(const Call& call, const char* operation, const Json& arguments) {
   cause_fault_at_once(call, operation, arguments);
   if (!call.has("--wait")) return kDone;

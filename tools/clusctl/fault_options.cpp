@@ -52,7 +52,7 @@ std::optional<std::uint32_t> decimal_or_hex(const std::string& word) {
   return number;
 }
 
-// Returns the index of the option's value among the words.
+// Returns the index of the option's value in `words`, ignoring case. Throws WrongUsage if the value is not listed.
 std::size_t choice_of(const Call& call, const std::string& option, const std::vector<std::string>& words) {
   const std::string given = call.text(option);
   for (std::size_t i = 0; i < words.size(); ++i)
@@ -62,7 +62,7 @@ std::size_t choice_of(const Call& call, const std::string& option, const std::ve
                          (meant.empty() ? "; available: " + joined(words, ", ") : meant));
 }
 
-// Reads a number, or its name with or without the prefix.
+// Parses an option's value as a number, or as a constant's name with or without `prefix`, such as "ERROR_".
 std::uint32_t number_or_name(const Call& call, const std::string& option, NameAt name_at, const std::string& prefix) {
   const std::string given = call.text(option);
   if (const auto number = decimal_or_hex(given)) return *number;

@@ -1,5 +1,5 @@
 #pragma once
-// The options of `fault add`, and the words that they take.
+// Defines and parses the options of `clusctl fault add`.
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -14,11 +14,11 @@ namespace clusctl {
 
 std::vector<Option> fault_options();
 
-// Returns the fault that the options ask for. Throws WrongUsage for words that it cannot read; whether they make sense
-// together is for the library to say.
+// Builds the fault that the options of `clusctl fault add` describe. Throws WrongUsage for invalid options, but leaves
+// most checks of their combination to the library.
 clus::faults::Fault fault_asked_for(const Call& call);
 
-// Returns the number of a fault. Throws WrongUsage if the word is none.
+// Parses the number of an injected fault. Throws WrongUsage unless `word` is a positive number.
 std::uint32_t fault_number_in(const Call& call, const std::string& word);
 
 }  // namespace clusctl

@@ -1,4 +1,4 @@
-// The commands "fault".
+// Implements `clusctl fault add`, `list` and `clear`.
 #include <algorithm>
 #include <cstdio>
 
@@ -47,7 +47,7 @@ std::vector<Fault> stored_faults(const Session& session, const Call& call) {
   }
 }
 
-// Beside other clusters, an unknown name is more likely a mistake.
+// Warns if a fault was stored for a cluster that does not exist yet, while others do: the name may be mistyped.
 void warn_if_cluster_is_missing(const Session& session, const Call& call, const Fault& fault) {
   try {
     session.request("cluster show", call.cluster, {{"advance", false}});
@@ -57,7 +57,8 @@ void warn_if_cluster_is_missing(const Session& session, const Call& call, const 
   }
 }
 
-// Only interfaces, networks and paths change at once. To wait for another fault could use it up.
+// With --wait, waits for the groups after a change to interface, network or disk path faults, which act immediately.
+// Skips other faults, because the wait itself could consume them.
 int finish_faults(const Call& call, const std::vector<Fault>& changed) {
   const auto acts_at_once = [](const Fault& fault) {
     return clus::faults::takes_down(fault.kind) || fault.step == clus::faults::Step::Path;

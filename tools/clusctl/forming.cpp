@@ -23,7 +23,7 @@ extern "C" {
 namespace clusctl {
 namespace {
 
-// The documentation of CreateCluster asks for COM.
+// Initializes COM on Windows for its lifetime, as the documentation of CreateCluster requires.
 class Com {
 #if defined(_WIN32)
  public:
@@ -47,7 +47,7 @@ using Warnings = std::vector<std::string>;
 BOOL WINAPI keep_warning(PVOID warnings, CLUSTER_SETUP_PHASE, CLUSTER_SETUP_PHASE_TYPE type,
                          CLUSTER_SETUP_PHASE_SEVERITY severity, DWORD, PCWSTR object, DWORD status) {
   if (severity < ClusterSetupPhaseWarning) return TRUE;
-  if (type == ClusterSetupPhaseReport) {  // the object is an explanation
+  if (type == ClusterSetupPhaseReport) {  // in a report, `object` holds a message instead of a name
     static_cast<Warnings*>(warnings)->push_back(narrow(object));
     return TRUE;
   }
@@ -58,8 +58,8 @@ BOOL WINAPI keep_warning(PVOID warnings, CLUSTER_SETUP_PHASE, CLUSTER_SETUP_PHAS
   return TRUE;
 }
 
-// Of what is there nevertheless; a failure speaks for itself.
-void tell(const Warnings& warnings) {
+// Prints the warnings of a setup call that succeeded. After a failure, only the error is printed.
+void warn_of_each(const Warnings& warnings) {
   for (const auto& warning : warnings) warn(warning);
 }
 
@@ -70,7 +70,8 @@ tasks::Caller reporting_caller(PCLUSTER_SETUP_PROGRESS_CALLBACK report, void* ar
   return reporting;
 }
 
-// Goes by the present states, because a node or a resource may have recovered since its report.
+// Describes the nodes that are not up, and the address and name resources that failed during setup and are still not
+// online. Checks the current states, because an object may have recovered.
 std::vector<std::string> unfinished_parts(HCLUSTER cluster, const std::vector<tasks::SetupProblem>& problems) {
   std::vector<std::string> parts;
   for (const std::string& name : names_of(cluster, Kind::Node)) {
@@ -97,7 +98,7 @@ std::string warning_about(const tasks::CreatedCluster& created, const std::strin
   try {
     const std::vector<std::string> parts = unfinished_parts(created.cluster.cluster(), created.problems);
     return parts.empty() ? std::string() : start + "is incomplete: " + joined(parts, ", ") + ".";
-  } catch (const Failure&) {  // the cluster exists all the same
+  } catch (const Failure&) {  // the cluster was created, so this only warrants a warning
     return start + "a phase failed, and its state cannot be read.";
   }
 }
@@ -107,7 +108,7 @@ std::string warning_about(const tasks::CreatedCluster& created, const std::strin
 FormedCluster form_with_reports(const NewCluster& wanted, PCLUSTER_SETUP_PROGRESS_CALLBACK report, void* argument) {
   NewCluster request = wanted;
   const auto has_domain = [](const std::string& node) { return !clus::model::domain_of(node).empty(); };
-  std::string why_invalid;  // CreateCluster says that
+  std::string why_invalid;  // ignored: CreateCluster reports an invalid name itself
   const auto name = clus::model::read_cluster_name(wanted.name, why_invalid);
   if (name && name->domain.empty() && std::ranges::none_of(wanted.nodes, has_domain))
     request.name = clus::model::qualified_name(name->label, caller().domain);
@@ -132,7 +133,7 @@ void form_on_terminal(const NewCluster& wanted) {
 tasks::Handle form_cluster(const NewCluster& wanted) {
   Warnings warnings;
   FormedCluster formed = form_with_reports(wanted, keep_warning, &warnings);
-  tell(warnings);
+  warn_of_each(warnings);
   if (!formed.warning.empty()) warn(formed.warning);
   return std::move(formed.handle);
 }
@@ -142,7 +143,7 @@ void join_node(HCLUSTER cluster, const std::string& name, tasks::Defaults defaul
   Warnings warnings;
   const FromAnywhere anywhere;
   tasks::add_node(reporting_caller(keep_warning, &warnings), tasks::Handle(cluster), name, defaults);
-  tell(warnings);
+  warn_of_each(warnings);
 }
 
 }  // namespace clusctl

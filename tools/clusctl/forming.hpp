@@ -1,5 +1,5 @@
 #pragma once
-// Makes clusters.
+// Creates clusters and adds nodes, and reports the progress of the setup.
 #include <string>
 #include <vector>
 
@@ -12,16 +12,16 @@ using NewCluster = tasks::ClusterRequest;
 
 struct FormedCluster {
   tasks::Handle handle;
-  std::string warning;  // names the nodes that are not up, and the resources that are missing or down; empty: none
+  std::string warning;  // describes an incomplete cluster or a threat to quorum; empty if all is well
 };
 
-// Passes all phases to `report`, and prints nothing.
+// Creates a cluster, and passes each setup phase to the callback `report` instead of printing it.
 FormedCluster form_with_reports(const NewCluster& wanted, PCLUSTER_SETUP_PROGRESS_CALLBACK report, void* argument);
 
-// Prints all phases, for a person at a terminal.
+// Creates a cluster, and shows each setup phase and a progress bar on the terminal.
 void form_on_terminal(const NewCluster& wanted);
 
-// Prints only what has not gone well, on the standard error.
+// Creates a cluster, and prints only warnings, on standard error.
 tasks::Handle form_cluster(const NewCluster& wanted);
 
 void join_node(HCLUSTER cluster, const std::string& name, tasks::Defaults defaults = tasks::Defaults::Minimal);

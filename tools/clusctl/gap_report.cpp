@@ -16,7 +16,7 @@ bool advise_of_gaps(const std::string& state_dir, clus::launch::Gap kind) {
 MergedGaps::~MergedGaps() {
   try {
     for (const clus::launch::Gap kind : clus::launch::kGaps) advise_of_gaps(folder_, kind);
-  } catch (const std::exception&) {  // there is no memory
+  } catch (const std::exception&) {  // out of memory; a destructor must not throw
   }
 }
 

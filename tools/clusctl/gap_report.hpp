@@ -1,5 +1,5 @@
 #pragma once
-// Prints the advisories of launch/gaps.hpp.
+// Warns about "gaps": uses of Windows features that the simulation does not cover (see launch/gaps.hpp).
 #include <string>
 #include <vector>
 
@@ -7,11 +7,11 @@
 
 namespace clusctl {
 
-// Prints the advisory, unless this process has printed the same one. Returns whether there is such a gap.
-// For the main thread.
+// Warns about the recorded uses of unsimulated features of one `kind`, unless the identical warning was already
+// printed. Returns whether any are recorded. Call this only on the main thread.
 bool advise_of_gaps(const std::string& state_dir, clus::launch::Gap kind);
 
-// Merges the gaps of the runs of an exploration in a folder, and prints them when it ends.
+// Collects the warnings about unsimulated features from all runs of `clusctl explore`. The destructor prints each once.
 class MergedGaps {
  public:
   explicit MergedGaps(std::string folder) : folder_(std::move(folder)) {}
@@ -19,7 +19,8 @@ class MergedGaps {
   MergedGaps(const MergedGaps&) = delete;
   MergedGaps& operator=(const MergedGaps&) = delete;
 
-  // Takes the advisories about gaps out of the JSON messages of a run. Threads: any.
+  // Removes the warnings about unsimulated features from a run's JSON messages, and records them for later.
+  // Thread-safe.
   void take_from(std::vector<std::string>& messages) const;
 
  private:

@@ -23,12 +23,13 @@ void prefer(HCLUSTER cluster, HGROUP group, const std::vector<std::string>& name
   check(SetClusterGroupNodeList(group, static_cast<DWORD>(handles.size()), handles.data()));
 }
 
-// The node that is named behind the group; nothing: none is.
+// Opens the target node that follows the group on the command line. Returns nullopt if no node was given.
 std::optional<Handle> destination(const Call& call, HCLUSTER cluster) {
   return call.words.size() > 1 ? std::optional(open_node(cluster, call.word(1))) : std::nullopt;
 }
 
-// Ends a change that places a group, as finish_change() does, and warns if the group missed its destination.
+// Completes `group move` or `group online` with finish_change(), and warns if the group ended up on a node other than
+// the requested one.
 int finish_placement(const Call& call, const Handle& group, DWORD result, const std::function<bool()>& reached) {
   const int status = finish_change(call, group.cluster(), result, {call.word(0)}, reached);
   if (result != ERROR_SUCCESS && !call.has("--wait")) return status;

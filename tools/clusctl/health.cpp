@@ -25,7 +25,7 @@ Json ask_for_health(const std::string& cluster) {
   }
 }
 
-// A monitoring system takes what follows a bar for performance data.
+// Makes text safe for a monitoring plug-in's output: one line, and no "|", which would start the performance data.
 std::string plugin_text(const std::string& text) {
   std::string line = one_line(text);
   std::replace(line.begin(), line.end(), '|', '/');
@@ -63,7 +63,7 @@ int print_health(const Call& call, const Json& health) {
   return health.at("code");
 }
 
-// A call of the library cannot be cancelled, so the process ends around it.
+// Implements `clusctl health`. On a timeout, exits the process at once, because the library call cannot be cancelled.
 int show_health(const Call& call) {
   if (!call.has("--timeout")) return print_health(call, ask_for_health(call.cluster));
   const std::chrono::milliseconds limit(call.number("--timeout", 0, 1));

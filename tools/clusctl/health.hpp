@@ -1,5 +1,5 @@
 #pragma once
-// The command `health`, which is a monitoring plug-in. docs/operations/monitoring.md
+// Implements `clusctl health`, a Nagios-style monitoring plug-in. See docs/operations/monitoring.md.
 #include <vector>
 
 #include "command.hpp"
@@ -7,9 +7,9 @@
 namespace clusctl {
 
 inline constexpr char kHealthWord[] = "health";
-inline constexpr int kHealthUnknown = 3;  // its exit status for every failure, wrong usage included
+inline constexpr int kHealthUnknown = 3;  // the plug-in exit status UNKNOWN, also used for usage errors
 
-// A monitoring system reads only standard output. Returns the exit status.
+// Prints the status UNKNOWN with a reason on standard output, where monitoring systems read. Returns kHealthUnknown.
 int print_unknown_health(const std::string& why);
 
 std::vector<Command> health_commands();

@@ -24,11 +24,9 @@ constexpr Variable kEnvironment[] = {
     {"CLUSAPI_CONFIG", "path of the JSON configuration file"},
 };
 
-// ---- plain text -----------------------------------------------------------------------------------------------------
-
 constexpr std::size_t kWidth = 100;
 
-// Lines of words behind a margin; the first begins at `column`, where the caller has got to.
+// Word-wraps text, and indents continuation lines by `margin`. `column` is the position at which the first line starts.
 std::string wrapped(const std::string& text, std::size_t margin, std::size_t column) {
   std::string lines;
   for (std::size_t at = 0; at < text.size();) {
@@ -51,7 +49,7 @@ std::string wrapped(const std::string& text, std::size_t margin, std::size_t col
   return lines + "\n";
 }
 
-// "  left      right", the right part in lines of its own column.
+// Formats one entry of a two-column help list. The `right` text starts at `column`, and is word-wrapped.
 std::string item(const std::string& left, const std::string& right, std::size_t column) {
   std::string line = "  " + left;
   if (line.size() + 2 > column)
@@ -74,7 +72,7 @@ std::string option_lines(const std::vector<Option>& options) {
   return lines;
 }
 
-// Without "clusctl" and options.
+// Returns a command's usage line without "clusctl" and "[options]".
 std::string short_form(const Command& command) {
   std::string text = synopsis(command).substr(sizeof "clusctl");
   const std::string options = " [options]";
@@ -103,10 +101,10 @@ std::string about_command(const Command& command) {
   return text + "Global options:\n" + option_lines(common_options());
 }
 
-// A line of the overview.
+// One top-level command in the overview that `clusctl --help` prints.
 struct Topic {
   const char* word;
-  const char* summary = "";  // only for a word that has subcommands
+  const char* summary = "";  // set only if `word` has subcommands; otherwise the command's own summary is used
 };
 
 struct Section {
@@ -149,7 +147,7 @@ std::string overview_line(const std::string& word, const std::string& summary) {
   return item(word, command ? command->summary : summary, kColumn);
 }
 
-// Commands that are in no section are listed last.
+// Returns the list of top-level commands by section. Commands without a section come last.
 std::string overview() {
   std::string text;
   std::vector<std::string> others = next_words({});
@@ -171,8 +169,6 @@ std::string about_program() {
          "\nGlobal options:\n" + option_lines(common_options()) + item("--", "end of options", 28) +
          "\nExit status: " + kStatuses + "\n\nRun \"clusctl COMMAND --help\" for subcommands, options and examples.\n";
 }
-
-// ---- the manual page ------------------------------------------------------------------------------------------------
 
 std::string troff(const std::string& text) {
   std::string escaped;
@@ -198,8 +194,6 @@ std::string troff_options(const std::vector<Option>& options) {
   }
   return text;
 }
-
-// ---- the table for the page -----------------------------------------------------------------------------------------
 
 std::string markdown(const std::string& text) {
   std::string escaped;

@@ -1,4 +1,4 @@
-// The command `group history`.
+// Implements `clusctl group history`.
 #include <cstdio>
 
 #include "actions.hpp"

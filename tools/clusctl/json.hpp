@@ -1,5 +1,5 @@
 #pragma once
-// What is shown, as data: objects keep the order in which their members were set.
+// The JSON type of clusctl's output. Objects keep their members in insertion order.
 #include <nlohmann/json.hpp>
 
 namespace clusctl {

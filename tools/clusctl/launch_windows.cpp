@@ -18,13 +18,13 @@ namespace preload = clus::preload;
 using clus::launch::for_program;
 using clus::launch::in_quotes;
 
-// cmd.exe takes a doubled quote as two, so all of the argument stays quoted.
+// Quotes an argument for a batch file. Doubles embedded quotes, so that cmd.exe treats the whole argument as quoted.
 std::wstring for_batch_file(const std::wstring& argument) {
   const bool is_plain = !argument.empty() && argument.find_first_of(L" \t\"&|<>^(),;=!") == std::wstring::npos;
   return is_plain ? argument : in_quotes(argument, L'"');
 }
 
-// Quotes do not stop cmd.exe from ending a command at a line break, or from expanding %NAME% and %NAME:...%.
+// Rejects a batch file's command line with a line break or an expandable %NAME%. cmd.exe acts on both even in quotes.
 void check_batch_line(const std::wstring& line, const Variables& variables) {
   if (line.find_first_of(L"\r\n") != std::wstring::npos)
     throw WrongUsage{"an argument of a batch file cannot contain a line break", "run"};
@@ -68,12 +68,13 @@ std::vector<std::wstring> search_folders() {
   std::vector<std::wstring> folders{preload::folder_of(nullptr)};
   if (NeedCurrentDirectoryForExePathW(L"")) folders.emplace_back(L".");
   for (auto& folder : list_variable(L"PATH")) folders.push_back(std::move(folder));
-  // After PATH, as in a shell: the bash.exe of WSL must not hide that of Git.
+  // Search the system folders after PATH, as a shell does, so that WSL's bash.exe does not hide Git's.
   folders.insert(folders.end(), {system_folder(), system_folder() + L".."});
   return folders;
 }
 
-// A file without an extension is skipped: beside npm.cmd lies npm, a script for other shells.
+// Returns the full path of a program, or "". Accepts only .exe, .com, .bat and .cmd files, so that "npm" finds npm.cmd
+// and not the Unix script beside it.
 std::wstring find_program(const std::wstring& name) {
   std::vector<std::wstring> extensions = list_variable(L"PATHEXT");
   if (extensions.empty()) extensions = {L".com", L".exe", L".bat", L".cmd"};

@@ -1,5 +1,5 @@
 #pragma once
-// Turns the arguments of a command into what CreateProcessW takes.
+// Converts a command and its arguments into the program path and command line for CreateProcessW.
 #include <string>
 #include <vector>
 
@@ -7,16 +7,17 @@
 
 namespace clusctl {
 
-// In place of a program: cmd.exe reads the next word as it is. No argument can spell this name.
+// A pseudo program name: the next word is a command line to pass to cmd.exe unchanged. The null character ensures that
+// no user's argument equals this name.
 inline constexpr std::string_view kShellProgram{"cmd.exe\0", 8};
 
 struct Launch {
-  std::wstring program;  // empty: it was not found, and CreateProcessW searches for it
+  std::wstring program;  // the full path; empty if not found, which leaves the search to CreateProcessW
   std::wstring command_line;
 };
 
-// Finds the program in the folders that CreateProcessW searches, with the extensions of PATHEXT. A batch file is run by
-// cmd.exe. Throws WrongUsage for an argument that cannot be passed to it.
+// Finds a command's program, trying the PATHEXT extensions, and quotes the arguments. A batch file runs through
+// cmd.exe. Throws WrongUsage for an argument that cmd.exe would alter.
 Launch prepare_launch(const std::vector<std::string>& command, const Variables& variables);
 
 }  // namespace clusctl

@@ -4,7 +4,7 @@
 
 namespace clusctl {
 
-// Reads the configuration as the library does, whose folder may differ from that of this program.
+// Loads the configuration as the cluster library does: relative to the library's folder, which may not be clusctl's.
 inline clus::Result<clus::config::Config> library_config() {
   clus::config::Environment environment = clus::config::system_environment();
   environment.library_folder = own_installation().library_folder;

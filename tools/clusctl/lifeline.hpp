@@ -1,5 +1,6 @@
 #pragma once
-// clusctl's side of the file that ties an agent to its fixture. launch/agent.hpp has the rules.
+// Ties a test's background program (`clusctl __agent`) to the test fixture. clusctl creates a "lifeline" file when the
+// program starts, and kills the program when that file is deleted. See launch/agent.hpp.
 #include <fstream>
 
 #include "process.hpp"
@@ -12,10 +13,10 @@ namespace clusctl {
 
 class Lifeline {
  public:
-  // Without a file, it always holds.
+  // `file` is the path whose deletion tells clusctl to kill its child. If `file` is empty, holds() is always true.
   explicit Lifeline(const std::string& file) : file_(system_path(file)) {}
 
-  // May be repeated.
+  // Creates the lifeline file, which tells the test fixture that the program has started. Later calls do nothing.
   void report_start() {
     if (!file_.empty() && !has_reported_) has_reported_ = std::ofstream(file_).is_open();
   }
@@ -32,7 +33,7 @@ class Lifeline {
  private:
   const std::filesystem::path file_;
   bool has_reported_ = false;
-#if !defined(_WIN32)  // on Windows, the fixture's job ends this process
+#if !defined(_WIN32)  // on Windows, a job object kills clusctl when the test process exits
   const pid_t parent_ = getppid();
 #endif
 };

@@ -1,5 +1,5 @@
 #pragma once
-// Errors and warnings on standard error: as text for people or, with CLUSCTL_MESSAGES=json, as one object a line.
+// Prints errors and warnings on standard error: as text or, with CLUSCTL_MESSAGES=json, as one JSON object per line.
 #include <string>
 
 #include "failure.hpp"
@@ -7,14 +7,14 @@
 
 namespace clusctl {
 
-// Reads the variable and removes it, so that the programs that clusctl starts do not inherit it.
+// Selects text or JSON messages from CLUSCTL_MESSAGES. Unsets that variable, so that child processes do not inherit it.
 void choose_message_format();
 bool are_messages_json();
 
-// `topic` lets a program pick out a kind of warning.
+// Prints a warning. In JSON, `topic` lets programs filter by the kind of warning.
 void warn(const std::string& text, const char* topic = nullptr);
 
-// People read a warning. For programs it has another level, so that it fails no fixture.
+// Prints a warning that must not fail a test: as text it looks like any other, but its JSON level is "advisory".
 void advise(const std::string& text, const Json& more_members = Json::object());
 
 void print_error(const Failure& failed);

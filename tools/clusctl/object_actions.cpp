@@ -13,7 +13,7 @@
 namespace clusctl {
 namespace {
 
-// The words behind the name of the object; a cluster has none.
+// Returns the arguments that follow the object's name. `cluster` commands take no name, so all their arguments count.
 std::vector<std::string> behind_name(const Call& call) {
   const std::size_t names = call.command->kind == Kind::Cluster ? 0 : 1;
   return {call.words.begin() + static_cast<std::ptrdiff_t>(names), call.words.end()};
@@ -39,7 +39,7 @@ Json as_json(const std::vector<Property>& properties, bool with_types) {
   return all;
 }
 
-// A table has no room for many bytes.
+// Prints properties as a table. Truncates long binary values.
 void print_properties(const std::vector<Property>& properties, bool with_types) {
   constexpr std::size_t kShownBytes = 32;
   Json rows = Json::array();

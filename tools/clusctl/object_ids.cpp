@@ -40,7 +40,7 @@ std::string node_name_for(const std::string& cluster, const std::string& word) {
 
 Call with_names_for_ids(Call call) {
   const Command& command = *call.command;
-  if (command.words.starts_with("computer ")) return call;  // a computer has no ID
+  if (command.words.starts_with("computer ")) return call;  // these commands name computers, which have no node ID
   for (std::size_t i = 0; i < call.words.size(); ++i) {
     const Argument& argument = command.arguments[std::min(i, command.arguments.size() - 1)];
     std::string& word = call.words[i];

@@ -1,16 +1,16 @@
 #pragma once
-// Lets an ID stand for a name where the library or a cluster's description knows only names: for all nodes, and for
-// lists of groups. A name wins over an ID. No quorum is needed.
+// Translates IDs on the command line into names, for arguments that are later looked up only by name: nodes, and lists
+// of groups. A word that is also a name is left alone. Works without quorum.
 #include <string>
 
 #include "command.hpp"
 
 namespace clusctl {
 
-// Returns the name of the node with this ID, or else the word itself.
+// Returns the name of the node whose ID is `word`, or else `word` itself.
 std::string node_name_for(const std::string& cluster, const std::string& word);
 
-// Returns the call with names in place of those IDs.
+// Returns `call` with node IDs, and group IDs in lists, replaced by the objects' names.
 Call with_names_for_ids(Call call);
 
 }  // namespace clusctl

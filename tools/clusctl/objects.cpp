@@ -12,7 +12,7 @@
 namespace clusctl {
 namespace {
 
-// A list that a reader takes in.
+// Formats a list of names for a hint. Shortens a long list with "and N more".
 std::string some_of(std::vector<std::string> names) {
   constexpr std::size_t kShown = 12;
   if (names.size() <= kShown) return listed_for_shell(names);
@@ -30,13 +30,13 @@ std::string hint_for(Kind kind, const std::string& wrong, const std::vector<std:
   return none + "; available: " + some_of(known) + ".";
 }
 
-// As Windows writes a GUID.
+// Returns whether `word` looks like a GUID in braces.
 bool is_id_in_braces(const std::string& word) {
   return word.size() == 38 && word.starts_with('{') && word.ends_with('}') &&
          word.find_first_not_of("0123456789abcdefABCDEF-", 1) == word.size() - 1;
 }
 
-// The cause of such a failure names the clusters that there are.
+// Returns a hint for a cluster that was not found, or "". Does not list the clusters, because the error message does.
 std::string hint_for_cluster(DWORD code, const std::string& name) {
   std::vector<std::string> names;
   for (const auto& each : known_clusters()) names.push_back(each.name);
@@ -72,7 +72,7 @@ void fail_to_open(Failure failed, HCLUSTER cluster, Kind kind, const std::string
 
 void fail_to_open_cluster(Failure failed, const std::string& name) {
   const bool not_found = failed.code == RPC_S_SERVER_UNAVAILABLE || failed.code == EPT_S_NOT_REGISTERED;
-  // A site that is out of reach would keep a hint waiting, and the cause names the clusters of one that is not.
+  // Add no hint for real machines: listing their clusters could block, and the error message already names them.
   if (not_found && !uses_site() && cluster_without_quorum(name).empty())
     failed.hint = hint_for_cluster(failed.code, name);
   throw Failure(std::move(failed));
@@ -102,7 +102,8 @@ std::optional<Handle> open_if_possible(HCLUSTER cluster, Kind kind, const std::s
 Handle open_object(HCLUSTER cluster, Kind kind, const std::string& name) try {
   if (kind == Kind::Cluster) return Handle(cluster);
   Handle object(cluster, info(kind).controlled, name);
-  if (kind == Kind::Type) check(object.send(CLCTL_UNKNOWN, {}));  // no function opens one
+  // No API function opens a resource type, so send a no-op control code to check that the type exists.
+  if (kind == Kind::Type) check(object.send(CLCTL_UNKNOWN, {}));
   return object;
 } catch (const Failure& failed) {
   if (kind != Kind::Type && is_id_in_braces(name))

@@ -1,5 +1,5 @@
 #pragma once
-// Opens the objects that a user names. The handles are the client's; this adds the hints for a wrong name.
+// Opens the cluster objects that a user names. If a name is wrong, the error suggests existing names.
 #include <optional>
 #include <string>
 #include <vector>
@@ -14,39 +14,39 @@ using clus::client::Handle, clus::client::owned;
 enum class Kind { Cluster, Node, Group, Resource, Type, Network, Interface };
 
 struct KindInfo {
-  const char *noun, *nouns;  // as people say
-  DWORD listed;              // CLUSTER_ENUM; 0: there is one of it
+  const char *noun, *nouns;  // the singular and plural for messages, such as "resource type"
+  DWORD listed;              // the CLUSTER_ENUM_* flag that lists these objects; 0 for the cluster itself
   CLUSTER_CONTROL_OBJECT controlled;
-  DWORD not_found;  // with which opening ends
+  DWORD not_found;  // the Win32 error for opening an object that does not exist
 };
 const KindInfo& info(Kind kind);
 
-// An empty name: the cluster of this computer. A failure says how to name one, or which one may have been meant.
+// Opens a cluster; an empty name means the local cluster. On failure, throws with a hint, such as a similar name.
 Handle open_cluster(const std::string& name);
 
-// Returns nothing instead, and the failure without a hint.
+// Opens a cluster, or returns nullopt and stores the error in `failed`.
 std::optional<Handle> try_open_cluster(const std::string& name, Failure* failed = nullptr);
 
-// A failure says which objects there are, or which one may have been meant.
+// Opens an object that the user named. If it does not exist, throws with a hint that suggests or lists existing names.
 Handle open_object(HCLUSTER cluster, Kind kind, const std::string& name);
 Handle open_node(HCLUSTER cluster, const std::string& name);
 Handle open_group(HCLUSTER cluster, const std::string& name);
 Handle open_resource(HCLUSTER cluster, const std::string& name);
 Handle open_network(HCLUSTER cluster, const std::string& name);
 
-// Returns the names of these nodes as the cluster spells them. Fails as open_node() does.
+// Returns the names of these nodes as the cluster spells them. Throws if a node does not exist.
 std::vector<std::string> node_names(HCLUSTER cluster, std::vector<std::string> words);
 
-// Returns nothing after any failure.
+// Opens an object, or returns nullopt on any failure.
 std::optional<Handle> open_if_possible(HCLUSTER cluster, Kind kind, const std::string& name);
 
-// What there is of a kind, by name.
+// Returns the names of all objects of a kind.
 std::vector<std::string> names_of(HCLUSTER cluster, Kind kind);
 
-// Throws the failure of a call that was given the name of an object; when there is none of it, with a hint as above.
+// Throws `failed`. If the error means that the object `name` does not exist, first adds a hint with existing names.
 [[noreturn]] void fail_to_open(Failure failed, HCLUSTER cluster, Kind kind, const std::string& name);
 
-// That of a call that looked for a cluster by its name, or for that of this computer.
+// Throws `failed`. If the error means that the cluster was not found, may first add a hint on how to select one.
 [[noreturn]] void fail_to_open_cluster(Failure failed, const std::string& name);
 
 }  // namespace clusctl

@@ -22,7 +22,7 @@ int replace_program(const Call& call) {
 }  // namespace
 
 void shut_down_simulated(const std::string& name, bool reboots) {
-  bypass_faults("none");  // this is a call of the program under test
+  bypass_faults("none");  // the program under test asked for this shutdown, so injected faults apply
   const Session session;
   const Json status = session.request("computer status", {}, {{"name", name}});
   if (status.at("known") == false)

@@ -3,13 +3,15 @@
 
 namespace clusctl {
 
-// The hidden command that management/preload/power_posix.c runs in place of a program. Its verbs:
-//   reboot, off, other          what a shutdown program of Linux was to do
-//   windows PROGRAM WORD...     a program that is a part of Windows
-//   foreign PROGRAM WORD...     any other program that WSL would pass to Windows
+// Returns the hidden command `clusctl __power`, which the preloaded library runs instead of a program that might shut
+// down the real computer. Its arguments are one of:
+//   reboot, off, other          what a Linux shutdown program was asked to do; "other" is refused
+//   windows PROGRAM WORD...     a Windows system program, such as shutdown.exe
+//   foreign PROGRAM WORD...     any other Windows program started under WSL
 Command power_command();
 
-// Acts as an administrator's command. An empty name means the computer of this process. Throws a Failure for a real one.
+// Shuts down or reboots a simulated computer, as a remote administrator would. An empty `name` means the computer that
+// this process runs as. Throws a Failure if the computer is not simulated.
 void shut_down_simulated(const std::string& name, bool reboots);
 
 }  // namespace clusctl

@@ -10,7 +10,7 @@
 namespace clusctl {
 namespace {
 
-// A state is shown in words, an empty place where nothing is known.
+// Formats a member of a JSON object as a table cell. Returns "" if the member is missing or null.
 std::string cell(const Json& object, const char* member) {
   const auto found = object.find(member);
   if (found == object.end() || found->is_null()) return {};
@@ -23,7 +23,7 @@ std::string cell(const Json& object, const char* member) {
   return std::string(member) == "state" ? state_words(text) : text;
 }
 
-// "Preferred owners" for preferredOwners.
+// Converts a JSON member name into a label: "preferredOwners" becomes "Preferred owners".
 std::string words_of(const std::string& member) {
   std::string words;
   for (const char letter : member) {
@@ -38,7 +38,7 @@ std::string words_of(const std::string& member) {
   return words;
 }
 
-// These get a line only when there is something to tell.
+// Returns whether a JSON member explains an object's state. Such a member is printed only if it is not null.
 bool is_explanation(const std::string& member) {
   return member == "waiting" || member == "lastFailure" || member == "lastMove" || member == "lastFence";
 }
@@ -54,7 +54,6 @@ std::string text(const Json& object, const char* member) { return one_line(cell(
 
 }  // namespace
 
-// Strings alone have characters that are not ASCII.
 void print_json(const Json& value) {
   const std::string text = value.dump(2, ' ', false, Json::error_handler_t::replace);
   print_escaped(stdout, text.c_str());
@@ -104,7 +103,7 @@ void print_members(const Json& object) {
   table_begin_plain(&table, 2);
   for (const auto& [member, value] : object.items()) {
     if (value.is_null() && is_explanation(member)) continue;
-    if (member == "splitOff") continue;  // the reason tells it
+    if (member == "splitOff") continue;  // already shown as part of the "reason" member
     add(table, words_of(member));
     if (value.is_object() && is_explanation(member))
       add(table, cell(value, "time") + "  " + cell(value, "text"));

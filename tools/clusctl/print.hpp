@@ -1,5 +1,5 @@
 #pragma once
-// Shows data: as JSON, or as tables.
+// Prints clusctl's results as JSON or as tables.
 #include <string>
 #include <vector>
 
@@ -8,7 +8,7 @@
 
 namespace clusctl {
 
-// JSON with escapes for what could command a terminal.
+// Prints indented JSON, and escapes characters that could control a terminal.
 void print_json(const Json& value);
 
 struct Column {
@@ -16,25 +16,25 @@ struct Column {
   const char* member;
 };
 
-// The columns of the objects of a kind: those that `show` has, and behind them those of its own list.
+// Returns the table columns for a kind of object: for its `list` command if `own_list`, or else for `clusctl show`.
 std::vector<Column> columns_of(Kind kind, bool own_list);
 
-// A heading for each column, and a line for each object; nothing when there is none.
+// Prints a table with one row per object. Prints nothing if `objects` is empty.
 void print_table(std::vector<Column> columns, const Json& objects);
 
-// A line for each member, of which an array has texts: what it is, in words, and its value.
+// Prints a JSON object with one "name  value" line per member. Arrays must contain only strings.
 void print_members(const Json& object);
 
-// A line for each.
+// Prints each name on its own line.
 void print_names(const std::vector<std::string>& names);
 
-// What records.hpp has of a whole cluster.
+// Prints the output of `clusctl show`, from the result of read_all() or read_all_without_quorum().
 void print_all(const Json& cluster);
 
-// In one line, such as "Node majority and witness Share, vote 1".
+// Returns a one-line summary of the quorum, such as "Node majority and witness Share, vote 1".
 std::string quorum_words(const Json& quorum);
 
-// The same for the voters of a real cluster: "3 of 3 up, 2 needed: 1 may fail".
+// Returns a one-line summary of a real cluster's voting machines, such as "3 of 3 up, 2 needed: 1 may fail".
 std::string voters_words(const Json& site);
 
 }  // namespace clusctl

@@ -1,5 +1,5 @@
 #pragma once
-// What `run` asks of the system.
+// The operating system services behind `clusctl run`: signals, a temporary state folder, and child processes.
 #include <filesystem>
 #include <functional>
 #include <memory>
@@ -11,59 +11,61 @@
 
 namespace clusctl {
 
-// Signals wait from now on, so that whoever made something can clean it up.
+// Keeps signals such as Ctrl+C from ending clusctl from now on, so that it can clean up first.
 void hold_signals();
 
-// The exit status with which a program ends by a signal that has come since; nothing when none has.
+// If a signal has been pending since hold_signals(), consumes it and returns the exit status 128 + its number. Always
+// returns nullopt on Windows.
 std::optional<int> held_signal();
 
-// Sets an environment variable as put_variable() does, and in the C runtime. Both texts are ASCII.
+// Sets an environment variable, also in the C runtime's copy that getenv() reads. `name` and `value` must be ASCII.
 void set_variable(const char* name, const char* value);
 
 std::filesystem::path system_path(const std::string& utf8);
 
-// Returns a command that has the system's shell run a line.
+// Returns the arguments that run `line` in the system's shell: sh or cmd.exe.
 std::vector<std::string> shell_command(const std::string& line);
 
-// Whether a command, and all that it starts, gets the cluster libraries that clusctl uses.
+// Whether a child process and its descendants are made to load clusctl's cluster libraries.
 enum class Preload { Off, On };
 
-// A new state folder for this process and all that it starts, and for nobody else. It is deleted with this object, and what was
-// started and still runs is ended first. When this process is killed that is done as well: on Windows the folder goes with the
-// next one that is made.
+// A temporary, private CLUSAPI_STATE_DIR for clusctl and its descendants. The destructor kills the remaining
+// descendants, and deletes the folder. Both also happen if clusctl is killed, except that on Windows the next run
+// deletes the folder.
 class OwnStateFolder {
  public:
-  // Inherited: the processes keep the current state folder, and this one only holds the files of the run.
+  // Own: CLUSAPI_STATE_DIR is set to the new folder. Inherited: the variable is unchanged, and the new folder holds
+  // only temporary files.
   enum class Clusters { Own, Inherited };
   explicit OwnStateFolder(Clusters clusters = Clusters::Own);
   ~OwnStateFolder();
   OwnStateFolder(const OwnStateFolder&) = delete;
   OwnStateFolder& operator=(const OwnStateFolder&) = delete;
 
-  // Runs a command to its end, and passes signals on to it. Returns its exit status, 128 and the number of the signal that has
-  // ended it, 127 when it is not found or 126 when it cannot be started, of which the standard error tells.
-  // `goes_on` is asked several times a second. When it returns false, the command is killed.
-  // Preloading needs a ChildEnvironment.
+  // Runs a command until it exits, and forwards signals to it. Returns its exit status, or 128 + N after signal N.
+  // Prints an error and returns 127 if the program is not found, or 126 if it cannot start.
+  // Polls `goes_on` several times a second, and kills the command when that returns false.
+  // Preload::On requires a live ChildEnvironment.
   int run(std::vector<std::string> command, const Variables& variables, Preload preload,
           const std::function<bool()>& goes_on = {}) const;
 
-  // Runs another clusctl to its end, without input and with all its output in a file. Returns its exit status.
-  // Threads: any.
+  // Runs another clusctl process without input, and writes all its output to the file `output`. Returns its exit
+  // status. Thread-safe.
   int run_clusctl(std::vector<std::string> arguments, const Variables& variables, const std::string& output) const;
 
-  // How the last command has ended. Interrupted: by Ctrl+C, or after a signal that was passed on.
+  // How the last command ended. Interrupted means that clusctl received Ctrl+C or a termination signal.
   enum class Ending { NotStarted, ByItself, Interrupted };
   Ending ending() const;
-  bool has_ended_by_signal() const;  // and not by an exit with such a status
+  bool has_ended_by_signal() const;  // whether a signal killed the last command; always false on Windows
 
   std::string path() const;
-  std::string link_folder() const;  // for links to the libraries; empty on Windows
+  std::string link_folder() const;  // the subfolder for links to the cluster libraries; empty on Windows
 
-  // Leaves the folder where it is. What still runs is ended nevertheless.
+  // Keeps the folder from being deleted. Remaining child processes are still killed.
   void keep();
 
 #if !defined(_WIN32)
-  // Saves the time of the search for what still runs.
+  // Declares that no child process is left, so that cleanup can skip its slow search for leftover processes.
   void expect_no_processes();
 #endif
 

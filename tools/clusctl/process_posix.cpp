@@ -30,9 +30,10 @@ namespace clusctl {
 namespace {
 
 constexpr char kVariable[] = "CLUSAPI_STATE_DIR";
-constexpr char kExecVariable[] = "CLUSCTL_EXEC_FOLDER";  // marks the processes that keep another state folder
-constexpr char kLibraries[] = "/.clusctl-libraries";     // in the state folder
-constexpr char kKeep = 'k', kNoProcesses = 'n';          // what the pipe tells the one who deletes the folder
+// Marks child processes for the cleanup when CLUSAPI_STATE_DIR is inherited, and so does not identify them.
+constexpr char kExecVariable[] = "CLUSCTL_EXEC_FOLDER";
+constexpr char kLibraries[] = "/.clusctl-libraries";  // the state folder's subfolder for library links
+constexpr char kKeep = 'k', kNoProcesses = 'n';       // messages on the pipe to the cleanup process
 
 sigset_t& mask_before() {
   static sigset_t mask;
@@ -46,10 +47,8 @@ bool is_windows_binary(const std::string& path) {
   return file.get() == 'M' && file.get() == 'Z';
 }
 
-// ---- the one who deletes the folder ---------------------------------------------------------------------------------
-
-// Ends the processes that were started with the folder; returns whether there were any. One that still searches the
-// folder for libraries counts too, because another user could create that path again.
+// Kills the processes whose environment refers to the state folder, and returns whether there were any. This includes
+// processes that only have the folder in their library path, because another user could recreate the deleted path.
 bool end_users(const std::string& folder) {
   const auto entry = [&](const std::string& name) { return '\0' + name + '=' + folder + '\0'; };
   bool any = false;
@@ -59,10 +58,12 @@ bool end_users(const std::string& folder) {
   return any;
 }
 
-// Waits for the end of the process that holds the other end of the pipe. It keeps nothing open on which others may wait.
+// The body of the cleanup process. Waits until clusctl closes the pipe or dies, then kills leftover processes and
+// deletes the folder. Closes inherited files first, so that no reader waits for this process.
 [[noreturn]] void clean_up_after(int pipe_end, const std::string& folder) {
   setsid();
-  for (char** entry = environ; *entry; ++entry) {  // or that of a run around this one would take it for left over
+  // Erase the environment, or an enclosing `clusctl run` would kill this process as one of its leftovers.
+  for (char** entry = environ; *entry; ++entry) {
     std::memset(*entry, 0, std::strlen(*entry));
   }
   const int nowhere = open("/dev/null", O_RDWR);
@@ -78,9 +79,9 @@ bool end_users(const std::string& folder) {
     stays = stays || told == kKeep;
     searches = searches && told != kNoProcesses;
   }
-  // A process shows no environment while it begins another program: it is found by a later look.
-  constexpr int kTries = 100, kLooksWithout = 3;
-  for (int tries = 0, without = 0; searches && tries < kTries && without < kLooksWithout; ++tries) {
+  // Search until several searches in a row find nothing, because a process shows no environment during exec().
+  constexpr int kTries = 100, kEmptySearches = 3;
+  for (int tries = 0, without = 0; searches && tries < kTries && without < kEmptySearches; ++tries) {
     without = end_users(folder) ? 0 : without + 1;
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
   }
@@ -102,7 +103,8 @@ struct OwnStateFolder::Keeper {
 OwnStateFolder::OwnStateFolder(Clusters clusters) : keeper_(std::make_unique<Keeper>()) {
   const std::string& shared = sandbox::shared_folder();
   const char* const wanted = shared.empty() ? std::getenv("TMPDIR") : shared.c_str();
-  std::error_code error;  // the command may change its folder: the path is absolute
+  std::error_code error;
+  // Make the path absolute, because the command may change its working directory.
   std::string folder =
       std::filesystem::absolute(wanted && *wanted ? wanted : "/tmp", error).string() + "/clusctl-XXXXXX";
   if (error) throw Failure{kFailed, "TMPDIR is relative, and there is no current folder: " + error.message(), {}};
@@ -146,13 +148,11 @@ std::filesystem::path system_path(const std::string& utf8) { return utf8; }
 
 std::vector<std::string> shell_command(const std::string& line) { return {"sh", "-c", line}; }
 
-// ---- signals and the command ----------------------------------------------------------------------------------------
-
 void hold_signals() {
   sigset_t set = passed_on();
   sigaddset(&set, SIGCHLD);
   sigprocmask(SIG_BLOCK, &set, &mask_before());
-  signal(SIGCHLD, SIG_DFL);  // where it is ignored, nobody learns how a child has ended
+  signal(SIGCHLD, SIG_DFL);  // if SIGCHLD were ignored, waitpid() could not get exit statuses
 }
 
 std::optional<int> held_signal() {
@@ -184,9 +184,10 @@ int OwnStateFolder::run(std::vector<std::string> command, const Variables& varia
                         const std::function<bool()>& goes_on) const {
   const std::string program = clus::fold_case(command[0]);
   const auto has_extension = [&](const char* extension) { return program.ends_with(clus::fold_case(extension)); };
+  // Under WSL, start a Windows program through sh: the preloaded hooks that guard such programs are not in clusctl.
   if (preload == Preload::On && clus::launch::is_under_wsl() && (has_extension(".exe") || has_extension(".com")))
-    command.insert(command.begin(), {"/bin/sh", "-c", R"(exec "$0" "$@")"});  // this process has no hooks to guard it
-  // A search would hand the binary to sh, unless the kernel can run it.
+    command.insert(command.begin(), {"/bin/sh", "-c", R"(exec "$0" "$@")"});
+  // Locate an .exe here, because exec's own PATH search would run a Windows binary as a shell script.
   const std::string path = has_extension(".exe") ? clus::launch::locate_program(command[0]) : std::string();
   const bool is_for_windows = is_windows_binary(path);
   if (is_for_windows) command[0] = path;
@@ -215,7 +216,8 @@ int OwnStateFolder::run(std::vector<std::string> command, const Variables& varia
     if (goes_on && !goes_on()) kill(child, SIGKILL);
     if (sigtimedwait(&set, &signal, goes_on ? &poll : nullptr) <= 0 || signal.si_signo == SIGCHLD) continue;
     if (signal.si_signo != SIGUSR1 && signal.si_signo != SIGUSR2) keeper_->ending = Ending::Interrupted;
-    // A terminal has told the command, too. In a sandbox, the clusctl outside plays its part.
+    // Do not forward a signal from the terminal, because the command has received it, too. In a sandbox, the outer
+    // clusctl sends terminal signals to the whole process group.
     const bool from_outside = signal.si_code == SI_USER && signal.si_pid == 0;
     const bool from_terminal = signal.si_code == SI_KERNEL || (from_outside && std::getenv(sandbox::kInsideVariable));
     if (!from_terminal) kill(child, signal.si_signo);

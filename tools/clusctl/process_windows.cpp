@@ -23,7 +23,7 @@ namespace {
 
 constexpr wchar_t kVariable[] = L"CLUSAPI_STATE_DIR";
 constexpr DWORD kStart = CREATE_SUSPENDED | CREATE_UNICODE_ENVIRONMENT;
-constexpr wchar_t kKeptMark[] = L"kept";  // a subfolder: no later run deletes a folder that has it
+constexpr wchar_t kKeptMark[] = L"kept";  // a subfolder that protects a kept state folder from later cleanups
 
 std::atomic<bool> is_interrupted{false};
 
@@ -34,13 +34,13 @@ std::atomic<bool> is_interrupted{false};
   throw Failure(failed);
 }
 
-// What holds a file open may need a moment to end.
+// Deletes a folder. Retries for 2 seconds, because killed processes may still hold files open.
 void delete_folder(const std::filesystem::path& folder) {
   for (int tries = 0; tries < 100 && !clusapi::detail::RemoveTree(folder); ++tries)
     std::this_thread::sleep_for(std::chrono::milliseconds(20));
 }
 
-// Explains why CreateProcessW failed, and returns the exit status for that.
+// Prints why CreateProcessW failed. Returns the exit status 127 if the program was not found, or else 126.
 int report_failed_start(const std::string& program, DWORD error) {
   const bool is_missing = error == ERROR_FILE_NOT_FOUND || error == ERROR_PATH_NOT_FOUND;
   const std::string reason = is_missing ? "command not found" : std::system_category().message(static_cast<int>(error));
@@ -53,7 +53,7 @@ void print_warnings(clus::preload::Report& report) {
   std::fflush(stderr);
 }
 
-// Folders are called clusctl-run-<process>-<time>: those of processes that are no more were left behind.
+// Deletes the folders of earlier runs whose process has died. The folders are named clusctl-run-<process ID>-<time>.
 void delete_left_over(const std::filesystem::path& temporary) {
   const std::wstring begin = L"clusctl-run-";
   std::error_code error;
@@ -85,15 +85,16 @@ HANDLE create_job(DWORD limit_flags) {
 
 }  // namespace
 
-// All that is started belongs to a job, which ends with this process. A child that asks to break away, as all of Git
-// Bash do, leaves only the inner job. Without that job its start would fail. Source: Microsoft, "Nested jobs".
+// Holds the state folder's path, and two nested job objects for all child processes. The outer job kills them when
+// clusctl exits. The inner job allows breakaway, because Git Bash requests that for its children, and would
+// otherwise fail to start them. Those children remain in the outer job. Source: Microsoft, "Nested jobs".
 struct OwnStateFolder::Keeper {
   std::filesystem::path folder;
   HANDLE job = nullptr, inner_job = nullptr;
   bool has_started = false, stays = false;
 
   void adopt(HANDLE process, const std::string& name) const {
-    if (!process) return;  // Wine started a Linux program
+    if (!process) return;  // Wine returns no handle when it starts a Linux program
     if (AssignProcessToJobObject(job, process)) {
       AssignProcessToJobObject(inner_job, process);
       return;
@@ -107,7 +108,7 @@ OwnStateFolder::OwnStateFolder(Clusters clusters) : keeper_(std::make_unique<Kee
   wchar_t temporary[MAX_PATH + 1] = L"";
   if (!GetTempPathW(MAX_PATH + 1, temporary)) fail("Cannot find the temporary folder");
   delete_left_over(temporary);
-  // The library makes it, for its owner alone.
+  // Only choose the path: the cluster library creates the folder, with access for its owner only.
   keeper_->folder = std::wstring(temporary) + L"clusctl-run-" + std::to_wstring(GetCurrentProcessId()) + L"-" +
                     std::to_wstring(std::chrono::system_clock::now().time_since_epoch().count());
   if (clusters == Clusters::Own) SetEnvironmentVariableW(kVariable, keeper_->folder.c_str());
@@ -149,7 +150,7 @@ int OwnStateFolder::run_clusctl(std::vector<std::string> arguments, const Variab
   Launch launch = prepare_launch(arguments, variables);
   PROCESS_INFORMATION started{};
   {
-    static std::mutex starting;  // or the child would inherit the files of another one
+    static std::mutex starting;  // keeps a child from inheriting the handles meant for a concurrent one
     const std::lock_guard lock(starting);
     SECURITY_ATTRIBUTES inherited{sizeof inherited, nullptr, TRUE};
     constexpr DWORD kShared = FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE;
@@ -180,7 +181,8 @@ int OwnStateFolder::run_clusctl(std::vector<std::string> arguments, const Variab
 
 int OwnStateFolder::run(std::vector<std::string> command, const Variables& variables, Preload preload,
                         const std::function<bool()>& goes_on) const {
-  if (goes_on) SetErrorMode(SEM_NOGPFAULTERRORBOX);  // the command inherits it: a crash must not wait for a click
+  // The child inherits this error mode, so a crash shows no dialog that waits for a click.
+  if (goes_on) SetErrorMode(SEM_NOGPFAULTERRORBOX);
   Launch launch = prepare_launch(command, variables);
   clus::preload::stop_inherited_preloading();
   clus::preload::Report report(keeper_->folder.wstring() + L".warnings");
@@ -215,7 +217,7 @@ int OwnStateFolder::run(std::vector<std::string> command, const Variables& varia
   return static_cast<int>(status);
 }
 
-// The console tells the command as well.
+// Makes clusctl survive Ctrl+C and Ctrl+Break. No forwarding is needed: the console also signals the child process.
 void hold_signals() { SetConsoleCtrlHandler(leave_to_command, TRUE); }
 
 std::optional<int> held_signal() { return std::nullopt; }

@@ -41,11 +41,11 @@ class Ticker {
 
   std::mutex mutex_;
   std::condition_variable done_;
-  std::string activity_;  // empty: done
+  std::string activity_;  // the text to print; an empty string stops the thread
   std::thread thread_;
 };
 
-thread_local Ticker* ticker = nullptr;  // a plain pointer, because MinGW destroys objects of threads too late
+thread_local Ticker* ticker = nullptr;  // a raw pointer, because MinGW runs thread_local destructors too late
 
 }  // namespace
 

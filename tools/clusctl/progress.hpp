@@ -1,12 +1,12 @@
 #pragma once
-// Tells a person what a long command is doing: one line on standard error every few seconds. It prints only to a
-// terminal, so that scripts and logs get the same output however long a command takes.
+// Prints a progress line on standard error every few seconds during a long command. Prints only to a terminal, so that
+// scripts and logs get the same output however long the command takes.
 #include <string>
 
 namespace clusctl {
 
-// Names the activity while it lives. Objects nest within one thread, and the innermost is shown. The outermost owns
-// the thread that prints, because a single call of the library can take long.
+// Shows `activity` as progress while this object exists. Objects can nest within a thread; the innermost is shown. A
+// background thread prints, because a single library call can block for long.
 class Progress {
  public:
   explicit Progress(std::string activity);
@@ -15,7 +15,7 @@ class Progress {
   Progress& operator=(const Progress&) = delete;
 
  private:
-  std::string outer_;  // empty: this is the outermost
+  std::string outer_;  // the enclosing Progress's activity, to restore later; empty if there is none
 };
 
 }  // namespace clusctl

@@ -19,11 +19,7 @@
 
 namespace clusctl {
 
-// ---- opening --------------------------------------------------------------------------------------------------------
-
 Target::Target(HCLUSTER cluster, Kind kind, const std::string& name) : Handle(open_object(cluster, kind, name)) {}
-
-// ---- reading --------------------------------------------------------------------------------------------------------
 
 namespace {
 
@@ -48,7 +44,7 @@ std::string hexadecimal(const std::vector<BYTE>& data, const char* separator) {
   return text;
 }
 
-// In quotes without escapes, as long as that can be read back.
+// Formats a multi-string as `"a", "b"`, or as a JSON array if a string contains quotes or control characters.
 std::string texts_in_a_line(const Json& texts) {
   std::vector<std::string> quoted;
   for (const auto& text : texts) {
@@ -101,8 +97,6 @@ std::string text_of(const Property& property) {
   return codec::is_text(property.format) ? one_line(value.get<std::string>()) : hexadecimal(property.data, " ");
 }
 
-// ---- setting --------------------------------------------------------------------------------------------------------
-
 namespace {
 
 constexpr char kOtherType[] = "Use --as TYPE to change the type of a user-defined property.";
@@ -117,7 +111,7 @@ Assignment read_assignment(const std::string& word) {
   return {word.substr(0, equals), word.substr(equals + 1)};
 }
 
-// Returns null for a private property that is new.
+// Finds the property to set, or returns null for a new private property. Throws for a read-only or unknown common one.
 const Property* property_to_set(const std::string& name, Which which, const std::vector<Property>& present) {
   const auto found =
       std::find_if(present.begin(), present.end(), [&](const Property& each) { return same_name(each.name, name); });
@@ -141,7 +135,8 @@ WORD guessed_format(const std::string& text) {
   return is_number ? CLUSPROP_FORMAT_DWORD : CLUSPROP_FORMAT_SZ;
 }
 
-// Returns a warning if a number does not read back as it was typed, and may have been meant as a text.
+// Returns a warning if a value such as "0x10" or "007" is stored as a number although the user may have meant a string.
+// Otherwise returns "".
 std::string warning_of_change(const Assignment& wanted, const Property& stored, bool is_new) {
   const bool is_changed = codec::number_size(stored.format) != 0 && text_of(stored) != wanted.value;
   if (!is_changed || (!is_new && !has_leading_zero(wanted.value))) return {};
@@ -149,7 +144,8 @@ std::string warning_of_change(const Assignment& wanted, const Property& stored, 
          "; --as text stores a string";
 }
 
-// The cluster registry has fewer types than a property list, so a signed number can read back as another value.
+// Returns a warning for each private property that reads back with another type and value. This happens to negative
+// numbers, because the cluster registry has no signed types.
 std::vector<std::string> warnings_of_lost_types(const Target& target,
                                                 const std::vector<codec::ListedProperty>& written) {
   const std::string list = codec::write_property_list(written);

@@ -1,5 +1,5 @@
 #pragma once
-// The properties of objects, common and private.
+// Reads, formats and sets the common and private properties of cluster objects.
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,39 +11,39 @@
 
 namespace clusctl {
 
-// An open object of any kind, which a user has named. A failure to open it says which objects there are.
+// A handle to an object that the user named. If the object does not exist, the constructor throws with a hint.
 class Target : public clus::client::Handle {
  public:
-  Target(HCLUSTER cluster, Kind kind, const std::string& name);  // a cluster has no name
+  Target(HCLUSTER cluster, Kind kind, const std::string& name);  // `name` is ignored for Kind::Cluster
 };
 
 enum class Which { Common, Private };
 
 struct Property {
   std::string name;
-  WORD format = 0;  // CLUSTER_PROPERTY_FORMAT
+  WORD format = 0;  // a CLUSPROP_FORMAT_* value
   bool read_only = false;
   std::vector<BYTE> data;
 };
 
-// Those that can be set, then those that cannot.
+// Returns an object's common or private properties: first the writable ones, then the read-only ones.
 std::vector<Property> read_properties(const Target& target, Which which);
 
-// Of a property list as the API gives it.
+// Parses a property list of `cb` bytes from the cluster API, and marks each property with `read_only`.
 std::vector<Property> decode_properties(const void* list, std::size_t cb, bool read_only);
 
-// Numbers as such, lists as arrays, bytes as hexadecimal text, all else as text.
+// Returns a property's value as JSON: a number, a string, an array for a multi-string, or hex digits for binary data.
 Json value_of(const Property& property);
 
-// In one line, as set_properties() takes it. Only a single text loses something: its control characters.
+// Returns a property's value as one line that set_properties() accepts. Only control characters in a string are lost.
 std::string text_of(const Property& property);
 
-// Returns a warning if the type lacks this private property, but has one of nearly the same name.
+// Returns a warning if `name` looks like a misspelling of one of the resource type's private properties, or else "".
 std::string warning_of_near_miss(const std::string& resource_type, const std::string& name);
 
-// Sets properties from words NAME=VALUE. A value has the stated format, or else that of the present one of its name; a private
-// property that is new is a number when it reads as one, else a text. Returns false when the values are stored and take effect
-// later.
+// Sets properties from NAME=VALUE arguments. Each value gets the `stated` format, or else the existing property's. A
+// new private property becomes a DWORD if its value is a plain number, or else a string. Returns false if the values
+// take effect only when the resource next comes online.
 bool set_properties(const Target& target, Which which, const std::vector<std::string>& words,
                     std::optional<WORD> stated = {});
 

@@ -29,7 +29,7 @@ int show_quorum(const Call& call) {
   return kDone;
 }
 
-// A witness that the command creates also replaces the previous one.
+// Implements `clusctl quorum witness`. --share and --cloud remove the previous witness even without --windows-defaults.
 int set_witness(const Call& call) {
   using WitnessKind = tasks::WitnessRequest::Kind;
   if (call.words.size() + call.has("--share") + call.has("--cloud") != 1)

@@ -17,7 +17,7 @@
 namespace clusctl {
 namespace {
 
-// An item of a list is a structure with its texts behind it. Somebody else's item may be longer than all before.
+// A buffer for the items of a Cluster*EnumEx function: a structure followed by its strings. Grows on ERROR_MORE_DATA.
 template <class Item>
 class ItemBuffer {
  public:
@@ -38,12 +38,10 @@ class ItemBuffer {
   std::vector<Item> bytes_{8};
 };
 
-// Names one behind the other, as the functions for lists with properties take them.
+// Returns a multi-string with one entry, as ClusterResourceOpenEnumEx expects for its list of property names.
 Wide multi_text(const WCHAR* only) { return Wide(only) + Wide(2, 0); }
 
 DWORD size_of(const Wide& text) { return static_cast<DWORD>(text.size() * sizeof(WCHAR)); }
-
-// ---- one object -----------------------------------------------------------------------------------------------------
 
 Json property(const std::vector<Property>& properties, const char* name) {
   for (const auto& each : properties) {
@@ -85,7 +83,7 @@ Json read_node(HCLUSTER cluster, const Named& named) {
   return record;
 }
 
-// The API does not tell why a node is down.
+// Adds to each down node the reason why it is down. The cluster API lacks this, so it comes from the test interface.
 Json with_reasons(HCLUSTER cluster, Json nodes) {
   std::map<std::string, Json*> down;
   for (Json& node : nodes)
@@ -109,7 +107,7 @@ Json read_group(const Named& named, HGROUP group) {
   return {{"name", named.name}, {"id", named.id}, {"state", state_name(state)}, {"owner", owner}};
 }
 
-// Null: the library does not tell.
+// Returns whether a cluster or resource is real rather than simulated, or null if the library cannot report that.
 Json read_reality(HANDLE object) {
   return library_explains() ? Json(explanation_of(object, CLUSAPI_EXPLAIN_REAL).has_value()) : Json();
 }
@@ -125,7 +123,7 @@ void add_last_fence(HCLUSTER cluster, Json& node) {
   }
 }
 
-// Only an online resource of certain types answers.
+// Returns whether a resource is in maintenance mode. Returns false if the query fails, as it does for most types.
 bool is_in_maintenance(HRESOURCE resource) {
   CLUS_MAINTENANCE_MODE_INFO mode{};
   DWORD cb = 0;
@@ -184,9 +182,7 @@ Json read_interface(HCLUSTER cluster, const Named& named) {
           {"network", property(properties, "Network")}};
 }
 
-// ---- lists ----------------------------------------------------------------------------------------------------------
-
-// An object that is deleted while the list is read is none of it any more.
+// Appends the result of `read` to `all`, unless the object was deleted after it was enumerated.
 template <class Read>
 void append_unless_gone(Json& all, Read read) {
   try {
@@ -256,8 +252,6 @@ bool has_gone(DWORD code) {
          code == ERROR_CLUSTER_RESOURCE_TYPE_NOT_FOUND || code == ERROR_GROUP_NOT_AVAILABLE ||
          code == ERROR_RESOURCE_NOT_AVAILABLE || code == ERROR_NETWORK_NOT_AVAILABLE;
 }
-
-// ---- the cluster ----------------------------------------------------------------------------------------------------
 
 Json read_cluster(HCLUSTER cluster) {
   CLUSTERVERSIONINFO version{};

@@ -1,30 +1,30 @@
 #pragma once
-// A cluster and its objects as data, which `--json` prints and tables are made of.
+// Reads a cluster and its objects into JSON, which --json prints and from which tables are built.
 #include "json.hpp"
 #include "objects.hpp"
 
 namespace clusctl {
 
-// Returns whether a call has failed because its object is not there, or no longer.
+// Returns whether a Win32 error means that an object does not exist, or has been deleted.
 bool has_gone(DWORD code);
 
-Json read_cluster(HCLUSTER cluster);  // name and versions
-Json read_quorum(HCLUSTER cluster);   // who votes beside the nodes
+Json read_cluster(HCLUSTER cluster);  // returns the cluster's name, version and functional level
+Json read_quorum(HCLUSTER cluster);   // returns the quorum type and the witness
 
-// All objects of a kind, an array; what is deleted meanwhile is left out.
+// Returns an array of all objects of a kind. Omits objects that are deleted during the read.
 Json read_objects(HCLUSTER cluster, Kind kind);
 
-// The shared volumes, each with its `name`, `state`, `owner` and `group`.
+// Returns the Cluster Shared Volumes, each with its `name`, `state`, `owner` and `group`.
 Json read_volumes(HCLUSTER cluster);
 
-// One object with what belongs to it: owners, dependencies, what it has. In any case of its name; a cluster has none.
+// Returns one object with details such as its owners, dependencies and resources. `name` is ignored for Kind::Cluster.
 Json read_object(HCLUSTER cluster, Kind kind, const std::string& name);
 
-// All of it, with the members `cluster`, `quorum`, `nodes`, `groups`, `resources`, `resourceTypes`, `networks` and
-// `networkInterfaces`.
+// Returns the whole cluster, with the members `cluster`, `quorum`, `nodes`, `groups`, `resources`, `resourceTypes`,
+// `networks` and `networkInterfaces`.
 Json read_all(HCLUSTER cluster);
 
-// The same of a cluster without quorum, which answers nobody: as its state folder has it.
+// Like read_all(), but reads the stored state of a cluster that has no quorum. Returns null if that fails, too.
 Json read_all_without_quorum(const std::string& cluster, bool with_resources = true);
 
 }  // namespace clusctl

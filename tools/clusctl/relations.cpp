@@ -6,7 +6,7 @@ namespace {
 std::string resource_name(HCLUSTER cluster, const std::string& id) {
   const auto resource = open_if_possible(cluster, Kind::Resource, id);
   if (!resource) return id;
-  Wide name(512, 0);  // twice the longest
+  Wide name(512, 0);  // large enough for any resource name
   const DWORD result = ClusterResourceControl(resource->resource(), nullptr, CLUSCTL_RESOURCE_GET_NAME, nullptr, 0,
                                               name.data(), static_cast<DWORD>(name.size() * sizeof(WCHAR)), nullptr);
   return result == ERROR_SUCCESS ? narrow(name.c_str()) : id;
@@ -36,8 +36,8 @@ std::vector<std::string> dependents_of(HRESOURCE resource) {
                     ClusterResourceCloseEnum);
 }
 
-// The library tells ids in square brackets.
 std::string dependencies_of(HCLUSTER cluster, HRESOURCE resource) {
+  // The API returns the expression with resource IDs in square brackets. Replace each ID with the resource's name.
   std::string ids, names;
   check(read_text(
       ids, [&](WCHAR* buffer, DWORD* cch) { return GetClusterResourceDependencyExpression(resource, buffer, cch); }));

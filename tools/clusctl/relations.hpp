@@ -1,5 +1,5 @@
 #pragma once
-// Which objects belong to which, by their names.
+// Lists the names of related cluster objects: a node's groups, a group's resources, owners and dependencies.
 #include <string>
 #include <vector>
 
@@ -11,11 +11,11 @@ namespace clusctl {
 
 std::vector<std::string> groups_of(HNODE node);
 std::vector<std::string> resources_of(HGROUP group);
-std::vector<std::string> preferred_owners(HGROUP group);       // the best first
-std::vector<std::string> possible_owners(HRESOURCE resource);  // all nodes unless it says otherwise
+std::vector<std::string> preferred_owners(HGROUP group);       // returns node names in order of preference
+std::vector<std::string> possible_owners(HRESOURCE resource);  // returns all nodes, unless the list was restricted
 std::vector<std::string> dependents_of(HRESOURCE resource);
 
-// What a resource needs, such as "[Web Disk] and ([IP 1] or [IP 2])"; empty: nothing.
+// Returns a resource's dependency expression with names, such as "[Web Disk] and ([IP 1] or [IP 2])", or "" for none.
 std::string dependencies_of(HCLUSTER cluster, HRESOURCE resource);
 
 }  // namespace clusctl

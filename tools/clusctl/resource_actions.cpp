@@ -23,7 +23,7 @@ int change(const Call& call, DWORD (*begin)(HRESOURCE), DWORD goal) {
                        [&] { return goal == CLUSAPI_GOAL_SETTLED || clus::tasks::has_reached(resource, goal); });
 }
 
-// A name may have commas itself. So a word is a list only if no resource is called so.
+// Opens the named resources. Splits a word at commas, unless the whole word is the name of a resource.
 std::vector<Handle> open_all(HCLUSTER cluster, const std::vector<std::string>& words) {
   std::vector<Handle> resources;
   for (const auto& word : words) {
@@ -34,7 +34,8 @@ std::vector<Handle> open_all(HCLUSTER cluster, const std::vector<std::string>& w
   return resources;
 }
 
-// Windows starts no generic resource without these private properties. The fixtures' AddGroup relies on the values.
+// Returns dummy values for the private properties without which Windows does not start a generic resource. The test
+// fixtures' AddGroup relies on these values.
 tasks::Settings placeholders_for(const std::string& type, const std::string& name) {
   if (same_name(type, "Generic Service")) return {{"ServiceName", name}};
   if (same_name(type, "Generic Script")) return {{"ScriptFilepath", name + ".vbs"}};
@@ -70,7 +71,7 @@ int create_resource(const Call& call) {
     if (call.has("--set"))
       set_properties(Target(cluster.cluster(), Kind::Resource, call.word(0)), Which::Private, call.texts("--set"));
   } catch (...) {
-    DeleteClusterResource(resource.resource());  // all of it is made, or nothing
+    DeleteClusterResource(resource.resource());  // leave no half-configured resource behind
     throw;
   }
   return kDone;

@@ -40,7 +40,8 @@ const ServiceKind* service_kind_of(const Call& call) {
   return found;
 }
 
-// The user's working directory replaces the default one.
+// Sets the private properties of a new role's main resource: the user's NAME=VALUE `words`, plus the role's `settings`.
+// A CurrentDirectory in `words` replaces the default.
 void configure_with(std::vector<std::string> words, const tasks::Handle& resource, const tasks::Settings& settings) {
   const auto is_directory = [](const std::string& word) {
     return same_name(word.substr(0, word.find('=')), "CurrentDirectory");
@@ -134,7 +135,7 @@ int create_group(const Call& call) {
   tasks::RoleRequest role = role_asked_for(call);
   const Handle cluster = open_cluster(call.cluster);
   for (const std::string& each : role.preferred_owners)
-    open_node(cluster.cluster(), each);  // with hints, and before anything is made
+    open_node(cluster.cluster(), each);  // reject an unknown node, with a hint, before creating anything
   for (std::string& each : role.disks) each = Target(cluster.cluster(), Kind::Resource, each).id();
   const bool has_existed = cluster.try_open(CLUS_OBJECT_GROUP, role.name).has_value();
   try {

@@ -1,12 +1,12 @@
 #pragma once
-// The options of `group create`, which adds an empty group, a role or a virtual machine.
+// The options of `clusctl group create`, which adds an empty group, a role or a virtual machine.
 #include <vector>
 
 #include "command.hpp"
 
 namespace clusctl {
 
-// Returns the options with those of a role behind them.
+// Returns `options` followed by the options that add resources to a new group, such as --ip and --service.
 std::vector<Option> with_role_options(std::vector<Option> options);
 
 }  // namespace clusctl

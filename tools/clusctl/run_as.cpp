@@ -19,7 +19,7 @@
 namespace clusctl {
 namespace {
 
-// Warns at the first change of the host, while the user can still interrupt the command.
+// Warns as soon as the user's command changes the real machine, while the user can still interrupt the command.
 class HostChangeWatch {
  public:
   explicit HostChangeWatch(const Call& call)
@@ -29,10 +29,11 @@ class HostChangeWatch {
 
  private:
   const std::string folder_ = clus::config::variable_called("CLUSAPI_STATE_DIR");
-  bool is_over_;  // the streams of an agent or a session belong to its program
+  bool is_over_;  // no more warnings; set from the start for `__agent`, whose output belongs to its program
 };
 
-// A name far from all others, such as ADMIN, is meant for a workstation.
+// Returns whether `name` is close enough to an existing computer's name to be a typo. A very different name, such as
+// ADMIN, probably means a separate workstation.
 bool seems_mistyped(const std::string& name, const Json& computers) {
   const std::string key = clus::model::name_key(name);
   const std::size_t most_edits = key.size() > 4 ? 2 : 1;
@@ -42,11 +43,11 @@ bool seems_mistyped(const std::string& name, const Json& computers) {
   });
 }
 
-// The preloaded hooks and the PowerShell module take the variable as it is.
+// Expands variables and "~" in CLUSAPI_STATE_DIR, because the preloaded hooks and the PowerShell module do not.
 void expand_state_folder() try {
   const std::string written = clus::config::variable_called("CLUSAPI_STATE_DIR");
   put_variable("CLUSAPI_STATE_DIR", clus::config::expanded_path(written, clus::config::system_environment()));
-} catch (const clus::config::RefusedPath&) {  // opening the state reports it
+} catch (const clus::config::RefusedPath&) {  // the library reports the bad path when it opens the state folder
 }
 
 int exec_on_computer(const Call& call) {
@@ -56,7 +57,8 @@ int exec_on_computer(const Call& call) {
   leave_trace_to_command();
   turn_wmi_on_if_asked(call);
   const OwnStateFolder folder(OwnStateFolder::Clusters::Inherited);
-  std::optional<ErrorFile> errors(std::in_place, call.text("--errors"));  // these steps can warn, or write to the log
+  // Redirect standard error to the --errors file during the setup below, which can print warnings or log lines.
+  std::optional<ErrorFile> errors(std::in_place, call.text("--errors"));
   const ChildEnvironment environment(folder, Preload::On);
   const CommandComputer computer(call);
   errors.reset();
@@ -90,9 +92,11 @@ CommandComputer::CommandComputer(const Call& call) : call_(call), variables_(cal
   if (status.at("power") == "Off")
     throw Failure{kFailed, "Computer " + name_ + " is switched off.", "Run \"clusctl computer on " + name_ + "\"."};
   try {
-    if (call.command->words != "explore")  // its command is not killed, so a power loss must not wait for that
+    // Attach to the computer, so that a simulated power loss waits until the command is dead. `explore` does not kill
+    // its command, so it must not attach.
+    if (call.command->words != "explore")
       session.request("computer attach", {}, {{"name", name_}, {"grace", call.number("--grace", 0) != 0}});
-  } catch (const Refusal&) {  // the command also runs on a state that cannot be written
+  } catch (const Refusal&) {  // run the command anyway, for example with a read-only state folder
   }
   variables_["CLUSAPI_COMPUTER_NAME"] = name_;
   const std::string domain = status.at("domain").is_null() ? caller().domain : status.at("domain").get<std::string>();
@@ -116,7 +120,7 @@ int CommandComputer::run(const OwnStateFolder& folder) const {
     else if (!status.at("shutdown").is_null())
       deadline = Clock::now();
     boot = status.at("boot");
-    // The end of a drain is a timer, which happens only if somebody looks.
+    // Keep requesting the status during a shutdown, because the drain's timer runs only when the store is read.
     if (!status.value("shuttingDown", false)) revision = std::move(newest);
   };
   HostChangeWatch host(call_);
@@ -127,13 +131,13 @@ int CommandComputer::run(const OwnStateFolder& folder) const {
     host.poll();
     try {
       poll();
-    } catch (const Refusal&) {  // a store that fails is no power loss; the command gets the error itself
+    } catch (const Refusal&) {  // a store error is not a power loss, so keep the command running
     }
     is_killed = (deadline && Clock::now() >= *deadline) || !lifeline_.holds();
     return !is_killed;
   });
   host.poll();
-  errors.reset();  // the end of the command does break its session, with this reason
+  errors.reset();  // restore standard error, so that a PowerShell session gets the reason for a kill
   if (folder.ending() != OwnStateFolder::Ending::NotStarted) lifeline_.report_start();
   if (!is_killed) return status;
   if (deadline) warn("The command was killed, because computer " + name_ + " was switched off or rebooted.");

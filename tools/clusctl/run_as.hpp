@@ -1,5 +1,5 @@
 #pragma once
-// Runs a command on a simulated computer: the option --as, and `clusctl exec`.
+// Runs a command on a simulated computer, for `clusctl run --as` and `clusctl exec`.
 #include "command.hpp"
 #include "lifeline.hpp"
 #include "process.hpp"
@@ -9,16 +9,18 @@ namespace clusctl {
 
 inline Preload preload_of(const Call& call) { return call.has("--no-preload") ? Preload::Off : Preload::On; }
 
-// Sets the variable in this process, which chooses by it what to preload. Call it before any thread starts.
+// Sets CLUSAPI_WMI=1 for --wmi or --as, so that the WMI libraries are preloaded. Call this before any thread starts.
 void turn_wmi_on_if_asked(const Call& call);
 
-// The computer that --as names, if any. It gives a command the caller and the name of that computer.
+// Runs the user's command on the simulated computer that --as names, if any. Supplies the environment variables for the
+// command's account, domain and computer name.
 class CommandComputer {
  public:
-  // Throws a Failure if it is off.
+  // Looks up the computer that --as names. Throws a Failure if that computer is switched off.
   explicit CommandComputer(const Call& call);
 
-  // Runs the command, and kills it when the computer is switched off. Returns its exit status.
+  // Runs the user's command, and returns its exit status. Kills the command if its computer is switched off or
+  // rebooted.
   int run(const OwnStateFolder& folder) const;
 
   const Variables& variables() const { return variables_; }
@@ -32,6 +34,6 @@ class CommandComputer {
 };
 
 Command exec_command();
-Command agent_command();  // its hidden form for fixtures and PowerShell sessions
+Command agent_command();  // returns the hidden variant of `exec` that test fixtures and PowerShell sessions use
 
 }  // namespace clusctl

@@ -28,12 +28,12 @@ std::int64_t size_of_log(const std::string& file) {
 void show_end_of_log(const std::string& file, std::int64_t begin) {
   constexpr std::size_t kShown = 40;
   std::ifstream log(system_path(file), std::ios::binary);
-  if (begin <= size_of_log(file)) log.seekg(begin);  // or else it was full, and is a new one
+  if (begin <= size_of_log(file)) log.seekg(begin);  // a log that shrank was rotated, so read all of it
   std::deque<std::string> lines;
   std::size_t count = 0;
   for (std::string line; std::getline(log, line);) {
     if (line.find(clus::config::kScenarioLogTag) != std::string::npos)
-      continue;  // the run judges the scenario as a whole
+      continue;  // skip warnings about scenario names, which ScenarioWarnings prints once per run
     ++count;
     if (line.ends_with('\r')) line.pop_back();
     lines.push_back(std::move(line));
@@ -54,23 +54,23 @@ std::filesystem::path unused_marker(const OwnStateFolder& folder) {
 void warn_of_untriggered_faults() {
   try {
     const Session session;
-    session.request("scenario begin");  // or this session would log its unmatched names
+    session.request("scenario begin");  // keeps this session from logging unmatched scenario names
     for (const Json& line : session.request("fault check")) warn(line.get<std::string>(), "fault");
-  } catch (const Failure&) {  // the command has damaged its state folder
+  } catch (const Failure&) {  // the command damaged the state folder, so skip the check
   }
 }
 
-// "show" fails unless it is clear which cluster is meant.
+// Returns the clusctl command to suggest for inspecting a kept state folder. "show" needs exactly one cluster.
 const char* command_to_inspect() try {
   const Session session;
   session.request("scenario begin");
   const std::size_t clusters = session.request("cluster list").size();
   return clusters == 1 ? "show" : clusters == 0 ? "computer list" : "cluster list";
-} catch (const Failure&) {  // the command has damaged its state folder, and "show" says how
+} catch (const Failure&) {  // the state folder is damaged, and "show" will explain how
   return "show";
 }
 
-void tell_of_kept(const std::string& folder) {
+void print_how_to_inspect(const std::string& folder) {
 #if defined(_WIN32)
   const std::string setting = "$env:CLUSAPI_STATE_DIR = " + for_shell(folder) + ";";
 #else
@@ -94,7 +94,9 @@ RunReport::RunReport(const Call& call, OwnStateFolder& folder)
 }
 
 void RunReport::begin() const {
-  std::error_code ignored;  // on Windows the folder does not exist before its first use
+  std::error_code ignored;
+  // This fails on Windows if nothing has created the state folder yet. finish() then detects non-use by the missing
+  // folder.
   std::filesystem::create_directory(unused_marker(folder_), ignored);
 }
 
@@ -119,7 +121,7 @@ int RunReport::finish(int status, int expected) const {
     warn_of_untriggered_faults();
   if (is_used && (keep_ == "always" || (keep_ == "failed" && has_failed))) {
     folder_.keep();
-    tell_of_kept(folder_.path());
+    print_how_to_inspect(folder_.path());
   }
   return status;
 }

@@ -1,5 +1,5 @@
 #pragma once
-// What `run` shows and keeps when its command has ended.
+// Reports the result of `clusctl run` after its command exits, and decides whether to keep the state folder.
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -13,20 +13,22 @@ std::vector<std::string> keep_words();
 
 class RunReport {
  public:
-  // Made once the folder is there, and before anything is logged. Throws WrongUsage for a wrong value of --keep.
+  // Construct this after the state folder, and before anything is logged. Throws WrongUsage for an invalid --keep
+  // value.
   RunReport(const Call& call, OwnStateFolder& folder);
 
-  // Marks the folder as unused. Called after the set-up, just before the command starts.
+  // Puts a marker into the state folder, which the library removes on first use. Call this just before the command
+  // starts.
   void begin() const;
 
-  // Shows the log if the command failed, warns if it never opened the folder, and keeps the folder as --keep says.
-  // The expected status needs no log. Returns the status.
+  // Prints the run's warnings, and the end of the log if the command failed with a status other than `expected`. Keeps
+  // the state folder as --keep specifies. Returns `status`.
   int finish(int status, int expected) const;
 
  private:
   OwnStateFolder& folder_;
   std::string keep_, log_;
-  std::int64_t log_begin_ = 0;  // a log outside the folder has the lines of earlier runs
+  std::int64_t log_begin_ = 0;  // the log's size when the run began; earlier lines belong to other runs
 };
 
 }  // namespace clusctl

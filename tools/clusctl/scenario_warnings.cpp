@@ -14,10 +14,11 @@
 namespace clusctl {
 namespace {
 
-// A run tells the commands that it starts which scenario it judges. They would warn of what a later command creates.
+// Set by `clusctl run` to a hash of its scenario's names. Nested clusctl commands with that scenario then do not warn
+// about objects that a later command may create.
 constexpr char kJudgedScenario[] = "CLUSCTL_JUDGED_SCENARIO";
 
-// Returns a short text that stands for the names of the scenario; empty: it has none.
+// Returns a hash of the object names in the configured scenario, or "" if the scenario names no objects.
 std::string mark_of_scenario() {
   const auto config = library_config();
   if (!config || config->scenario.mentions.empty()) return {};
@@ -33,13 +34,13 @@ ScenarioWarnings::ScenarioWarnings(Of of) {
   if (mark.empty()) return;
   if (of == Of::Run) {
     set_variable(kJudgedScenario, mark.c_str());
-    since_ = 1;  // the revision of an empty store
+    since_ = 1;  // check from the first revision of the new store
     return;
   }
   if (const char* const judged = std::getenv(kJudgedScenario); judged && judged == mark) return;
   try {
     since_ = Session().request("scenario begin").at("since");
-  } catch (const Failure&) {  // the command meets the same error, and tells it
+  } catch (const Failure&) {  // the command will hit and report this error itself
   }
 }
 
@@ -48,7 +49,7 @@ ScenarioWarnings::~ScenarioWarnings() {
   try {
     const Json lines = Session().request("scenario check", {}, {{"since", since_}});
     for (const Json& line : lines) warn(line.get<std::string>(), "scenario");
-  } catch (...) {  // a warning does not change the result of the command
+  } catch (...) {  // a failed check must not change the command's result
   }
 }
 

@@ -1,15 +1,17 @@
 #pragma once
-// Tells on standard error which names of the scenario have matched nothing. The library says so only in its log.
+// Warns on standard error if the configuration's scenario (its predefined faults and delays) names objects that never
+// existed. The library reports this only in its log.
 #include <cstdint>
 
 namespace clusctl {
 
-// Prints the warnings when it is destroyed. By then the command has closed its handles.
+// Warns about names in the configured scenario that matched no cluster object. The destructor does this, so that the
+// clusctl command has closed its handles by then.
 class ScenarioWarnings {
  public:
   enum class Of {
-    Command,  // judges by what has been there since now
-    Run,      // judges by the whole life of a new state folder, in place of the commands that the run starts
+    Command,  // check against the objects that exist during this clusctl command
+    Run,      // check once for the whole `clusctl run`; nested clusctl commands do not warn
   };
 
   explicit ScenarioWarnings(Of of);
@@ -18,7 +20,7 @@ class ScenarioWarnings {
   ScenarioWarnings& operator=(const ScenarioWarnings&) = delete;
 
  private:
-  std::int64_t since_ = 0;  // a revision of the store; 0: there is nothing to tell
+  std::int64_t since_ = 0;  // the store revision from which to check names; 0 disables the check
 };
 
 }  // namespace clusctl

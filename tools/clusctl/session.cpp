@@ -27,10 +27,10 @@ std::string text_of_arguments(const Json& arguments) {
 
 }  // namespace
 
-// An earlier library refuses the request, and its faults apply to every call.
 void bypass_faults(const char* calls) {
   if (!has_test_interface()) return;
   const std::string arguments = Json::object({{"calls", calls}}).dump();
+  // Ignore the result: an older library rejects this request, and then applies its faults to every call.
   CLUS_FIND_FUNCTION(ClusapiTestRequest)(nullptr, nullptr, "fault bypass", arguments.c_str(), nullptr);
 }
 
@@ -55,7 +55,7 @@ FromAnywhere::FromAnywhere() {
   try {
     session_->request("connect as");
   } catch (const Refusal&) {
-    session_.reset();  // an older library, which refuses no node
+    session_.reset();  // an older library lacks this operation, and does not need it
   }
 }
 

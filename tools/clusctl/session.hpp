@@ -1,6 +1,6 @@
 #pragma once
-// The library's test interface, which does what no function of the API does. It is looked up at run time, so clusctl
-// also starts with the clusapi.dll of Windows. docs/reference/test-interface.md
+// Access to the library's test interface (docs/reference/test-interface.md), which offers operations that the cluster
+// API lacks. It is looked up at run time, so clusctl also starts with Microsoft's clusapi.dll.
 #include <memory>
 #include <optional>
 #include <string>
@@ -14,31 +14,33 @@ namespace clusctl {
 
 using clus::client::has_test_interface;
 
-// Lets calls of this process bypass the faults of functions: "all" or "reads". It opens no state folder.
+// Exempts this process's API calls from injected API faults. `calls` is "all", "reads" or "none". Opens no state
+// folder.
 void bypass_faults(const char* calls);
 
-// Keeps the calls of this process out of the trace. CLUSAPI_TRACE stays set for all that it starts.
+// Turns off API call tracing for clusctl itself. Child processes still inherit CLUSAPI_TRACE.
 void leave_trace_to_command();
 
-// The failure of a request.
+// The exception for a failed request to the test interface.
 struct Refusal : Failure {
-  std::string cause;  // as the library tells it; may be empty
+  std::string cause;  // the library's explanation; may be empty
 };
 
-// Like any handle, it keeps the library on its state folder. Its functions throw a Refusal.
+// A session of the library's test interface. While it is open, the library cannot switch to another state folder. All
+// methods throw a Refusal on failure.
 class Session {
  public:
   explicit Session(PCLUSAPI_TEST_NOTICE notice = nullptr);
 
-  // An empty name means the local cluster.
+  // Runs a test operation, and returns its reply. An empty `cluster` means the local cluster.
   Json request(const char* operation, const std::string& cluster = {}, const Json& arguments = Json::object()) const;
 
  private:
   clus::client::TestSession session_;
 };
 
-// While it lives, this thread opens clusters through no node, so that clusctl also works on one that is down.
-// Read the error of a call before it ends.
+// While this object exists, the thread's cluster connections depend on no particular node, so clusctl also works on a
+// node that is down. Read an API call's error before destroying this object, which may overwrite the error.
 class FromAnywhere {
  public:
   FromAnywhere();

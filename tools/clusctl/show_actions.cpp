@@ -19,8 +19,8 @@ void print(const Call& call, const Json& cluster) {
     print_all(cluster);
 }
 
-// Where this computer belongs to one of several clusters, or to none and there is only one, a user may miss the others.
-void tell_of_others(const std::string& shown) {
+// Lists the other clusters on standard error, so that a user who gave no --cluster does not overlook them.
+void mention_other_clusters(const std::string& shown) {
   std::vector<std::string> others;
   for (const auto& each : known_clusters()) {
     if (each.name != shown) others.push_back(each.name);
@@ -43,7 +43,7 @@ int show_all(const Call& call) {
     throw;
   }
   print(call, all);
-  if (call.cluster.empty()) tell_of_others(all["cluster"]["name"]);
+  if (call.cluster.empty()) mention_other_clusters(all["cluster"]["name"]);
   return kDone;
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// The signals of a run, for process_posix.cpp and the sandbox.
+// The signals that `clusctl run` and its sandbox handle.
 #include <csignal>
 #include <initializer_list>
 
@@ -7,7 +7,7 @@ namespace clusctl {
 
 inline constexpr int kSignalBase = 128;
 
-// Returns the signals that a run forwards to its command.
+// Returns the signals that `clusctl run` forwards to its command.
 inline sigset_t passed_on() {
   sigset_t set;
   sigemptyset(&set);

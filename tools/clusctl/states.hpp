@@ -1,5 +1,5 @@
 #pragma once
-// States as the SDK names them, without the prefix of their enumeration.
+// Converts object states to their SDK names without the prefix, such as "OnlinePending".
 #include <string>
 
 #include "clusapi.h"
@@ -12,7 +12,7 @@ std::string state_name(CLUSTER_RESOURCE_STATE state);
 std::string state_name(CLUSTER_NETWORK_STATE state);
 std::string state_name(CLUSTER_NETINTERFACE_STATE state);
 
-// What tables say for such a name: the same, or two words.
+// Returns the text that tables show for a state name, such as "Coming online" for "OnlinePending".
 std::string state_words(const std::string& name);
 
 }  // namespace clusctl

@@ -1,6 +1,6 @@
 #pragma once
-// The faults that a cluster keeps, through the test interface. So a fault of a function cannot keep anybody from
-// clearing it. Each function throws a Refusal.
+// Reads and adds a cluster's injected faults. Uses the test interface, so no injected API fault can block these
+// functions. Failed requests throw a Refusal.
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -12,10 +12,10 @@ namespace clusctl {
 
 std::vector<clus::faults::Fault> read_faults(const Session& session, const std::string& cluster);
 
-// Returns the number of the new fault.
+// Injects a fault, and returns the number that identifies it.
 std::uint32_t store_fault(const Session& session, const std::string& cluster, const clus::faults::Fault& fault);
 
-// Returns the fault as --json prints it.
+// Returns a fault in the format of `clusctl fault list --json`.
 Json shown_fault(const clus::faults::Fault& fault);
 
 }  // namespace clusctl

@@ -19,18 +19,19 @@ std::string lower(std::string text) {
 }  // namespace
 
 std::string nearest(const std::string& wrong, const std::vector<std::string>& known) {
-  constexpr std::size_t kLongest = 100;  // of a word that is compared
+  constexpr std::size_t kLongest = 100;  // longer words are not compared
   if (wrong.size() > kLongest) return {};
   const std::string word = lower(wrong);
   std::string best;
-  std::size_t least = std::max<std::size_t>(word.size() / 3, 1) + 1;  // so far away is something else
+  // The best edit distance so far; starts just above the limit.
+  std::size_t least = std::max<std::size_t>(word.size() / 3, 1) + 1;
   for (const auto& each : known) {
     if (each.size() > kLongest || each == best) continue;
     const std::string other = lower(each);
     const bool begins = word.size() > 1 && other.starts_with(word);
     const std::size_t away = begins ? 1 : clus::config::edit_distance(word, other, clus::config::Swap::OneEdit);
     if (away > least || away >= other.size()) continue;
-    best = away < least ? each : std::string();  // of several that are as near, none was meant more than the others
+    best = away < least ? each : std::string();  // a tie yields no suggestion
     least = away;
   }
   return best;

@@ -1,15 +1,14 @@
 #pragma once
-// What somebody may have meant by a word that is wrong.
+// Suggests corrections for mistyped words.
 #include <string>
 #include <vector>
 
 namespace clusctl {
 
-// The known word that is nearest to the wrong one in any case, if it is near enough and the only one; else an
-// empty text.
+// Returns the word in `known` that is closest to `wrong`, ignoring case. Returns "" if none is close, or in a tie.
 std::string nearest(const std::string& wrong, const std::vector<std::string>& known);
 
-// Such as `; did you mean "show"?`; empty when nothing is near enough.
+// Returns a suffix for an error message, such as `; did you mean "show"?`, or "" if no known word is close.
 std::string did_you_mean(const std::string& wrong, const std::vector<std::string>& known);
 
 }  // namespace clusctl

@@ -1,5 +1,5 @@
 #pragma once
-// What the commands share that perform a task of management/tasks.
+// Helpers for the clusctl commands that call the shared administrative tasks in management/tasks.
 #include "command.hpp"
 #include "tasks/task.hpp"
 
@@ -7,14 +7,14 @@ namespace clusctl {
 
 namespace tasks = clus::tasks;
 
-// The option --windows-defaults. `effect` completes "as Microsoft's cmdlet does, ...".
+// Returns the option --windows-defaults. Its help text is "as Microsoft's cmdlet does, " followed by `effect`.
 Option windows_defaults_option(const std::string& effect);
 tasks::Defaults defaults_asked_for(const Call& call);
 
-// Returns those of --ip. A wrong one is a usage error.
+// Returns the values of --ip. Throws WrongUsage if a value is not an IP address.
 std::vector<std::string> addresses_asked_for(const Call& call);
 
-// It prints the task's warnings.
+// Returns the callbacks for a management task, which print the task's warnings on standard error.
 tasks::Caller task_caller();
 
 }  // namespace clusctl

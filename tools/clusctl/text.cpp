@@ -42,7 +42,7 @@ std::vector<std::string> split_at_commas(const std::string& text) {
 }
 
 std::string for_shell(const std::string& word) {
-#if defined(_WIN32)  // PowerShell; cmd.exe takes double quotes only, and expands none of these
+#if defined(_WIN32)  // quote for PowerShell; cmd.exe does not understand single quotes
   constexpr const char *kExpanded = "$`\"", *kQuote = "''";
 #else
   constexpr const char *kExpanded = "$`\"\\!", *kQuote = "'\\''";
@@ -67,7 +67,9 @@ std::string path_of(const std::string& word) {
   const auto path = clus::config::path_as_meant(word, clus::config::system_environment());
   if (!path)
     throw Failure{kFailed, word + " begins with ~, and this user has no home folder.", "Specify the full path."};
-#if defined(_WIN32)  // the C runtime knows fewer forms than Win32, but a long path needs the prefix that it may have
+#if defined(_WIN32)
+  // Normalize the path, because the C runtime accepts fewer forms than Win32. Leave a long path unchanged: it may need
+  // its \\?\ prefix.
   constexpr std::size_t kLongestPlain = 240;
   if (const auto whole = clus::full_path(*path); whole && whole->size() <= kLongestPlain) return *whole;
 #endif

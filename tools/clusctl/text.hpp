@@ -1,5 +1,5 @@
 #pragma once
-// Texts of the program are UTF-8, those of the cluster API UTF-16.
+// String helpers. clusctl uses UTF-8, and the cluster API UTF-16.
 #include <string>
 #include <vector>
 
@@ -13,25 +13,25 @@ using clus::client::narrow, clus::client::read_text, clus::client::take_names;
 
 Wide wide(const std::string& text);
 
-// Fit to be printed: without control characters.
+// Replaces control characters with spaces, so that the text is safe to print.
 std::string one_line(std::string text);
 
 std::string joined(const std::vector<std::string>& words, const std::string& separator);
 
-// Without the blanks around each part. Empty parts are left out.
+// Splits text at commas, trims spaces from each part, and drops empty parts.
 std::vector<std::string> split_at_commas(const std::string& text);
 
-// Returns the word in the quotes that make a shell pass it as it is.
+// Quotes a word so that sh, or PowerShell on Windows, passes it on unchanged.
 std::string for_shell(const std::string& word);
 
-// Returns names for a message, each in such quotes if it needs any.
+// Joins names with commas for a message, and shell-quotes the names that need it.
 std::string listed_for_shell(const std::vector<std::string>& names);
 
-// Returns the path that a word means, also where no shell has replaced its ~. On Windows it is a full path, if
-// possible. Throws if there is no home folder.
+// Expands a leading "~" in a path argument, and on Windows makes the path absolute if possible. Throws if "~" needs a
+// home folder, and the user has none.
 std::string path_of(const std::string& word);
 
-// Whether two names are the same in any case.
+// Returns whether two names are equal, ignoring case.
 bool same_name(const std::string& a, const std::string& b);
 
 }  // namespace clusctl

@@ -1,5 +1,5 @@
 #pragma once
-// The commands by which a test controls time.
+// The commands with which a test controls timing: `clusctl clock`, `resource hold` and `resource release`.
 #include "command.hpp"
 
 namespace clusctl {

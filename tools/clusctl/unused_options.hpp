@@ -1,15 +1,15 @@
 #pragma once
-// Advisories about options that a command accepts, but that have no effect in this call.
+// Warns about options that a command accepts, but that have no effect in this invocation.
 #include <string>
 
 #include "command.hpp"
 
 namespace clusctl {
 
-// Advises of an option if the call has it. `why` follows the word "because".
+// If `option` was given, warns "OPTION has no effect, because WHY."
 void advise_if_given(const Call& call, const std::string& option, const std::string& why);
 
-// Applies the rules that hold for all commands: only the last value of an option counts, and a timeout needs a wait.
+// Warns about values overridden by a later use of the same option, and about --timeout without --wait.
 void advise_of_unused_options(const Call& call);
 
 }  // namespace clusctl

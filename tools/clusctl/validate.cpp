@@ -1,4 +1,4 @@
-// The command `cluster validate`.
+// Implements `clusctl cluster validate`.
 #include "actions.hpp"
 #include "clusters.hpp"
 #include "messages.hpp"
@@ -44,7 +44,8 @@ int validate_cluster(const Call& call) {
       print_table({{"Category", "category"}, {"Test", "name"}, {"Description", "description"}}, all);
     return kDone;
   }
-  // Named nodes lead to their own cluster, also if that has no quorum.
+  // With --node, open a cluster only if --cluster names one that has not lost quorum. Otherwise the validation finds
+  // the nodes' own cluster, which needs no quorum.
   const bool opens = request.nodes.empty() || (!call.cluster.empty() && cluster_without_quorum(call.cluster).empty());
   const auto cluster = opens ? std::optional(open_cluster(call.cluster)) : std::nullopt;
   const tasks::Validation done = tasks::validate(task_caller(), cluster, request);

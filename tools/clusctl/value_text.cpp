@@ -44,7 +44,7 @@ std::optional<std::string> number_from_text(const std::string& text) {
   return clus::property_list::number_bytes(static_cast<std::uint64_t>(number), sizeof number);
 }
 
-// Returns the texts of `"a", "b"`, which has no escapes; none if that is not the form.
+// Parses a list of the form `"a", "b"`, without escapes. Returns an empty vector if `text` has another form.
 std::vector<std::string> quoted_texts(const std::string& text) {
   std::vector<std::string> texts;
   for (std::size_t at = 0; text[at] == '"';) {
@@ -58,7 +58,8 @@ std::vector<std::string> quoted_texts(const std::string& text) {
   return {};
 }
 
-// An empty text, or a zero within one, would end the list there.
+// Converts a JSON array, a list `"a", "b"` or a single string to MULTI_SZ data. Rejects empty strings and null
+// characters, which would end the list early.
 std::optional<std::string> texts_from_text(const std::string& text) {
   std::vector<std::string> texts = quoted_texts(text);
   if (text.starts_with('[')) {
@@ -76,7 +77,7 @@ std::optional<std::string> texts_from_text(const std::string& text) {
   return clus::property_list::texts_bytes(texts);
 }
 
-// Blanks stand between bytes only: "1 2" is not 0x12.
+// Parses hex digits into bytes. Allows spaces only between bytes, so "1 2" is invalid.
 std::optional<std::string> bytes_from_text(const std::string& text) {
   std::string bytes;
   for (auto at = text.find_first_not_of(' '); at != std::string::npos; at = text.find_first_not_of(' ', at + 2)) {

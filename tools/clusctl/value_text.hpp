@@ -1,5 +1,5 @@
 #pragma once
-// The value of a property as people type it. What text_of() prints is read back as the same value.
+// Parses property values from the command line. Accepts the output of text_of().
 #include <optional>
 #include <string>
 #include <vector>
@@ -8,15 +8,16 @@
 
 namespace clusctl {
 
-// The words for the types of values, which --as takes.
+// Returns the names of the value types that --as accepts, such as "dword".
 std::vector<std::string> type_words();
-std::optional<WORD> format_of_word(const std::string& word);  // a CLUSTER_PROPERTY_FORMAT
+std::optional<WORD> format_of_word(const std::string& word);  // returns the CLUSPROP_FORMAT_* for a type name of --as
 std::string word_of_format(WORD format);
 
-// Returns the bytes of the value; nothing if the text is no value of that format.
+// Converts text to property data of the given CLUSPROP_FORMAT_*. Returns nullopt if the text is invalid for that
+// format.
 std::optional<std::string> value_from_text(const std::string& text, WORD format);
 
-std::string what_it_takes(WORD format);    // such as "a number"
-std::string range_of_format(WORD format);  // such as "It is from 0 to 65535."; may be empty
+std::string what_it_takes(WORD format);    // describes valid input for error messages, such as "a number"
+std::string range_of_format(WORD format);  // returns a hint such as "The range is 0 to 65535.", or ""
 
 }  // namespace clusctl

@@ -13,7 +13,8 @@
 namespace clusctl {
 namespace {
 
-// Returns the first of the groups that is on its way. Whatever is due happens when somebody looks.
+// Returns the first of `groups` that is pending or about to restart; an empty list means all groups. Reading the states
+// also runs a simulated cluster's expired timers.
 std::optional<Handle> first_on_its_way(HCLUSTER cluster, const std::vector<std::string>& groups) {
   for (const auto& name : groups.empty() ? names_of(cluster, Kind::Group) : groups) {
     try {

@@ -1,5 +1,5 @@
 #pragma once
-// Waits until a change has come to its end.
+// Waits, with a timeout, for cluster operations to complete.
 #include <functional>
 #include <string>
 #include <vector>
@@ -14,15 +14,16 @@ struct Limit {
   unsigned long milliseconds = 0;
 };
 
-// Waits until `reached` is true and none of the groups is on its way; without groups, none of the cluster. `reached` throws when
-// it never will be true. At the limit this fails with the status kTimeUp, and says what it was waiting for.
+// Waits until `reached` returns true and none of `groups` is pending; an empty list means all groups. `reached` may
+// throw to give up. On timeout, throws a Failure with status kTimeUp that says what is still pending.
 void wait_for_groups(HCLUSTER cluster, const std::vector<std::string>& groups, Limit limit,
                      const std::function<bool()>& reached);
 
-// Returns a sentence about the first of the groups that is on its way; without groups, of the cluster. Empty: none is.
+// Explains why the first pending group of `groups` is pending, or returns "" if none is. An empty list means all
+// groups.
 std::string what_is_on_its_way(HCLUSTER cluster, const std::vector<std::string>& groups);
 
-// Until `reached` is true.
+// Polls until `reached` returns true. On timeout, throws a Failure with status kTimeUp.
 void wait_until(Limit limit, const std::function<bool()>& reached);
 
 }  // namespace clusctl

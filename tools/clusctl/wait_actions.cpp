@@ -20,7 +20,7 @@ namespace {
 
 constexpr char kGone[] = "Gone";
 
-// The first one is the default.
+// Returns the states that `clusctl wait` accepts for an object type. The first, Up or Online, is the default.
 template <CLUSTER_OBJECT_TYPE kType>
 std::vector<std::string> states_to_wait_for() {
   std::vector<std::string> names;
@@ -32,7 +32,8 @@ std::vector<std::string> states_to_wait_for() {
 
 std::vector<std::string> states_of_quorum() { return {"Held", "Lost"}; }
 
-// Takes a state as JSON names it, or as tables do.
+// Returns the state to wait for, or the default. Accepts the JSON name ("OnlinePending") or table text ("Coming
+// online").
 std::string state_asked_for(const Call& call) {
   const std::vector<std::string> known = call.command->arguments.back().choices();
   if (call.words.size() < call.command->arguments.size()) return known.front();
@@ -45,7 +46,7 @@ std::string state_asked_for(const Call& call) {
       call.command->words};
 }
 
-// `obstacle` returns what is not yet as it should be, in sentences; empty: the wait is over.
+// Polls until `obstacle` returns "". Any other result describes what is still missing, and goes into the timeout error.
 int wait_while(const Call& call, const std::function<std::string()>& obstacle) {
   const Limit limit{call.number("--timeout", kUsualLimit_ms)};
   std::string last;
@@ -59,7 +60,8 @@ int wait_while(const Call& call, const std::function<std::string()>& obstacle) {
   return kDone;
 }
 
-// Nodes have a state without quorum, too. One that runs is of no use then, so only a wait for Down or Gone ends.
+// Returns whether a `clusctl wait` is satisfied although the cluster has no quorum. Only a wait for a node to be Down
+// or Gone can be, because a running node is useless without quorum.
 bool is_reached_without_quorum(const Call& call) {
   if (call.command->kind != Kind::Node) return false;
   const Json stored = stored_cluster(call.cluster);
@@ -71,10 +73,10 @@ bool is_reached_without_quorum(const Call& call) {
   return wanted == kGone;
 }
 
-// Keeps the cluster open, and outlasts a loss of its quorum.
+// Polls until `obstacle` returns "" for the open cluster. Keeps waiting while the cluster has no quorum.
 int wait_in_cluster(const Call& call, const std::function<std::string(HCLUSTER)>& obstacle) {
   std::optional<Handle> cluster;
-  bool may_retry = true;  // the quorum may have come back between a failure and the look at its reason
+  bool may_retry = true;  // retry once, because quorum may return between a failed call and the quorum check
   return wait_while(call, [&]() -> std::string {
     for (;;) {
       try {
@@ -107,13 +109,14 @@ bool has_fitting_owner(const Call& call, HCLUSTER cluster, const std::string& ow
 }
 
 int wait_for_state(const Call& call) {
-  for (const char* option : {"--on", "--not-on"}) call.filled_list(option);  // before the wait
+  for (const char* option : {"--on", "--not-on"}) call.filled_list(option);  // reject an empty list before waiting
   const KindInfo& kind = info(call.command->kind);
   const std::string wanted = state_asked_for(call), what = std::string("The ") + kind.noun + " \"" + call.word(0) + '"';
   return wait_in_cluster(call, [&](HCLUSTER cluster) -> std::string {
     Json object;
     try {
-      const bool is_node = call.command->kind == Kind::Node;  // a node with this ID may appear during the wait
+      // Translate a node ID on every poll, because a node with that ID may be added during the wait.
+      const bool is_node = call.command->kind == Kind::Node;
       object =
           read_object(cluster, call.command->kind, is_node ? node_name_for(call.cluster, call.word(0)) : call.word(0));
     } catch (const Failure& failed) {

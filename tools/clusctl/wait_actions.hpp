@@ -1,5 +1,5 @@
 #pragma once
-// The commands `wait ...`, which change nothing and return when something has a state.
+// The `clusctl wait` commands, which block until an object reaches a state.
 #include <vector>
 
 #include "command.hpp"

@@ -22,7 +22,7 @@ using clus::config::variable_called;
 using clus::preload::matches_any;
 using WideWords = std::vector<std::wstring>;
 
-// The lists are ASCII, so each byte can stand for itself.
+// Widens each byte to a wchar_t without decoding. This suffices, because the patterns to match are ASCII.
 std::wstring bytes_as_wide(const std::string& text) { return {text.begin(), text.end()}; }
 std::string wide_as_bytes(const std::wstring& text) { return {text.begin(), text.end()}; }
 
@@ -75,8 +75,8 @@ std::vector<WideWords> commands_of_shell(const WideWords& words) {
   return commands;
 }
 
-// It need not be the first word, as in "-ExecutionPolicy Bypass Restart-Computer" and "if exist a shutdown /r".
-// The methods are those of Win32_OperatingSystem.
+// Returns whether a shell command shuts down or reboots the computer: with shutdown, a cmdlet or a method of
+// Win32_OperatingSystem. Checks every word, to catch cases such as "if exist a shutdown /r".
 bool has_power_command(const WideWords& command) {
   for (std::size_t i = 0; i < command.size(); ++i) {
     const std::wstring name = program_name(command[i]);
@@ -113,7 +113,8 @@ int guard_windows_program(std::vector<std::string> words, bool is_part_of_window
   for (const auto& [variable, value] : caller_variables()) put_variable(variable.c_str(), value);
   std::vector<char*> arguments(words.size() + 1);
   std::ranges::transform(words, arguments.begin(), [](std::string& word) { return word.data(); });
-  syscall(SYS_execve, arguments[0], arguments.data(), environ);  // execve() would lead here again
+  // Use the raw system call, because our preloaded execve() hook would start clusctl again.
+  syscall(SYS_execve, arguments[0], arguments.data(), environ);
   constexpr int kCannotExecute = 126;
   throw Failure{kCannotExecute, words[0] + ": " + std::strerror(errno), {}};
 }

@@ -1,17 +1,17 @@
 #pragma once
-// Guards a Windows program that a Linux process starts, as WSL allows. No hook follows it there, so its command line
-// decides:
+// Guards the real machine against a Windows program that a Linux process starts under WSL. Our hooks cannot load into
+// such a program, so the decision rests on its command line:
 //
 // - shutdown.exe acts on a simulated computer instead.
-// - A program that changes the system is refused in a session, by the lists of preload/portable/windows_programs.hpp.
-// - The command line of a shell is searched for both, and is refused as a whole.
-// - All else runs, and is recorded as a gap.
+// - In a simulated remote session, programs that change the system are refused (preload/portable/windows_programs.hpp).
+// - A shell's command line is refused if it contains a shutdown or such a refused program.
+// - Anything else runs, and is recorded as running outside the simulation.
 #include <string>
 #include <vector>
 
 namespace clusctl {
 
-// `words` begins with the path of the program. If the program may run, it replaces this process.
+// Simulates, refuses or executes a Windows program. `words` is its path and arguments. Does not return if it executes.
 int guard_windows_program(std::vector<std::string> words, bool is_part_of_windows);
 
 }  // namespace clusctl
