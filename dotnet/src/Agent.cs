@@ -5,7 +5,9 @@ using System.Threading;
 
 namespace Clusapi.Testing;
 
-/// <summary>A program in the background on a simulated computer. It ends with its <see cref="TestCluster"/> at the latest.</summary>
+/// <summary>
+/// A background program that a test runs on a simulated computer. Disposing the <see cref="TestCluster"/> kills the program.
+/// </summary>
 public sealed class Agent : IDisposable
 {
     private readonly TestCluster cluster;
@@ -13,16 +15,18 @@ public sealed class Agent : IDisposable
 
     internal Agent(TestCluster cluster, int number) => (this.cluster, this.number) = (cluster, ("number", number));
 
-    /// <summary>Null while it runs. It is 137 after <see cref="Stop"/>, or after its computer was switched off.</summary>
+    /// <summary>
+    /// The program's exit code, or null while it runs. The code is 137 after <see cref="Stop"/>, or if its computer was switched off.
+    /// </summary>
     public int? ExitCode => cluster.Send("agent status", number).Member("exitCode") is { } code
         ? unchecked((int)uint.Parse(code, CultureInfo.InvariantCulture))
         : null;
 
-    /// <summary>What it has written to standard output and standard error so far.</summary>
+    /// <summary>The text that the program has written to standard output and standard error so far.</summary>
     public string Output => cluster.Send("agent output", number).Member("output")!;
 
-    /// <summary>Waits for its end, and returns its exit code.</summary>
-    /// <exception cref="TimeoutException">It still runs.</exception>
+    /// <summary>Waits for the program to exit, and returns its exit code.</summary>
+    /// <exception cref="TimeoutException">The program is still running after the timeout.</exception>
     public int Wait(int timeoutMs = 60_000)
     {
         for (var time = Stopwatch.StartNew(); ; Thread.Sleep(10))
@@ -32,12 +36,12 @@ public sealed class Agent : IDisposable
         }
     }
 
-    /// <summary>Kills it and its child processes, and waits for their end.</summary>
+    /// <summary>Kills the program and its child processes, and waits until they have exited.</summary>
     public void Stop()
     {
         if (!cluster.IsDisposed) cluster.Send("agent stop", number);
     }
 
-    /// <summary>Stops it.</summary>
+    /// <summary>Kills the program, as <see cref="Stop"/> does.</summary>
     public void Dispose() => Stop();
 }

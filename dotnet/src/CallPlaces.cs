@@ -6,7 +6,10 @@ using System.Runtime.InteropServices;
 
 namespace Clusapi.Testing;
 
-/// <summary>Tells clusctl explore which line makes a call, because the native stack does not show managed code.</summary>
+/// <summary>
+/// Reports the C# source line of each cluster API call to the fault exploration tool, "clusctl explore", because native stack traces omit
+/// managed code.
+/// </summary>
 internal static class CallPlaces
 {
     internal static readonly bool IsExplored = !string.IsNullOrEmpty(Environment.GetEnvironmentVariable("CLUSAPI_EXPLORE_FOLDER"));

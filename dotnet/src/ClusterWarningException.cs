@@ -2,5 +2,8 @@ using System;
 
 namespace Clusapi.Testing;
 
-/// <summary>A test with <see cref="TestClusterOptions.FailOnWarnings"/> has warnings. The message lists them.</summary>
+/// <summary>
+/// Thrown at the end of a test that caused warnings, if <see cref="TestClusterOptions.FailOnWarnings"/> is set. The message lists the
+/// warnings.
+/// </summary>
 public sealed class ClusterWarningException(string message) : Exception(message);

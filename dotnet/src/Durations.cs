@@ -4,7 +4,10 @@ using System.Text.RegularExpressions;
 
 namespace Clusapi.Testing;
 
-/// <summary>Reads durations. PowerShell converts one without a unit to ticks of 100 ns, or to days, which is rarely meant.</summary>
+/// <summary>
+/// Parses durations such as "30s". PowerShell would convert a value without a unit to ticks of 100 ns, or to days, which is rarely
+/// intended.
+/// </summary>
 internal static class Durations
 {
     internal const string NeedsUnit = "A duration needs a unit. Give a TimeSpan of at least 1 ms, or a string such as 500ms, 30s, 15m, 6h or 2d.";
@@ -22,7 +25,10 @@ internal static class Durations
         _ => null,
     };
 
-    /// <summary>A value without a unit throws in strict mode. Otherwise it means what it meant in 0.3.0, with a warning.</summary>
+    /// <summary>
+    /// Converts a duration to milliseconds. A value without a unit throws in strict mode. Otherwise it counts as ticks or days, as in
+    /// version 0.3.0, with a warning.
+    /// </summary>
     internal static long Milliseconds(object value, Func<bool> isStrict, Action<string> warn)
     {
         if (Read(value) is { } span) return (long)span.TotalMilliseconds;

@@ -5,7 +5,9 @@ using System.Threading;
 
 namespace Clusapi.Testing;
 
-/// <summary>Notices that a test fails, without a reference to its framework, which does not tell Dispose.</summary>
+/// <summary>
+/// Detects that the running test has failed, which test frameworks do not report to Dispose. Needs no reference to a framework.
+/// </summary>
 internal sealed class FailureWatch
 {
     private static readonly string[] Frameworks = ["Xunit.Sdk", "NUnit.Framework", "Microsoft.VisualStudio.TestTools.UnitTesting"];
@@ -18,7 +20,7 @@ internal sealed class FailureWatch
 
     internal FailureWatch() => OfThisFlow.Value = this;
 
-    /// <summary>xUnit 3 knows the result when it disposes a test class. Within a test, only a failed assertion tells.</summary>
+    /// <summary>Whether the test has failed: xUnit 3's result if that is known yet, or else whether an assertion has failed.</summary>
     internal bool HasFailed => ResultOfXunit() is { } result ? result == "Failed" : hasFailedAssertion;
 
     private static string? ResultOfXunit()

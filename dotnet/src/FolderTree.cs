@@ -10,7 +10,9 @@ namespace Clusapi.Testing;
 /// <summary>Deletes a folder without following links.</summary>
 internal static class FolderTree
 {
-    /// <summary>Throws as Directory.Delete does. Under Wine, a folder that contains a link of Linux stays.</summary>
+    /// <summary>
+    /// Deletes a folder recursively, and throws as Directory.Delete does. Under Wine, keeps a folder that contains a Linux symlink.
+    /// </summary>
     internal static void Delete(string folder)
     {
         var isWine = RuntimeInformation.IsOSPlatform(OSPlatform.Windows)
@@ -18,7 +20,7 @@ internal static class FolderTree
         if (!isWine || !HasLinkOfLinux(Path.GetFullPath(folder))) Directory.Delete(folder, recursive: true);
     }
 
-    // Wine hides a symbolic link of Linux from .NET, and deletes the link's target in its place.
+    // Returns whether the path is, or contains, a Linux symlink. Wine hides symlinks from .NET, and would delete a link's target.
     private static bool HasLinkOfLinux(string path)
     {
         var expected = Path.Combine(FinalPath(Path.GetDirectoryName(path)!), Path.GetFileName(path));

@@ -5,7 +5,10 @@ using System.Xml.Linq;
 
 namespace Clusapi.Testing;
 
-/// <summary>A call of the API. A handle appears as the name of its object, and a state or control code as its constant.</summary>
+/// <summary>
+/// A cluster API call that was recorded during a test. Handles appear as object names, and states and control codes as the names of their
+/// constants.
+/// </summary>
 public sealed class RecordedCall
 {
     internal RecordedCall(XElement json)
@@ -21,31 +24,31 @@ public sealed class RecordedCall
         Time = (DateTimeOffset)json.Element("time");
     }
 
-    /// <summary>The name of the function.</summary>
+    /// <summary>The name of the API function that was called.</summary>
     public string Function { get; }
 
-    /// <summary>By the names of the parameters, such as hGroup.</summary>
+    /// <summary>The call's arguments, keyed by parameter name, such as hGroup.</summary>
     public IReadOnlyDictionary<string, string?> Arguments { get; }
 
-    /// <summary>What it has stored through its pointers.</summary>
+    /// <summary>The values that the call stored in its output parameters, keyed by parameter name.</summary>
     public IReadOnlyDictionary<string, string?> Outputs { get; }
 
-    /// <summary>What it has returned.</summary>
+    /// <summary>The call's return value, as text.</summary>
     public string? Result { get; }
 
-    /// <summary>Its Win32 code, or 0.</summary>
+    /// <summary>The Win32 error code of the call, or 0 if it reported none.</summary>
     public int Error { get; }
 
-    /// <summary>Why it has failed, if the library knows; otherwise empty.</summary>
+    /// <summary>The library's explanation of why the call failed, or an empty string.</summary>
     public string Cause { get; }
 
-    /// <summary>The caller.</summary>
+    /// <summary>The ID of the process that made the call.</summary>
     public int ProcessId { get; }
 
-    /// <summary>The computer on which the caller runs.</summary>
+    /// <summary>The name of the computer on which the caller runs.</summary>
     public string Computer { get; }
 
-    /// <summary>When it began, by the clock of the cluster.</summary>
+    /// <summary>The time at which the call began, by the cluster's simulated clock.</summary>
     public DateTimeOffset Time { get; }
 
     /// <inheritdoc/>

@@ -8,7 +8,10 @@ using System.Xml.Linq;
 
 namespace Clusapi.Testing;
 
-/// <summary>A new cluster in a temporary state folder, which this process and its children use until it is disposed.</summary>
+/// <summary>
+/// A simulated cluster for one test, stored in a temporary state folder. This process and its children use that folder until the object is
+/// disposed.
+/// </summary>
 /// <remarks>
 /// A process has one state folder at a time, so a new instance waits until the previous one is disposed.
 /// Methods throw <see cref="ClusctlException"/> or <see cref="Win32Exception"/>, with the cause.
@@ -26,32 +29,37 @@ public partial class TestCluster : IDisposable
     private string? lastLog;
     private int disposed;
 
-    /// <summary>Forms the cluster C1 of N1, N2 and N3.</summary>
+    /// <summary>Creates the cluster C1 with the nodes N1, N2 and N3.</summary>
     public TestCluster()
         : this(new TestClusterOptions())
     {
     }
 
-    /// <summary>Forms the cluster C1 of the given nodes, or else of N1, N2 and N3.</summary>
+    /// <summary>Creates the cluster C1 with the given nodes, or with N1, N2 and N3 if none are given.</summary>
     public TestCluster(params string[] nodes)
         : this(new TestClusterOptions { Nodes = nodes.Length > 0 ? nodes : null })
     {
         if (nodes.Length == 0) AdviseOfUnused("An empty array of nodes", "only TestClusterOptions.Nodes = [] starts without a cluster");
     }
 
-    /// <summary>Forms the cluster that the options describe.</summary>
+    /// <summary>Creates the cluster that the options describe.</summary>
     public TestCluster(TestClusterOptions options)
     {
         this.options = options;
         givenName = options.Name ?? (options.File is null ? "C1" : "");
-        _ = NativeFiles.FindClusctl(); // Without the package's files, a call could reach the clusapi.dll of Windows.
+        // Throw now if the package's native files are missing. Otherwise API calls could reach Windows' real clusapi.dll.
+        _ = NativeFiles.FindClusctl();
         Enter(Create);
     }
 
-    /// <summary>Lets the next test end a cluster that nobody can dispose, as after a constructor has thrown.</summary>
+    /// <summary>
+    /// Marks an undisposed cluster as abandoned, as after an exception in a test's constructor, so that the next test can remove it.
+    /// </summary>
     ~TestCluster() => turn?.Abandon(Discard);
 
-    /// <summary>The name of the cluster. Without nodes and a name in the options, it is the one that the program creates.</summary>
+    /// <summary>
+    /// The cluster's name. If the options give neither nodes nor a name, it is the name of the cluster that the program under test creates.
+    /// </summary>
     public string Name
     {
         get
@@ -62,18 +70,22 @@ public partial class TestCluster : IDisposable
             }
             catch (Win32Exception)
             {
-                return givenName; // The library is 0.4.0, or the request that needs the name tells why.
+                // Fall back to the configured name: library 0.4.0 lacks this request, and the next request reports any other error.
+                return givenName;
             }
         }
     }
 
-    /// <summary>The state folder. It also holds cluster.log.</summary>
+    /// <summary>The temporary folder in which the simulated cluster's state and cluster.log are stored.</summary>
     public string Folder { get; } = Path.Combine(Path.GetTempPath(), "clusapi-" + Guid.NewGuid().ToString("N"));
 
     /// <summary>An open HCLUSTER, which <see cref="Dispose"/> closes. It is zero if no cluster was created.</summary>
     public IntPtr Handle { get; private set; }
 
-    /// <summary>The warnings of clusctl and, after <see cref="Dispose"/>, those about the test, such as an untriggered fault.</summary>
+    /// <summary>
+    /// The warnings that clusctl commands have given. <see cref="Dispose"/> adds warnings about the whole test, such as an injected fault
+    /// that never triggered.
+    /// </summary>
     public IReadOnlyList<string> Warnings
     {
         get
@@ -87,24 +99,31 @@ public partial class TestCluster : IDisposable
 
     internal bool IsDisposed => disposed != 0;
 
-    /// <summary>Forms the cluster that a cluster file describes, under the given name.</summary>
+    /// <summary>Creates the cluster that a JSON cluster file describes, under the given name.</summary>
     public static TestCluster FromFile(string path, string name = "C1") => new(new TestClusterOptions { File = path, Name = name });
 
     /// <summary>Runs a command of clusctl on this cluster, and returns its output.</summary>
     /// <exception cref="ClusctlException">The command has failed.</exception>
     public string Run(params string[] arguments) => RunClusctl(arguments, bypassesFaults: false);
 
-    /// <summary>Performs an operation of the test interface. Its arguments and its reply are JSON.</summary>
+    /// <summary>
+    /// Sends a request, such as "node down", to the library's test interface (clusapi/testing.h). Arguments and reply are JSON.
+    /// </summary>
     public string Request(string operation, string arguments = "")
     {
         NoteUse();
         return session!.Request(Name, operation, arguments);
     }
 
-    /// <summary>Tells <see cref="Dispose"/> that the test has failed, where it cannot see that.</summary>
+    /// <summary>
+    /// Marks the test as failed, so that <see cref="Dispose"/> prints the log and keeps the state folder. Use it for failures that are not
+    /// detected automatically.
+    /// </summary>
     public void MarkFailed() => isMarkedFailed = true;
 
-    /// <summary>Closes all handles of the process, restores the environment, deletes the state folder, and warns.</summary>
+    /// <summary>
+    /// Ends the test: closes the process's cluster handles, restores the environment, deletes the state folder, and reports warnings.
+    /// </summary>
     /// <remarks>After a failed test, it prints the end of the log and keeps the folder.</remarks>
     /// <exception cref="ClusterWarningException">See <see cref="TestClusterOptions.FailOnWarnings"/>.</exception>
     public void Dispose()
@@ -116,7 +135,8 @@ public partial class TestCluster : IDisposable
         lastLog = ReadLog();
         var hasFailed = isMarkedFailed || failure.HasFailed;
         var failsNow = options.FailOnWarnings && !hasFailed && found.Count + Warnings.Count > 0;
-        if ((hasFailed || failsNow) && !CallPlaces.IsExplored) ReportFailure(); // explore fails tests on purpose
+        // Print no failure report under "clusctl explore", which injects faults to make tests fail on purpose.
+        if ((hasFailed || failsNow) && !CallPlaces.IsExplored) ReportFailure();
         else DeleteFolder();
         advisories.ForEach(Show);
         found.ForEach(Warn);
@@ -125,7 +145,10 @@ public partial class TestCluster : IDisposable
 
     internal XElement Send(string operation, params (string, object?)[] arguments) => Json.Read(Request(operation, Json.WriteArguments(arguments)));
 
-    /// <summary>Makes way for a nested fixture. The state folder stays, and its warnings are found again at the end.</summary>
+    /// <summary>
+    /// Detaches the process from this cluster until <see cref="Resume"/>, so that a nested Pester fixture can run. The state folder is
+    /// kept, and Dispose still reports its warnings.
+    /// </summary>
     internal void Suspend()
     {
         if (hasAgents) throw new InvalidOperationException("A fixture cannot be nested in one that has started an agent.");
@@ -153,7 +176,8 @@ public partial class TestCluster : IDisposable
             PrepareChildren();
             CallPlaces.FollowStack(true);
 
-            // Before it is resumed, its test may have renamed the cluster, or created one of another name.
+            // Returns whether a listed cluster is this fixture's. On resuming, compare names: the test may have renamed or replaced the
+            // cluster.
             bool IsOwn(string? name) => create != null || Name.Split('.')[0].Equals(name, StringComparison.OrdinalIgnoreCase);
             if (!Send("cluster list").Elements().Any(each => IsOwn(each.Member("name")))) return;
             var opened = Send("test open");
@@ -166,7 +190,10 @@ public partial class TestCluster : IDisposable
         }
     }
 
-    /// <summary>Returns the warnings about the test, and adds its advisories to the list.</summary>
+    /// <summary>
+    /// Detaches the process from this cluster, and restores the environment. Returns the test's warnings, and adds those that cannot fail a
+    /// test to <paramref name="advisories"/>.
+    /// </summary>
     private List<string> Leave(List<string>? advisories = null)
     {
         if (Interlocked.Exchange(ref turn, null) is not { } own) return [];
@@ -202,7 +229,7 @@ public partial class TestCluster : IDisposable
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // The folder was never created, or a program still has its files open.
+            // Ignore a failed deletion: the folder was never created, or a program still has files open in it.
         }
     }
 
@@ -215,7 +242,8 @@ public partial class TestCluster : IDisposable
         (options.FailureOutput ?? options.Output ?? Console.Error.WriteLine)(string.Join("\n", report));
     }
 
-    // The library has created the folder by now, with the right permissions.
+    // Writes config.json into the state folder, and makes the library load it. The library must have created the folder already, so that
+    // its permissions are right.
     private void Configure(string json)
     {
         var path = Path.Combine(Folder, "config.json");
@@ -242,13 +270,14 @@ public partial class TestCluster : IDisposable
         catch (Win32Exception error) when (error.NativeErrorCode == InvalidState)
         {
             if (!collectsGarbage) throw new InvalidOperationException(error.Message, error);
-            GC.Collect(); // Closes the SafeHandles that were dropped outside any TestCluster.
+            GC.Collect(); // Collect unreachable SafeHandles, because any open cluster handle prevents a new test from beginning.
             GC.WaitForPendingFinalizers();
             Begin(collectsGarbage: false);
         }
         catch (Win32Exception error)
         {
-            throw new ClusctlException(1, error.Message); // Callers of 0.2.0 expect this for a wrong configuration.
+            // Tests written for version 0.2.0 expect this exception type for an invalid configuration.
+            throw new ClusctlException(1, error.Message);
         }
     }
 
@@ -277,11 +306,13 @@ public partial class TestCluster : IDisposable
     private string RunClusctl(string[] arguments, bool bypassesFaults)
     {
         NoteUse();
-        // After a file with only computers, an applied file keeps its own name, which --cluster would replace.
+        // If the fixture's own file described only computers, omit --cluster for "clusctl apply": it would override the cluster name in the
+        // applied file.
         var name = follows && options.File != null && arguments.Contains("apply") ? "" : Name;
         var run = new ClusctlRun(NativeFiles.FindClusctl(), name.Length == 0 ? arguments : ["--cluster", name, .. arguments], bypassesFaults);
         if (run.ExitCode != 0) throw new ClusctlException(run.ExitCode, run.Failure);
-        // A later command may create what the scenario names, so Dispose checks that.
+        // Skip warnings that a fault scenario names an unknown object. A later command may create the object, so Dispose checks those
+        // names.
         foreach (var warning in run.Warnings.Where(each => each.Topic != "scenario")) Warn(warning.Text);
         return run.Output;
     }

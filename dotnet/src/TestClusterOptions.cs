@@ -3,52 +3,60 @@ using System.Collections.Generic;
 
 namespace Clusapi.Testing;
 
-/// <summary>Describes a <see cref="TestCluster"/>. A setting that is null keeps the value of its environment variable.</summary>
+/// <summary>
+/// The options for creating a <see cref="TestCluster"/>. A null option leaves the matching CLUSAPI_ environment variable unchanged.
+/// </summary>
 public sealed class TestClusterOptions
 {
-    /// <summary>The name of the cluster. The default is that of the file, or C1.</summary>
+    /// <summary>The name of the cluster. The default is the name in <see cref="File"/>, or C1.</summary>
     public string? Name { get; set; }
 
-    /// <summary>The default is N1, N2 and N3. An empty list creates no cluster.</summary>
+    /// <summary>The names of the cluster's nodes. The default is N1, N2 and N3. With an empty list, no cluster is created.</summary>
     public IReadOnlyList<string>? Nodes { get; set; }
 
     /// <summary>The addresses of the cluster, such as 10.0.0.10/24.</summary>
     public IReadOnlyList<string> Addresses { get; set; } = [];
 
-    /// <summary>A cluster file, instead of nodes and addresses.</summary>
+    /// <summary>The path of a JSON file that describes the cluster, as an alternative to Nodes and Addresses.</summary>
     public string? File { get; set; }
 
-    /// <summary>Whether operations complete before their call returns.</summary>
+    /// <summary>Whether starts, stops and moves complete before their API call returns, instead of returning ERROR_IO_PENDING.</summary>
     public bool? Instant { get; set; }
 
-    /// <summary>Whether calls fail as on Windows, instead of warning.</summary>
+    /// <summary>Whether calls that Windows would reject fail. By default, the simulation accepts them with a warning.</summary>
     public bool? Strict { get; set; }
 
-    /// <summary>The release of Windows Server, such as 2019.</summary>
+    /// <summary>The Windows Server release to simulate, such as 2019.</summary>
     public string? Release { get; set; }
 
-    /// <summary>The node on which this process and its children run.</summary>
+    /// <summary>The simulated computer, usually a node, as which this process and its children connect to the cluster.</summary>
     public string? ComputerName { get; set; }
 
-    /// <summary>Descriptions by name, as for <see cref="TestComputer.Set"/>. The computers exist before the cluster is created.</summary>
+    /// <summary>
+    /// Simulated computers to create before the cluster. Maps each name to a description, as <see cref="TestComputer.Set"/> takes it.
+    /// </summary>
     public IDictionary<string, object> Computers { get; } = new Dictionary<string, object>();
 
-    /// <summary>The keys of a configuration file, instead of CLUSAPI_CONFIG. They are a dictionary, or JSON.</summary>
+    /// <summary>The library's configuration, as a dictionary or JSON text. It replaces the file that CLUSAPI_CONFIG names.</summary>
     public object? Config { get; set; }
 
-    /// <summary>Whether Dispose throws a <see cref="ClusterWarningException"/> if there was a warning.</summary>
+    /// <summary>Whether Dispose throws a <see cref="ClusterWarningException"/> if the test has caused a warning.</summary>
     public bool FailOnWarnings { get; set; }
 
-    /// <summary>Whether the cluster gets its disks, a witness and sites, as with New-Cluster.</summary>
+    /// <summary>Whether to add shared disks, a witness and sites to the new cluster, as New-Cluster does.</summary>
     public bool WindowsDefaults { get; set; }
 
-    /// <summary>Further environment variables for the time of the test, such as CLUSAPI_CONFIG or CLUSAPI_ACCOUNT.</summary>
+    /// <summary>Additional environment variables to set during the test, such as CLUSAPI_CONFIG or CLUSAPI_ACCOUNT.</summary>
     public IDictionary<string, string?> Environment { get; } = new Dictionary<string, string?>();
 
-    /// <summary>Receives each warning and the log of a failed test, such as ITestOutputHelper.WriteLine. The default is standard error.</summary>
+    /// <summary>
+    /// A callback, such as ITestOutputHelper.WriteLine, for warnings and the log of a failed test. By default, they go to standard error.
+    /// </summary>
     public Action<string>? Output { get; set; }
 
-    /// <summary>How long another TestCluster may stay unused before this one stops waiting for it.</summary>
+    /// <summary>
+    /// Only one TestCluster can be open in a process. Waiting for another one fails once that one has been unused for this long.
+    /// </summary>
     public TimeSpan IdleTimeout { get; set; } = TimeSpan.FromMinutes(10);
 
     /// <summary>Receives the log of a failed test instead of <see cref="Output"/>.</summary>

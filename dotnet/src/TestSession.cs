@@ -6,7 +6,9 @@ using static Clusapi.Common.NativeEnvironment;
 
 namespace Clusapi.Testing;
 
-/// <summary>A session of include/clusapi/testing.h. A failed request throws a Win32Exception with its cause.</summary>
+/// <summary>
+/// Wraps a session of the library's native test interface (clusapi/testing.h). By default, a failed request throws a Win32Exception.
+/// </summary>
 internal sealed class TestSession : IDisposable
 {
     private const uint Version = 3;
@@ -15,7 +17,9 @@ internal sealed class TestSession : IDisposable
     private readonly IntPtr handle;
     private readonly Action<uint> check;
 
-    /// <summary><paramref name="check"/> gets each result instead, and throws its own exception for a failure.</summary>
+    /// <summary>
+    /// Opens a session. If given, <paramref name="check"/> receives each Win32 result, and throws in place of the default check.
+    /// </summary>
     internal TestSession(Action<uint>? check = null)
     {
         this.check = check ?? Check;

@@ -7,7 +7,10 @@ using System.Threading;
 
 namespace Clusapi.Testing;
 
-/// <summary>The right to the one state folder of the process. Parallel tests wait for it, unless that wait cannot end.</summary>
+/// <summary>
+/// A process-wide lock that lets only one TestCluster be open at a time. Parallel tests wait for the lock, but throw if the wait could
+/// never end.
+/// </summary>
 internal sealed class Turn
 {
     private static readonly TimeSpan LongestTurn = TimeSpan.FromMinutes(10);
@@ -23,7 +26,7 @@ internal sealed class Turn
     private readonly SynchronizationContext? context = SynchronizationContext.Current;
     private readonly Stopwatch held = new(), unused = new();
     private readonly FileInfo calls;
-    private readonly Type type; // of the TestCluster
+    private readonly Type type; // the runtime type of the TestCluster that owns this lock
     private long callsLength;
     private TimeSpan nextCollection = TimeSpan.FromSeconds(1);
     private volatile Action? discard;
@@ -50,7 +53,7 @@ internal sealed class Turn
             unused.Start();
         }
 
-        // Waiting tests can occupy all threads of xUnit's scheduler, so this test has to continue on others.
+        // Leave xUnit's synchronization context: tests that wait for this lock can occupy all its threads, and starve this test.
         if (IsOfXunit) SynchronizationContext.SetSynchronizationContext(null);
     }
 
@@ -63,7 +66,10 @@ internal sealed class Turn
         lock (Gate) unused.Restart();
     }
 
-    /// <summary>Called by the finalizer of the TestCluster, so it takes no lock.</summary>
+    /// <summary>
+    /// Marks the lock's owner as abandoned, so that a waiting test runs <paramref name="end"/> to clean up. Takes no lock, because a
+    /// finalizer calls it.
+    /// </summary>
     internal void Abandon(Action end) => discard = end;
 
     internal void End()
@@ -76,11 +82,12 @@ internal sealed class Turn
         }
     }
 
-    // The body of an asynchronous method is in a nested type.
+    // Returns the types that declare the methods, and their enclosing types, because an async method's body is in a nested type.
     private static Type[] TypesOf(MethodBase[] methods) =>
         methods.SelectMany(method => new[] { method.DeclaringType, method.DeclaringType.DeclaringType }).OfType<Type>().ToArray();
 
-    // A test class gets its fixtures through its constructor, or names them in an interface.
+    // Returns whether the lock's holder is this test or one of its class fixtures, so that waiting would deadlock. Fixtures are recognized
+    // among the test class's constructor parameters and interfaces.
     private bool IsWithin(Turn other)
     {
         if (OfThisFlow.Value == other && other.thread == thread) return true;
@@ -90,7 +97,8 @@ internal sealed class Turn
         return fixtures.Except(TypesOf(callers)).Intersect(TypesOf(other.callers).Concat(other.type == typeof(TestCluster) ? [] : [other.type])).Any();
     }
 
-    // Only the garbage collector knows that nobody can dispose the TestCluster. It is asked ever more rarely.
+    // Removes the lock holder's TestCluster if it is unreachable, and returns whether the lock is free. Each check needs a garbage
+    // collection, so the intervals double.
     private bool EndIfAbandoned(bool isUrgent)
     {
         if (!isUrgent && IdleTime() < TimeSpan.FromSeconds(1)) return false;
@@ -98,7 +106,8 @@ internal sealed class Turn
         {
             nextCollection = held.Elapsed + held.Elapsed;
             GC.Collect();
-            if (isUrgent) SpinWait.SpinUntil(() => discard != null, 200); // Another finalizer may be waiting for the gate.
+            // Wait briefly for the TestCluster's finalizer. WaitForPendingFinalizers could deadlock, as another finalizer may need Gate.
+            if (isUrgent) SpinWait.SpinUntil(() => discard != null, 200);
         }
 
         discard?.Invoke();

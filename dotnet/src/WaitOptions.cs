@@ -3,21 +3,21 @@ using System.Linq;
 
 namespace Clusapi.Testing;
 
-/// <summary>The options of "clusctl wait".</summary>
+/// <summary>The options of <see cref="TestCluster.Wait"/>, which correspond to those of "clusctl wait".</summary>
 public sealed class WaitOptions
 {
     private string[]? on;
 
-    /// <summary>One of these nodes must be the owner. Setting an empty list gives a warning.</summary>
+    /// <summary>Waits until one of these nodes owns the object. An empty list accepts any owner, and causes a warning.</summary>
     public string[] On { get => on ?? []; set => on = value; }
 
-    /// <summary>None of these nodes may be the owner.</summary>
+    /// <summary>Waits until none of these nodes owns the object.</summary>
     public string[] NotOn { get; set; } = [];
 
-    /// <summary>Whether the object may be created during the wait.</summary>
+    /// <summary>Whether to wait for an object that does not exist yet, instead of failing.</summary>
     public bool Appear { get; set; }
 
-    /// <summary>0 checks once.</summary>
+    /// <summary>The longest time to wait, in milliseconds. With 0, the state is checked only once.</summary>
     public int TimeoutMs { get; set; } = 60_000;
 
     internal bool IsOnSetEmpty => on is { Length: 0 };

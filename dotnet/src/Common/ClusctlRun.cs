@@ -10,7 +10,9 @@ using System.Xml.Linq;
 
 namespace Clusapi.Common;
 
-/// <summary>A finished run of clusctl. The test class and the PowerShell module both compile this file.</summary>
+/// <summary>
+/// Runs the clusctl program to completion, and holds its exit code and output. Shared by TestCluster and the PowerShell module.
+/// </summary>
 internal sealed class ClusctlRun
 {
     private readonly List<XElement> messages;
@@ -26,7 +28,7 @@ internal sealed class ClusctlRun
             RedirectStandardError = true,
             StandardOutputEncoding = Encoding.UTF8,
             StandardErrorEncoding = Encoding.UTF8,
-            // The log and the trace are meant for the code under test.
+            // Do not pass CLUSAPI_LOG and CLUSAPI_TRACE on to clusctl: the user has set them for the code under test.
             Environment =
             {
                 ["CLUSAPI_LOG"] = "", ["CLUSAPI_TRACE"] = "", ["CLUSCTL_MESSAGES"] = "json",
@@ -35,7 +37,8 @@ internal sealed class ClusctlRun
         });
         process.StandardInput.Close();
         var error = "";
-        var reader = new Thread(() => error = process.StandardError.ReadToEnd()); // Waiting tests may occupy the whole thread pool.
+        // Read standard error on a dedicated thread, because waiting tests may occupy the whole thread pool.
+        var reader = new Thread(() => error = process.StandardError.ReadToEnd());
         reader.Start();
         Output = process.StandardOutput.ReadToEnd();
         reader.Join();
@@ -48,19 +51,23 @@ internal sealed class ClusctlRun
 
     internal string Output { get; }
 
-    /// <summary>All that it has written to standard error, for people.</summary>
+    /// <summary>All messages that clusctl wrote to standard error, as readable text.</summary>
     internal string Error => string.Join("\n", messages.Select(each => each.Member("text") + (each.Member("hint") is { } hint ? "\nHint: " + hint : "")));
 
-    /// <summary>Why it failed. A command such as "health" says that only in its output.</summary>
+    /// <summary>
+    /// The text that explains why clusctl failed. Without an error message, it includes standard output, where "clusctl health" reports.
+    /// </summary>
     internal string Failure => messages.Exists(each => each.Member("level") == "error") ? Error : $"{Error}\n{Output}".Trim();
 
-    /// <summary>The Win32 code of the call that has failed; 0 if there is none.</summary>
+    /// <summary>The last Win32 error code that clusctl reported, or 0 if it reported none.</summary>
     internal uint Code => messages.Select(each => uint.TryParse(each.Member("code"), out var code) ? code : 0).LastOrDefault(code => code != 0);
 
     internal IEnumerable<(string Text, string? Topic)> Warnings =>
         messages.Where(each => each.Member("level") == "warning").Select(each => (each.Member("text")!, each.Member("topic")));
 
-    /// <summary>The lines that are neither an error nor a warning, such as what "export" omits.</summary>
+    /// <summary>
+    /// The informational lines on standard error, which are neither errors nor warnings, such as what "clusctl export" omitted.
+    /// </summary>
     internal IEnumerable<string> Notes => messages.Where(each => each.Member("level") is null).Select(each => each.Member("text")!);
 
     private static XElement Read(string line)
@@ -71,13 +78,13 @@ internal sealed class ClusctlRun
         }
         catch (Exception error) when (error is XmlException or FormatException)
         {
-            // The line is from another program, such as the command of "run".
+            // Treat a line that is not JSON as plain text. It comes from another program, such as a child of "clusctl run".
         }
 
         return new XElement("root", new XElement("text", line));
     }
 
-    // Backslashes are special only before a quote, including the closing one.
+    // Quotes a command-line argument by Windows' rules: backslashes are doubled only before a quote, including the closing one.
     private static string Quote(string argument) =>
         '"' + Regex.Replace(argument, @"\\+(?=""|\z)", "$0$0").Replace("\"", "\\\"") + '"';
 }

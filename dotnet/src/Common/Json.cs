@@ -9,21 +9,21 @@ using System.Xml.Linq;
 
 namespace Clusapi.Common;
 
-/// <summary>JSON with the means of .NET Standard.</summary>
+/// <summary>Reads and writes JSON using only the classes of .NET Standard.</summary>
 internal static class Json
 {
-    /// <summary>A member becomes an element of its name, and an array has an element for each item.</summary>
+    /// <summary>Parses JSON into an XML tree, with one child element for each object member or array item.</summary>
     internal static XElement Read(string text)
     {
         using var reader = JsonReaderWriterFactory.CreateJsonReader(Encoding.UTF8.GetBytes(text), XmlDictionaryReaderQuotas.Max);
         return XElement.Load(reader);
     }
 
-    /// <summary>The text of a member of such JSON; null if it is null or missing.</summary>
+    /// <summary>Returns the text of a member of a parsed JSON object, or null if the member is null or missing.</summary>
     internal static string? Member(this XElement json, string name) =>
         json.Element(name) is { } member && member.Attribute("type")?.Value != "null" ? member.Value : null;
 
-    /// <summary>Writes null, a Boolean, a number, a string or a sequence or dictionary of these.</summary>
+    /// <summary>Serializes null, a Boolean, a number, a string, or a sequence or dictionary of these, as JSON.</summary>
     internal static string Write(object? value) => value switch
     {
         null => "null",
@@ -37,14 +37,16 @@ internal static class Json
         _ => Convert.ToString(value, CultureInfo.InvariantCulture),
     };
 
-    /// <summary>Writes an object with such members.</summary>
+    /// <summary>Serializes name-value pairs as a JSON object.</summary>
     internal static string WriteObject(params (string Name, object? Value)[] members) =>
         "{" + string.Join(",", members.Select(each => Write(each.Name) + ":" + Write(each.Value))) + "}";
 
-    /// <summary>The same without those that are null, which an older library may not know.</summary>
+    /// <summary>
+    /// Serializes a request's arguments as a JSON object. Omits null values, because an older library may reject their names.
+    /// </summary>
     internal static string WriteArguments((string Name, object? Value)[] members) => WriteObject(Array.FindAll(members, each => each.Value != null));
 
-    /// <summary>Takes an object as a dictionary, or as its JSON.</summary>
+    /// <summary>Returns the text of a JSON object, given either a dictionary or JSON text. Throws for any other value.</summary>
     internal static string ObjectText(object value) => (value as string ?? Write(value)).Trim() is var text && text.StartsWith("{", StringComparison.Ordinal)
         ? text
         : throw new ArgumentException("Give a dictionary, or the text of a JSON object.");

@@ -6,16 +6,21 @@ using System.Text;
 
 namespace Clusapi.Common;
 
-/// <summary>On Linux, .NET changes only its own copy of the environment, which the library does not see.</summary>
+/// <summary>
+/// Copies environment variables from .NET to the C runtime. On Linux, .NET changes only its own copy of the environment, which native code
+/// does not see.
+/// </summary>
 internal static class NativeEnvironment
 {
     private static readonly Dictionary<string, string?> Passed = new(StringComparer.Ordinal);
     private static List<string>? inherited;
 
-    /// <summary>Passes on the variables that the library reads. Returns the names of those that have changed.</summary>
+    /// <summary>
+    /// Copies the variables that the clusapi library reads to the native environment. Returns the names of the changed variables.
+    /// </summary>
     internal static List<string> Update() => Update(name => name.StartsWith("CLUSAPI_", StringComparison.Ordinal));
 
-    /// <summary>Passes on all variables, for the programs that the library prepares or starts.</summary>
+    /// <summary>Copies all variables to the native environment, so that programs started by native code inherit them.</summary>
     internal static void UpdateAll() => Update(name => name.Length > 0);
 
     internal static byte[] Utf8(string text) => Encoding.UTF8.GetBytes(text + "\0");
@@ -30,7 +35,7 @@ internal static class NativeEnvironment
         }
     }
 
-    // The program may have removed some of them before the first update.
+    // Returns the names of the variables that the process started with, so that Update also unsets those that .NET code has removed.
     private static IEnumerable<string> InheritedNames()
     {
         try
