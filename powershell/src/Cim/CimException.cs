@@ -3,7 +3,7 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell.Cim;
 
-/// <summary>The status codes of CIM that occur here.</summary>
+/// <summary>The CIM status codes that this module reports.</summary>
 public enum CimStatus
 {
     Ok = 0,
@@ -18,7 +18,7 @@ public enum CimStatus
     MethodNotFound = 17,
 }
 
-/// <summary>Every failure of the namespace, with what scripts sort failures by.</summary>
+/// <summary>The error of a failed CIM or WMI request. It has the status code and HRESULT by which scripts distinguish failures.</summary>
 public sealed class CimException : Exception
 {
     public CimException()
@@ -44,7 +44,7 @@ public sealed class CimException : Exception
 
     public uint StatusCode => (uint)NativeErrorCode;
 
-    /// <summary>The Win32 code that the library answered with, or 0.</summary>
+    /// <summary>The Win32 error of the underlying cluster API call, or 0.</summary>
     public uint ErrorCode { get; }
 
     public string MessageId => $"HRESULT 0x{HResult:x8}";
@@ -75,7 +75,7 @@ public sealed class CimException : Exception
         return new ErrorRecord(this, asWmi ? "GetWMIManagementException" : MessageId, category, target);
     }
 
-    // The WBEM_E_ code of a status.
+    // Returns the WBEM_E_ HRESULT that corresponds to a CIM status.
     private static uint Result(CimStatus status) => status switch
     {
         CimStatus.NotFound => 0x80041002,

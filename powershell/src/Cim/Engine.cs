@@ -9,7 +9,9 @@ using System.Threading;
 
 namespace Microsoft.FailoverClusters.PowerShell.Cim;
 
-/// <summary>The native engine of the namespace. management/cim/requests.cpp has its operations.</summary>
+/// <summary>
+/// Calls the native library that implements the root\MSCluster WMI namespace. management/cim/requests.cpp defines the operations.
+/// </summary>
 internal static class Engine
 {
     private const string Name = "clusapi-cim";
@@ -20,7 +22,9 @@ internal static class Engine
     [UnmanagedFunctionPointer(CallingConvention.Cdecl)]
     private delegate void TakeReply(IntPtr utf8, int size);
 
-    /// <summary>Performs an operation. An argument whose value is null counts as missing.</summary>
+    /// <summary>
+    /// Sends a request, such as "query" or "invoke", to the native CIM library, and returns the reply. Null arguments are omitted.
+    /// </summary>
     internal static Reply Request(string operation, Source source, (string Name, object? Value)[] arguments, CancellationToken stop = default)
     {
         var members = arguments.Where(each => each.Value != null).Select(each => $",{Json.Write(each.Name)}:{Json.Write(each.Value)}");
@@ -34,7 +38,7 @@ internal static class Engine
         return new Reply(Json.Read(Encoding.UTF8.GetString(reply ?? throw new InsufficientMemoryException())), source);
     }
 
-    /// <summary>Returns names and values in the forms that the engine converts.</summary>
+    /// <summary>Converts a CIM method's arguments to [name, value] pairs, with plain values that can be sent as JSON.</summary>
     internal static object?[][] Pairs(IDictionary? values) =>
         values?.Keys.Cast<object>().Select(name => new[] { name.ToString(), Plain(values[name]) }).ToArray() ?? [];
 

@@ -5,7 +5,9 @@ using System.Xml.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell.Cim;
 
-/// <summary>What the engine has answered: instances, and the failures of others or of the whole operation.</summary>
+/// <summary>
+/// The parsed reply of the native CIM library: the instances found, and the errors of single instances or of the whole request.
+/// </summary>
 internal sealed class Reply
 {
     private readonly XElement json;
@@ -19,7 +21,9 @@ internal sealed class Reply
         classes = ItemsOf("classes").Select(each => new Layout(each.Elements().Select(word => word.Value).ToArray())).ToArray();
     }
 
-    /// <summary>Each is a <see cref="Row"/>, or <see cref="EmbeddedValues"/> if the schema does not have its class.</summary>
+    /// <summary>
+    /// The instances in the reply. Each is a <see cref="Row"/>, or an <see cref="EmbeddedValues"/> if its class is not in the schema.
+    /// </summary>
     internal IEnumerable<object> Instances => ItemsOf("instances").Select(InstanceOf);
 
     internal IEnumerable<CimException> Failures => ItemsOf("failures").Select(each =>
@@ -38,7 +42,8 @@ internal sealed class Reply
         var layout = classes[(int)parts[0]];
         var values = parts[4].Elements().Select((value, index) => ValueOf(value, layout.Types[index])).ToArray();
         if (layout.Class is null) return new EmbeddedValues(layout.Name, layout.Members, values, parts[1].Value, parts[2].Value);
-        var all = new object?[layout.Class.Members.Length]; // an earlier release of Windows has fewer
+        // Members that the reply lacks stay null: the classes of older Windows releases have fewer members.
+        var all = new object?[layout.Class.Members.Length];
         for (var index = 0; index < values.Length; ++index) all[layout.Places[index]] = values[index];
         return new Row(layout.Class, source, parts[1].Value, parts[2].Value, parts[3].Value, all);
     }
@@ -61,7 +66,7 @@ internal sealed class Reply
         _ => InstanceOf(value),
     };
 
-    /// <summary>The order in which a reply has the values of a class.</summary>
+    /// <summary>The names, types and order of one CIM class's members, as a reply lists their values.</summary>
     private sealed class Layout
     {
         internal Layout(string[] words)

@@ -4,13 +4,13 @@ using System.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell.Cim;
 
-/// <summary>The classes of management/cim/classes.tsv. Names of classes, members and methods ignore case.</summary>
+/// <summary>The definitions of the WMI classes, generated from management/cim/classes.tsv. All names are case-insensitive.</summary>
 internal static partial class Schema
 {
     internal const string Namespace = @"root\MSCluster";
     internal const string Root = "root";
 
-    /// <summary>The one class of <see cref="Root"/>, in which scripts look whether the namespace is there.</summary>
+    /// <summary>The WMI class that lists the namespaces under "root". Scripts query it to check whether root\MSCluster exists.</summary>
     internal const string Namespaces = "__NAMESPACE";
 
     internal static readonly CimClass[] Classes = Describe();
@@ -45,7 +45,7 @@ public sealed class CimClass
 
     internal string Namespace => CimClassName == Schema.Namespaces ? Schema.Root : Schema.Namespace;
 
-    /// <summary>The keys come first.</summary>
+    /// <summary>The properties of the CIM class, with the key properties first.</summary>
     internal CimMember[] Members { get; }
 
     internal CimMember[] Keys { get; }
@@ -75,12 +75,12 @@ public sealed class CimMember
 
     public string Name { get; }
 
-    /// <summary>For a reference, the class that it refers to.</summary>
+    /// <summary>The property's CIM type. For a reference, this is the name of the referenced class.</summary>
     public string CimType { get; }
 
     public bool IsKey { get; }
 
-    /// <summary>Its place among the members of its class.</summary>
+    /// <summary>The position of this property in <see cref="CimClass.Members"/>.</summary>
     internal int Index { get; set; }
 
     public override string ToString() => Name;

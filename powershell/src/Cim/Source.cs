@@ -5,10 +5,10 @@ using System.Threading;
 
 namespace Microsoft.FailoverClusters.PowerShell.Cim;
 
-/// <summary>A computer that is asked. That of an instance also remembers the cluster that has answered.</summary>
+/// <summary>The computer to which CIM requests are sent. The Source of a returned instance also remembers which cluster answered.</summary>
 internal sealed class Source(string? computerName, string? cluster = null)
 {
-    /// <summary>As the script has named it; null for this computer.</summary>
+    /// <summary>The computer name as the script gave it, or null for the local computer.</summary>
     internal string? ComputerName => computerName;
 
     internal bool IsLocal => Computer.IsMeantBy(ComputerName) || Schema.Same(ComputerName!.Split('.')[0], Computer.Name);
@@ -20,7 +20,8 @@ internal sealed class Source(string? computerName, string? cluster = null)
         try
         {
             Library.Prepare();
-            return cluster is null ? AsThisComputer() : TestInterface.Directly(AsThisComputer); // its name may be offline by now
+            // For a cluster that has answered before, skip the check that its network name is online: it may have gone offline since.
+            return cluster is null ? AsThisComputer() : TestInterface.Directly(AsThisComputer);
         }
         catch (Win32Failure failure)
         {
@@ -32,14 +33,14 @@ internal sealed class Source(string? computerName, string? cluster = null)
         Reply Request() => Engine.Request(operation, this, [("host", TestInterface.Resolve(ComputerName)), ("cluster", cluster), .. arguments], stop);
     }
 
-    /// <summary>Calls a method of an instance or a class, and returns the parameters that come out.</summary>
+    /// <summary>Calls a method of a CIM instance or class, and returns the output parameters.</summary>
     internal PSObject Invoke(string path, string method, IDictionary? arguments, bool asWmi, CancellationToken stop)
     {
         var output = (EmbeddedValues)Ask("invoke", CallOf(path, method, arguments), stop).Whole().Single();
         return output.ShowAsResult(asWmi);
     }
 
-    /// <summary>Throws if the name or an argument of a method is wrong.</summary>
+    /// <summary>Validates the name and arguments of a CIM method without calling it. Throws if they are invalid.</summary>
     internal void Check(string path, string method, IDictionary? arguments) => Engine.Request("check", this, CallOf(path, method, arguments)).Whole();
 
     private static (string, object?)[] CallOf(string path, string method, IDictionary? arguments) =>

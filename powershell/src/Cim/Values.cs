@@ -3,12 +3,14 @@ using System.Globalization;
 
 namespace Microsoft.FailoverClusters.PowerShell.Cim;
 
-/// <summary>Values are plain: numbers, texts and arrays of them, never an enumeration of the module.</summary>
+/// <summary>
+/// Converts CIM property values for scripts. Numbers stay plain numbers, and never become the cluster module's enumerations.
+/// </summary>
 internal static class Values
 {
     private const string WmiTime = "yyyyMMddHHmmss.ffffff'+000'";
 
-    /// <summary>Returns a value as a script sees it. WMI has text for a reference, and for a time with its minutes ahead of UTC.</summary>
+    /// <summary>Converts a CIM value to the form that a script expects. In WMI form, references and times become strings.</summary>
     internal static object? Show(object? value, bool asWmi) => value switch
     {
         DateTime time => asWmi ? time.ToString(WmiTime, CultureInfo.InvariantCulture) : time.ToLocalTime(),

@@ -6,7 +6,9 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Who may do what with a cluster. It applies to programs that set CLUSAPI_ACCOUNT.</summary>
+/// <summary>
+/// An entry of a cluster's access control list. It is enforced only for programs that name their account in CLUSAPI_ACCOUNT.
+/// </summary>
 public sealed class ClusterAccessRule
 {
     internal ClusterAccessRule(Cluster cluster, string account, ClusterAccessControlType type, ClusterRights rights)
@@ -19,7 +21,9 @@ public sealed class ClusterAccessRule
 
     public Cluster Cluster { get; }
 
-    /// <summary>Every PowerShell has its type, but .NET Standard does not declare it.</summary>
+    /// <summary>
+    /// Allow or Deny. Typed as Enum, because .NET Standard lacks the AccessControlType enumeration that exists at run time.
+    /// </summary>
     public Enum AccessControlType { get; }
 
     public ClusterRights ClusterRights { get; }
@@ -34,7 +38,7 @@ public sealed class ClusterAccessRule
 public sealed class GetClusterAccessCommand : ClusterObjectCommand
 {
     private const string Descriptor = "Security Descriptor";
-    private const uint Change = 2; // CLUSAPI_CHANGE_ACCESS
+    private const uint Change = 2; // the access right CLUSAPI_CHANGE_ACCESS
 
     [Parameter(Position = 0)]
     public StringCollection? User { get; set; }

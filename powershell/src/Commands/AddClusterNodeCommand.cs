@@ -5,7 +5,7 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Writes nothing, as the real one.</summary>
+/// <summary>Implements Add-ClusterNode. Like Microsoft's cmdlet, it has no output.</summary>
 [Cmdlet(VerbsCommon.Add, "ClusterNode")]
 public sealed class AddClusterNodeCommand : ClusterObjectCommand
 {
@@ -27,7 +27,7 @@ public sealed class AddClusterNodeCommand : ClusterObjectCommand
             using var bar = new SetupBar(this, $"Adding the node {name}");
             try
             {
-                // Unlike the page of AddClusterNode, that of the cmdlet asks for no pause after the cluster's creation.
+                // Skip the wait that AddClusterNode requires after a cluster's creation: Microsoft documents no such wait for the cmdlet.
                 TestInterface.Directly(() => new ClusterTask(connection, this, bar).Run("node add", ("name", name)));
                 hasAdded = true;
             }

@@ -38,7 +38,9 @@ public abstract class AffinityRuleCommand : CimObjectCommand<ClusterAffinityRule
 {
     private protected override Kind<ClusterAffinityRule> Kind => Kinds.AffinityRule;
 
-    /// <summary>Adds or removes roles. All names are looked up first, so that a wrong one changes nothing.</summary>
+    /// <summary>
+    /// Adds groups to an affinity rule, or removes them. Resolves all groups first, so that an unknown name changes nothing.
+    /// </summary>
     private protected static ClusterAffinityRule ChangeGroups(
         Connection connection, ClusterAffinityRule rule, IEnumerable<ClusterGroup> groups, Func<ClusterHandle, string, GroupHandle, uint> change)
     {
@@ -100,7 +102,9 @@ public abstract class RuleGroupsCommand : AffinityRuleCommand
     private protected IEnumerable<ClusterGroup> Members(Connection connection) => Groups!.Select(name => One(connection, Kinds.Group, name));
 }
 
-/// <summary>A rule has the group of a shared volume.</summary>
+/// <summary>
+/// Base class of the cmdlets that add shared volumes to an affinity rule, or remove them. The rule stores each volume's group.
+/// </summary>
 public abstract class RuleVolumesCommand : AffinityRuleCommand
 {
     [Parameter(Position = 1, Mandatory = true, ParameterSetName = ByName)]

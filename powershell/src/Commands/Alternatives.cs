@@ -3,15 +3,17 @@ using System.Linq;
 namespace Microsoft.FailoverClusters.PowerShell;
 
 /// <summary>
-/// Deletes a provider that is one of several alternatives, as in "[A] or [B]". The API refuses every provider, but
-/// FailoverClusterDsc removes such an address first, and rewrites the expression afterwards. No source shows what Microsoft's
-/// cmdlet does with an only provider, so that remains an error.
+/// Deletes a resource that others depend on only as an alternative, as in "[A] or [B]". The API refuses that, but FailoverClusterDsc relies
+/// on it. Deleting a sole provider remains an error, because Microsoft's behavior is unknown there.
 /// </summary>
 internal static class Alternatives
 {
     internal const uint DependentResourceExists = 5001;
 
-    /// <summary>Call it right after the API has refused. If it fails, it restores the expressions.</summary>
+    /// <summary>
+    /// Removes a resource from its dependents' "or" expressions, and deletes it. On failure, restores the expressions. Call this right
+    /// after the API has refused the deletion, because it reads that call's error cause.
+    /// </summary>
     internal static void Delete(Connection connection, ResourceHandle provider, string? reason)
     {
         var refusal = new Win32Failure(DependentResourceExists, Outcome.LastCause());

@@ -9,10 +9,10 @@ using System.Management.Automation;
 namespace Microsoft.FailoverClusters.PowerShell;
 
 /// <summary>
-/// The checks for null and empty arguments that parameters.tsv lists. Without them, an unset variable counts as an omitted
-/// parameter, which selects the local node, the local cluster or all objects.
-/// A cmdlet that changes something always refuses such an argument. One that reads follows the rule for strict mode, which
-/// validation attributes could not do.
+/// Checks for null and empty arguments, as parameters.tsv specifies. Otherwise an unset variable would count as an omitted parameter, and
+/// select the local node, the local cluster or all objects.
+/// Cmdlets that change something always reject such an argument. Read-only cmdlets reject it only in strict mode, which validation
+/// attributes could not express.
 /// </summary>
 internal static class ArgumentChecks
 {
@@ -21,7 +21,7 @@ internal static class ArgumentChecks
 
     private static readonly ConcurrentDictionary<string, string[]> Rows = new();
 
-    /// <summary>Returns the error for the first argument that is refused, or null.</summary>
+    /// <summary>Returns the error for the cmdlet's first null or empty argument that must be rejected, or null if there is none.</summary>
     internal static ErrorRecord? Refusal(PSCmdlet command)
     {
         foreach (var argument in command.MyInvocation.BoundParameters)
@@ -29,7 +29,7 @@ internal static class ArgumentChecks
             var values = Flatten(argument.Value);
             if (values.Count > 0 && !values.Exists(value => value is null or "")) continue;
 
-            // The name in MyInvocation would include the prefix of an import.
+            // Take the cmdlet's name from its attribute, because MyInvocation's name includes any Import-Module -Prefix.
             var declared = command.GetType().GetCustomAttributes(inherit: false).OfType<CmdletAttribute>().First();
             var cmdlet = $"{declared.VerbName}-{declared.NounName}";
             var entry = Array.Find(Rows.GetOrAdd(cmdlet, ReadRow), each => each.StartsWith(argument.Key + ":", StringComparison.Ordinal)) ?? "";
@@ -50,8 +50,8 @@ internal static class ArgumentChecks
     }
 
     /// <summary>
-    /// Records a gap if the local computer answers for a null session or name, as a failed New-CimSession leaves it.
-    /// No source shows for each such command that Windows refuses it, so this holds in strict mode, too.
+    /// Records a warning for the test if -CimSession or -ComputerName is null or empty, as after a failed New-CimSession. Even strict mode
+    /// only warns, because Windows is not known to reject this for every command.
     /// </summary>
     internal static void NoteNullComputer(string command, InvocationInfo call)
     {
@@ -65,7 +65,7 @@ internal static class ArgumentChecks
         }
     }
 
-    // Test-ClusterResourceFailure is not among these: it fails a resource.
+    // Returns whether a cmdlet is read-only. Test-ClusterResourceFailure is not, because it makes a resource fail.
     private static bool OnlyReads(CmdletAttribute cmdlet) => cmdlet is { VerbName: "Get" } or { VerbName: "Test", NounName: "Cluster" };
 
     private static List<object?> Flatten(object? argument) => argument switch

@@ -48,7 +48,9 @@ public sealed class AddClusterCheckpointCommand : ClusterObjectCommand
     });
 }
 
-/// <summary>Cmdlets that choose among the checkpoints of resources.</summary>
+/// <summary>
+/// Base class of Get-ClusterCheckpoint and Remove-ClusterCheckpoint, which filter a resource's checkpoints by name and type.
+/// </summary>
 public abstract class CheckpointCommand : ClusterObjectCommand
 {
     [Parameter]

@@ -4,13 +4,15 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Cmdlets that are made from WMI classes on a real cluster, and have these parameters from there.</summary>
+/// <summary>
+/// Base class of the cmdlets that Windows generates from WMI classes. It adds their -CimSession, -ThrottleLimit and -AsJob.
+/// </summary>
 public abstract class CimClusterCommand : ClusterCommand
 {
     private protected const string ByName = "by name";
     private protected const string ByObject = "by object";
 
-    /// <summary>Clusters or nodes, by name or as sessions. The cmdlet runs for each.</summary>
+    /// <summary>The clusters or nodes to connect to, as names or CIM sessions. The cmdlet runs once for each.</summary>
     [Parameter]
     [Alias("Session")]
     [ValidateNotNullOrEmpty]
@@ -38,16 +40,20 @@ public abstract class CimClusterCommand : ClusterCommand
 
     private protected abstract void Process(Connection connection);
 
-    /// <summary>The objects of these names or patterns; all without any.</summary>
+    /// <summary>
+    /// Returns the cluster objects that match the names or wildcards, or all objects of the kind if <paramref name="names"/> is null.
+    /// </summary>
     private protected IEnumerable<T> Named<T>(Connection connection, Kind<T> kind, string[]? names) where T : ClusterObject =>
         names is null ? kind.All(connection) : kind.Select(connection, names, Fail);
 
-    /// <summary>A property of an object of any type, or else what the object prints as.</summary>
+    /// <summary>
+    /// Returns the named property of any object as a string. If the object lacks that property, returns the object's own text.
+    /// </summary>
     private protected static string NameOf(object? value, string property) =>
         value is null ? string.Empty : LanguagePrimitives.ConvertTo<string>(PSObject.AsPSObject(value).Properties[property]?.Value ?? value);
 }
 
-/// <summary>Those of them that change objects, which are named or come through the pipe.</summary>
+/// <summary>Base class of the WMI-style cmdlets that change cluster objects, which are selected by -Name or through the pipeline.</summary>
 public abstract class CimObjectCommand<T> : CimClusterCommand where T : ClusterObject
 {
     [Parameter(Position = 0, ValueFromPipelineByPropertyName = true, ParameterSetName = ByName)]
@@ -79,15 +85,15 @@ public abstract class CimObjectCommand<T> : CimClusterCommand where T : ClusterO
 
     private protected sealed override void Process(Connection connection)
     {
-        // Objects of another type, such as those of CIM, are known by their names.
+        // Identify piped objects of other types, such as CIM instances, by their Name property.
         var names = InputObject?.Where(item => item.BaseObject is not T).Select(item => NameOf(item, nameof(Name))).ToArray() ?? Name;
         foreach (var item in Select(connection, names).ToList()) Change(connection, item);
     }
 
-    /// <summary>Without names, WMI takes every object.</summary>
+    /// <summary>Returns the objects to change. Without names, that is every object, as with Windows' WMI-based cmdlets.</summary>
     private protected virtual IEnumerable<T> Select(Connection connection, string[]? names) => Named(connection, Kind, names);
 
-    /// <summary>Changes one object. Returns it as it is then, or as it was if it is removed; null if nothing was done.</summary>
+    /// <summary>Changes one object. Returns the updated object, the old one if it was removed, or null if nothing was done.</summary>
     private protected abstract T? Act(Connection connection, T item);
 
     private void Change(Connection connection, T item) => Attempt($"changing the {Kind.Noun} '{item.Label}'", () =>

@@ -4,7 +4,9 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Works where there is no cluster at all, so it opens none before a node turns out to be a member.</summary>
+/// <summary>
+/// Implements Clear-ClusterNode. It also works without any cluster, so it connects only after finding that the computer is a node.
+/// </summary>
 [Cmdlet(VerbsCommon.Clear, "ClusterNode", SupportsShouldProcess = true)]
 public sealed class ClearClusterNodeCommand : ClusterCommand
 {
@@ -50,7 +52,7 @@ public sealed class ClearClusterNodeCommand : ClusterCommand
             return;
         }
 
-        // Scripts for version 0.2.0 rely on the eviction, which Windows leaves to Remove-ClusterNode.
+        // Evict the node, because scripts for version 0.2.0 rely on that. On Windows, Clear-ClusterNode does not evict.
         var connection = Connect(name);
         var node = Kinds.Node.Find(connection, name) ?? throw Kinds.Node.NotFound(connection, name);
         RemoveClusterNodeCommand.Evict(connection, node, Wait, null);

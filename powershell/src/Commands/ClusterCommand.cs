@@ -8,21 +8,21 @@ using System.Xml.Linq;
 namespace Microsoft.FailoverClusters.PowerShell;
 
 /// <summary>
-/// What all cmdlets have in common: connections that last as long as the cmdlet, and failures that are written, not thrown, so
-/// that the next object goes on.
+/// Base class of the cluster cmdlets. It keeps connections open for the cmdlet's lifetime, and writes failures as non-terminating errors,
+/// so that the cmdlet continues with the next object.
 /// </summary>
 public abstract partial class ClusterCommand : PSCmdlet, IDisposable
 {
-    /// <summary>Stands for -Wait left out: until it is done.</summary>
+    /// <summary>The default of -Wait, which means waiting without a time limit.</summary>
     private protected const int NoLimit = -1;
 
     private readonly Dictionary<string, Connection> connections = new Dictionary<string, Connection>(StringComparer.OrdinalIgnoreCase);
     private readonly ManualResetEventSlim stopped = new ManualResetEventSlim();
 
-    /// <summary>The cmdlet as scripts call it, which is also the id of its errors that have none of their own.</summary>
+    /// <summary>The cmdlet's name. It also serves as the error ID of errors that have no specific ID.</summary>
     private protected string CommandName => MyInvocation.MyCommand.Name;
 
-    /// <summary>Tells whether the cmdlet also works on a node that is down or cut off.</summary>
+    /// <summary>Whether the cmdlet can connect to the cluster even when it runs on a node that is down or partitioned.</summary>
     private protected virtual bool WorksFromAnywhere => false;
 
     public void Dispose()
@@ -56,19 +56,26 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
 
     private protected abstract void Process();
 
-    /// <summary>Runs once, however many objects the pipeline has.</summary>
+    /// <summary>
+    /// Warns about parameters that have no effect in the simulation. Called once per invocation, not once per pipeline object.
+    /// </summary>
     private protected virtual void WarnOfIgnoredParameters()
     {
     }
 
-    /// <summary>The rest of the pipeline runs inside this call, and is the script's code.</summary>
+    /// <summary>
+    /// Writes an object to the pipeline. Downstream script code runs inside this call, so automatic refreshing of cluster objects is
+    /// enabled meanwhile.
+    /// </summary>
     private protected new void WriteObject(object? value)
     {
         using var hold = Freshness.Hold(false);
         base.WriteObject(value);
     }
 
-    /// <summary>The cluster of this name, or that of this computer; opened once.</summary>
+    /// <summary>
+    /// Returns a connection to the named cluster, or to the local cluster for null. The connection is cached for the cmdlet's lifetime.
+    /// </summary>
     private protected Connection Connect(string? name)
     {
         if (!connections.TryGetValue(name ?? string.Empty, out var connection))
@@ -81,20 +88,23 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
         return connection;
     }
 
-    /// <summary>The cluster of an object, as <see cref="Connection.Reopen"/> opens it.</summary>
+    /// <summary>
+    /// Returns a cached or new connection to an existing object's cluster, even if the cluster's network name is offline.
+    /// </summary>
     private protected Connection Reconnect(Cluster home)
     {
         var name = home.Address;
         return connections.TryGetValue(name, out var connection) ? connection : TestInterface.Directly(() => Connect(name));
     }
 
-    /// <summary>The cluster of this name; null if the cluster does not run.</summary>
+    /// <summary>Returns a connection to the named cluster, or null if the cluster is not running.</summary>
     private protected Connection? TryConnect(string? name)
     {
         try
         {
             var connection = Connect(name);
-            _ = connection.Handle.AskText(Control.GetName); // one that was opened earlier may have stopped since
+            // Probe the cluster, which may have stopped since a cached connection was opened.
+            _ = connection.Handle.AskText(Control.GetName);
             return connection;
         }
         catch (Win32Failure failure) when (Win32.IsUnreachable(failure.Code))
@@ -108,10 +118,10 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
 
     private protected bool IsGiven(string parameter) => MyInvocation.BoundParameters.ContainsKey(parameter);
 
-    /// <summary>The value of a parameter; null if it was left out.</summary>
+    /// <summary>Returns the value of a parameter, or null if the caller omitted the parameter.</summary>
     private protected T? IfGiven<T>(string parameter, T value) where T : struct => IsGiven(parameter) ? value : null;
 
-    /// <summary>The one object of this name; a failure when there is none.</summary>
+    /// <summary>Returns the cluster object with this name or ID. Throws if there is none.</summary>
     private protected static T One<T>(Connection connection, Kind<T> kind, string? name) where T : ClusterObject
     {
         if (string.IsNullOrEmpty(name)) throw Errors.NoObject();
@@ -120,7 +130,10 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
 
     private protected static object? Unwrap(object? value) => value is PSObject wrapped ? wrapped.BaseObject : value;
 
-    /// <summary>Does something and writes its failure. <paramref name="activity"/> ends "An error occurred while ...".</summary>
+    /// <summary>
+    /// Runs an action, writes its failure as a non-terminating error, and returns whether it succeeded. <paramref name="activity"/>
+    /// completes the message "An error occurred while ...".
+    /// </summary>
     private protected bool Attempt(string activity, Action action)
     {
         try
@@ -143,11 +156,15 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
     private protected void Fail(ClusterCmdletException error) => WriteError(Errors.Record(error, CommandName));
 
     /// <summary>
-    /// Asks before something that cannot be undone; -Force answers yes. Without anybody to ask it is an error, never a wait.
+    /// Asks the user to confirm an irreversible action, unless -Force is set. In a non-interactive session, writes an error instead of
+    /// blocking.
     /// </summary>
     private protected bool Confirmed(string target, string question, bool force) => ShouldProcess(target) && (force || Asks(question));
 
-    /// <summary>Asks a question of Windows that released scripts do not expect, so only in strict mode.</summary>
+    /// <summary>
+    /// Asks for a confirmation that Windows requires, but only in strict mode, because scripts for older versions expect no prompt.
+    /// Otherwise records a warning, and returns true.
+    /// </summary>
     private protected bool ConfirmedStrictly(string reason)
     {
         Library.Prepare();
@@ -156,7 +173,7 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
         return true;
     }
 
-    /// <summary>For parameters whose subject is not simulated.</summary>
+    /// <summary>Warns that the listed parameters, if the caller used them, have no effect in the simulation.</summary>
     private protected void WarnOfNoEffect(string why, params string[] parameters) => this.AdviseOfNoEffect(why, parameters);
 
     private bool Asks(string question)

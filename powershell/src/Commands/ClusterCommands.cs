@@ -8,7 +8,7 @@ namespace Microsoft.FailoverClusters.PowerShell;
 [OutputType(typeof(Cluster))]
 public sealed class GetClusterCommand : ClusterCommand
 {
-    /// <summary>A cluster without a domain is listed for every one.</summary>
+    /// <summary>Lists the clusters in this domain. Clusters that have no domain are always included.</summary>
     [Parameter]
     public string? Domain { get; set; }
 
@@ -29,13 +29,13 @@ public sealed class GetClusterCommand : ClusterCommand
             return;
         }
 
-        // As a directory does, this lists the stopped ones, too.
+        // List stopped clusters too, as Active Directory does.
         var names = TestInterface.Request(null, "cluster list").Elements().Select(item => item.Member("name")!);
         foreach (var name in names.Where(name => pattern?.IsMatch(name) != false)) WriteObject(new Cluster(name));
     }
 
-    // A directory has computer accounts, whose names end after 15 characters. Released scripts also name a node, if no
-    // cluster has a domain: that returns false.
+    // Writes the clusters of -Domain by their computer account names, which are cut to 15 characters. Returns false without writing if
+    // -Name is a node and no cluster has a domain, because older scripts then expect that node's cluster.
     private bool ListDomain(WildcardPattern? pattern)
     {
         const int longest = 15;
@@ -116,7 +116,7 @@ public sealed class StartClusterCommand : ClusterCommand
         }
         catch (ClusterCmdletException failure) when (failure.Code is Win32.NodeAlreadyUp or Win32.NodeUnreachable && TryConnect(Name) != null)
         {
-            // It runs, with all nodes that can.
+            // Not an error: the cluster is running, and every node that can start is already up.
         }
 
         var connection = Connect(Name);
@@ -162,7 +162,9 @@ public sealed class UpdateClusterFunctionalLevelCommand : ClusterObjectCommand
     [Parameter]
     public SwitchParameter Force { get; set; }
 
-    /// <summary>Checks whether it could be raised. It is a parameter of this cmdlet, not the common one.</summary>
+    /// <summary>
+    /// Only checks whether the functional level can be raised. The cmdlet declares this switch itself, and does not use ShouldProcess.
+    /// </summary>
     [Parameter]
     public SwitchParameter WhatIf { get; set; }
 

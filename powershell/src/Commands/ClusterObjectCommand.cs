@@ -7,7 +7,9 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>A cmdlet about objects of a cluster, which -Cluster names or an object from the pipe brings along.</summary>
+/// <summary>
+/// Base class of the cmdlets that act on objects in one cluster. The cluster is that of the piped object, or else -Cluster.
+/// </summary>
 public abstract class ClusterObjectCommand : ClusterCommand
 {
     [Parameter]
@@ -26,17 +28,21 @@ public abstract class ClusterObjectCommand : ClusterCommand
         }
     }
 
-    /// <summary>Opens the cluster. A cmdlet that works without a running one does that itself.</summary>
+    /// <summary>
+    /// Connects to the cluster, and processes one input object. Cmdlets that work without a running cluster override this.
+    /// </summary>
     private protected virtual void Process(ClusterObject? input) => Process(input is null ? Connect(Cluster) : Reconnect(input.Home), input);
 
-    /// <summary>Does what the cmdlet is for. <paramref name="input"/> is what came through the pipe, or null.</summary>
+    /// <summary>Performs the cmdlet's work on an open cluster. <paramref name="input"/> is the piped object, or null.</summary>
     private protected abstract void Process(Connection connection, ClusterObject? input);
 
-    /// <summary>The objects that are meant: what came through the pipe, or those of these names; wildcards may be used.</summary>
+    /// <summary>
+    /// Returns the objects to act on: the piped object if it is of this kind, or else those that match the names or wildcards.
+    /// </summary>
     private protected IEnumerable<T> Targets<T>(Connection connection, ClusterObject? input, Kind<T> kind, params string?[] names)
         where T : ClusterObject
     {
-        // A shared volume and its disk are one resource.
+        // Accept a Cluster Shared Volume in place of its disk resource, and vice versa: both are the same resource.
         var isDisk = input is ClusterResource or ClusterSharedVolume && (typeof(T) == typeof(ClusterResource) || typeof(T) == typeof(ClusterSharedVolume));
         if (input != null && (input is T || isDisk)) return new[] { kind.Find(connection, input.Key) ?? throw kind.NotFound(connection, input.Label) };
         var given = names.OfType<string>().ToArray();
@@ -47,7 +53,7 @@ public abstract class ClusterObjectCommand : ClusterCommand
     private protected IEnumerable<T> Targets<T>(Connection connection, ClusterObject? input, Kind<T> kind, StringCollection? names)
         where T : ClusterObject => Targets(connection, input, kind, names?.Cast<string?>().ToArray() ?? Array.Empty<string?>());
 
-    /// <summary>The nodes that are meant. This computer is meant only if nothing but a cluster is given.</summary>
+    /// <summary>Returns the names of the nodes to act on: the piped node, or else the given names, or else the local computer.</summary>
     private protected static string[] NodeNames(ClusterObject? input, StringCollection? names) => input switch
     {
         ClusterNode or ClusterFaultDomain { Type: FaultDomainType.Node } => new[] { input.Label },
@@ -63,7 +69,7 @@ public abstract class ClusterObjectCommand : ClusterCommand
         return input is IEnumerable several && input is not string ? several.Cast<object?>().Select(Convert).ToList() : new[] { Convert(input) };
     }
 
-    // What Hyper-V's Get-VM returns has given its properties to -VMId or -VMName already.
+    // Returns whether the input is a virtual machine, as from Get-VM, whose properties are already bound to -VMId or -VMName.
     private bool IsVirtualMachine(object input) => input is not ClusterObject &&
         new[] { "VMId", "VMName" }.Any(name => IsGiven(name) && PSObject.AsPSObject(InputObject).Properties[name] != null);
 

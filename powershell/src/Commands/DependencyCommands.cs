@@ -6,7 +6,7 @@ using System.Text.RegularExpressions;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Cmdlets about one resource that a resource needs.</summary>
+/// <summary>Base class of the cmdlets that add or remove one dependency between two resources.</summary>
 public abstract class ResourceProviderCommand : ClusterObjectCommand
 {
     [Parameter(Position = 0)]
@@ -59,7 +59,9 @@ public sealed class SetClusterResourceDependencyCommand : ClusterObjectCommand
     [Parameter(Position = 0)]
     public string? Resource { get; set; }
 
-    /// <summary>All that it needs from now on: '[a] and ([b] or [c])'. Empty: nothing.</summary>
+    /// <summary>
+    /// The resource's new dependency expression, such as '[a] and ([b] or [c])'. An empty string removes all dependencies.
+    /// </summary>
     [Parameter(Position = 1)]
     public string? Dependency { get; set; }
 
@@ -83,7 +85,6 @@ public sealed class GetClusterResourceDependencyCommand : ClusterObjectCommand
     [Parameter(Position = 0)]
     public StringCollection? Resource { get; set; }
 
-    /// <summary>Shows ids in place of names.</summary>
     [Parameter]
     public SwitchParameter Guid { get; set; }
 
@@ -105,7 +106,7 @@ public sealed class GetClusterResourceDependencyCommand : ClusterObjectCommand
         return withIds ? expression : WithNames(connection, expression);
     }
 
-    // The library speaks of ids. They are replaced in one pass, as a name may look like anything.
+    // Replaces the resource IDs in a dependency expression with names. Uses one pass, because a name could itself look like an ID.
     private static string WithNames(Connection connection, string expression)
     {
         return Regex.Replace(

@@ -6,7 +6,7 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Disks that nodes share and that are no resource of the cluster.</summary>
+/// <summary>Implements Get-ClusterAvailableDisk, which lists the shared disks that are not yet cluster resources.</summary>
 [Cmdlet(VerbsCommon.Get, "ClusterAvailableDisk")]
 [OutputType(typeof(ClusterDiskInfo))]
 public sealed class GetClusterAvailableDiskCommand : ClusterObjectCommand
@@ -14,7 +14,9 @@ public sealed class GetClusterAvailableDiskCommand : ClusterObjectCommand
     [Parameter(Position = 0)]
     public override string? Cluster { get; set; }
 
-    /// <summary>PowerShell binds each object of the pipeline both to this and to InputObject.</summary>
+    /// <summary>
+    /// Restricts the result to these disks from Get-Disk. PowerShell binds each piped object to both this parameter and InputObject.
+    /// </summary>
     [Parameter(ValueFromPipeline = true)]
     public PSObject? Disk { get; set; }
 
@@ -36,7 +38,7 @@ public sealed class GetClusterAvailableDiskCommand : ClusterObjectCommand
     private protected override ClusterObject Convert(object? input) =>
         input is not ClusterDiskInfo && NumberOf(Disk) != null && ReferenceEquals(Unwrap(Disk), input) ? Connect(Cluster).Cluster : base.Convert(input);
 
-    /// <summary>What the Storage module's Get-Disk returns is known by its number.</summary>
+    /// <summary>Returns the Number property of a disk object, as from Get-Disk, or null if the object has none.</summary>
     internal static uint? NumberOf(object? disk) =>
         disk != null && PSObject.AsPSObject(disk).Properties["Number"]?.Value is { } value && LanguagePrimitives.TryConvertTo(value, out uint number) ? number : null;
 

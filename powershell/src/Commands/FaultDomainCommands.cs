@@ -71,7 +71,7 @@ public abstract class FaultDomainCommand : CimObjectCommand<ClusterFaultDomain>
 
     private protected override Kind<ClusterFaultDomain> Kind => Kinds.FaultDomain;
 
-    // Children come first, so that a pattern can remove a whole branch.
+    // Returns the fault domains to act on, with children before their parents, so that a wildcard can remove a whole branch.
     private protected override IEnumerable<ClusterFaultDomain> Select(Connection connection, string[]? names) =>
         base.Select(connection, names).Where(domain => GetClusterFaultDomainCommand.HasId(domain, Id)).OrderByDescending(domain => domain.Type);
 }
@@ -92,7 +92,7 @@ public sealed class SetClusterFaultDomainCommand : FaultDomainCommand
     [Parameter(ParameterSetName = ByObject)]
     public string? Description { get; set; }
 
-    /// <summary>Empty: the top.</summary>
+    /// <summary>The name of the new parent fault domain. An empty string moves the fault domain to the top level.</summary>
     [Parameter(ParameterSetName = ByName)]
     [Parameter(ParameterSetName = ByObject)]
     [Alias("Parent")]
@@ -147,7 +147,7 @@ public sealed class SetClusterFaultDomainXMLCommand : CimClusterCommand
         if (text.Length > 0) base.Process();
     }
 
-    // Get-Content gives a file line by line.
+    // Collect the piped XML for EndProcessing, because Get-Content delivers a file line by line.
     private protected override void Process() => text.AppendLine(XML);
 
     private protected override void Process(Connection connection) => Perform(connection, "topology set", ("xml", text.ToString()));

@@ -9,8 +9,7 @@ using System.Management.Automation;
 namespace Microsoft.FailoverClusters.PowerShell;
 
 /// <summary>
-/// Writes a log for each node. Virtual nodes share the log of the library, cluster.log in the state folder, so that each file has
-/// all of it.
+/// Implements Get-ClusterLog, which writes one file per node. Simulated nodes share one log, so every file has the same messages.
 /// </summary>
 [Cmdlet(VerbsCommon.Get, "ClusterLog")]
 [OutputType(typeof(FileInfo))]
@@ -27,7 +26,7 @@ public sealed class GetClusterLogCommand : ClusterObjectCommand
     [Parameter]
     public string? PerformanceHistoryTimeFrame { get; set; }
 
-    /// <summary>Minutes before now.</summary>
+    /// <summary>Restricts the log to this many of the most recent minutes.</summary>
     [Parameter]
     [Alias("Span")]
     public uint TimeSpan { get; set; }

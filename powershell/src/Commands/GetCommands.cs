@@ -6,15 +6,20 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Cmdlets that list objects of one kind: all, or those of -Name, or what belongs to an object from the pipe.</summary>
+/// <summary>
+/// Base class of Get-ClusterNode, Get-ClusterGroup and similar cmdlets, which list objects filtered by -Name or by a piped object.
+/// </summary>
 public abstract class GetObjectsCommand : ClusterObjectCommand
 {
-    private readonly Dictionary<string, ClusterCmdletException?> misses = new(); // by name; null: an input had it
+    // The pending "not found" error for each requested name, or null once the name was found for some piped object.
+    private readonly Dictionary<string, ClusterCmdletException?> misses = new();
 
     [Parameter(Position = 0)]
     public StringCollection? Name { get; set; }
 
-    /// <summary>Writes those of <paramref name="items"/> that -Name asks for; null: all of the cluster.</summary>
+    /// <summary>
+    /// Writes the objects that match -Name, chosen from <paramref name="items"/> or, if that is null, from the whole cluster.
+    /// </summary>
     private protected void Write<T>(Connection connection, Kind<T> kind, IEnumerable<T>? items = null) where T : ClusterObject
     {
         var names = Name?.Cast<string>().ToList();
@@ -30,7 +35,10 @@ public abstract class GetObjectsCommand : ClusterObjectCommand
         foreach (var error in misses.Values.OfType<ClusterCmdletException>()) Fail(error);
     }
 
-    /// <summary>A name is missing only if no input has it: Get-ClusterGroup | Get-ClusterResource NAME.</summary>
+    /// <summary>
+    /// Returns the matches of a name among the objects of one piped input, as in Get-ClusterGroup | Get-ClusterResource NAME. A "not found"
+    /// error is deferred, because a later input may have the name.
+    /// </summary>
     private List<T> SelectInInput<T>(Connection connection, Kind<T> kind, string name) where T : ClusterObject
     {
         ClusterCmdletException? miss = null;

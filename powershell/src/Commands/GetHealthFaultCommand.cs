@@ -4,7 +4,10 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Derives faults from the state of the cluster. Source of their types and thresholds: Microsoft, "Health Service faults".</summary>
+/// <summary>
+/// Implements Get-HealthFault by deriving faults from the cluster's state. The types and thresholds are from Microsoft's page "Health
+/// Service faults".
+/// </summary>
 [Cmdlet(VerbsCommon.Get, "HealthFault", SupportsShouldProcess = true, DefaultParameterSetName = ByCluster)]
 public sealed class GetHealthFaultCommand : ClusterCommand
 {

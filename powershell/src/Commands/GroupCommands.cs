@@ -6,7 +6,7 @@ using static Microsoft.FailoverClusters.NativeHelp.NativeGroupHelp;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Cmdlets that change the state of a clustered role and return it as it is then.</summary>
+/// <summary>Base class of the cmdlets that start, stop or move a group, and then return the updated group.</summary>
 public abstract class GroupStateCommand : ClusterObjectCommand
 {
     private protected const uint IgnoreStatus = 1;
@@ -34,7 +34,8 @@ public abstract class GroupStateCommand : ClusterObjectCommand
             {
                 using var handle = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, group.Key));
                 var goesOn = Win32.CheckStarted(Act(connection, handle));
-                var hasLeft = Goal == Goal.Moved && WaitForMove(connection, handle, Wait); // a move that is complete at once may have come back
+                // Check the outcome even of a move that was not pending, because the group may already be back on its old node.
+                var hasLeft = Goal == Goal.Moved && WaitForMove(connection, handle, Wait);
                 if (Goal != Goal.Moved && goesOn) WaitFor(connection, handle, Goal, Wait);
                 if (Goal != Goal.Offline) connection.FollowRename();
                 var now = One(connection, Kinds.Group, group.Key);
@@ -44,7 +45,7 @@ public abstract class GroupStateCommand : ClusterObjectCommand
         }
     }
 
-    /// <summary>Begins it; returns the code of the library.</summary>
+    /// <summary>Starts the cmdlet's operation on the group, and returns the Win32 result, which may be ERROR_IO_PENDING.</summary>
     private protected abstract uint Act(Connection connection, GroupHandle group);
 }
 
@@ -90,7 +91,7 @@ public sealed class StopClusterGroupCommand : GroupStateCommand
         ClusApi.OfflineClusterGroupEx2(group, IgnoreLocked ? IgnoreStatus : 0, IntPtr.Zero, 0, Reason);
 }
 
-/// <summary>Moves a role to a node, or to the best other one.</summary>
+/// <summary>Base class of the cmdlets that move a group to -Node or, by default, to the best other node.</summary>
 public abstract class MoveGroupCommand : GroupStateCommand
 {
     private const uint IgnoreRule = 0x20;
@@ -109,7 +110,9 @@ public abstract class MoveGroupCommand : GroupStateCommand
 
     private protected virtual string? Why => null;
 
-    /// <summary>A property list with a value for each resource type that has options.</summary>
+    /// <summary>
+    /// The property list that MoveClusterGroupEx2 gets as its input buffer, with move options by resource type. Null if there are none.
+    /// </summary>
     private protected virtual byte[]? Options => null;
 
     private protected override uint Act(Connection connection, GroupHandle group)

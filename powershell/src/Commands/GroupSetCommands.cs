@@ -19,7 +19,7 @@ public sealed class GetClusterGroupSetCommand : CimClusterCommand
         WriteObject(Named(connection, Kinds.GroupSet, Name).Where(set => IsGlobal?.Contains(set.IsGlobal) != false), enumerateCollection: true);
 }
 
-/// <summary>Returns the sets that meet all the conditions that are given.</summary>
+/// <summary>Implements Get-ClusterGroupSetDependency, which returns the group sets that match all given filter parameters.</summary>
 [Cmdlet(VerbsCommon.Get, "ClusterGroupSetDependency")]
 [OutputType(typeof(ClusterGroupSet))]
 public sealed class GetClusterGroupSetDependencyCommand : CimClusterCommand
@@ -50,7 +50,7 @@ public sealed class GetClusterGroupSetDependencyCommand : CimClusterCommand
         WriteObject(sets, enumerateCollection: true);
     }
 
-    // By itself, or through the set that it is in.
+    // Returns the names of the group sets on which a group depends, either directly or through the set that contains it.
     private static HashSet<string> NeededBy(Connection connection, ClusterGroup group)
     {
         using var handle = group.Open(connection);
@@ -59,7 +59,7 @@ public sealed class GetClusterGroupSetDependencyCommand : CimClusterCommand
     }
 }
 
-/// <summary>Cmdlets that make a set. What fails on the way leaves nothing behind.</summary>
+/// <summary>Base class of the cmdlets that create a group set. If adding a group or provider fails, the new set is deleted again.</summary>
 public abstract class NewGroupSetCommand : CimClusterCommand
 {
     private protected void Fill(Connection connection, GroupSetHandle made, string[]? groups, string[]? providers)
@@ -195,7 +195,7 @@ public sealed class RemoveClusterGroupSetCommand : CimObjectCommand<ClusterGroup
         return item;
     }
 
-    /// <summary>The library deletes only a set that is empty.</summary>
+    /// <summary>Deletes a group set. Removes its groups from the set first, because the API deletes only an empty set.</summary>
     internal static void Remove(Connection connection, GroupSetHandle set)
     {
         foreach (var group in set.AskTexts(Control.GetGroups)) RemoveClusterGroupFromSetCommand.TakeOut(connection, group);
@@ -233,7 +233,7 @@ public sealed class RemoveClusterGroupFromSetCommand : GroupSetCommand
     [Parameter(Position = 1, Mandatory = true, ParameterSetName = ByObject)]
     public string? Group { get; set; }
 
-    // The library takes a group out of whichever set it is in.
+    // Removes the group from the set. Checks the membership first, because the API would remove the group from whichever set contains it.
     private protected override void Act(Connection connection, ClusterGroupSet set, GroupSetHandle handle)
     {
         var group = One(connection, Kinds.Group, Group);
@@ -262,7 +262,9 @@ public sealed class AddClusterGroupSetDependencyCommand : GroupSetProviderComman
     private protected override void Act(Connection connection, ClusterGroupSet set, GroupSetHandle handle) =>
         SetProviders(connection, handle, set.ProviderNames.Append(Provider!));
 
-    /// <summary>Only an expression gives a set more than one provider.</summary>
+    /// <summary>
+    /// Replaces the sets on which a group set depends. Uses a dependency expression, the only way to give a set several providers.
+    /// </summary>
     internal static void SetProviders(Connection connection, GroupSetHandle set, IEnumerable<string> names)
     {
         var terms = names.Select(name => $"[{One(connection, Kinds.GroupSet, name).Id}]").Distinct();

@@ -6,14 +6,14 @@ using System.Threading;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Tells an administrator that this module has taken the place of Microsoft's, which has the same name.</summary>
+/// <summary>Warns an administrator that this module hides Microsoft's FailoverClusters module, which has the same name.</summary>
 internal static class HiddenModule
 {
     private static int looked;
 
     /// <summary>
-    /// Warns once in a process, unless the user has chosen a state folder or a configuration. The warning goes to the host:
-    /// -WarningAction must neither swallow it nor turn it into a failure.
+    /// Warns once per process if Microsoft's module is installed too, unless CLUSAPI_STATE_DIR or CLUSAPI_CONFIG is set. Writes directly to
+    /// the host, so that -WarningAction can neither suppress the warning nor make it an error.
     /// </summary>
     internal static void WarnOnce(PSHost host)
     {
@@ -26,7 +26,8 @@ internal static class HiddenModule
 
     private static string Variable(string name) => Environment.GetEnvironmentVariable(name) ?? string.Empty;
 
-    // Path.Combine of .NET Framework would throw at a stray quote in PSModulePath.
+    // Returns the folder of Microsoft's FailoverClusters module, or null. Avoids Path.Combine, which in .NET Framework throws at a stray
+    // quote in PSModulePath.
     private static string? Find() => Variable("PSModulePath").Split(Path.PathSeparator)
         .Append(Environment.SystemDirectory + @"\WindowsPowerShell\v1.0\Modules")
         .Select(modules => modules + Path.DirectorySeparatorChar + "FailoverClusters")

@@ -5,7 +5,7 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Finding objects of one kind, by name, id or pattern.</summary>
+/// <summary>Finds cluster objects of one kind, such as nodes or groups, by name, ID or wildcard.</summary>
 internal sealed class Kind<T> where T : ClusterObject
 {
     private readonly uint notFoundCode;
@@ -13,7 +13,10 @@ internal sealed class Kind<T> where T : ClusterObject
     private readonly Func<Connection, IEnumerable<T>> all;
     private readonly Func<T, bool>? isHidden;
 
-    /// <summary><paramref name="notFoundCode"/> is what the API returns for an unknown name; 0 if the API lacks the kind.</summary>
+    /// <summary>
+    /// Defines how to open and list one kind of cluster object. <paramref name="notFoundCode"/> is the API's error for an unknown name, or
+    /// 0 if the API lacks this kind.
+    /// </summary>
     internal Kind(string noun, uint notFoundCode, Func<Connection, string, T> open, Func<Connection, IEnumerable<T>> all, Func<T, bool>? isHidden = null)
     {
         this.isHidden = isHidden;
@@ -23,10 +26,10 @@ internal sealed class Kind<T> where T : ClusterObject
         this.all = all;
     }
 
-    /// <summary>What messages call it.</summary>
+    /// <summary>The term for this kind of object in error messages, such as "cluster node".</summary>
     internal string Noun { get; }
 
-    /// <summary>The object of this name or id; null when there is none.</summary>
+    /// <summary>Returns the object with this name or ID, or null if there is none.</summary>
     internal T? Find(Connection connection, string name)
     {
         try
@@ -39,25 +42,27 @@ internal sealed class Kind<T> where T : ClusterObject
         }
     }
 
-    /// <summary>The same among these objects only.</summary>
+    /// <summary>Returns a copy of this finder that searches only the given objects instead of the whole cluster.</summary>
     internal Kind<T> Within(IEnumerable<T> items)
     {
         var some = items.ToList();
         return new Kind<T>(Noun, notFoundCode, (_, name) => some.Find(item => item.Equals(name)) ?? throw new Win32Failure(Win32.ResourceNotFound), _ => some);
     }
 
-    /// <summary>Returns the error for a name that no object has.</summary>
     internal ClusterCmdletException NotFound(Connection connection, string name) =>
         Errors.NotFound(Noun, name, connection.Cluster.Label).WithStrictCode(notFoundCode);
 
     internal IEnumerable<T> All(Connection connection) => all(connection).OrderBy(item => item.Label, StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Those that lists and patterns show. The others are found only by name, or through the pipe.</summary>
+    /// <summary>
+    /// Returns the objects that listings and wildcards include. Hidden ones, such as a shared volume's group, need an exact name or the
+    /// pipeline.
+    /// </summary>
     internal IEnumerable<T> Shown(Connection connection) => All(connection).Where(item => isHidden?.Invoke(item) != true);
 
     /// <summary>
-    /// The objects of these names in their order, those of a pattern by name. A name that is there counts as such even when it
-    /// has wildcards in it. One that is not there is reported; a pattern without a match is not.
+    /// Returns the objects that match each name or wildcard pattern in turn. An exact name wins, even if it contains wildcard characters.
+    /// Calls <paramref name="missing"/> for an unknown name, but not for a pattern without matches.
     /// </summary>
     internal IEnumerable<T> Select(Connection connection, IEnumerable<string> names, Action<ClusterCmdletException> missing)
     {
@@ -176,7 +181,9 @@ internal static class Kinds
 
     internal static readonly Kind<ClusterFaultDomain> FaultDomain = Among("fault domain", 0, ClusterFaultDomain.All);
 
-    /// <summary>The pattern that a name is; null if it has no wildcards, or a bracket that is not closed.</summary>
+    /// <summary>
+    /// Parses a name as a wildcard pattern. Returns null if it has no wildcards, or is invalid, as with an unclosed bracket.
+    /// </summary>
     internal static WildcardPattern? Pattern(string name)
     {
         if (!WildcardPattern.ContainsWildcardCharacters(name)) return null;
@@ -192,7 +199,7 @@ internal static class Kinds
         }
     }
 
-    // For objects that the library does not open by name.
+    // Creates a finder that looks names up in the full list, for kinds of object that the API cannot open by name.
     private static Kind<T> Among<T>(string noun, uint notFoundCode, Func<Connection, IEnumerable<T>> all) where T : ClusterObject => new Kind<T>(
         noun, notFoundCode, (connection, name) => all(connection).FirstOrDefault(item => item.Equals(name)) ?? throw new Win32Failure(Win32.ResourceNotFound), all);
 

@@ -4,7 +4,7 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Gives a cluster without an access point a name.</summary>
+/// <summary>Implements New-ClusterNameAccount, which adds a network name to a cluster that has no administrative access point.</summary>
 [Cmdlet(VerbsCommon.New, "ClusterNameAccount", DefaultParameterSetName = Piped)]
 public sealed class NewClusterNameAccountCommand : ClusterObjectCommand
 {
@@ -48,13 +48,13 @@ public sealed class NewClusterNameAccountCommand : ClusterObjectCommand
             ManagementPointType = (int)AdminAccessPoint.ActiveDirectoryAndDns,
             ManagementPointResourceType = (int)ManagementPointNetworkType,
         };
-        // Objects open their cluster by its name to read these. The call can change that name at once.
+        // Read these properties before CreateClusterNameAccount: reading reopens the cluster by name, and that call may rename the cluster.
         var hasAccount = connection.Cluster.AdministrativeAccessPoint is not (AdminAccessPoint.None or AdminAccessPoint.Dns);
         var oldName = OnlineName(connection);
         var status = ClusApi.CreateClusterNameAccount(connection.Handle, ref config, bar.Callback, IntPtr.Zero);
         if (status == Win32.AlreadyExists && hasAccount)
         {
-            // The cmdlet's page says that it has no effect then.
+            // Microsoft documents that the cmdlet does nothing if the cluster already has an account.
             WriteVerbose($"The cluster '{connection.Cluster}' already has a name account.");
             return;
         }
@@ -64,11 +64,11 @@ public sealed class NewClusterNameAccountCommand : ClusterObjectCommand
         if (isRenamed && oldName != null) RestartName(connection, oldName);
     });
 
-    /// <summary>Returns the cluster's name resource, if it is online.</summary>
+    /// <summary>Returns the cluster's core network name resource if it is online, and otherwise null.</summary>
     internal static ClusterResource? OnlineName(Connection connection) => Kinds.Resource.All(connection).FirstOrDefault(
         each => each is { ResourceType.Name: "Network Name" or "Distributed Network Name", State: ClusterResourceState.Online, IsCoreResource: true });
 
-    /// <summary>A new name takes effect when its resource next comes online.</summary>
+    /// <summary>Restarts the network name resource, so that a new name takes effect, and brings its dependents back online.</summary>
     private void RestartName(Connection connection, ClusterResource name)
     {
         using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, name.Key));
@@ -82,7 +82,10 @@ public sealed class NewClusterNameAccountCommand : ClusterObjectCommand
     }
 }
 
-/// <summary>The name of this class is a part of its error IDs, and has no suffix in Microsoft's module.</summary>
+/// <summary>
+/// Implements Remove-ClusterNameAccount. As in Microsoft's module, the class name lacks the suffix "Command", because it appears in error
+/// IDs.
+/// </summary>
 [Cmdlet(VerbsCommon.Remove, "ClusterNameAccount")]
 public sealed class RemoveClusterNameAccount : ClusterObjectCommand
 {

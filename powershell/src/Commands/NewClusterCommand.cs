@@ -19,7 +19,9 @@ public sealed class NewClusterCommand : ClusterCommand
     [Parameter]
     public StringCollection? Node { get; set; }
 
-    /// <summary>Addresses of the cluster, with a prefix (10.0.0.50/16) or without: /24, or /64 for IPv6.</summary>
+    /// <summary>
+    /// The cluster's IP addresses, optionally with a prefix length (10.0.0.50/16). The default length is 24, or 64 for IPv6.
+    /// </summary>
     [Parameter]
     public StringCollection? StaticAddress { get; set; }
 
@@ -51,6 +53,7 @@ public sealed class NewClusterCommand : ClusterCommand
 
     private protected override void Process()
     {
+        // Windows asks for confirmation before it creates a cluster without an access point.
         // Source: github.com/git-cgallagher/ansible-collection-windows, lab notes on Windows Server 2022.
         var asks = AdministrativeAccessPoint == AdminAccessPoint.None && !Force;
         if (asks && !ConfirmedStrictly($"The cluster {Name} will have no administrative access point.")) return;
@@ -88,7 +91,8 @@ public sealed class NewClusterCommand : ClusterCommand
     private void WriteReport(string cluster, List<string[]> issues)
     {
         var time = DateTime.Now;
-        var name = string.Concat(cluster.Take(63).Select(each => char.IsLetterOrDigit(each) || each is '-' or '.' ? each : '_')); // it may be invalid
+        // Make the cluster name safe for a file name, because the user may have given an invalid name.
+        var name = string.Concat(cluster.Take(63).Select(each => char.IsLetterOrDigit(each) || each is '-' or '.' ? each : '_'));
         var file = Path.Combine(DefaultFolders.Reports, $"Create Cluster Wizard {name} on {time:yyyy.MM.dd} At {time:HH.mm.ss}.htm");
         new Report($"Create Cluster {Name}")
             .Table(new[] { "Step", "Object", "Result" }, issues)
@@ -116,7 +120,7 @@ public sealed class NewClusterCommand : ClusterCommand
     }
 }
 
-/// <summary>Memory for structures that point to others; all of it goes together.</summary>
+/// <summary>Allocates unmanaged strings and arrays for API calls. Dispose frees them all at once.</summary>
 internal sealed class NativeMemory : IDisposable
 {
     private readonly List<IntPtr> blocks = new List<IntPtr>();

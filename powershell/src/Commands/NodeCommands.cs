@@ -6,7 +6,7 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Cmdlets that act on nodes; without a name on that of this computer.</summary>
+/// <summary>Base class of the cmdlets that act on cluster nodes. The default node is the local computer.</summary>
 public abstract class NodeCommand : ClusterObjectCommand
 {
     [Parameter(Position = 0)]
@@ -21,7 +21,7 @@ public abstract class NodeCommand : ClusterObjectCommand
         foreach (var node in nodes) Attempt($"{Doing} the node '{node.Name}'", () => Act(used, node));
     }
 
-    /// <summary>Tells whether the node serves no connection afterwards. It may be the one through which the cmdlet has connected.</summary>
+    /// <summary>Whether the cmdlet stops or evicts the node. If so, it needs a connection that does not go through that node.</summary>
     private protected virtual bool EndsConnections => false;
 
     private protected abstract string Doing { get; }
@@ -54,7 +54,7 @@ public sealed class SuspendClusterNodeCommand : NodeCommand
     [Parameter]
     public SwitchParameter AvoidPlacement { get; set; }
 
-    /// <summary>A switch here, not seconds: returns when the node is drained.</summary>
+    /// <summary>Waits until the node is drained. Unlike the -Wait of most cmdlets, this is a switch, not a number of seconds.</summary>
     [Parameter]
     public SwitchParameter Wait { get; set; }
 
@@ -77,7 +77,8 @@ public sealed class SuspendClusterNodeCommand : NodeCommand
         Win32.CheckStarted(ClusApi.PauseClusterNodeEx2(handle, drain ? 1 : 0, drain ? flags : flags & NoPlacement, target ?? NodeHandle.None, Reason));
         if (drain && Wait && Await(connection, handle, Goal.Drained, NoLimit) is { IsHopeless: true } outcome)
         {
-            // For Windows, a drain is complete even if a role does not start on its new node.
+            // Report a failed drain only if groups remain on the node. Windows counts a drain as complete even if a moved group fails to
+            // start.
             if (GroupsOf(connection, node).Count > 0) ReportStay(connection, outcome);
             else WriteWarning(outcome.Cause ?? Win32.Describe(outcome.Code));
         }
@@ -132,7 +133,7 @@ public sealed class RemoveClusterNodeCommand : NodeCommand
     [Parameter]
     public SwitchParameter Force { get; set; }
 
-    /// <summary>Seconds for the clean-up; left out: until it is done.</summary>
+    /// <summary>The time to wait for the evicted node's cleanup, in seconds. By default, there is no limit.</summary>
     [Parameter]
     public int Wait { get; set; } = NoLimit;
 

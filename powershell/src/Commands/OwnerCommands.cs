@@ -52,7 +52,7 @@ public sealed class SetClusterOwnerNodeCommand : ClusterObjectCommand
     [Parameter]
     public string? Group { get; set; }
 
-    /// <summary>For a group the nodes that it prefers, the best first; for a resource all on which it may run.</summary>
+    /// <summary>The preferred owners of a group, in order of preference, or the possible owners of a resource.</summary>
     [Parameter(Mandatory = true, ValueFromRemainingArguments = true)]
     [AllowEmptyCollection]
     public StringCollection? Owners { get; set; }
@@ -74,7 +74,8 @@ public sealed class SetClusterOwnerNodeCommand : ClusterObjectCommand
             {
                 foreach (var name in names) nodes.Add(Win32.Check(ClusApi.OpenClusterNode(connection.Handle, name)));
                 using var handle = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, group.Key));
-                var list = nodes.Select(node => node.DangerousGetHandle()).ToArray(); // open until all is done
+                // The raw handles stay valid, because the finally block closes the nodes only after the call.
+                var list = nodes.Select(node => node.DangerousGetHandle()).ToArray();
                 Win32.Check(ClusApi.SetClusterGroupNodeList(handle, (uint)list.Length, list));
             }
             finally
@@ -83,7 +84,7 @@ public sealed class SetClusterOwnerNodeCommand : ClusterObjectCommand
             }
         });
 
-    // New owners come before old ones go, as the list may not be empty in between.
+    // Replaces a resource's possible owners. Adds the new nodes before removing the old ones, because the list must never be empty.
     private void SetPossible(Connection connection, ClusterResource resource, List<string> names) => Attempt(
         $"setting the possible owners of '{resource.Name}'",
         () =>

@@ -39,7 +39,10 @@ public sealed class GetParameterCommand : ClusterObjectCommand
         Kinds.Pattern(pattern) is { } wildcard ? names.Where(wildcard.IsMatch).ToList() : null;
 }
 
-/// <summary>Sets private properties: one, several in a table, or ClusterParameter objects; those of one object in one call.</summary>
+/// <summary>
+/// Implements Set-ClusterParameter, which sets private properties from -Name, a hash table or piped ClusterParameter objects. The
+/// properties of one object are set in one call.
+/// </summary>
 [Cmdlet(VerbsCommon.Set, "ClusterParameter", DefaultParameterSetName = "NoMultiple")]
 public sealed class SetClusterParameterCommand : ClusterObjectCommand
 {
@@ -80,7 +83,10 @@ public sealed class SetClusterParameterCommand : ClusterObjectCommand
         else if (Unwrap(InputObject) is not ClusterParameter) throw Errors.Argument("Name the parameter to set: -Name and -Value, or -Multiple.");
     }
 
-    /// <summary>Keeps parameters from the pipe until all have come: an address and its mask are valid together only.</summary>
+    /// <summary>
+    /// Returns the cluster object that an input refers to. Also collects piped ClusterParameter objects for EndProcessing, because some
+    /// values, such as an address and its mask, are valid only together.
+    /// </summary>
     private protected override ClusterObject Convert(object? input)
     {
         if (Unwrap(input) is not ClusterParameter parameter) return base.Convert(input);
@@ -120,10 +126,10 @@ public sealed class SetClusterParameterCommand : ClusterObjectCommand
     }
 }
 
-/// <summary>Private properties: those that Get- and Set-ClusterParameter are about.</summary>
+/// <summary>Reads and writes the private properties of cluster objects, which PowerShell calls cluster parameters.</summary>
 internal static class PrivateProperties
 {
-    /// <summary>Returns them in the order of the cluster, with the read-only ones last.</summary>
+    /// <summary>Returns an object's private properties by name, in the API's order, with the read-only ones last.</summary>
     internal static Dictionary<string, Property> Read(IControlled target)
     {
         var properties = new Dictionary<string, Property>(StringComparer.OrdinalIgnoreCase);
@@ -132,7 +138,10 @@ internal static class PrivateProperties
         return properties;
     }
 
-    /// <summary>Sets them all or none; calls <paramref name="stored"/> when they wait until the resource comes online again.</summary>
+    /// <summary>
+    /// Sets private properties atomically. Calls <paramref name="stored"/> if the changes take effect only when the resource next comes
+    /// online.
+    /// </summary>
     internal static void Write(
         IControlled target, IReadOnlyCollection<(string Name, ClusterParameterType Format, object? Value)> changes, Action? stored = null)
     {

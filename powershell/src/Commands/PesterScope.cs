@@ -5,10 +5,13 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Where Pester 5 is in its run. It has no public way to tell, so without its variables there are no scopes.</summary>
+/// <summary>
+/// Finds the running Pester 5 test and its blocks. Pester has no API for this, so the class reads Pester's internal variables, and finds
+/// nothing without them.
+/// </summary>
 internal sealed class PesterScope(PSCmdlet command)
 {
-    /// <summary>The running test, if any, and then the blocks around it.</summary>
+    /// <summary>The running Pester test, if any, followed by its enclosing blocks from the innermost outward.</summary>
     internal List<object> Chain
     {
         get

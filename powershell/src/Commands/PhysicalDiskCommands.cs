@@ -4,7 +4,10 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Cmdlets that are there for disks with BitLocker. Simulated disks have none, so no key is needed.</summary>
+/// <summary>
+/// Base class of the *-ClusterPhysicalDiskResource cmdlets, which exist for BitLocker. Simulated disks are not encrypted, so keys are
+/// ignored.
+/// </summary>
 public abstract class PhysicalDiskCommand : ResourceCommand
 {
     private protected sealed override bool Act(Connection connection, ResourceHandle handle, ClusterResource resource) =>

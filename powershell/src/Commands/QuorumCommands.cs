@@ -18,7 +18,7 @@ public sealed class GetClusterQuorumCommand : ClusterObjectCommand
 [OutputType(typeof(ClusterQuorumSettings))]
 public sealed class SetClusterQuorumCommand : ClusterObjectCommand
 {
-    /// <summary>WitnessRequest::Kind of management/tasks/witness.hpp.</summary>
+    /// <summary>The kinds of quorum witness. Must match WitnessRequest::Kind in management/tasks/witness.hpp.</summary>
     private enum Witness { None, Resource, FileShare, Cloud }
 
     [Parameter]
@@ -45,7 +45,9 @@ public sealed class SetClusterQuorumCommand : ClusterObjectCommand
     [Parameter]
     public string? Endpoint { get; set; }
 
-    /// <summary>Taken and not kept: nobody can read it back from a real cluster either.</summary>
+    /// <summary>
+    /// The storage key of a cloud witness. It is accepted but not stored, because a real cluster does not reveal it either.
+    /// </summary>
     [Parameter]
     public string? AccessKey { get; set; }
 
@@ -73,7 +75,8 @@ public sealed class SetClusterQuorumCommand : ClusterObjectCommand
             : CloudWitness ? (Witness.Cloud, AccountName)
             : (Witness.Resource, One(connection, Kinds.Resource, DiskWitness ?? DiskOnly).Key);
         ClusterGroup Core() => Kinds.Group.All(connection).First(group => group.GroupType == GroupType.Cluster);
-        var firstOwner = CloudWitness ? Core().OwnerNode.Name : null; // A witness that fails moves its group.
+        // Remember the core group's owner for the error message, because a witness that fails to start makes the group move.
+        var firstOwner = CloudWitness ? Core().OwnerNode.Name : null;
         try
         {
             Perform(connection, "witness set", ("kind", (int)kind), ("target", target), ("endpoint", CloudWitness ? Endpoint : null), ("only", DiskOnly != null),

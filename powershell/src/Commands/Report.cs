@@ -6,7 +6,7 @@ using System.Text;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>A page that cmdlets leave behind for people. All text in it is text.</summary>
+/// <summary>Builds the simple HTML reports that cmdlets such as Test-Cluster write. All text is HTML-encoded.</summary>
 internal sealed class Report
 {
     private readonly StringBuilder page = new StringBuilder();

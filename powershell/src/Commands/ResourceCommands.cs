@@ -4,7 +4,7 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Cmdlets that change a resource, or the disk of a shared volume, and return it as it is then.</summary>
+/// <summary>Base class of the cmdlets that change a resource or Cluster Shared Volume, and then return the updated object.</summary>
 public abstract class ResourceCommand : ClusterObjectCommand
 {
     [Parameter(Position = 0)]
@@ -25,7 +25,7 @@ public abstract class ResourceCommand : ClusterObjectCommand
         }
     }
 
-    /// <summary>Does it; returns whether there is something to show.</summary>
+    /// <summary>Performs the cmdlet's operation on one resource. Returns whether the cmdlet should output the updated resource.</summary>
     private protected abstract bool Act(Connection connection, ResourceHandle handle, ClusterResource resource);
 }
 
@@ -183,7 +183,6 @@ public sealed class AddClusterResourceCommand : ClusterObjectCommand
         $"creating resource '{Name}' for the clustered role '{(input as ClusterGroup)?.Label ?? Group}'",
         () => WriteObject(Create(connection, (input as ClusterGroup)?.Key ?? Group ?? throw Errors.NoObject(), Name!, ResourceType!, SeparateMonitor)));
 
-    /// <summary>Makes a resource in the group of this name or id.</summary>
     internal static ClusterResource Create(Connection connection, string group, string name, string type, bool separateMonitor = false)
     {
         using var owner = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, group));
@@ -212,7 +211,7 @@ public sealed class RemoveClusterResourceCommand : ClusterObjectCommand
             Attempt($"removing the cluster resource '{resource.Name}'", () =>
             {
                 using var handle = Win32.Check(ClusApi.OpenClusterResource(connection.Handle, resource.Key));
-                // A refused deletion must not leave the witness offline.
+                // Do not take the quorum resource offline first, because a refused deletion would leave the witness offline.
                 if (resource.IsCoreResource && resource.Equals(new ClusterQuorumSettings(connection).QuorumResource)) Win32.Check(ClusApi.DeleteClusterResourceEx(handle, Reason));
                 else DeleteResource(connection, handle, Reason);
             });

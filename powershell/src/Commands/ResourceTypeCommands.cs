@@ -10,7 +10,7 @@ public sealed class AddClusterResourceTypeCommand : ClusterObjectCommand
     [Parameter(Position = 0, Mandatory = true)]
     public string? Name { get; set; }
 
-    /// <summary>A path on the nodes, so it is not looked for here.</summary>
+    /// <summary>The path of the resource DLL on the nodes. The cmdlet does not check that the file exists.</summary>
     [Parameter(Position = 1, Mandatory = true)]
     public string? Dll { get; set; }
 

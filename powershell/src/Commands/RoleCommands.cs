@@ -5,7 +5,9 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Cmdlets that make a whole role and bring it online. What fails on the way leaves nothing behind.</summary>
+/// <summary>
+/// Base class of the cmdlets that create a role with its resources, and bring it online. A failed creation is rolled back.
+/// </summary>
 public abstract class RoleCommand : ClusterObjectCommand
 {
     [Parameter(Position = 0)]
@@ -16,7 +18,7 @@ public abstract class RoleCommand : ClusterObjectCommand
 
     private protected abstract GroupType Type { get; }
 
-    /// <summary>What is added to the cluster's name when the role has none.</summary>
+    /// <summary>The text that is appended to the cluster's name to form the role's default name.</summary>
     private protected abstract string Suffix { get; }
 
     private protected override void Process(Connection connection, ClusterObject? input)
@@ -32,7 +34,7 @@ public abstract class RoleCommand : ClusterObjectCommand
     private protected virtual (string, object?)[] Arguments(Connection connection) => [];
 }
 
-/// <summary>Makes a role with addresses, a name that needs one of them, disks, and a resource that needs all of these.</summary>
+/// <summary>Base class of the Add-Cluster*Role cmdlets that take IP addresses and disks for the new role.</summary>
 public abstract class AddRoleCommand : RoleCommand
 {
     [Parameter]
@@ -44,7 +46,7 @@ public abstract class AddRoleCommand : RoleCommand
     [Parameter]
     public StringCollection? IgnoreNetwork { get; set; }
 
-    /// <summary>The arguments that only this kind of role has.</summary>
+    /// <summary>The additional creation arguments that are specific to this type of role, such as the service name.</summary>
     private protected virtual (string, object?)[] Details => [];
 
     private protected override (string, object?)[] Arguments(Connection connection) =>
@@ -146,7 +148,10 @@ public sealed class AddClusteriSCSITargetServerRoleCommand : AddRoleCommand
     private protected override string Suffix => "iSCSI";
 }
 
-/// <summary>Its name has the addresses of the nodes, and its shares lie on shared volumes: it takes neither addresses nor disks.</summary>
+/// <summary>
+/// Implements Add-ClusterScaleOutFileServerRole. It takes no addresses or disks, because the role uses the nodes' addresses and Cluster
+/// Shared Volumes.
+/// </summary>
 [Cmdlet(VerbsCommon.Add, "ClusterScaleOutFileServerRole")]
 [OutputType(typeof(ClusterGroup))]
 public sealed class AddClusterScaleOutFileServerRoleCommand : RoleCommand

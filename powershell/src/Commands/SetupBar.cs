@@ -6,8 +6,8 @@ using System.Text.RegularExpressions;
 namespace Microsoft.FailoverClusters.PowerShell;
 
 /// <summary>
-/// Shows the steps of a setup call as a progress bar, which goes when the call is over, and remembers its advice. The
-/// library reports on the thread of the cmdlet.
+/// Shows the phases of a setup call, such as CreateCluster, in a PowerShell progress bar, and collects the call's warnings. The library
+/// invokes the callback on the cmdlet's thread.
 /// </summary>
 internal sealed class SetupBar : IDisposable
 {
@@ -24,13 +24,15 @@ internal sealed class SetupBar : IDisposable
         Callback = Report;
     }
 
-    /// <summary>To be given to the library. It lives as long as this object.</summary>
+    /// <summary>The progress callback to pass to the setup call. This property keeps the delegate from being garbage-collected.</summary>
     internal SetupProgress Callback { get; }
 
-    /// <summary>Warnings without a status, such as those about the voters of a real cluster.</summary>
+    /// <summary>The warning texts that the setup call reported without an error code, such as advice about quorum voters.</summary>
     internal List<string> Advice { get; } = new List<string>();
 
-    /// <summary>The object of the first report: a new name of a cluster, as the library has read it. Null before that.</summary>
+    /// <summary>
+    /// The object name in the first progress report, or null before it. When a cluster gets a name, this is that name as the API parsed it.
+    /// </summary>
     internal string? Subject { get; private set; }
 
     public void Dispose()
@@ -51,7 +53,7 @@ internal sealed class SetupBar : IDisposable
         }
         catch (RuntimeException)
         {
-            // Nothing may leave a callback. After Ctrl+C the call is finished, and then the cmdlet ends.
+            // An exception must not escape into native code. After Ctrl+C, the setup call runs to completion, and then the cmdlet stops.
         }
 
         return 1;

@@ -48,7 +48,8 @@ public sealed class GetClusterSharedVolumeStateCommand : ClusterObjectCommand
 
     private static System.Xml.Linq.XElement[] LostPaths(Connection connection)
     {
-        const uint UnknownOperation = 1; // to the library of 0.4.0
+        // ERROR_INVALID_FUNCTION, which library version 0.4.0 returns because it lacks the request "volume paths".
+        const uint UnknownOperation = 1;
         try
         {
             return [.. TestInterface.Send(connection.Cluster.Address, "volume paths").Elements().SelectMany(each => each.Element("lostOn")!.Elements())];
@@ -137,11 +138,11 @@ public sealed class MoveClusterSharedVolumeCommand : ClusterObjectCommand
     }
 }
 
-/// <summary>Gives the folder of a volume below C:\ClusterStorage another name.</summary>
+/// <summary>Implements Rename-ClusterSharedVolume, which renames a volume's folder in C:\ClusterStorage.</summary>
 [Cmdlet(VerbsCommon.Rename, "ClusterSharedVolume")]
 public sealed class RenameClusterSharedVolumeCommand : ClusterCommand
 {
-    // CLUSTER_SHARED_VOLUME_RENAME_INPUT: how the volume is named, a union that names it, and the new name.
+    // The layout of CLUSTER_SHARED_VOLUME_RENAME_INPUT: an input type, a union that identifies the volume, and the new name.
     private const int ByOffset = 1;
     private const int OffsetAt = 8;
     private const int NameSize = 2 * 260;
@@ -177,7 +178,7 @@ public sealed class RenameClusterSharedVolumeCommand : ClusterCommand
     });
 }
 
-/// <summary>Maintenance of a disk, or of the volume on a shared one.</summary>
+/// <summary>Base class of the cmdlets that switch maintenance mode on or off for a disk or Cluster Shared Volume.</summary>
 public abstract class MaintenanceCommand : ResourceCommand
 {
     private const int PathLength = 260;
@@ -192,7 +193,10 @@ public abstract class MaintenanceCommand : ResourceCommand
         else Win32.Check(handle.Tell(Control.SetMaintenanceMode, flag));
     }
 
-    /// <summary>Sends a code with the name of the volume; all volumes of the disk without -VolumeName.</summary>
+    /// <summary>
+    /// Sends a control code for the named volume of a shared disk, or for each volume if the name is null. The input is
+    /// <paramref name="before"/>, followed by the volume's name.
+    /// </summary>
     private protected static void Tell(ResourceHandle handle, string? volumeName, uint code, params byte[] before)
     {
         foreach (var volume in ClusterSharedVolumeInfo.Read(handle))
@@ -224,7 +228,8 @@ public sealed class SuspendClusterResourceCommand : MaintenanceCommand
 
     private protected override bool Act(Connection connection, ResourceHandle handle, ClusterResource resource)
     {
-        // Microsoft's guide to BitLocker on clusters shows the question for a shared volume. Public scripts suspend other disks unattended.
+        // Ask for confirmation only for a shared volume, as Microsoft's guide to BitLocker on clusters shows. Public scripts suspend other
+        // disks unattended.
         var isShared = ClusterSharedVolume.Is(handle);
         if (!Confirmed(resource.Name, $"Are you sure you want to turn on maintenance for '{resource.Name}'?", Force || !isShared)) return false;
         if (RedirectedAccess && isShared) Tell(handle, VolumeName, Control.DisableDirectIo);

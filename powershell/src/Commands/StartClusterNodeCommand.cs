@@ -5,7 +5,9 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Works while the cluster is stopped, too: the node is then what leads to it.</summary>
+/// <summary>
+/// Implements Start-ClusterNode. It also works while the cluster is stopped, and then finds the cluster by the node's name.
+/// </summary>
 [Cmdlet(VerbsLifecycle.Start, "ClusterNode")]
 [OutputType(typeof(ClusterNode))]
 public sealed class StartClusterNodeCommand : ClusterObjectCommand
@@ -48,7 +50,7 @@ public sealed class StartClusterNodeCommand : ClusterObjectCommand
         }
     }
 
-    /// <summary>Lets a node join a cluster that runs.</summary>
+    /// <summary>Starts a node of a running cluster, and waits until the node has joined.</summary>
     private protected override void Process(Connection connection, ClusterObject? input)
     {
         var node = (ClusterNode)input!;
@@ -72,7 +74,7 @@ public sealed class StartClusterNodeCommand : ClusterObjectCommand
         }
         catch (ClusterCmdletException failure) when (failure.Code == Win32.NodeAlreadyUp)
         {
-            // It waits for the quorum already.
+            // Not an error: the node is already started, and is waiting for quorum.
         }
         catch (ClusterCmdletException failure) when (failure.Code != 0)
         {

@@ -17,12 +17,14 @@ public abstract class StorageSpacesDirectCommand : CimClusterCommand
         WarnOfNoEffect("the settings apply to the whole cluster", "Nodes");
     }
 
-    /// <summary>The node that answers: the one that is named, or this computer, or any that is up.</summary>
+    /// <summary>
+    /// Returns the node name to show in a result: the given node, or else the local node, or else any node that is not down.
+    /// </summary>
     private protected static string Answering(Connection connection, string? node) => node != null
         ? One(connection, Kinds.Node, node).Name
         : (Kinds.Node.Find(connection, Computer.Node) ?? Kinds.Node.All(connection).First(item => item.State != ClusterNodeState.Down)).Name;
 
-    /// <summary>Returns those of these parameters that were given, as numbers.</summary>
+    /// <summary>Returns the name and numeric value of each listed parameter that the caller has specified.</summary>
     private protected (string, object?)[] Numbers(params string[] names) =>
         names.Where(IsGiven).Select(name => (name, (object?)LanguagePrimitives.ConvertTo<ulong>(MyInvocation.BoundParameters[name]))).ToArray();
 }
@@ -96,7 +98,9 @@ public sealed class EnableClusterStorageSpacesDirectCommand : StorageSpacesDirec
     });
 }
 
-/// <summary>The resources stay, as scripts remove them by hand. The pool has no drives then, and goes offline.</summary>
+/// <summary>
+/// Disables Storage Spaces Direct, which takes the storage pool offline. The resources are kept, because scripts remove them explicitly.
+/// </summary>
 [Cmdlet(VerbsLifecycle.Disable, Noun, SupportsShouldProcess = true, ConfirmImpact = ConfirmImpact.High)]
 [Alias("Disable-ClusterS2D")]
 public sealed class DisableClusterStorageSpacesDirectCommand : StorageSpacesDirectCommand
@@ -145,7 +149,9 @@ public sealed class SetClusterStorageSpacesDirectCommand : StorageSpacesDirectCo
         Perform(connection, "s2d set", Numbers(nameof(CacheState), nameof(CacheModeHDD), nameof(CacheModeSSD), nameof(ScmUse))));
 }
 
-/// <summary>There are no drives to mend. What can be wrong is a pool that is not online.</summary>
+/// <summary>
+/// Implements Repair-ClusterStorageSpacesDirect, which only brings the storage pool online. There are no simulated drives to repair.
+/// </summary>
 [Cmdlet(VerbsDiagnostic.Repair, Noun, DefaultParameterSetName = Usual, SupportsShouldProcess = true, ConfirmImpact = ConfirmImpact.High)]
 [Alias("Repair-ClusterS2D")]
 public sealed class RepairClusterStorageSpacesDirectCommand : StorageSpacesDirectCommand

@@ -7,7 +7,7 @@ using System.Xml.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>A test that Test-Cluster knows.</summary>
+/// <summary>Describes one validation test, as Test-Cluster -List returns it.</summary>
 public sealed class ClusterTestInfo
 {
     internal ClusterTestInfo(XElement test) => (Category, DisplayName, Description) = (test.Member("category")!, test.Member("name")!, test.Member("description")!);
@@ -21,7 +21,6 @@ public sealed class ClusterTestInfo
     public override string ToString() => DisplayName;
 }
 
-/// <summary>Validates computers or a cluster, and writes a report.</summary>
 [Cmdlet(VerbsDiagnostic.Test, "Cluster", SupportsShouldProcess = true)]
 [OutputType(typeof(FileInfo), typeof(ClusterTestInfo))]
 public sealed class TestClusterCommand : ClusterCommand
@@ -86,7 +85,9 @@ public sealed class TestClusterCommand : ClusterCommand
         WriteObject(file);
     }
 
-    /// <summary>Also reads the objects of Get-Disk and Get-StoragePool.</summary>
+    /// <summary>
+    /// Converts the values of -Disk or -Pool to identifiers. Each value is a name, or an object from Get-Disk or Get-StoragePool.
+    /// </summary>
     private static StringCollection NamesOf(object[]? storage)
     {
         string[] members = ["Guid", "Signature", "FriendlyName"];

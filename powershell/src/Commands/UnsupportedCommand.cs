@@ -3,15 +3,17 @@ using System.Management.Automation;
 namespace Microsoft.FailoverClusters.PowerShell;
 
 /// <summary>
-/// Cmdlets without a meaning for virtual clusters. They have their parameters and fail with a clear error, so that a script that
-/// silences errors goes on as it does where a feature is missing.
+/// Base class of the cmdlets that are not simulated. They accept Windows' parameters, and write a NotSupported error, so that a script that
+/// ignores errors continues as if a feature were missing.
 /// </summary>
 public abstract class UnsupportedCommand : ClusterCommand
 {
     private protected override void Process() => throw Errors.NotSupported(CommandName);
 }
 
-/// <summary>The same for those that are made from WMI classes on a real cluster.</summary>
+/// <summary>
+/// Base class of the unsupported cmdlets that have WMI-style parameters, such as -CimSession. They write a NotSupported error.
+/// </summary>
 public abstract class UnsupportedCimCommand : CimClusterCommand
 {
     private protected override void Process() => throw Errors.NotSupported(CommandName);

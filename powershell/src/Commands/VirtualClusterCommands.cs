@@ -2,7 +2,7 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-// Faults for tests. No real cluster has these cmdlets; their nouns begin with Virtual, so that nobody takes them for such.
+// The cmdlets in this file inject failures for tests. Windows does not have them, so their nouns begin with "Virtual".
 
 [Cmdlet(VerbsLifecycle.Stop, "VirtualClusterNode")]
 [OutputType(typeof(ClusterNode))]
@@ -18,7 +18,7 @@ public sealed class StartVirtualClusterNodeCommand : VirtualNodeCommand
     private protected override string State => "up";
 }
 
-/// <summary>Loses a node in one moment, with what runs there, or brings it back.</summary>
+/// <summary>Base class of the test cmdlets that simulate the sudden failure of a node, or restart a failed node.</summary>
 public abstract class VirtualNodeCommand : ClusterCommand
 {
     [Parameter(Position = 0, Mandatory = true, ValueFromPipeline = true, ValueFromPipelineByPropertyName = true)]
@@ -39,14 +39,14 @@ public abstract class VirtualNodeCommand : ClusterCommand
             {
                 var cluster = Cluster ?? (Computer.IsNode(name) ? name : null);
                 TestInterface.Request(cluster, "node " + State, ("node", name));
-                // The last node takes the quorum away, and with it everything that could be shown.
+                // Output the node only if the cluster is still reachable, because the node's failure may have cost the quorum.
                 if (TryConnect(cluster) is { } connection && Kinds.Node.Find(connection, name) is { } node) WriteObject(node);
             });
         }
     }
 }
 
-/// <summary>Takes the quorum away: as many nodes are lost at once as it takes for the cluster to stop.</summary>
+/// <summary>Simulates quorum loss by failing enough nodes at the same moment.</summary>
 [Cmdlet(VerbsSecurity.Block, "VirtualClusterQuorum")]
 public sealed class BlockVirtualClusterQuorumCommand : ClusterCommand
 {
@@ -56,7 +56,7 @@ public sealed class BlockVirtualClusterQuorumCommand : ClusterCommand
     private protected override void Process() => TestInterface.Request(Cluster, "quorum cut");
 }
 
-/// <summary>Brings all nodes back.</summary>
+/// <summary>Restores quorum by starting all nodes that are down.</summary>
 [Cmdlet(VerbsSecurity.Unblock, "VirtualClusterQuorum")]
 public sealed class UnblockVirtualClusterQuorumCommand : ClusterCommand
 {
@@ -66,7 +66,7 @@ public sealed class UnblockVirtualClusterQuorumCommand : ClusterCommand
     private protected override void Process() => TestInterface.Request(Cluster, "quorum restore");
 }
 
-/// <summary>Cuts nodes off from the others. The side without quorum stops.</summary>
+/// <summary>Simulates a network partition that cuts the given nodes off from the others. The side without quorum stops.</summary>
 [Cmdlet(VerbsCommon.Split, "VirtualCluster")]
 public sealed class SplitVirtualClusterCommand : ClusterCommand
 {
@@ -79,7 +79,7 @@ public sealed class SplitVirtualClusterCommand : ClusterCommand
     private protected override void Process() => TestInterface.Request(Cluster, "cluster split", ("nodes", Node));
 }
 
-/// <summary>Ends a split.</summary>
+/// <summary>Ends the simulated network partition that Split-VirtualCluster has created.</summary>
 [Cmdlet(VerbsCommon.Join, "VirtualCluster")]
 public sealed class JoinVirtualClusterCommand : ClusterCommand
 {

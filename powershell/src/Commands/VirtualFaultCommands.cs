@@ -5,7 +5,10 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>The stored faults of docs/guides/fault-injection.md. They need no quorum, and those of a create no cluster.</summary>
+/// <summary>
+/// Base class of the cmdlets that add, list and remove injected faults (docs/guides/fault-injection.md). They work without quorum. Faults
+/// for CreateCluster can be added before the cluster exists.
+/// </summary>
 public abstract class VirtualFaultCommand : ClusterCommand
 {
     private protected const string Noun = "VirtualClusterFault";
@@ -15,7 +18,9 @@ public abstract class VirtualFaultCommand : ClusterCommand
 
     private protected override bool WorksFromAnywhere => true;
 
-    /// <summary>Waits for what a network that goes down or comes back does to the roles.</summary>
+    /// <summary>
+    /// Waits until all groups are stable, as after a network fault was added or removed. The polling triggers no injected faults.
+    /// </summary>
     private protected void Settle()
     {
         TestInterface.Request(Cluster, "fault bypass", ("calls", "reads"));
@@ -64,7 +69,7 @@ public sealed class AddVirtualClusterFaultCommand : VirtualFaultCommand
     [Parameter(ParameterSetName = nameof(Function))]
     public string? ObjectName { get; set; }
 
-    /// <summary>A number, or a name such as CLUSCTL_GROUP_GET_ID.</summary>
+    /// <summary>Restricts the fault to this control code, given as a number or as a name such as CLUSCTL_GROUP_GET_ID.</summary>
     [Parameter(ParameterSetName = nameof(Function))]
     public string? ControlCode { get; set; }
 
@@ -84,7 +89,7 @@ public sealed class AddVirtualClusterFaultCommand : VirtualFaultCommand
     [ValidateSet("Start", "Stop", "Terminate", "Health", "Migrate", "Lock", "Create", "Path", "Return")]
     public string? At { get; set; }
 
-    /// <summary>A number, or a name such as ERROR_TIMEOUT.</summary>
+    /// <summary>The Win32 error to inject, given as a number or as a name such as ERROR_TIMEOUT.</summary>
     [Parameter]
     public string? ErrorCode { get; set; }
 
@@ -136,7 +141,7 @@ public sealed class AddVirtualClusterFaultCommand : VirtualFaultCommand
             ("code", ControlCode),
             ("nth", IsGiven(nameof(Nth)) ? Nth : null),
             ("nodes", nodes)).Member("number");
-        // Another program may have used it up by now.
+        // Output the new fault only if it is still listed, because another program may already have triggered it for the last time.
         WriteObject(VirtualClusterFault.All(cluster).Where(fault => Word(fault.Number) == number), enumerateCollection: true);
         if (Wait) Settle();
     }

@@ -5,7 +5,7 @@ using System.Xml.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Describes a cluster as a file of docs/guides/cluster-files.md.</summary>
+/// <summary>Exports a cluster's configuration as a JSON cluster file (docs/guides/cluster-files.md).</summary>
 [Cmdlet(VerbsData.Export, "VirtualCluster")]
 [OutputType(typeof(string), typeof(FileInfo))]
 public sealed class ExportVirtualClusterCommand : ClusterCommand
@@ -30,7 +30,7 @@ public sealed class ExportVirtualClusterCommand : ClusterCommand
     }
 }
 
-/// <summary>Makes the cluster of such a file, or changes it until it is as the file says.</summary>
+/// <summary>Creates the cluster that a JSON cluster file describes, or updates an existing cluster to match the file.</summary>
 [Cmdlet(VerbsData.Import, "VirtualCluster", SupportsShouldProcess = true)]
 [OutputType(typeof(VirtualClusterChange))]
 public sealed class ImportVirtualClusterCommand : ClusterCommand
@@ -51,13 +51,13 @@ public sealed class ImportVirtualClusterCommand : ClusterCommand
             command.Add("--dry-run");
         }
 
-        // Without -Cluster the file names the cluster, not this computer.
+        // Without -Cluster, the name in the file selects the cluster. Unlike other cmdlets, do not default to the local cluster.
         var changes = Json.Read(Clusctl.Call(Cluster, command, new[] { file }, WriteWarning));
         foreach (var change in changes.Elements()) WriteObject(new VirtualClusterChange(change));
     }
 }
 
-/// <summary>One difference between a file and its cluster.</summary>
+/// <summary>One change that Import-VirtualCluster makes, or previews, so that a cluster matches a cluster file.</summary>
 public sealed class VirtualClusterChange
 {
     internal VirtualClusterChange(XElement json)
@@ -68,7 +68,7 @@ public sealed class VirtualClusterChange
         Detail = json.Member("detail");
     }
 
-    /// <summary>add, change or remove.</summary>
+    /// <summary>The kind of change: "add", "change" or "remove".</summary>
     public string? Action { get; }
 
     public string? Kind { get; }

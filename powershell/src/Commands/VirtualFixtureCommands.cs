@@ -8,10 +8,10 @@ using Clusapi.Testing;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>A cluster for one Pester test. It is the TestCluster of the NuGet package.</summary>
+/// <summary>Base class of the cmdlets that create and remove a temporary cluster, a <see cref="TestCluster"/>, for a Pester test.</summary>
 /// <remarks>
-/// A fixture belongs to the test or block that creates it. One within that block suspends it until that is removed.
-/// The inner entry stays until its test or block is over, so that a Remove too many never reaches the outer fixture.
+/// A fixture belongs to the test or block that creates it. A nested fixture suspends the outer one until the nested one is removed.
+/// The nested entry stays on the stack until its test or block ends, so that an extra Remove never removes the outer fixture.
 /// </remarks>
 public abstract class VirtualFixtureCommand : ClusterCommand
 {
@@ -19,7 +19,7 @@ public abstract class VirtualFixtureCommand : ClusterCommand
 
     private const string Variable = "global:__VirtualClusterFixture";
 
-    // Of this runspace, with the innermost on top.
+    // The stack of this runspace's nested test fixtures, with the innermost on top.
     private Stack<Entry> Entries
     {
         get
@@ -35,7 +35,8 @@ public abstract class VirtualFixtureCommand : ClusterCommand
         var scopes = new PesterScope(this).Chain;
         while (Entries.Count > 0 && !(Entries.Peek().IsOpen && scopes.Skip(1).Contains(Entries.Peek().Scope))) DropForgotten();
 
-        // A command for a simulated node must not reach a real computer.
+        // Import the module that redirects cmdlets such as Restart-Computer to simulated nodes, so that the test cannot reach a real
+        // computer.
         InvokeCommand.InvokeScript("Import-Module $args[0] -Global -Verbose:$false -ErrorAction Stop",
             System.IO.Path.Combine(Library.Folder, "FailoverClusters.Computer.psd1"));
         var entry = new Entry(scopes.FirstOrDefault(), Entries.FirstOrDefault()?.Cluster);
@@ -54,7 +55,8 @@ public abstract class VirtualFixtureCommand : ClusterCommand
             throw;
         }
 
-        _ = InvokeCommand.GetCommand("Out-Null", CommandTypes.Cmdlet); // Any lookup sets $env:TEMP: see LookupListener.
+        // Force a command lookup, which makes LookupListener point $env:TEMP and similar variables to the new fixture's folders.
+        _ = InvokeCommand.GetCommand("Out-Null", CommandTypes.Cmdlet);
         WriteWarnings(entry);
         WriteObject(entry.Cluster);
     }
@@ -73,7 +75,8 @@ public abstract class VirtualFixtureCommand : ClusterCommand
         WriteWarnings(entry);
     }
 
-    // Its warnings must not fail the test that comes after it.
+    // Pops the innermost fixture, and disposes it with a warning if its test forgot to. That fixture's FailOnWarnings is ignored, so that
+    // it cannot fail the next test.
     private void DropForgotten()
     {
         var entry = Entries.Pop();
@@ -100,10 +103,10 @@ public abstract class VirtualFixtureCommand : ClusterCommand
 
         internal TestCluster? Outer => outer;
 
-        /// <summary>Null if it could not be created.</summary>
+        /// <summary>The fixture's cluster, or null if its creation failed.</summary>
         internal TestCluster? Cluster { get; set; }
 
-        /// <summary>A cmdlet can write warnings only while it runs.</summary>
+        /// <summary>The fixture's warnings, queued until a fixture cmdlet runs, because only a running cmdlet can write warnings.</summary>
         internal Queue<string> Warnings { get; } = new();
 
         internal Queue<string> Reports { get; } = new();
@@ -146,7 +149,7 @@ public sealed class NewVirtualClusterFixtureCommand : VirtualFixtureCommand
     public string? Path { get; set; }
 
     [Parameter]
-    [Alias("Computer")] // Scripts may have abbreviated it before there was -Computers.
+    [Alias("Computer")] // Keeps the abbreviation -Computer working, which the later parameter -Computers made ambiguous.
     public string? ComputerName { get; set; }
 
     [Parameter]
@@ -194,7 +197,7 @@ public sealed class NewVirtualClusterFixtureCommand : VirtualFixtureCommand
         }
         catch (Exception error) when (error is ClusctlException or Win32Exception or ArgumentException or InvalidOperationException)
         {
-            // The test must not go on with the user's own clusters.
+            // Make the error terminating. Otherwise the test would continue without a fixture, and act on the user's own clusters.
             ThrowTerminatingError(new ErrorRecord(error, CommandName, ErrorCategory.InvalidOperation, null));
         }
     }

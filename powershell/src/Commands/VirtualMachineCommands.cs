@@ -5,8 +5,8 @@ using System.Management.Automation;
 namespace Microsoft.FailoverClusters.PowerShell;
 
 /// <summary>
-/// Makes a group with the two resources of a virtual machine. Nothing runs in it, which is enough for scripts that list, move
-/// and drain.
+/// Implements Add-ClusterVirtualMachineRole, which creates a group with a virtual machine's two resources. No machine really runs, but
+/// scripts can list, move and drain the role.
 /// </summary>
 [Cmdlet(VerbsCommon.Add, "ClusterVirtualMachineRole")]
 [OutputType(typeof(ClusterGroup))]
@@ -40,7 +40,10 @@ public sealed class AddClusterVirtualMachineRoleCommand : ClusterObjectCommand
     }
 }
 
-/// <summary>A simulated machine has no files that could have changed, so its configuration is returned as it is.</summary>
+/// <summary>
+/// Implements Update-ClusterVirtualMachineConfiguration. A simulated machine has no files to re-read, so the cmdlet returns the
+/// configuration resource unchanged.
+/// </summary>
 [Cmdlet(VerbsData.Update, "ClusterVirtualMachineConfiguration")]
 [OutputType(typeof(ClusterResource))]
 public sealed class UpdateClusterVirtualMachineConfigurationCommand : ClusterObjectCommand

@@ -4,13 +4,18 @@ using System.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-// Waiting, and the steps of cmdlets that have to wait before they can go on.
+// This part of the class has the helpers that wait for pending cluster operations.
 public abstract partial class ClusterCommand
 {
-    /// <summary>Waits until something is done, at most so many seconds; 0 looks once. Returns whether it is done.</summary>
+    /// <summary>
+    /// Polls until <paramref name="done"/> returns true, and returns false on timeout. With 0 seconds, it checks only once.
+    /// </summary>
     private protected bool WaitUntil(int seconds, Func<bool> done) => Poll.Until(done, seconds == NoLimit ? null : seconds, stopped.WaitHandle);
 
-    /// <summary>Waits until a role or a resource has reached its goal or never will, and rests. Warns if it never will.</summary>
+    /// <summary>
+    /// Waits until a group or resource is stable in the goal state, or cannot reach it. A failure is a warning, but in strict mode an error
+    /// for Start-ClusterGroup and Start-ClusterResource.
+    /// </summary>
     private protected void WaitFor(Connection connection, ObjectHandle handle, Goal goal, int seconds)
     {
         var outcome = Await(connection, handle, goal, seconds, rests: true);
@@ -24,7 +29,7 @@ public abstract partial class ClusterCommand
         WriteWarning(cause);
     }
 
-    /// <summary>Returns false if the role has stayed on its node, which it reports.</summary>
+    /// <summary>Waits for a group's move. If the move fails, throws, or warns and returns false. A timeout returns true.</summary>
     private protected bool WaitForMove(Connection connection, GroupHandle group, int seconds)
     {
         if (Await(connection, group, Goal.Moved, seconds) is not { IsHopeless: true } outcome) return true;
@@ -32,7 +37,9 @@ public abstract partial class ClusterCommand
         return false;
     }
 
-    /// <summary>Warns if a role has settled on another node than the one that was asked for, if any.</summary>
+    /// <summary>
+    /// Warns if a group has ended up on a node other than the requested one. Does nothing if <paramref name="node"/> is null.
+    /// </summary>
     private protected void WarnOfOtherOwner(Connection connection, ClusterGroup group, string? node)
     {
         if (node is null) return;
@@ -42,7 +49,10 @@ public abstract partial class ClusterCommand
 
     private protected virtual void ReportFailedMove(Connection connection, GroupHandle group, Outcome outcome) => ReportStay(connection, outcome);
 
-    /// <summary>Waits by management/tasks/waiting.hpp.</summary>
+    /// <summary>
+    /// Waits until a cluster object reaches the goal state, fails to, or the time is up, and returns the outcome. With
+    /// <paramref name="rests"/>, also waits until nothing is pending.
+    /// </summary>
     private protected Outcome Await(Connection connection, ObjectHandle handle, Goal goal, int seconds, bool rests = false)
     {
         var reply = new ClusterTask(connection, this).Run(
@@ -52,7 +62,10 @@ public abstract partial class ClusterCommand
         return new Outcome((uint)reply.Element("code"), reply.Member("cause") is { Length: > 0 } cause ? cause : null);
     }
 
-    /// <summary>Tells that a role has not left its node. Windows fails the cmdlet, but released tests expect it to return.</summary>
+    /// <summary>
+    /// Reports that a move or drain has left a group on its node. As on Windows, this throws in strict mode and in a real cluster.
+    /// Otherwise it only warns, because older tests expect the cmdlet to return.
+    /// </summary>
     private protected void ReportStay(Connection connection, Outcome outcome)
     {
         if (StrictMode.SelectsFor("incomplete-move", connection.Cluster.Name)) throw outcome.AsFailure();
@@ -60,7 +73,7 @@ public abstract partial class ClusterCommand
         WriteWarning($"{outcome.Cause ?? Win32.Describe(outcome.Code)} On Windows, and in strict mode, this is an error.");
     }
 
-    /// <summary>Waits until these roles rest, or are gone, or the cluster has stopped.</summary>
+    /// <summary>Waits until each group is stable or deleted, or the cluster has stopped.</summary>
     private protected void WaitForGroups(Connection connection, IEnumerable<ClusterGroup> groups, int seconds)
     {
         var left = groups.Select(group => group.Key).ToList();
@@ -71,11 +84,16 @@ public abstract partial class ClusterCommand
         });
     }
 
-    /// <summary>The ids of the roles that are busy before a cmdlet acts, and that it therefore does not wait for.</summary>
+    /// <summary>
+    /// Returns the IDs of the groups that are pending, moving or about to restart. A cmdlet records these before it acts, to avoid waiting
+    /// for them.
+    /// </summary>
     private protected static HashSet<string> Unsettled(Connection? connection) => new HashSet<string>(
         connection?.List(Listed.Groups).Select(group => group.Id).Where(id => !Rests(connection, id)) ?? Enumerable.Empty<string>());
 
-    /// <summary>Begins to stop the roles of a cluster that has just started. Its own groups and its storage go on.</summary>
+    /// <summary>
+    /// Begins to take the roles offline after a cluster start with -IgnorePersistentState. The core and storage groups stay online.
+    /// </summary>
     private protected void StopRoles(Connection connection)
     {
         const uint ignoreLock = 1;
@@ -99,7 +117,7 @@ public abstract partial class ClusterCommand
         if (Win32.CheckStarted(ClusApi.OfflineClusterResourceEx2(resource, 0, IntPtr.Zero, 0, reason))) WaitFor(connection, resource, Goal.Offline, NoLimit);
     }
 
-    /// <summary>The library deletes only what is offline.</summary>
+    /// <summary>Takes a resource offline and then deletes it, because the API deletes only offline resources.</summary>
     private protected void DeleteResource(Connection connection, ResourceHandle resource, string? reason = null)
     {
         TakeOffline(connection, resource, reason);

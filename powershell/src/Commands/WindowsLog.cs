@@ -8,8 +8,8 @@ using System.Text.RegularExpressions;
 namespace Microsoft.FailoverClusters.PowerShell;
 
 /// <summary>
-/// Gives the library's log the encoding, section titles and line format of a Windows cluster log, so that a parser can read it.
-/// The messages and the columns of the sections are our own.
+/// Converts the simulation's log to the encoding, section titles and line format of a Windows cluster log, so that log parsers can read it.
+/// The messages and the columns of the sections differ from Windows.
 /// </summary>
 internal static class WindowsLog
 {
@@ -18,7 +18,10 @@ internal static class WindowsLog
     internal static void Save(string path, IEnumerable<string> lines) =>
         File.WriteAllText(path, string.Concat(lines.Select(line => line + "\r\n")), Encoding.Unicode);
 
-    /// <summary>Without a connection, it omits the state of the cluster.</summary>
+    /// <summary>
+    /// Returns the log's lines in Windows' format, preceded by a summary of the cluster's state unless <paramref name="connection"/> is
+    /// null.
+    /// </summary>
     internal static IEnumerable<string> Lines(Connection? connection, IEnumerable<string> log) =>
         [.. connection is null ? [] : State(connection), "[=== Cluster Logs ===]", .. log.Select(line => OwnLine.Replace(line, Prefix))];
 
@@ -33,7 +36,8 @@ internal static class WindowsLog
 
     private static IEnumerable<string> Section(string title, string columns, IEnumerable<string> rows) => [$"[=== {title} ===]", columns, .. rows, ""];
 
-    // The library logs no thread.
+    // Formats the start of a log line as Windows does: process, thread, time and level. The thread ID is always 0, as the source log has
+    // none.
     private static string Prefix(Match line)
     {
         var process = long.Parse(line.Groups["process"].Value, CultureInfo.InvariantCulture);

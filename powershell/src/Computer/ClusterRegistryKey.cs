@@ -7,7 +7,10 @@ using System.Xml.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
-/// <summary>A key of the local simulated computer, in HKLM\Cluster or among its facts, with the reading members of a RegistryKey.</summary>
+/// <summary>
+/// A read-only stand-in for RegistryKey on a simulated computer. It covers HKLM\Cluster, and the keys for the computer's name, Windows
+/// version and cluster service.
+/// </summary>
 public sealed class ClusterRegistryKey
 {
     internal const string Machine = "HKEY_LOCAL_MACHINE";
@@ -17,7 +20,7 @@ public sealed class ClusterRegistryKey
     private static readonly ConditionalWeakTable<object, Dictionary<string, ClusterRegistryKey?>> OpenedBy = new();
 
     private readonly SimulatedComputer? computer;
-    private readonly string[] path; // below HKLM
+    private readonly string[] path; // the components of the key's path below HKLM
 
     private ClusterRegistryKey(SimulatedComputer? computer, string[] path) => (this.computer, this.path) = (computer, path);
 
@@ -29,7 +32,7 @@ public sealed class ClusterRegistryKey
 
     public int ValueCount => GetValueNames().Length;
 
-    /// <summary>The values, with the name that PowerShell gives to the default value.</summary>
+    /// <summary>The key's registry values. The default value is named "(default)", as in PowerShell.</summary>
     internal (string Name, object Value)[] Values => !IsInHive
         ? FactKeys().Where(each => each.Below.Length == 0).SelectMany(each => each.Key.Elements()).Select(each => (NameOf(each), ValueOf(each))).ToArray()
         : Read("values", ("list", true)).Select(each => (each.Member("name") is { Length: > 0 } name ? name : "(default)", Decode(each))).ToArray();
@@ -62,13 +65,16 @@ public sealed class ClusterRegistryKey
 
     public override string ToString() => Name;
 
-    /// <summary>PowerShell asks for a path and its parents many times, so the answers hold for one call of a cmdlet.</summary>
+    /// <summary>
+    /// Returns the key at a provider path, or null. Results are cached for one cmdlet call, because PowerShell asks for a path and its
+    /// parents many times.
+    /// </summary>
     internal static ClusterRegistryKey? Open(string providerPath)
     {
         var names = providerPath.Split(['\\', '/'], StringSplitOptions.RemoveEmptyEntries);
         if (names.FirstOrDefault()?.ToUpperInvariant() is var hive and not (Machine or "HKLM"))
         {
-            // To expand a wildcard, PowerShell also tries paths without their hive.
+            // Record other hives as not simulated, but ignore paths without a hive, which PowerShell tries while expanding a wildcard.
             return hive?.StartsWith("HK", StringComparison.Ordinal) == true ? NotSimulated() : null;
         }
 
@@ -76,7 +82,7 @@ public sealed class ClusterRegistryKey
         var opened = Startup.RunningScript.Cmdlet is { MyInvocation.ExpectingInput: false } cmdlet ? OpenedBy.GetOrCreateValue(cmdlet) : [];
         if (opened.TryGetValue(below, out var key)) return key;
 
-        // The connection keeps the state folder open between the reads.
+        // Do all reads below inside one ConnectAs call, so that the library opens the simulation's database only once.
         Library.Prepare();
         return opened[below] = TestInterface.ConnectAs(string.Empty, () =>
         {
@@ -109,12 +115,14 @@ public sealed class ClusterRegistryKey
         };
     }
 
-    // The reader of JSON puts a name that XML does not allow into an attribute.
+    // Returns the name of a JSON member. The JSON reader stores a name that is not valid in XML in the attribute "item".
     private static string NameOf(XElement member) => member.Attribute("item")?.Value ?? member.Name.LocalName;
 
     private static object ValueOf(XElement member) => member.Attribute("type")?.Value == "number" ? (int)member : member.Value;
 
-    /// <summary>Returns the keys with facts at or below this one, each with the rest of its path.</summary>
+    /// <summary>
+    /// Returns the simulated registry keys outside HKLM\Cluster that are at or below this key, each with its path relative to this key.
+    /// </summary>
     private IEnumerable<(XElement Key, string[] Below)> FactKeys() =>
         from key in computer?.Facts("registry") ?? []
         let names = NameOf(key).Split('\\')

@@ -7,7 +7,10 @@ using System.Management.Automation.Provider;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
-/// <summary>The read-only drive HKLM: of Linux. On Windows, the system's provider sees HKLM\Cluster through `clusctl run --as`.</summary>
+/// <summary>
+/// The PowerShell provider of a read-only HKLM: drive on Linux. Windows needs none, because `clusctl run --as` makes HKLM\Cluster visible
+/// to the built-in provider.
+/// </summary>
 [CmdletProvider("ClusterRegistry", ProviderCapabilities.None)]
 public sealed class ClusterRegistryProvider : NavigationCmdletProvider, IPropertyCmdletProvider
 {
@@ -41,8 +44,8 @@ public sealed class ClusterRegistryProvider : NavigationCmdletProvider, IPropert
     public object? ClearPropertyDynamicParameters(string path, Collection<string> propertyToClear) => null;
 
     /// <summary>
-    /// Adds this provider again as Microsoft.PowerShell.Core\Registry, for paths that begin with Registry::. A second class would
-    /// also load on Windows, and make that name ambiguous, so this uses internals of PowerShell.
+    /// On Linux, also registers this provider as Microsoft.PowerShell.Core\Registry, for paths that begin with Registry::. Uses
+    /// PowerShell's internals, because a second provider class would load on Windows too, and make that name ambiguous.
     /// </summary>
     internal static void AddUnderWindowsName(SessionState state)
     {
@@ -69,7 +72,7 @@ public sealed class ClusterRegistryProvider : NavigationCmdletProvider, IPropert
 
     protected override void GetChildItems(string path, bool recurse, uint depth)
     {
-        // The connection keeps the state folder open between the many reads.
+        // Read all subkeys inside one ConnectAs call, so that the library opens the simulation's database only once.
         var found = TestInterface.ConnectAs(string.Empty, () => Subkeys(Open(path), path, recurse ? depth : 0).ToList());
         foreach (var each in found) WriteItemObject(each.Key, each.Path, isContainer: true);
     }
@@ -83,7 +86,7 @@ public sealed class ClusterRegistryProvider : NavigationCmdletProvider, IPropert
 
     protected override void RemoveItem(string path, bool recurse) => Refuse(path);
 
-    // PowerShell shows a number with the highest bit set as unsigned.
+    // Converts a negative DWORD or QWORD to an unsigned number, as PowerShell's own registry provider does.
     private static object AsProperty(object value) => value switch
     {
         int number when number < 0 => unchecked((uint)number),

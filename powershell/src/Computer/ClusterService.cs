@@ -10,7 +10,10 @@ using System.Xml.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
-/// <summary>ClusSvc or the service of a role, with the members of a ServiceController. It keeps its status until <see cref="Refresh"/>.</summary>
+/// <summary>
+/// A stand-in for ServiceController, for ClusSvc or a role's service on a simulated computer. Its status is a snapshot that
+/// <see cref="Refresh"/> updates.
+/// </summary>
 public sealed class ClusterService
 {
     internal const string Key = "ClusSvc";
@@ -86,7 +89,9 @@ public sealed class ClusterService
 
     public override string ToString() => Fact("name");
 
-    /// <summary>Returns whether a piece of a script has the name of one of these services, or a pattern for the cluster service.</summary>
+    /// <summary>
+    /// Returns whether script text mentions one of these services by name or display name, or has a wildcard such as clus*.
+    /// </summary>
     internal static bool IsNamedIn(string? text, IEnumerable<ClusterService> services) => services
         .SelectMany(each => new[] { each.Name, each.DisplayName }).Append(Key).Select(Regex.Escape).Append(@"clus\w*[*%]")
         .Any(name => Regex.IsMatch($"{text}", $@"(?<![\w$-]){name}(?!\w)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant));
@@ -94,7 +99,9 @@ public sealed class ClusterService
     internal static ClusterService[] AllOf(SimulatedComputer computer, string? machineName) =>
         Array.ConvertAll(computer.Facts("services"), each => new ClusterService(computer, machineName, each));
 
-    /// <summary>Returns it in the form that prints in one table with other services.</summary>
+    /// <summary>
+    /// Wraps the service with the type name of ServiceController, so that PowerShell prints it in the same table as real services.
+    /// </summary>
     internal PSObject Show()
     {
         var shown = new PSObject(this);
@@ -115,7 +122,7 @@ public sealed class ClusterService
         Owner.SetService(runs);
     }
 
-    // .NET Standard lacks these enumerations, but PowerShell has them.
+    // Returns a value of a System.ServiceProcess enumeration by name. .NET Standard lacks these types, so they are looked up at run time.
     private static object Constant(string type, string name) =>
         LanguagePrimitives.TryConvertTo($"System.ServiceProcess.{type}", out Type found) ? Enum.Parse(found, name) : name;
 }

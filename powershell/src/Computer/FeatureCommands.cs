@@ -4,7 +4,7 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
-/// <summary>Reads or records the features of a simulated computer. Only Failover-Clustering has an effect.</summary>
+/// <summary>Base class of the simulated *-WindowsFeature cmdlets. Only the feature Failover-Clustering has an effect.</summary>
 public abstract class FeatureCommand : SystemCommand
 {
     internal const string ServerManager = nameof(ServerManager);
@@ -45,7 +45,8 @@ public abstract class FeatureCommand : SystemCommand
 
     private protected static bool IsOurs(string name) => WindowsFeature.All(true).Any(each => SimulatedComputer.Same(each.Name, name));
 
-    // Where no real computer can be meant, any name is a healthy computer, as it is for New-Cluster.
+    // Returns the simulated computer to act on, or null to forward the call to the real cmdlet. If no real cmdlet exists, any name counts
+    // as a healthy simulated computer, as in New-Cluster.
     private SimulatedComputer? FindComputer() => Vhd != null ? null
         : SimulatedComputer.Find(ComputerName) ?? (Original is null && SimulatedComputer.Read(ComputerName) is { IsSimulated: true } any ? any : null);
 }

@@ -4,7 +4,10 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
-/// <summary>On Windows, the nodes have the features that their roles need. Here, a role installs none.</summary>
+/// <summary>
+/// Detects queries for Windows features that a cluster's roles need, such as Hyper-V. Real nodes would have them, but simulated roles
+/// install none.
+/// </summary>
 internal static class FeaturesOfRoles
 {
     private static readonly (string ResourceType, string Feature)[] Needs =
@@ -15,7 +18,9 @@ internal static class FeaturesOfRoles
         ("WINS Service", "WINS"), ("MSMQ", "MSMQ-Server"),
     ];
 
-    /// <summary>Records a gap for each feature that a pattern asks for, that a role needs, and that is not among those found.</summary>
+    /// <summary>
+    /// Records a warning for the test for each feature that the script queried, and that a role needs, but that is not installed.
+    /// </summary>
     internal static void NoteGaps(SimulatedComputer computer, string[] patterns, IEnumerable<WindowsFeature> found)
     {
         var lacking = Needs.Where(each => patterns.Any(pattern => new WildcardPattern(pattern, WildcardOptions.IgnoreCase).IsMatch(each.Feature)) &&

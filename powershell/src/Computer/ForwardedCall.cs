@@ -4,12 +4,14 @@ using System.Management.Automation.Language;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
-/// <summary>Calls a cmdlet of the system in place of one of ours, so that its errors name the line of the user's script.</summary>
+/// <summary>
+/// Forwards a call from one of our replacement cmdlets to the original cmdlet, so that errors still point to the line in the user's script.
+/// </summary>
 internal static class ForwardedCall
 {
     internal static SteppablePipeline Begin(PSCmdlet caller, CommandInfo original, Hashtable parameters, bool expectsInput)
     {
-        // This is "param($__command, $__parameters) & $__command @__parameters", at the caller's place.
+        // Build the AST of "param($__command, $__parameters) & $__command @__parameters", with the caller's script position.
         var place = PlaceOf(caller.MyInvocation);
         VariableExpressionAst Variable(string name, bool splatted = false) => new(place, name, splatted);
         ParameterAst Parameter(string name) => new(place, Variable(name), null, null);

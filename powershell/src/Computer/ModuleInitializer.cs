@@ -5,7 +5,9 @@ using Microsoft.FailoverClusters.PowerShell.Startup;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
-/// <summary>Runs whenever a runspace imports this module, and lets the module correct the result of each command lookup there.</summary>
+/// <summary>
+/// Runs when a runspace imports this module. It installs a hook that can replace or block the result of each command lookup.
+/// </summary>
 public sealed class ModuleInitializer : IModuleAssemblyInitializer
 {
     public void OnImport()
@@ -25,7 +27,8 @@ public sealed class ModuleInitializer : IModuleAssemblyInitializer
         else if (SimulatedComputer.InSession) SessionGuard.Check(lookup, found);
     }
 
-    // Scripts import ServerManager themselves, which hides our cmdlets. An alias would win against that, but also against a stub.
+    // Returns our cmdlet if a lookup has found its namesake in ServerManager, which hides ours once a script imports it. Otherwise null. An
+    // alias cannot do this, because it would also override a user's stub.
     private static CommandInfo? Replacement(string asked, CommandInfo found) =>
         !SimulatedComputer.Same(found.ModuleName, FeatureCommand.ServerManager) || asked.Contains('\\') ? null : ComputerModule.Find(found.Name);
 }

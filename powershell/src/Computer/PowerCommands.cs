@@ -4,7 +4,7 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
-/// <summary>Shuts computers down.</summary>
+/// <summary>Base class of the replacements for Restart-Computer and Stop-Computer, which act on simulated computers.</summary>
 public abstract class PowerCommand : SystemCommand
 {
     [Parameter(Position = 0, ValueFromPipeline = true, ValueFromPipelineByPropertyName = true)]
@@ -15,7 +15,7 @@ public abstract class PowerCommand : SystemCommand
     [Parameter(Position = 1)]
     public object? Credential { get; set; }
 
-    // Only Windows PowerShell has the following parameters.
+    // The following parameters exist only in Windows PowerShell, and are declared so that its scripts run unchanged.
     [Parameter]
     public SwitchParameter AsJob { get; set; }
 
@@ -76,7 +76,7 @@ public sealed partial class RestartComputerCommand : PowerCommand
 
     private protected override string ErrorId => "RestartcomputerFailed";
 
-    // As on Windows, the cluster service may still be starting afterwards.
+    // For -Wait, waits until the restarted computers are on again. As on Windows, their cluster service may still be starting then.
     protected override void EndProcessing()
     {
         bool AreBack()

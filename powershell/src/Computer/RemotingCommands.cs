@@ -9,8 +9,9 @@ using System.Threading.Tasks;
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
 /// <summary>
-/// Replaces the names of simulated computers with sessions, and lets PowerShell's own cmdlet do the rest.
-/// Invoke-Command closes the sessions that it has opened, or their job does. Those of New-PSSession belong to the script.
+/// Base class of the replacements for Invoke-Command, New-PSSession and Enter-PSSession. They open a session to each simulated computer,
+/// and leave the rest to the built-in cmdlet.
+/// Invoke-Command, or its job, closes the sessions that it has opened. The script owns those of New-PSSession.
 /// </summary>
 public abstract class RemotingCommand : SystemCommand, IDynamicParameters
 {
@@ -19,12 +20,16 @@ public abstract class RemotingCommand : SystemCommand, IDynamicParameters
     private protected override CommandInfo Original =>
         new CmdletInfo(CommandName, typeof(PSCmdlet).Assembly.GetType($"Microsoft.PowerShell.Commands.{GetType().Name}"));
 
-    /// <summary>The parameter that names computers, if one is given.</summary>
+    /// <summary>
+    /// The name of the parameter that specifies the remote computers (ComputerName, HostName or ConnectionUri), or null if none is used.
+    /// </summary>
     private protected string? Address => Array.Find(Addresses, name => Given(name) != null);
 
     private AuthenticationMechanism Mechanism => Given("Authentication") as AuthenticationMechanism? ?? AuthenticationMechanism.Default;
 
-    /// <summary>Adds the parameters that this version of PowerShell has beyond the generated ones.</summary>
+    /// <summary>
+    /// Returns the parameters that the built-in cmdlet has in the running PowerShell version, but that this class does not declare.
+    /// </summary>
     public object GetDynamicParameters()
     {
         var parameters = new RuntimeDefinedParameterDictionary();
@@ -36,7 +41,10 @@ public abstract class RemotingCommand : SystemCommand, IDynamicParameters
         return parameters;
     }
 
-    /// <summary>Opens a session to each simulated computer. <paramref name="real"/> gets the other addresses, or null.</summary>
+    /// <summary>
+    /// Opens a session to each simulated computer that the call names. <paramref name="real"/> receives the addresses of real computers, or
+    /// null.
+    /// </summary>
     private protected List<PSSession> Connect(string errorId, out object? real)
     {
         var others = new List<object>();
@@ -69,7 +77,9 @@ public abstract class RemotingCommand : SystemCommand, IDynamicParameters
         return Collect(opening, errorId);
     }
 
-    /// <summary>Returns the changes that turn this call into one with -Session.</summary>
+    /// <summary>
+    /// Returns the parameter changes for forwarding this call with -Session: adds that parameter, and removes those that conflict with it.
+    /// </summary>
     private protected (string, object?)[] WithSession(object session)
     {
         var usable = Original.ParameterSets.Select(set => set.Parameters.Select(each => each.Name)).Where(names => names.Contains("Session"));
@@ -78,7 +88,7 @@ public abstract class RemotingCommand : SystemCommand, IDynamicParameters
 
     private void CheckAuthentication(string name, string errorId)
     {
-        if (Address == "HostName") return; // SSH
+        if (Address == "HostName") return; // -HostName means SSH, to which WinRM's authentication rules do not apply.
         var (hasAccount, hasCertificate) = (SecondHop.IsCredential(Given("Credential")), Given("CertificateThumbprint") != null);
         var isAddress = Uri.CheckHostName(name) is UriHostNameType.IPv4 or UriHostNameType.IPv6 && !Computer.IsMeantBy(name);
         var (reason, remedy) = Mechanism switch
@@ -95,7 +105,8 @@ public abstract class RemotingCommand : SystemCommand, IDynamicParameters
         if (reason.Length > 0) StrictMode.RefuseCommand("remoting-authentication", Win32.InvalidParameter, CommandName, errorId, reason, remedy);
     }
 
-    // SSH without a key logs on with a password. An endpoint that an administrator has registered may have a RunAs account.
+    // Returns whether the new session will have credentials for a second hop. Besides CredSSP, that includes SSH with a password, and a
+    // custom endpoint, which may have a RunAs account.
     private bool HasCredentialsOn(SimulatedComputer computer) => Mechanism == AuthenticationMechanism.Credssp
         || (computer.IsLocal && IsSet("EnableNetworkAccess"))
         || (Address == "HostName" && Given("KeyFilePath") is null)

@@ -5,13 +5,16 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
-/// <summary>Separates the services of simulated computers from the others that a command names. Only ClusSvc can be changed.</summary>
+/// <summary>
+/// Base class of the replacements for Get-Service, Start-Service and similar cmdlets. They handle simulated services, of which only ClusSvc
+/// can be changed, and forward real ones to the built-in cmdlet.
+/// </summary>
 public abstract class ServiceCommand : SystemCommand, IDisposable
 {
     private string[] commandLine = [];
     private SteppablePipeline? toOriginal;
 
-    /// <summary>The first position also takes services.</summary>
+    /// <summary>The names of the services. As the first positional argument, each can also be a service object.</summary>
     [Parameter(Position = 0)]
     [Alias("ServiceName")]
     [ValidateNotNullOrEmpty]
@@ -56,7 +59,7 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
 
     private protected abstract void Act(ClusterService service);
 
-    /// <summary>Starts or stops the service, unless it has that status.</summary>
+    /// <summary>Starts or stops a simulated cluster service if necessary, and waits until it is no longer starting.</summary>
     private protected void Switch(ClusterService service, bool runs)
     {
         try
@@ -79,7 +82,7 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
 
     private static string? Member(object item, string name) => PSObject.AsPSObject(item).Properties[name]?.Value?.ToString();
 
-    // As for the system cmdlet, an object without a name stands for its text.
+    // Returns the service names in an input object: its ServiceName or Name or else, as in the built-in cmdlet, its text.
     private static string[] NamesOf(object item)
     {
         var members = PSObject.AsPSObject(item).Properties;
@@ -99,7 +102,8 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
             && computers.All(name => name is null || SimulatedComputer.Find(name) is null);
     }
 
-    // The system cmdlet binds the piped objects itself, and keeps an answer such as "Yes to All".
+    // Forwards the input to a single running instance of the built-in cmdlet, which binds piped objects itself, and remembers answers such
+    // as "Yes to All".
     private void ForwardUnchanged()
     {
         static object? Single(object[]? items) => items is { Length: 1 } ? items[0] : items;
@@ -128,7 +132,8 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
         }
 
         var machine = Member(item, isOfSystem ? "MachineName" : "PSComputerName");
-        if (!isOfSystem && machine != null && SimulatedComputer.Find(machine) is null) machine = null; // the system ignores it
+        // Ignore a PSComputerName that names a real computer, as the built-in cmdlet does.
+        if (!isOfSystem && machine != null && SimulatedComputer.Find(machine) is null) machine = null;
         foreach (var computer in OrLocal(machine is null or "." ? Given("ComputerName") as string[] : [machine]))
         {
             ProcessNames(computer, names, byDisplayName: false);
@@ -154,7 +159,7 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
             .Where(each => OnlyReads || each.Name == ClusterService.Key).ToList();
         bool Selects(string pattern, ClusterService service) => Matches(pattern, byDisplayName ? service.DisplayName : service.Name);
 
-        // The host's own ClusSvc never stands in for one that is not installed.
+        // Always treat ClusSvc as simulated, so that the real machine's ClusSvc never appears if the simulated computer lacks the service.
         var reserved = byDisplayName ? computer.ServiceDisplayName : ClusterService.Key;
         var ours = patterns.Where(pattern => Matches(pattern, reserved) || services.Any(each => Selects(pattern, each))).ToList();
         var literal = patterns.Where(pattern => !WildcardPattern.ContainsWildcardCharacters(pattern)).ToList();
@@ -169,7 +174,8 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
             else ForwardNames(others, null, excluded);
         }
 
-        // A full list is no gap if the statement goes on to pick a simulated service.
+        // Listing all services normally records a warning that the list is incomplete. Skip that if the script's line names a simulated
+        // service.
         var picksOurs = ClusterService.IsNamedIn(Startup.RunningScript.LineOf(MyInvocation), services);
         foreach (var pattern in patterns.Except(literal).Where(each => !asksHost && (each == "*" ? !picksOurs : !ours.Contains(each))))
         {
@@ -187,7 +193,8 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
         foreach (var service in services.Where(each => ours.Any(pattern => Selects(pattern, each)))) ActUnlessFiltered(service);
     }
 
-    // Linux has no service cmdlets. There, ours stand for those of Windows PowerShell.
+    // Warns, or fails in strict mode, if the script uses -ComputerName and the built-in cmdlet lacks it, as in PowerShell 7 for Windows.
+    // Linux has no service cmdlets, so the parameter is allowed there.
     private void CheckComputerNameExists()
     {
         if (!commandLine.Contains("ComputerName") || Original?.Parameters.ContainsKey("ComputerName") != false) return;
@@ -195,7 +202,8 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
             $"{CommandName} has no parameter ComputerName in PowerShell 7.", "Use Invoke-Command, or Windows PowerShell.");
     }
 
-    // A live object would change the host, through its methods or the next cmdlet, although the script has named another computer.
+    // Writes deserialized copies of the real machine's services. Live objects would let a script that has named a simulated computer change
+    // the real machine.
     private void WriteCopiesOfHost(string machine, params (string, object?)[] changes)
     {
         if (!HostCommands.IsAllowed(CommandName, HostCommands.Services)) HostAnswers.Tell(CommandName, this.WriteAdvisory);

@@ -7,19 +7,23 @@ using Microsoft.FailoverClusters.PowerShell.Startup;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
-/// <summary>Makes the profile folder of a simulated computer the home of its sessions, so that they spare the user's own.</summary>
+/// <summary>
+/// Sets a simulated remote session's home folder to the simulated computer's profile folder, to protect the user's real home folder.
+/// </summary>
 internal sealed class SessionHome
 {
-    // The library expands the paths of its configuration with the caller's values. See src/config/environment.cpp.
+    // The prefix of the variables that preserve the caller's original values, such as HOME, with which the library expands configured
+    // paths. See src/config/environment.cpp.
     private const string CallerPrefix = "CLUSCTL_CALLER_";
 
-    // Windows finds the user's modules and settings through these variables, so they change only once PowerShell has started.
+    // The script that redirects the profile variables on Windows. It runs after PowerShell has started, because startup needs the original
+    // values to find the user's modules and settings.
     private const string ScriptOnWindows = "$args[0].GetEnumerator() | ForEach-Object { [Environment]::SetEnvironmentVariable($_.Key, $_.Value) }; " +
         "Set-Variable HOME $env:USERPROFILE -Scope Global -Force; (Get-PSProvider FileSystem).Home = $env:USERPROFILE";
 
     private readonly string drive;
 
-    // Null removes a variable.
+    // The environment variables to change in the session. A null value removes the variable.
     private readonly Dictionary<string, string?> changes;
 
     internal SessionHome(string computer)
@@ -33,7 +37,7 @@ internal sealed class SessionHome
         changes = Library.OnWindows ? ChangesOnWindows() : ChangesOnLinux(computer);
     }
 
-    /// <summary>Changes the variables with which the session's process starts.</summary>
+    /// <summary>Prepares the environment variables for the session's PowerShell process, before that process starts.</summary>
     internal void BeforeStart(IDictionary<string, string> variables)
     {
         foreach (var name in changes.Keys.Where(name => !variables.ContainsKey(CallerPrefix + name)))
@@ -63,7 +67,8 @@ internal sealed class SessionHome
         shell.AddCommand("Set-Location").AddParameter("LiteralPath", PathOf(TestFolder.Documents)).Invoke();
     }
 
-    // PowerShell adds this folder at each start, so a script that replaces PSModulePath may rely on that.
+    // Adds the user's own module folder to PSModulePath. PowerShell normally adds it at startup, but would not find it once HOME is
+    // redirected.
     private static void KeepOwnModules(IDictionary<string, string> variables)
     {
         var home = TestFolder.Variable("HOME") ?? Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
@@ -87,7 +92,7 @@ internal sealed class SessionHome
         return all;
     }
 
-    // NodeFolders sets the variables of Windows.
+    // Returns the environment changes for a session on Linux. Windows-style variables, such as USERPROFILE, are left to NodeFolders.
     private Dictionary<string, string?> ChangesOnLinux(string computer)
     {
         var all = new Dictionary<string, string?>
@@ -98,11 +103,11 @@ internal sealed class SessionHome
             ["XDG_DATA_HOME"] = null,
             ["XDG_STATE_HOME"] = null,
 
-            // PowerShell saves this cache seconds later, which would recreate the folder of a test that has ended.
+            // Disable PowerShell's module analysis cache. It is saved seconds later, which would recreate the folder of a finished test.
             ["PSModuleAnalysisCachePath"] = "/dev/null",
         };
 
-        // A session ends by being killed, so .NET and PowerShell cannot delete their pipes.
+        // Put TMPDIR inside the state folder, because a session is killed at its end, and leaves the pipes of .NET and PowerShell behind.
         if (TestFolder.OnComputer(computer, "../tmp") is { } temporary) all["TMPDIR"] = temporary;
         return all;
     }

@@ -5,8 +5,8 @@ using System.Text;
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
 /// <summary>
-/// The standard error of a session's processes, such as warnings of clusctl and traces. PowerShell would take any such line for a
-/// broken connection, so clusctl appends them to a file, and the caller shows them as warnings. Any thread may ask.
+/// Shows the standard error of a simulated remote session as warnings in the calling script. clusctl redirects that output to a file,
+/// because PowerShell would treat it as a broken connection. Thread-safe.
 /// </summary>
 internal sealed class SessionWarnings
 {
@@ -15,10 +15,16 @@ internal sealed class SessionWarnings
     private readonly object gate = new();
     private long told;
 
-    /// <summary>It is in the test's state folder, if there is one, so that a session that is never closed leaves nothing behind.</summary>
+    /// <summary>
+    /// The file that collects the session's standard error. During a test it is in the state folder, so it is deleted even if the session
+    /// is never closed.
+    /// </summary>
     internal string File { get; } = Path.Combine(SimulatedComputer.StateFolder ?? Path.GetTempPath(), $"session-{Guid.NewGuid():N}.log");
 
-    /// <summary>Passes on the whole lines that are new. <paramref name="isLast"/> deletes the file.</summary>
+    /// <summary>
+    /// Calls <paramref name="warn"/> for each new complete line of the session's standard error. With <paramref name="isLast"/>, also
+    /// deletes the file.
+    /// </summary>
     internal void Tell(Action<string> warn, bool isLast = false)
     {
         foreach (var line in ReadNew(isLast).Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries))
@@ -45,7 +51,7 @@ internal sealed class SessionWarnings
             }
             catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
             {
-                return string.Empty; // The session never started, or its test has ended.
+                return string.Empty; // The error file is unreadable if the session never started, or its test has ended.
             }
         }
     }

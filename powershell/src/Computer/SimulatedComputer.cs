@@ -5,7 +5,7 @@ using System.Xml.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
-/// <summary>A simulated computer at one moment, as the test interface shows it.</summary>
+/// <summary>A snapshot of a simulated computer's status, with methods that send requests to that computer.</summary>
 internal sealed class SimulatedComputer
 {
     private const string Command = "a command for another computer";
@@ -16,17 +16,21 @@ internal sealed class SimulatedComputer
 
     internal static bool InSession => Variable(Startup.ComputerModule.SessionVariable) != null;
 
-    /// <summary>The state folder of the test, or null.</summary>
+    /// <summary>The folder in which the running test's simulated clusters are stored, or null outside a test.</summary>
     internal static string? StateFolder => TestFolder.Current;
 
-    /// <summary>The name that has led here, which may be that of a cluster or a role.</summary>
+    /// <summary>
+    /// The name by which the computer was looked up. It can be the network name of a cluster or role that the computer hosts.
+    /// </summary>
     internal string AskedName { get; }
 
     internal string Name => status.Member("name")!;
 
     internal string NetBiosName => status.Member("netbiosName")!;
 
-    /// <summary>Tells whether the library simulates the name.</summary>
+    /// <summary>
+    /// Whether the name belongs to a simulated computer, cluster or role, so that requests must not go to the real network.
+    /// </summary>
     internal bool IsKnown => status.Member("known") == "true";
 
     internal bool IsSimulated => status.Member("simulated") == "true";
@@ -43,24 +47,30 @@ internal sealed class SimulatedComputer
 
     internal bool IsOff => status.Member("power") == "Off";
 
-    /// <summary>Tells whether it has been switched off or rebooted since this object was read.</summary>
+    /// <summary>Whether the computer has been switched off or rebooted since this snapshot was taken.</summary>
     internal bool HasShutDown => Send("computer status", ("boot", status.Member("boot"))).Member("shutdown") != null;
 
     internal bool IsLocal => Same(Name, LocalName.Split('.')[0]) || Same(NetBiosName, LocalName);
 
-    /// <summary>Tells whether the real computer supplies what is not simulated. It never does for a remote one.</summary>
+    /// <summary>
+    /// Whether queries that are not simulated may fall back to the real machine. True only for the local computer, outside remote sessions.
+    /// </summary>
     internal bool ExtendsHost => IsLocal && !InSession;
 
     private static string LocalName => Variable("CLUSAPI_COMPUTER_NAME") ?? Computer.Name;
 
     private static bool HasChosenName => Variable("CLUSAPI_COMPUTER_NAME") != null || !Same(LocalName, Environment.MachineName.Split('.')[0]);
 
-    /// <summary>Returns null for a real computer. A null name means the local one.</summary>
+    /// <summary>
+    /// Returns the simulated computer that answers to a name, or null if the name is a real computer's. A null name means the local
+    /// computer.
+    /// </summary>
     internal static SimulatedComputer? Find(string? name)
     {
         var computer = Read(name);
         if (computer.IsKnown || (computer.IsSimulated && computer.IsLocal && HasChosenName)) return computer;
-        if (!computer.IsLocal) Status(computer.AskedName, ("connect", Command)); // warns of a name that seems mistyped
+        // This request makes the library record a warning if the unknown name looks like a misspelled simulated name.
+        if (!computer.IsLocal) Status(computer.AskedName, ("connect", Command));
         return null;
     }
 
@@ -70,10 +80,13 @@ internal sealed class SimulatedComputer
 
     internal static string? Variable(string name) => TestFolder.Variable(name);
 
-    /// <summary>Returns the items of a further part of its status, as they are now.</summary>
+    /// <summary>Queries one of the computer's current lists, such as "services", "features" or "addresses".</summary>
     internal XElement[] Facts(string part) => Status(AskedName, ("with", new[] { part })).Element(part)!.Elements().ToArray();
 
-    /// <summary>Fails if a command from this computer would not arrive.</summary>
+    /// <summary>
+    /// Throws "The RPC server is unavailable" if the simulated computer cannot be reached from the local one. Otherwise returns this
+    /// object.
+    /// </summary>
     internal SimulatedComputer Reach(string? errorId = null)
     {
         try

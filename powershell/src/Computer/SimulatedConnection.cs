@@ -14,23 +14,24 @@ using System.Threading.Tasks;
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
 /// <summary>
-/// The connection of a session to a simulated computer: a further PowerShell under `clusctl exec`, reached through pipes as by
+/// Implements a remote session to a simulated computer as a child PowerShell process under clusctl, connected through pipes as by
 /// Start-Job. So PowerShell itself serializes objects, expands $using: and carries the streams.
-/// The runspace owns that process, which ends when the runspace closes or breaks. Each Open runs on a thread of its own, and
-/// PowerShell reports the end on another one, so neither may write to a cmdlet's streams.
+/// The process ends when the runspace closes or breaks. Neither Open nor the handler for that end runs on the cmdlet's thread, so they must
+/// not write to a cmdlet's streams.
 /// </summary>
 public sealed class SimulatedConnection : RunspaceConnectionInfo
 {
     internal const BindingFlags AnyMember = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
 
-    // A script block that restarts or stops its own computer still returns, as on Windows.
+    // How long a session survives the shutdown of its computer, so that a script block that restarts its own computer still returns, as on
+    // Windows.
     private const int ShutdownGraceMs = 5000;
 
     private static readonly string[] Modules = { "FailoverClusters", "FailoverClusters.Computer", "FailoverClusters.Cim" };
 
     private readonly SimulatedComputer computer;
 
-    // This class is public in every PowerShell, but the reference assembly lacks it.
+    // The session's PowerShellProcessInstance. It is created by reflection, because the reference assembly lacks this public class.
     private readonly object server = Activator.CreateInstance(
         typeof(Runspace).Assembly.GetType("System.Management.Automation.Runspaces.PowerShellProcessInstance"));
 
@@ -52,7 +53,10 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
 
     private Process Process => (Process)server.GetType().GetProperty(nameof(Process)).GetValue(server);
 
-    /// <summary>Throws a PSRemotingTransportException if the computer is out of reach. The session first runs <paramref name="script"/>.</summary>
+    /// <summary>
+    /// Opens the session, and runs the optional startup <paramref name="script"/> in it. Throws PSRemotingTransportException if the
+    /// computer is unreachable.
+    /// </summary>
     internal PSSession Open(PSHost host, string? script)
     {
         try
@@ -77,7 +81,9 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
         }
     }
 
-    /// <summary>Breaks a session whose computer has shut down, without waiting for clusctl to notice.</summary>
+    /// <summary>
+    /// Puts a session into the Broken state at once if its simulated computer has shut down, instead of waiting for clusctl to end it.
+    /// </summary>
     internal static void BreakIfLost(PSSession session)
     {
         bool HasEnded() => session.Runspace.RunspaceStateInfo.State != RunspaceState.Opened;
@@ -86,7 +92,7 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
         SpinWait.SpinUntil(HasEnded, 2 * ShutdownGraceMs);
     }
 
-    /// <summary>Lets Get-PSSession and Remove-PSSession find it.</summary>
+    /// <summary>Adds a session to PowerShell's session repository, so that Get-PSSession and Remove-PSSession find it.</summary>
     internal static void Register(PSSession session, PSCmdlet cmdlet)
     {
         var repository = typeof(PSCmdlet).GetProperty("RunspaceRepository", AnyMember).GetValue(cmdlet);
@@ -106,7 +112,7 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
             if (change.RunspaceStateInfo.State is not (RunspaceState.Closed or RunspaceState.Broken)) return;
             EndProcess();
 
-            // Those of a job or an interactive session are still untold.
+            // Show the session's remaining warnings through the host, because no cmdlet has reported those of a job or interactive session.
             void Warn(string warning) => host.UI?.WriteWarningLine(warning);
             HostAnswers.TellNoted(Warn);
             Warnings.Tell(Warn, isLast: true);
@@ -126,7 +132,8 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
             }
         }
 
-        // Windows PowerShell has no public way to create a session, or to name its computer.
+        // Attach this connection to the runspace by reflection, because Windows PowerShell has no public way to create a session or set its
+        // computer name.
         foreach (var field in runspace.GetType().GetFields(AnyMember).Where(field => field.FieldType == typeof(RunspaceConnectionInfo)))
         {
             field.SetValue(runspace, this);
@@ -135,8 +142,8 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
         return (PSSession)Activator.CreateInstance(typeof(PSSession), AnyMember, null, [runspace], null);
     }
 
-    // When the process exits, PowerShell asks it to close the session, and waits a minute for the answer. Only an exit
-    // during that wait breaks the runspace at once, so the event is raised again.
+    // Makes the runspace break promptly when the session's process exits. PowerShell first waits a minute for the dead process to confirm
+    // the close, unless an exit occurs during that wait. So this method raises the Exited event again.
     private void BreakOnExit(Runspace runspace)
     {
         const int intervalMs = 50;
@@ -159,7 +166,7 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
         Process.Exited += OnFirstExit;
     }
 
-    // Windows cannot delete the state folder while clusctl has it open.
+    // Kills the session's process and waits for it, because Windows cannot delete the test's folder while clusctl has files open.
     private void EndProcess()
     {
         try
@@ -169,7 +176,7 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
         }
         catch (Exception ended) when (ended is InvalidOperationException or System.ComponentModel.Win32Exception)
         {
-            // It has ended already, or never started.
+            // There is nothing to kill: the process has already exited, or never started.
         }
     }
 

@@ -7,12 +7,12 @@ using System.Management.Automation;
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
 /// <summary>
-/// A cmdlet that has the name of a system cmdlet. It acts on simulated computers, and forwards everything else.
-/// Write-Parameters.ps1 generates the other part of each partial class, from the metadata of the system cmdlet.
+/// Base class of the replacements for built-in cmdlets such as Restart-Computer. They act on simulated computers, and forward other calls
+/// to the original. Write-Parameters.ps1 generates their remaining parameters from the original's metadata.
 /// </summary>
 public abstract class SystemCommand : PSCmdlet
 {
-    // This cmdlet fills these variables itself, also with what the system cmdlet writes.
+    // Common parameters that are not forwarded to the original cmdlet, because PowerShell already applies them to this cmdlet's output.
     private static readonly string[] NotForwarded =
         { "ErrorVariable", "WarningVariable", "InformationVariable", "OutVariable", "PipelineVariable", "OutBuffer" };
 
@@ -23,7 +23,7 @@ public abstract class SystemCommand : PSCmdlet
     private protected string CommandName =>
         GetType().GetCustomAttributes(inherit: false).OfType<CmdletAttribute>().Select(each => $"{each.VerbName}-{each.NounName}").First();
 
-    /// <summary>The system cmdlet, or null.</summary>
+    /// <summary>The built-in cmdlet that this cmdlet replaces, or null if the system does not have one.</summary>
     private protected virtual CommandInfo? Original => original ??= InvokeCommand
         .InvokeScript("Get-Command -Name $args[0] -ErrorAction Ignore", $@"{SystemModule}\{CommandName}").FirstOrDefault()?.BaseObject as CommandInfo;
 
@@ -38,13 +38,15 @@ public abstract class SystemCommand : PSCmdlet
     private protected bool IsSet(string parameter) => LanguagePrimitives.IsTrue(Given(parameter));
 
     /// <summary>
-    /// Tells whether the host takes a change that a simulated computer cannot. It does if the script itself runs as that computer
-    /// and has named none, or if the user allows it.
+    /// Returns whether an unsimulated change may be applied to the real machine: if the script has named no computer and is not in a remote
+    /// session, or if CLUSAPI_ALLOW_ON_HOST allows it.
     /// </summary>
     private protected bool ChangesHost(SimulatedComputer computer, string? named, string subject) =>
         ((computer.ExtendsHost && Computer.IsMeantBy(named)) || SessionGuard.Admit(CommandName, subject)) && Original != null;
 
-    /// <summary>Checks that this command has credentials for the computer, and returns it.</summary>
+    /// <summary>
+    /// Applies the second-hop credential check if the computer is remote and the call has no credentials of its own. Returns the computer.
+    /// </summary>
     private protected SimulatedComputer LogOn(SimulatedComputer computer)
     {
         var hasOwn = SecondHop.IsCredential(Given("Credential")) || (Given("CertificateThumbprint") ?? Given("HostName")) != null;
@@ -52,11 +54,13 @@ public abstract class SystemCommand : PSCmdlet
         return computer;
     }
 
-    /// <summary>Returns whether it is done within so many seconds. Null sets no limit.</summary>
+    /// <summary>Polls until <paramref name="done"/> returns true, and returns false on timeout. Null seconds means no limit.</summary>
     private protected bool WaitUntil(Func<bool> done, double? seconds = null) =>
         Poll.Until(() => Stopping ? throw new PipelineStoppedException() : done(), seconds, System.Threading.CancellationToken.None.WaitHandle);
 
-    /// <summary>Does something and writes its failure, so that the next computer or object goes on.</summary>
+    /// <summary>
+    /// Runs an action, and writes its failure as a non-terminating error, so that the cmdlet continues with the next computer or object.
+    /// </summary>
     private protected void Attempt(object? target, Action action)
     {
         using var place = CmdletPlace.Enter(MyInvocation);
@@ -70,7 +74,9 @@ public abstract class SystemCommand : PSCmdlet
         }
     }
 
-    /// <summary>Runs the system cmdlet. <paramref name="changes"/> replace parameters; null removes one.</summary>
+    /// <summary>
+    /// Forwards this call to the built-in cmdlet. Each of <paramref name="changes"/> replaces a parameter, or removes it if null.
+    /// </summary>
     private protected void Forward(params (string Name, object? Value)[] changes)
     {
         using var pipeline = BeginOriginal(expectsInput: false, changes);

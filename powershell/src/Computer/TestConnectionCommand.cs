@@ -7,7 +7,10 @@ using System.Net.Sockets;
 
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
-/// <summary>Asks the library whether a simulated name would answer. It sends no packet, and does not wait for a timeout.</summary>
+/// <summary>
+/// Replaces Test-Connection. For a simulated name, it reports whether a ping would be answered, without sending packets or waiting for a
+/// timeout.
+/// </summary>
 [Cmdlet(VerbsDiagnostic.Test, "Connection")]
 public sealed partial class TestConnectionCommand : SystemCommand
 {
@@ -22,7 +25,7 @@ public sealed partial class TestConnectionCommand : SystemCommand
     [Alias("FCN", "SRC")]
     public object? Source { get; set; }
 
-    // Only Windows PowerShell has the following parameters.
+    // The following parameters exist only in Windows PowerShell, and are declared so that its scripts run unchanged.
     [Parameter]
     public SwitchParameter AsJob { get; set; }
 
@@ -105,7 +108,8 @@ public sealed partial class TestConnectionCommand : SystemCommand
         ("Id", number), ("Source", Computer.Name), ("Target", name), ("TargetAddress", AddressOf(computer, name)), ("Port", TcpPort),
         ("Latency", 0L), ("Connected", computer.Answers), ("Status", computer.Answers ? SocketError.Success : SocketError.TimedOut));
 
-    // It has the usual members of both editions. Windows PowerShell reports a lost ping as an error.
+    // Returns the result of one simulated ping, with the usual properties of both PowerShell editions. In Windows PowerShell, a lost ping
+    // throws instead.
     private PSObject PingStatus(SimulatedComputer computer, string name, int number)
     {
         if (!computer.Answers && IsWindowsPowerShell)

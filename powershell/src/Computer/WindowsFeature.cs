@@ -9,7 +9,9 @@ public enum InstallState
     Installed,
 }
 
-/// <summary>A feature of a simulated computer. The management tools for clustering are always installed, because this module provides them.</summary>
+/// <summary>
+/// A Windows feature of a simulated computer. The cluster management tools always count as installed, because this module provides them.
+/// </summary>
 public sealed class WindowsFeature
 {
     internal const string Clustering = "Failover-Clustering";
@@ -32,7 +34,10 @@ public sealed class WindowsFeature
 
     public override string ToString() => Name;
 
-    /// <summary>Returns those that match. No list of Windows' features exists here, so any name without wildcards is available.</summary>
+    /// <summary>
+    /// Returns the computer's features that match the patterns. There is no catalog of Windows features, so any unknown literal name is
+    /// reported as available.
+    /// </summary>
     internal static WindowsFeature[] Select(SimulatedComputer computer, string[] patterns)
     {
         var ignoringCase = System.StringComparer.OrdinalIgnoreCase;

@@ -2,10 +2,10 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>An advisory is a warning that fails no test, not even one that stops at warnings.</summary>
+/// <summary>Writes advisories, which are warnings that never fail a test, even with -WarningAction Stop.</summary>
 internal static class Advisories
 {
-    /// <summary>Advises of those parameters that ask for something: false, 0 and an empty value do not.</summary>
+    /// <summary>Warns that each listed parameter has no effect, if the caller gave it a value other than false, 0 or empty.</summary>
     internal static void AdviseOfNoEffect(this PSCmdlet cmdlet, string why, params string[] parameters)
     {
         foreach (var name in parameters)

@@ -5,8 +5,8 @@ using System.Management.Automation;
 namespace Microsoft.FailoverClusters.PowerShell;
 
 /// <summary>
-/// What cmdlets of this module write as an error. Its message is the first sentence alone, which scripts compare; the cause
-/// is in the inner exception.
+/// The exception in this module's error records. Its message is only the summary sentence, which scripts compare. The inner exception has
+/// the cause.
 /// </summary>
 public sealed class ClusterCmdletException : Exception
 {
@@ -34,29 +34,31 @@ public sealed class ClusterCmdletException : Exception
         Cause = code == 0 ? null : Win32.Describe(code);
     }
 
-    /// <summary>The Win32 code that the library answered with, or 0. In strict mode it is an HRESULT, as on Windows.</summary>
+    /// <summary>The Win32 error of the failed API call, or 0. In strict mode, it is the corresponding HRESULT, as on Windows.</summary>
     public int ErrorCode { get; private set; }
 
-    /// <summary>The Win32 code in either mode.</summary>
+    /// <summary>The plain Win32 error code, or 0. Unlike <see cref="ErrorCode"/>, it is never converted to an HRESULT.</summary>
     internal uint Code { get; }
 
-    /// <summary>The id that scripts see before the comma; null: the name of the cmdlet.</summary>
+    /// <summary>The part of FullyQualifiedErrorId before the comma. If null, the cmdlet's name is used.</summary>
     internal string? Id { get; }
 
     internal ErrorCategory Category { get; }
 
-    /// <summary>The step that failed, which Windows prints between the message and the cause; may be null.</summary>
+    /// <summary>
+    /// An optional sentence that names the failed step. As on Windows, it is printed between the message and the Win32 error text.
+    /// </summary>
     internal string? Step { get; set; }
 
-    /// <summary>What the code means; null without one.</summary>
+    /// <summary>The standard message text of the Win32 error, or null if there is no error code.</summary>
     internal string? Cause { get; }
 
-    /// <summary>Which object has failed, where and why, as the library tells it; may be null.</summary>
+    /// <summary>The library's detailed explanation of which object failed, where and why. May be null.</summary>
     internal string? Explanation { get; }
 
     /// <summary>
-    /// Gives an error that a cmdlet has found itself the code that the API has for the condition, and returns the error.
-    /// Outside strict mode ErrorCode stays 0, which released scripts may compare.
+    /// In strict mode, sets ErrorCode to the HRESULT of a Win32 error, for a failure that the cmdlet detected without the API. Otherwise
+    /// ErrorCode stays 0, which older scripts may expect. Returns this exception.
     /// </summary>
     internal ClusterCmdletException WithStrictCode(uint code)
     {

@@ -2,7 +2,7 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>The one place that knows how scripts see a failure: its id, its category and its first sentence.</summary>
+/// <summary>Creates the cmdlets' common errors, with the error ID, category and message that scripts see.</summary>
 internal static class Errors
 {
     internal const string NotRunning =
@@ -17,7 +17,9 @@ internal static class Errors
         "Check the spelling of the cluster name. Otherwise, there might be a problem with your network. " +
         "Make sure the cluster nodes are turned on and connected to the network or contact your network administrator.";
 
-    /// <summary>The error for a code of the library. <paramref name="activity"/> ends "An error occurred while ...".</summary>
+    /// <summary>
+    /// Creates the cmdlet error for a Win32 code. <paramref name="activity"/> completes the message "An error occurred while ...".
+    /// </summary>
     internal static ClusterCmdletException Of(uint code, string activity, string? explanation = null)
     {
         switch (code)
@@ -50,7 +52,9 @@ internal static class Errors
 
     internal static ClusterCmdletException NoObject() => Argument("No cluster object was specified.");
 
-    /// <summary>Only a node that does not answer has an id of its own.</summary>
+    /// <summary>
+    /// Creates the error for a node that cannot be added to a cluster. An unreachable node gets the error ID ClusterNodeNotReachable.
+    /// </summary>
     internal static ClusterCmdletException NodeNotAdded(string node, uint code, string? explanation)
     {
         var message = code == Win32.BadNetworkPath
@@ -68,7 +72,7 @@ internal static class Errors
         return new ClusterCmdletException("NotSupported", ErrorCategory.NotImplemented, $"{cmdlet} is not supported for virtual clusters.");
     }
 
-    /// <summary>The record for it; <paramref name="cmdlet"/> is the id of failures that have none of their own.</summary>
+    /// <summary>Wraps an exception in an ErrorRecord. <paramref name="cmdlet"/> is the error ID if the exception has none.</summary>
     internal static ErrorRecord Record(ClusterCmdletException error, string cmdlet)
     {
         var record = new ErrorRecord(error, error.Id ?? cmdlet, error.Category, null);

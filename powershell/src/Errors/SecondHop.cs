@@ -5,15 +5,15 @@ using System.Management.Automation;
 namespace Microsoft.FailoverClusters.PowerShell;
 
 /// <summary>
-/// A remote session cannot pass its user's credentials on to another computer, unless they were delegated.
-/// The environment of a session's process says whether they were, so its jobs and child shells follow.
+/// Simulates the second-hop restriction: a remote session cannot authenticate to another computer unless its credentials were delegated. An
+/// environment variable records this, so the session's jobs and child shells inherit it.
 /// </summary>
 internal static class SecondHop
 {
     private const string BlockedVariable = "CLUSAPI_SESSION_WITHOUT_CREDENTIALS";
     private const string DelegationVariable = "CLUSAPI_KERBEROS_DELEGATION";
 
-    // Microsoft's page of each says that it cannot be run remotely without CredSSP.
+    // The cmdlets that, according to Microsoft's documentation, cannot run in a remote session without CredSSP.
     private static readonly HashSet<string> Cmdlets =
     [
         "Add-ClusterFileServerRole", "Add-ClusterGenericApplicationRole", "Add-ClusterGenericScriptRole", "Add-ClusterGenericServiceRole",
@@ -25,7 +25,9 @@ internal static class SecondHop
     internal static void MarkSession(IDictionary<string, string> environment, bool hasCredentials) =>
         environment[BlockedVariable] = hasCredentials || Environment.GetEnvironmentVariable(DelegationVariable) == "1" ? "0" : "1";
 
-    /// <summary>Wrappers often pass [pscredential]::Empty for none.</summary>
+    /// <summary>
+    /// Returns whether a -Credential argument holds a real credential. Wrapper scripts often pass [pscredential]::Empty to mean none.
+    /// </summary>
     internal static bool IsCredential(object? given) => ((given as PSObject)?.BaseObject ?? given) is not (null or PSCredential { UserName: null or "" });
 
     internal static void CheckCmdlet(string cmdlet)
@@ -33,7 +35,10 @@ internal static class SecondHop
         if (Cmdlets.Contains(cmdlet)) Check(cmdlet);
     }
 
-    /// <summary>For a command that contacts another computer. Without credentials, it throws in strict mode, and otherwise warns.</summary>
+    /// <summary>
+    /// Checks a command that contacts another computer. In a remote session without delegated credentials, throws in strict mode, and
+    /// otherwise warns.
+    /// </summary>
     internal static void Check(string command)
     {
         if (Environment.GetEnvironmentVariable(BlockedVariable) != "1") return;

@@ -3,7 +3,7 @@ using System.ComponentModel;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>A function of the library failed with this code. What users are told depends on what they wanted: see <see cref="Errors"/>.</summary>
+/// <summary>The exception for a failed cluster API call. Cmdlets convert it to a user-facing error with <see cref="Errors"/>.</summary>
 internal sealed class Win32Failure : Exception
 {
     internal Win32Failure(uint code, string? explanation = null) : base(Win32.Describe(code))
@@ -14,19 +14,21 @@ internal sealed class Win32Failure : Exception
 
     internal uint Code { get; }
 
-    /// <summary>The cause as the library tells it; may be null.</summary>
+    /// <summary>The library's detailed explanation of the failure, or null.</summary>
     internal string? Explanation { get; }
 
-    /// <summary>Whether the cluster has refused to be opened.</summary>
+    /// <summary>Whether the failure is an "access denied" from opening the cluster, for which cmdlets have a special message.</summary>
     internal bool IsOfConnection { get; set; }
 
-    /// <summary>In which step a task has failed, and for which object.</summary>
+    /// <summary>
+    /// For a multi-step task such as creating a cluster, the category of the failure. <see cref="Subject"/> names the affected object.
+    /// </summary>
     internal TaskError Kind { get; set; }
 
     internal string Subject { get; set; } = string.Empty;
 }
 
-/// <summary>The codes that the module reacts to, and checking for success.</summary>
+/// <summary>The Win32 error codes that the module handles, and helpers that throw when an API call has failed.</summary>
 internal static partial class Win32
 {
     internal const uint Success = 0;
@@ -72,10 +74,12 @@ internal static partial class Win32
         code is ResourceNotFound or GroupNotFound or NodeNotFound or NetworkNotFound or NetworkInterfaceNotFound or ResourceTypeNotFound
             or GroupSetNotFound;
 
-    /// <summary>The object was there a moment ago.</summary>
+    /// <summary>Returns whether an error code means that the cluster object does not exist, or has been deleted.</summary>
     internal static bool IsGone(uint code) => IsNotFound(code) || code is ResourceGone or GroupGone or GroupSetGone or NotFound;
 
-    /// <summary>There is no such cluster, or it has no quorum.</summary>
+    /// <summary>
+    /// Returns whether an error code means that the cluster cannot be reached, because it does not exist or has no quorum.
+    /// </summary>
     internal static bool IsUnreachable(uint code) => code is ServerUnavailable or EndpointNotRegistered;
 
     internal static void Check(uint code)
@@ -83,7 +87,7 @@ internal static partial class Win32
         if (code != Success) throw new Win32Failure(code, Outcome.LastCause());
     }
 
-    /// <summary>As <see cref="Check"/>; what goes on by itself is a success, too. Returns whether it does.</summary>
+    /// <summary>Throws unless the code is success or ERROR_IO_PENDING. Returns whether the operation is pending.</summary>
     internal static bool CheckStarted(uint code)
     {
         if (code != IoPending && code != Success) throw new Win32Failure(code, Outcome.LastCause());
@@ -101,7 +105,9 @@ internal static partial class Win32
 
     internal static IntPtr Check(IntPtr list) => list != IntPtr.Zero ? list : throw new Win32Failure(Library.LastError());
 
-    /// <summary>Returns the text of a code. Windows has texts of its own.</summary>
+    /// <summary>
+    /// Returns the message text of a Win32 error: the system's text on Windows, and otherwise one from this module's table.
+    /// </summary>
     internal static string Describe(uint code)
     {
         if (Library.OnWindows) return new Win32Exception(unchecked((int)code)).Message;

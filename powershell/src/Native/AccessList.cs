@@ -4,7 +4,7 @@ using System.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>The discretionary list of a security descriptor. .NET reads those on Windows only.</summary>
+/// <summary>Parses the DACL of a security descriptor, because .NET's own classes for that work only on Windows.</summary>
 internal static class AccessList
 {
     private const int ListOffsetAt = 16;
@@ -12,7 +12,7 @@ internal static class AccessList
     private const byte Allowed = 0;
     private const byte Denied = 1;
 
-    /// <summary>The entries of a self-relative descriptor that allow or deny something.</summary>
+    /// <summary>Returns the allow and deny entries in the DACL of a self-relative security descriptor.</summary>
     internal static IEnumerable<(ClusterAccessControlType Type, uint Mask, string Sid)> Read(byte[] descriptor)
     {
         var list = descriptor.Length < ListOffsetAt + sizeof(int) ? 0 : BitConverter.ToInt32(descriptor, ListOffsetAt);
@@ -25,7 +25,7 @@ internal static class AccessList
         }
     }
 
-    // Revision, number of parts, an authority of six bytes with the highest first, then the parts.
+    // Formats a binary SID as a string. The layout is: revision, subauthority count, six-byte big-endian authority, and subauthorities.
     private static string Sid(byte[] data, int at)
     {
         var authority = data.Skip(at + 2).Take(6).Aggregate(0L, (value, next) => (value << 8) | next);

@@ -3,23 +3,24 @@ using System.Runtime.InteropServices;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Reports a step of CreateCluster, AddClusterNode or DestroyCluster.</summary>
+/// <summary>The progress callback of setup functions such as CreateCluster, AddClusterNode and DestroyCluster.</summary>
 [UnmanagedFunctionPointer(CallingConvention.Winapi, CharSet = CharSet.Unicode)]
 internal delegate int SetupProgress(IntPtr argument, int phase, int phaseType, int severity, uint percent, string? name, uint status);
 
 /// <summary>
-/// The functions of include/clusapi that the module calls, by their names there. Text is UTF-16 and a DWORD has 32 bits on
-/// every system. A function that returns a handle or a state leaves its error to <see cref="Library.LastError"/>.
+/// P/Invoke declarations of the cluster API functions that the module calls. On every system, strings are UTF-16 and a DWORD has 32 bits.
+/// For a function that returns a handle or a state, get the error from <see cref="Library.LastError"/>.
 /// </summary>
 internal static class ClusApi
 {
     private const string Name = Library.Name;
     private const uint MaximumAllowed = 0x02000000;
 
-    // An account that may only read needs the Ex forms. Other scripts keep triggering the faults of the plain ones.
+    // Whether CLUSAPI_ACCOUNT is set. If so, objects are opened with the Open...Ex functions, which a read-only account needs. Otherwise
+    // the plain functions are used, so that tests can inject faults into them.
     internal static bool HasAccount => !string.IsNullOrEmpty(Environment.GetEnvironmentVariable("CLUSAPI_ACCOUNT"));
 
-    // ---- of this library alone
+    // ---- Extension functions that Microsoft's clusapi.dll does not have
 
     [DllImport(Name, CharSet = CharSet.Unicode)]
     internal static extern uint ClusapiGetErrorCause([Out] char[] cause, ref uint length);
@@ -27,7 +28,7 @@ internal static class ClusApi
     [DllImport(Name)]
     internal static extern uint ClusapiGetOutcome(ObjectHandle groupOrResource, uint goal);
 
-    // ---- clusters
+    // ---- Functions that open, query and configure a cluster
 
     internal static ClusterHandle OpenCluster(string? name) =>
         HasAccount ? OpenClusterEx(name, MaximumAllowed, IntPtr.Zero) : PlainOpenCluster(name);
@@ -83,7 +84,7 @@ internal static class ClusApi
     [DllImport(Name)]
     internal static extern uint RemoveClusterNameAccount(ClusterHandle cluster, int deleteAccounts);
 
-    // ---- the registry
+    // ---- Functions that read the cluster registry
 
     [DllImport(Name, SetLastError = true)]
     internal static extern IntPtr GetClusterKey(ClusterHandle cluster, uint access);
@@ -94,7 +95,7 @@ internal static class ClusApi
     [DllImport(Name)]
     internal static extern int ClusterRegCloseKey(IntPtr key);
 
-    // ---- nodes
+    // ---- Functions that manage nodes
 
     internal static NodeHandle OpenClusterNode(ClusterHandle cluster, string name) =>
         HasAccount ? OpenClusterNodeEx(cluster, name, MaximumAllowed, IntPtr.Zero) : PlainOpenClusterNode(cluster, name);
@@ -124,7 +125,7 @@ internal static class ClusApi
     internal static extern uint ClusterNodeControl(
         NodeHandle node, IntPtr host, uint code, byte[]? input, uint inputSize, [Out] byte[]? output, uint outputSize, out uint returned);
 
-    // ---- groups
+    // ---- Functions that manage groups
 
     internal static GroupHandle OpenClusterGroup(ClusterHandle cluster, string name) =>
         HasAccount ? OpenClusterGroupEx(cluster, name, MaximumAllowed, IntPtr.Zero) : PlainOpenClusterGroup(cluster, name);
@@ -193,7 +194,7 @@ internal static class ClusApi
     internal static extern uint ClusterGroupControl(
         GroupHandle group, IntPtr host, uint code, byte[]? input, uint inputSize, [Out] byte[]? output, uint outputSize, out uint returned);
 
-    // ---- group sets and affinity rules
+    // ---- Functions that manage group sets and affinity rules
 
     [DllImport(Name, CharSet = CharSet.Unicode, SetLastError = true)]
     internal static extern GroupSetHandle CreateClusterGroupSet(ClusterHandle cluster, string name);
@@ -252,7 +253,7 @@ internal static class ClusApi
     internal static extern uint ClusterAffinityRuleControl(
         ClusterHandle cluster, string rule, IntPtr host, uint code, byte[]? input, uint inputSize, [Out] byte[]? output, uint outputSize, out uint returned);
 
-    // ---- resources
+    // ---- Functions that manage resources
 
     internal static ResourceHandle OpenClusterResource(ClusterHandle cluster, string name) =>
         HasAccount ? OpenClusterResourceEx(cluster, name, MaximumAllowed, IntPtr.Zero) : PlainOpenClusterResource(cluster, name);
@@ -337,7 +338,7 @@ internal static class ClusApi
     internal static extern uint ClusterResourceControl(
         ResourceHandle resource, IntPtr host, uint code, byte[]? input, uint inputSize, [Out] byte[]? output, uint outputSize, out uint returned);
 
-    // ---- resource types
+    // ---- Functions that manage resource types
 
     [DllImport(Name, CharSet = CharSet.Unicode)]
     internal static extern uint CreateClusterResourceType(
@@ -359,7 +360,7 @@ internal static class ClusApi
     internal static extern uint ClusterResourceTypeControl(
         ClusterHandle cluster, string type, IntPtr host, uint code, byte[]? input, uint inputSize, [Out] byte[]? output, uint outputSize, out uint returned);
 
-    // ---- networks and network interfaces
+    // ---- Functions that manage networks and network interfaces
 
     internal static NetworkHandle OpenClusterNetwork(ClusterHandle cluster, string name) =>
         HasAccount ? OpenClusterNetworkEx(cluster, name, MaximumAllowed, IntPtr.Zero) : PlainOpenClusterNetwork(cluster, name);

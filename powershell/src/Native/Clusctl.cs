@@ -6,10 +6,12 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>The program beside the library. It reads and writes cluster files.</summary>
+/// <summary>Runs the clusctl program from the module's folder, which imports and exports cluster files for the cmdlets.</summary>
 internal static class Clusctl
 {
-    /// <summary>Runs a command with its options, and returns its output. Fails with what the program says.</summary>
+    /// <summary>
+    /// Runs a clusctl command, and returns its standard output. If the command fails, throws with clusctl's error message.
+    /// </summary>
     internal static string Call(string? cluster, IEnumerable<string> command, IEnumerable<string>? words = null, Action<string>? warn = null)
     {
         var path = Path.Combine(Library.Folder, Library.OnWindows ? "clusctl.exe" : "clusctl");

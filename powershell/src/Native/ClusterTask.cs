@@ -9,10 +9,15 @@ using System.Xml.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Error::Kind of management/client/error.hpp.</summary>
+/// <summary>
+/// The categories of failure that a native management task reports. Must match Error::Kind in management/client/error.hpp.
+/// </summary>
 internal enum TaskError { Call, Argument, Refused, NotFound, Cancelled, UnconfiguredNetwork, RejectedNode, AddressInUse, AddressOnNoNetwork, WitnessNotCreated, WitnessNotStarted }
 
-/// <summary>Performs a task of management/tasks, which has all its rules. management/cim/task_requests.cpp lists the names and arguments.</summary>
+/// <summary>
+/// Runs a multi-step management task, such as creating a cluster or role, in native code that clusctl shares.
+/// management/cim/task_requests.cpp lists the task names and arguments.
+/// </summary>
 internal sealed class ClusterTask(Connection? connection, PSCmdlet? cmdlet = null, SetupBar? bar = null)
 {
     private ExceptionDispatchInfo? interruption;
@@ -25,7 +30,7 @@ internal sealed class ClusterTask(Connection? connection, PSCmdlet? cmdlet = nul
 
     internal static List<string> Texts(XElement? list) => list?.Elements().Select(each => each.Value).ToList() ?? [];
 
-    /// <summary>Returns its result. An argument whose value is null counts as missing.</summary>
+    /// <summary>Runs the named native task, and returns its parsed JSON result, or throws its error. Null arguments are omitted.</summary>
     internal XElement Run(string task, params (string Name, object? Value)[] arguments)
     {
         (string Name, object? Value)[] all =
@@ -55,7 +60,8 @@ internal sealed class ClusterTask(Connection? connection, PSCmdlet? cmdlet = nul
 
     private static string TextAt(IntPtr utf8, int size) => Encoding.UTF8.GetString(Items.Bytes(utf8, (uint)size));
 
-    // Nothing may leave a callback, so -WarningAction Stop cancels the task first.
+    // Writes a warning from the native task. An exception, as from -WarningAction Stop, must not escape into native code, so it is saved,
+    // which cancels the task, and Run rethrows it.
     private void Warn(IntPtr utf8, int size)
     {
         try

@@ -7,13 +7,16 @@ using Clusapi.Testing;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>While it lives, clusctl explore attributes the calls of this thread to a cmdlet and its line.</summary>
+/// <summary>
+/// A scope that tells the fault exploration tool, "clusctl explore", which cmdlet and script line make this thread's API calls.
+/// </summary>
 internal sealed class CmdletPlace : IDisposable
 {
     [ThreadStatic]
     private static CmdletPlace? current;
 
-    private readonly CmdletPlace? outer = current; // It has written an object to the pipeline.
+    // The enclosing scope, to restore in Dispose. Scopes nest when an upstream cmdlet writes to the pipeline.
+    private readonly CmdletPlace? outer = current;
     private readonly InvocationInfo invocation;
 
     private CmdletPlace(InvocationInfo invocation) => this.invocation = invocation;
@@ -25,7 +28,9 @@ internal sealed class CmdletPlace : IDisposable
         else outer.Report("");
     }
 
-    /// <summary>Returns null outside an exploration.</summary>
+    /// <summary>
+    /// Begins to attribute this thread's API calls to a cmdlet invocation. Returns null unless the script runs under "clusctl explore".
+    /// </summary>
     internal static CmdletPlace? Enter(InvocationInfo invocation)
     {
         if (!CallPlaces.IsExplored) return null;
@@ -38,7 +43,7 @@ internal sealed class CmdletPlace : IDisposable
     private static bool IsInOurModule(InvocationInfo invocation) =>
         invocation.ScriptName?.StartsWith(Library.Folder + Path.DirectorySeparatorChar, StringComparison.OrdinalIgnoreCase) == true;
 
-    // Some of our commands are functions that call cmdlets.
+    // Returns the innermost function call in the user's script. Used when a cmdlet was called by one of this module's own script functions.
     private static InvocationInfo? CommandOfUser() => Runspace.DefaultRunspace?.Debugger?.GetCallStack()
         .Select(frame => frame.InvocationInfo).FirstOrDefault(each => each?.MyCommand is FunctionInfo && !IsInOurModule(each));
 

@@ -3,41 +3,52 @@ using System.Xml.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>This computer, which is what cmdlets mean when no node is named.</summary>
+/// <summary>
+/// Identifies the local computer, which is the cmdlets' default node, and queries the cluster membership of any computer.
+/// </summary>
 internal static class Computer
 {
-    private const uint NotConfigured = 1; // NODE_CLUSTER_STATE: up to here a computer is in no cluster
+    // NODE_CLUSTER_STATE values. A state up to NotConfigured means that the computer is in no cluster.
+    private const uint NotConfigured = 1;
     private const uint NotRunning = 3;
     private const uint Running = 0x13;
 
-    /// <summary>Its name, which scripts know as $env:COMPUTERNAME. Only Windows sets that by itself.</summary>
+    /// <summary>
+    /// The local computer's name: $env:COMPUTERNAME, or else the short host name, because Linux does not set that variable.
+    /// </summary>
     internal static string Name => ChosenName ?? Environment.MachineName.Split('.')[0];
 
-    /// <summary>What the library is told. It knows the name of a site's machine, which need not be the host name.</summary>
+    /// <summary>
+    /// The name by which to open the local node: $env:COMPUTERNAME, or else "localhost". The library resolves the latter, because a Linux
+    /// node's name need not be its host name.
+    /// </summary>
     internal static string Node => ChosenName ?? "localhost";
 
     internal static string? ChosenName => Environment.GetEnvironmentVariable("COMPUTERNAME") is { Length: > 0 } name ? name : null;
 
-    /// <summary>Null leaves it to the library. Windows always sets COMPUTERNAME, so the library's own variable comes first.</summary>
+    /// <summary>
+    /// The computer name that connections should appear to come from: $env:COMPUTERNAME. Null if that is unset, or if the library's own
+    /// CLUSAPI_COMPUTER_NAME overrides it.
+    /// </summary>
     internal static string? NameToConnectAs => string.IsNullOrEmpty(Environment.GetEnvironmentVariable("CLUSAPI_COMPUTER_NAME")) ? ChosenName : null;
 
     internal static bool IsMeantBy(string? name) =>
         name is null or "" or "." or "127.0.0.1" or "::1" || string.Equals(name, "localhost", StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Tells whether a computer belongs to a cluster, with or without quorum.</summary>
+    /// <summary>Returns whether a computer is a member of a cluster, even of one without quorum.</summary>
     internal static bool IsNode(string name) => StateOf(name) > NotConfigured;
 
     internal static bool RunsInCluster(string name) => StateOf(name) == Running;
 
-    /// <summary>Tells whether the service of a node that is Down runs and can be reached, as in a quarantine.</summary>
+    /// <summary>Returns whether a node that is Down still has a running, reachable cluster service, as during quarantine.</summary>
     internal static bool WaitsToJoin(string name) =>
         TestInterface.AsThisComputer(() => TestInterface.TrySend("computer status", ("name", name))) is { } status &&
         status.Member("service") == "Running" && status.Member("answers") == "true";
 
-    /// <summary>Returns the simulated computer, as the test interface shows it.</summary>
+    /// <summary>Returns the settings and state of a simulated computer as parsed JSON.</summary>
     internal static XElement Show(string name) => TestInterface.Send(string.Empty, "computer show", ("name", name));
 
-    /// <summary>Tells whether it is a described computer without power, which answers nobody.</summary>
+    /// <summary>Returns whether the name belongs to an explicitly configured simulated computer that is powered off.</summary>
     internal static bool IsOff(string name)
     {
         try
@@ -47,7 +58,7 @@ internal static class Computer
         }
         catch (ClusterCmdletException)
         {
-            return false; // it is an address, or the site is out of reach
+            return false; // The lookup fails if the name is an IP address, or if the real cluster's machines are unreachable.
         }
     }
 

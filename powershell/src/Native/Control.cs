@@ -4,7 +4,7 @@ using System.Text;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>CLUSTER_CONTROL_OBJECT: the high byte of a control code.</summary>
+/// <summary>The object type in the high byte of a control code (CLUSTER_CONTROL_OBJECT).</summary>
 internal enum ControlObject
 {
     Resource = 1,
@@ -18,7 +18,7 @@ internal enum ControlObject
     AffinityRule = 9,
 }
 
-/// <summary>What control codes can be sent to.</summary>
+/// <summary>A cluster object that accepts control codes.</summary>
 internal interface IControlled : IDisposable
 {
     ControlObject Object { get; }
@@ -26,7 +26,7 @@ internal interface IControlled : IDisposable
     uint Send(uint code, byte[]? input, byte[]? output, out uint returned);
 }
 
-/// <summary>Control codes without their object (CLCTL_...), and sending them.</summary>
+/// <summary>The CLCTL_ control codes, which lack the object type, and helpers that add the type and send a code.</summary>
 internal static class Control
 {
     internal const uint GetCharacteristics = 0x00000005;
@@ -67,12 +67,12 @@ internal static class Control
     internal const uint GetProviderSets = 0x00002D79;
     internal const uint GetAffinityRuleNames = 0x00002DDD;
 
-    /// <summary>A whole code: it is sent to a group, but has the object of a set.</summary>
+    /// <summary>A complete control code, unlike the others: it is sent to a group, but its object type is that of a group set.</summary>
     internal const uint GetProviderSetsOfGroup = 0x08002D81;
 
     private const int ObjectShift = 24;
 
-    /// <summary>Sends a code and returns its answer.</summary>
+    /// <summary>Sends a control code, and returns its output buffer. Throws if the call fails.</summary>
     internal static byte[] Ask(this IControlled target, uint function, byte[]? input = null)
     {
         var code = function >> ObjectShift != 0 ? function : ((uint)target.Object << ObjectShift) | function;
@@ -92,7 +92,7 @@ internal static class Control
         }
     }
 
-    /// <summary>Sends a code that answers with nothing, and returns what came of it.</summary>
+    /// <summary>Sends a control code that has no output, and returns the Win32 result without throwing.</summary>
     internal static uint Tell(this IControlled target, uint function, byte[]? input = null) =>
         target.Send(((uint)target.Object << ObjectShift) | function, input, null, out _);
 
@@ -110,7 +110,7 @@ internal static class Control
         return answer.Length >= sizeof(uint) ? BitConverter.ToUInt32(answer, 0) : 0;
     }
 
-    /// <summary>UTF-16 text up to its terminator.</summary>
+    /// <summary>Decodes a UTF-16 string from a buffer, up to the first null character.</summary>
     internal static string Text(byte[] data, int offset = 0, int? size = null)
     {
         var text = Encoding.Unicode.GetString(data, offset, (size ?? data.Length - offset) & ~1);
@@ -118,6 +118,6 @@ internal static class Control
         return end < 0 ? text : text.Substring(0, end);
     }
 
-    /// <summary>UTF-16 text with its terminator.</summary>
+    /// <summary>Encodes a string as null-terminated UTF-16.</summary>
     internal static byte[] Bytes(string text) => Encoding.Unicode.GetBytes(text + "\0");
 }

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>An open object of the library that answers control codes. Null is no handle.</summary>
+/// <summary>Base class of the SafeHandles for cluster objects, to which control codes can be sent. A zero handle is invalid.</summary>
 internal abstract class ObjectHandle : SafeHandle, IControlled
 {
     protected ObjectHandle() : base(IntPtr.Zero, ownsHandle: true)
@@ -31,7 +31,7 @@ internal sealed class ClusterHandle : ObjectHandle
 
 internal sealed class NodeHandle : ObjectHandle
 {
-    /// <summary>Stands for null where a function takes a node or none. It is never closed.</summary>
+    /// <summary>A null node handle, for API functions whose node argument is optional. It is never closed.</summary>
     internal static readonly NodeHandle None = new NodeHandle();
 
     public override ControlObject Object => ControlObject.Node;
@@ -92,7 +92,7 @@ internal sealed class GroupSetHandle : ObjectHandle
     protected override bool ReleaseHandle() => ClusApi.CloseClusterGroupSet(handle) != 0;
 }
 
-/// <summary>An affinity rule, which has no handle either.</summary>
+/// <summary>Sends control codes to an affinity rule, which the API identifies by name instead of by a handle.</summary>
 internal sealed class AffinityRuleReference(ClusterHandle cluster, string name) : IControlled
 {
     public ControlObject Object => ControlObject.AffinityRule;
@@ -105,7 +105,9 @@ internal sealed class AffinityRuleReference(ClusterHandle cluster, string name) 
     }
 }
 
-/// <summary>A resource type, which the library knows by its name only. The cluster stays open as long as it is used.</summary>
+/// <summary>
+/// Sends control codes to a resource type, which the API identifies by name. The cluster handle must stay open during its use.
+/// </summary>
 internal sealed class ResourceTypeReference : IControlled
 {
     private readonly ClusterHandle cluster;

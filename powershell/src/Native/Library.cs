@@ -4,7 +4,9 @@ using System.Runtime.InteropServices;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>The native library beside the module: loading it, its environment and its last error.</summary>
+/// <summary>
+/// Loads the native clusapi library from the module's folder, keeps its environment variables current, and reads its last error.
+/// </summary>
 internal static class Library
 {
     internal const string Name = "clusapi";
@@ -17,8 +19,8 @@ internal static class Library
     private static bool loaded;
 
     /// <summary>
-    /// Makes ready for calls: loads the library of the module's folder, and passes on what $env: has been set to. Every way into
-    /// the library begins here.
+    /// Prepares for API calls: loads the native library if necessary, and copies changes of $env: to the native environment. Call this
+    /// before using the library.
     /// </summary>
     internal static void Prepare()
     {
@@ -31,7 +33,9 @@ internal static class Library
         }
     }
 
-    /// <summary>Where the library keeps its state unless a configuration file says otherwise.</summary>
+    /// <summary>
+    /// The folder in which simulated clusters are stored: CLUSAPI_STATE_DIR or the system's default. This ignores configuration files.
+    /// </summary>
     internal static string StateFolder
     {
         get
@@ -46,10 +50,13 @@ internal static class Library
         }
     }
 
-    /// <summary>The error of the last function that returned a handle or a state. Call it at once, on the same thread.</summary>
+    /// <summary>
+    /// Returns the Win32 error of the last API call that returned a handle or a state. Call it immediately, on the same thread.
+    /// </summary>
     internal static uint LastError() => OnWindows ? unchecked((uint)Marshal.GetLastWin32Error()) : GetLastError();
 
-    // Every Windows has a clusapi.dll of its own, which manages real clusters: a missing library must never lead there.
+    // Throws if the module's own native library is missing, and on Windows loads it by its full path. Otherwise P/Invoke could fall back to
+    // the system's clusapi.dll, which manages real clusters.
     private static void Load()
     {
         var path = Path.Combine(Folder, OnWindows ? "clusapi.dll" : "libclusapi.so");

@@ -1,6 +1,6 @@
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>CLUSAPI_GOAL_* of include/clusapi/outcome.h.</summary>
+/// <summary>The target states that a cmdlet can wait for. Must match CLUSAPI_GOAL_* in include/clusapi/outcome.h.</summary>
 internal enum Goal : uint
 {
     Settled = 0,
@@ -10,7 +10,7 @@ internal enum Goal : uint
     Drained = 4,
 }
 
-/// <summary>What will come of a change of a group or a resource, and why.</summary>
+/// <summary>The result of waiting for a group, resource or node: success, still pending, or an error with its cause.</summary>
 internal readonly struct Outcome
 {
     private const int LongestCause = 1000;
@@ -23,17 +23,19 @@ internal readonly struct Outcome
 
     internal uint Code { get; }
 
-    /// <summary>The object, the node, the reason and the remedy; null if the goal is reached, or nothing is known.</summary>
+    /// <summary>
+    /// Explains why the target state cannot be reached, naming the object, node, reason and remedy. Null on success, or if unknown.
+    /// </summary>
     internal string? Cause { get; }
 
     internal bool GoesOn => Code == Win32.IoPending;
 
-    /// <summary>The goal will not be reached until somebody acts.</summary>
+    /// <summary>Whether the operation has failed for good: the target state will not be reached without intervention.</summary>
     internal bool IsHopeless => Code != Win32.Success && !GoesOn;
 
     internal Win32Failure AsFailure() => new Win32Failure(Code, Cause);
 
-    /// <summary>Returns why the last failing call of this thread has failed; null if the library does not say.</summary>
+    /// <summary>Returns the library's explanation of the last failed API call on this thread, or null if there is none.</summary>
     internal static string? LastCause()
     {
         var text = new char[LongestCause + 1];

@@ -5,10 +5,15 @@ using System.Threading;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>The one loop in which cmdlets and CIM methods wait. A simulated cluster advances only while it is asked.</summary>
+/// <summary>
+/// A polling loop for cmdlets that wait. They must poll, because a simulated cluster makes progress only while it is queried.
+/// </summary>
 internal static class Poll
 {
-    /// <summary>Returns whether it is done within so many seconds; 0 asks once, and null sets no limit.</summary>
+    /// <summary>
+    /// Polls until <paramref name="done"/> returns true, and returns false on timeout. With 0 seconds it checks once, and null means no
+    /// limit.
+    /// </summary>
     internal static bool Until(Func<bool> done, double? seconds, WaitHandle stop)
     {
         var clock = Stopwatch.StartNew();

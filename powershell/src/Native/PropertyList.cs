@@ -8,7 +8,7 @@ using System.Text;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>A value of a property list with its format; the numbers of the formats are those of the library.</summary>
+/// <summary>One decoded value from a cluster property list, with its CLUSTER_PROPERTY_FORMAT.</summary>
 internal readonly struct Property
 {
     internal Property(ClusterParameterType format, object value, bool isReadOnly)
@@ -25,14 +25,18 @@ internal readonly struct Property
     internal bool IsReadOnly { get; }
 }
 
-/// <summary>Property lists as control codes exchange them: a count, then per property its name, values and an end mark.</summary>
+/// <summary>
+/// Parses and builds the binary property lists of control codes: a count, and then each property's name, values and end mark.
+/// </summary>
 internal static class PropertyList
 {
     private const uint NameSyntax = 0x00040003;
     private const uint ValueSyntax = 0x00010000;
     private static readonly char[] Terminator = { '\0' };
 
-    /// <summary>Adds the properties of a list to <paramref name="properties"/>; the first value of each counts.</summary>
+    /// <summary>
+    /// Parses a property list into <paramref name="properties"/>. If a property has several values, only the first is kept.
+    /// </summary>
     internal static void Read(byte[] list, bool isReadOnly, IDictionary<string, Property> properties)
     {
         if (list.Length < sizeof(uint)) return;
@@ -53,7 +57,7 @@ internal static class PropertyList
         }
     }
 
-    /// <summary>Where the values of a value list are.</summary>
+    /// <summary>Returns the syntax, offset and size of each entry in a CLUSPROP value list.</summary>
     internal static List<(uint Syntax, int Start, int Size)> Values(byte[] list)
     {
         var values = new List<(uint Syntax, int Start, int Size)>();
@@ -61,7 +65,7 @@ internal static class PropertyList
         return values;
     }
 
-    /// <summary>Makes a list of properties; a null value takes a property away.</summary>
+    /// <summary>Builds a binary property list. A null value is written with length zero, which deletes the property.</summary>
     internal static byte[] Write(IReadOnlyCollection<(string Name, ClusterParameterType Format, object? Value)> properties)
     {
         using var stream = new MemoryStream();
@@ -78,7 +82,7 @@ internal static class PropertyList
         return stream.ToArray();
     }
 
-    /// <summary>The format for a value of which only its .NET type tells something.</summary>
+    /// <summary>Infers a property's format from the .NET type of its value.</summary>
     internal static ClusterParameterType FormatOf(object? value)
     {
         switch (value is PSObject wrapped ? wrapped.BaseObject : value)
@@ -141,7 +145,9 @@ internal static class PropertyList
         return texts;
     }
 
-    /// <summary>The bytes of a value; texts become numbers where a number is stored, as PowerShell converts them.</summary>
+    /// <summary>
+    /// Encodes a value in a property format. Values of other types, such as numeric strings, are converted by PowerShell's rules.
+    /// </summary>
     private static byte[] Encode(ClusterParameterType format, object value)
     {
         switch (format)
@@ -163,7 +169,7 @@ internal static class PropertyList
         }
     }
 
-    // -1 and 4294967295 are the same number there, and $true is 1.
+    // Converts a value to a DWORD. Negative numbers wrap around, so -1 becomes 4294967295, and $true becomes 1.
     private static uint ToUInt32(object value)
     {
         var number = LanguagePrimitives.ConvertTo<long>(value);

@@ -2,10 +2,9 @@ using System;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>An open key of the cluster registry.</summary>
 internal sealed class RegistryKey : IDisposable
 {
-    private const uint Read = 0x20019; // KEY_READ
+    private const uint Read = 0x20019; // the registry access mask KEY_READ
 
     private RegistryKey(IntPtr key) => Handle = key;
 
@@ -16,7 +15,7 @@ internal sealed class RegistryKey : IDisposable
     internal static RegistryKey Root(ClusterHandle cluster) =>
         new RegistryKey(Win32.Check(ClusApi.GetClusterKey(cluster, Read)));
 
-    /// <summary>Empty if there is no such value.</summary>
+    /// <summary>Returns a string value of the key, or an empty string if the value does not exist.</summary>
     internal string Text(string name) => Control.Text(Value(name));
 
     private byte[] Value(string name)

@@ -4,26 +4,34 @@ using Clusapi.Testing;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>What a command that is written in PowerShell needs beyond the cmdlets.</summary>
+/// <summary>Exposes the simulation's internals to this module's script functions, such as the stand-ins for Get-VM and Get-Disk.</summary>
 public static class Simulation
 {
-    /// <summary>The running pipeline as text, if it has no script text of its own. Otherwise null.</summary>
+    /// <summary>
+    /// The running pipeline rendered as PowerShell text, if it was built from commands instead of a script. Otherwise null.
+    /// </summary>
     public static string? PlainPipeline => Startup.RunningScript.PlainPipeline;
 
-    /// <summary>Performs an operation of the test interface from this computer. Its arguments and its reply are JSON.</summary>
+    /// <summary>
+    /// Sends a request to the library's test interface (clusapi/testing.h) on behalf of the local computer. Arguments and reply are JSON.
+    /// </summary>
     public static string Request(string cluster, string operation, string arguments) => TestInterface.AsThisComputer(() =>
     {
         using var session = new TestSession();
         return session.Request(cluster, operation, arguments);
     });
 
-    /// <summary>Adds a name to the test's warning about what is not simulated.</summary>
+    /// <summary>
+    /// Records that the script used a feature that is not simulated. The test lists such features in a warning at its end.
+    /// </summary>
     public static void NoteMissing(string name) => Gaps.NoteMissing(name);
 
-    /// <summary>Adds a null -CimSession or -ComputerName of this call to that warning.</summary>
+    /// <summary>Records a warning for the test if this call has a null or empty -CimSession or -ComputerName.</summary>
     public static void NoteNullComputer(InvocationInfo call) => ArgumentChecks.NoteNullComputer(call.MyCommand.Name, call);
 
-    /// <summary>Returns a property that runs a block with this argument at each read. The block sees nothing of its module.</summary>
+    /// <summary>
+    /// Returns a property whose getter runs a script block with the given argument. The block runs outside the scope of its module.
+    /// </summary>
     public static PSNoteProperty LiveProperty(string name, ScriptBlock read, object argument)
     {
         object? last = null;

@@ -4,11 +4,11 @@ using Clusapi.Testing;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>The revision of the store, which changes with every change of a cluster.</summary>
+/// <summary>Reads the revision number of the cluster database, which changes with every change of a cluster.</summary>
 /// <remarks>
-/// While no handle is open, asking for it opens the state folder, which takes milliseconds. So a burst of reads, as by
-/// ConvertTo-Json, shares one answer. A script still sees its own changes: every other use of the library ends the burst, and so
-/// does a pause of half a millisecond, in which no program can start and finish. Each thread has its own bursts.
+/// While no handle is open, each read opens the database, which takes milliseconds. So a "burst" of property reads, as by ConvertTo-Json,
+/// shares one result. A script still sees its own changes: a cmdlet ends the burst, and so does a pause of half a millisecond, in which no
+/// program can start and finish. Each thread has its own bursts.
 /// </remarks>
 internal static class StoreRevision
 {
@@ -18,17 +18,23 @@ internal static class StoreRevision
     [ThreadStatic]
     private static (string? Revision, long Began, long LastUse) burst;
 
-    /// <summary>The outermost fixture. Its methods end no burst, but it keeps the folder open, so none is needed.</summary>
+    /// <summary>
+    /// The outermost test fixture. While it is open, the revision is never cached: reads are cheap then, and the fixture's methods would
+    /// not invalidate the cache.
+    /// </summary>
     internal static TestCluster? Fixture { get; set; }
 
-    /// <summary>Returns null if the store cannot be read.</summary>
+    /// <summary>Returns the current revision of the cluster database, or null if the database cannot be read.</summary>
     internal static string? Read() => TestInterface.TrySend("store revision")?.Member("revision");
 
     internal static void BeginBurst(string? revision) => burst = (revision, Stopwatch.GetTimestamp(), Stopwatch.GetTimestamp());
 
     internal static void EndBurst() => burst = default;
 
-    /// <summary>Returns whether a burst continues, and has seen this revision.</summary>
+    /// <summary>
+    /// Returns whether this thread read the database revision so recently that the cached value still holds, and that value equals
+    /// <paramref name="revision"/>.
+    /// </summary>
     internal static bool IsOfBurst(string? revision)
     {
         var now = Stopwatch.GetTimestamp();

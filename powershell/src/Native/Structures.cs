@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>CREATE_CLUSTER_NAME_ACCOUNT, in the form of <see cref="Rs3"/>.</summary>
+/// <summary>Mirrors the native CREATE_CLUSTER_NAME_ACCOUNT structure, in the layout of CLUSAPI_VERSION_RS3.</summary>
 [StructLayout(LayoutKind.Sequential)]
 internal struct NameAccountConfig
 {
@@ -20,7 +20,7 @@ internal struct NameAccountConfig
     public byte UpgradeAccounts;
 }
 
-/// <summary>CLUSTER_AVAILABILITY_SET_CONFIG.</summary>
+/// <summary>Mirrors the native CLUSTER_AVAILABILITY_SET_CONFIG structure.</summary>
 [StructLayout(LayoutKind.Sequential)]
 internal struct AvailabilitySetConfig
 {
@@ -30,7 +30,7 @@ internal struct AvailabilitySetConfig
     public int ReserveSpareNode;
 }
 
-/// <summary>CLUSTER_CREATE_GROUP_INFO.</summary>
+/// <summary>Mirrors the native CLUSTER_CREATE_GROUP_INFO structure.</summary>
 [StructLayout(LayoutKind.Sequential)]
 internal struct CreateGroupInfo
 {
@@ -38,7 +38,7 @@ internal struct CreateGroupInfo
     public int GroupType;
 }
 
-/// <summary>CLUSTER_ENUM_ITEM; its texts lie behind it.</summary>
+/// <summary>Mirrors the native CLUSTER_ENUM_ITEM. Its strings follow the structure in the same buffer.</summary>
 [StructLayout(LayoutKind.Sequential)]
 internal struct EnumItem
 {
@@ -50,7 +50,7 @@ internal struct EnumItem
     public IntPtr Name;
 }
 
-/// <summary>CLUSTER_GROUP_ENUM_ITEM; its texts and property lists lie behind it.</summary>
+/// <summary>Mirrors the native CLUSTER_GROUP_ENUM_ITEM. Its strings and property lists follow the structure in the same buffer.</summary>
 [StructLayout(LayoutKind.Sequential)]
 internal struct GroupEnumItem
 {
@@ -69,7 +69,9 @@ internal struct GroupEnumItem
     public IntPtr FixedProperties;
 }
 
-/// <summary>CLUSTER_RESOURCE_ENUM_ITEM; its texts and property lists lie behind it.</summary>
+/// <summary>
+/// Mirrors the native CLUSTER_RESOURCE_ENUM_ITEM. Its strings and property lists follow the structure in the same buffer.
+/// </summary>
 [StructLayout(LayoutKind.Sequential)]
 internal struct ResourceEnumItem
 {

@@ -6,18 +6,28 @@ using Clusapi.Testing;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>include/clusapi/testing.h. It does what no function of the API does: faults, stopped nodes and stopped clusters.</summary>
+/// <summary>
+/// Calls the library's test interface (include/clusapi/testing.h) for what the cluster API cannot do, such as injecting faults, or stopping
+/// and starting nodes.
+/// </summary>
 internal static class TestInterface
 {
-    /// <summary>Returns the name to ask for. Null leaves the choice to the library, which does not read COMPUTERNAME.</summary>
+    /// <summary>
+    /// Returns the name by which the library finds a cluster. For the local cluster, that is $env:COMPUTERNAME if it names a node, and
+    /// otherwise null. The library itself ignores that variable.
+    /// </summary>
     internal static string? Resolve(string? cluster) =>
         !Computer.IsMeantBy(cluster) ? cluster : Computer.ChosenName is { } own && Computer.IsNode(own) ? own : null;
 
-    /// <summary>Performs an operation, and returns its reply. An argument whose value is null counts as missing.</summary>
+    /// <summary>
+    /// Sends a test-interface request for a cluster, by default the local one, and returns the parsed reply. Null arguments are omitted.
+    /// </summary>
     internal static XElement Request(string? cluster, string operation, params (string Name, object? Value)[] arguments) =>
         Send(Resolve(cluster) ?? string.Empty, operation, arguments);
 
-    /// <summary>The same with the name as it is, such as an empty one for an operation that needs no cluster.</summary>
+    /// <summary>
+    /// Sends a test-interface request with the cluster name exactly as given. Pass an empty name for an operation that needs no cluster.
+    /// </summary>
     internal static XElement Send(string name, string operation, params (string Name, object? Value)[] arguments)
     {
         if (name.Contains('\0')) throw Errors.Argument("The name of a cluster cannot contain a null character.");
@@ -26,7 +36,10 @@ internal static class TestInterface
         return Json.Read(session.Request(name, operation, Json.WriteArguments(arguments)));
     }
 
-    /// <summary>The same for a cmdlet that Windows has, too, and that needs full access there.</summary>
+    /// <summary>
+    /// Sends a test-interface request for an administrative cmdlet such as Stop-ClusterNode. Fails if the account in CLUSAPI_ACCOUNT lacks
+    /// full access to the cluster.
+    /// </summary>
     internal static XElement RequestAsAccount(string? cluster, string operation, params (string Name, object? Value)[] arguments)
     {
         if (ClusApi.HasAccount)
@@ -44,7 +57,10 @@ internal static class TestInterface
         return AsThisComputer(() => Request(cluster, operation, [.. arguments, ("administrator", true)]));
     }
 
-    /// <summary>Performs an operation that needs no cluster. Returns null if it fails, so that building an error can use it.</summary>
+    /// <summary>
+    /// Sends a test-interface request that needs no cluster. Returns null instead of throwing, so it is safe to call while building an
+    /// error.
+    /// </summary>
     internal static XElement? TrySend(string operation, params (string Name, object? Value)[] arguments)
     {
         try
@@ -58,17 +74,26 @@ internal static class TestInterface
         }
     }
 
-    /// <summary>Opens a cluster as if this thread ran on that computer. An empty name connects through no node.</summary>
+    /// <summary>
+    /// Runs <paramref name="open"/> so that its cluster connections appear to come from the given computer. With an empty name, they depend
+    /// on no node.
+    /// </summary>
     internal static T ConnectAs<T>(string computer, Func<T> open) => While("connect as", Json.WriteObject(("computer", computer)), open);
 
-    /// <summary>Tells the library where a command comes from, which decides the computers that it can reach.</summary>
+    /// <summary>
+    /// Runs an action so that its requests appear to come from the local simulated computer, which determines the computers that they can
+    /// reach.
+    /// </summary>
     internal static T AsThisComputer<T>(Func<T> action)
     {
         Library.Prepare();
         return Computer.NameToConnectAs is { } own ? ConnectAs(own, action) : action();
     }
 
-    /// <summary>Runs an action for which a cluster's name need not be online, and which need not wait to add a node.</summary>
+    /// <summary>
+    /// Runs an action without the strict-mode checks that clusctl also skips: a cluster's network name need not be online, and a node can
+    /// be added right after the cluster's creation.
+    /// </summary>
     internal static T Directly<T>(Func<T> action) => While("connect directly", Json.WriteObject(), action);
 
     private static T While<T>(string operation, string json, Func<T> open)

@@ -3,16 +3,20 @@ using System;
 namespace Microsoft.FailoverClusters.PowerShell;
 
 /// <summary>
-/// A computer that is not a node has no local cluster on Windows. Here, unless it is described, it gets the only cluster of the state
-/// folder. Tests rely on that in every mode, so it is only an advisory.
+/// Warns when a cmdlet without -Cluster runs on a computer that is not a node. Windows would fail, but the simulation uses the only
+/// existing cluster. Tests rely on that fallback in every mode, so the warning never fails a test.
 /// </summary>
 internal static class Workstation
 {
-    private const string AnyCmdlet = "a cmdlet without -Cluster"; // so that a test gets one advisory
+    // Used in place of the cmdlet's name, so that the warnings of different cmdlets merge into one.
+    private const string AnyCmdlet = "a cmdlet without -Cluster";
 
     private static (string? Folder, string Computer, string Cluster) lastChecked;
 
-    /// <summary>Follows the opening of the local cluster.</summary>
+    /// <summary>
+    /// Records a warning if the local computer is not a node, and so has fallen back to the only cluster. Call it after opening the local
+    /// cluster.
+    /// </summary>
     internal static void AdviseOfFallback(string cmdlet, string cluster)
     {
         var name = Environment.GetEnvironmentVariable("CLUSAPI_COMPUTER_NAME") is { Length: > 0 } chosen ? chosen : Computer.Name;

@@ -13,10 +13,13 @@ public sealed class Cluster : ClusterObject
 
     public uint AddEvictDelay { get => Number(); set => Set(value); }
 
-    /// <summary>Takes the name that the cluster has now.</summary>
+    /// <summary>Updates the cached name after the cluster has been renamed.</summary>
     internal void Relabel(string name) => Label = name;
 
-    /// <summary>The name by which it is opened again. A computer of another domain needs the cluster's.</summary>
+    /// <summary>
+    /// The name with which to reopen this cluster. If CLUSAPI_DOMAIN is set, it includes the cluster's domain, because the caller may be in
+    /// another domain.
+    /// </summary>
     internal string Address => string.IsNullOrEmpty(Environment.GetEnvironmentVariable("CLUSAPI_DOMAIN"))
         ? Label
         : Label + TestInterface.Request(null, "cluster list").Elements()
@@ -76,7 +79,7 @@ public sealed class Cluster : ClusterObject
 
     public string Description { get => Text(); set => Set(value); }
 
-    /// <summary>The DNS suffix; empty in a workgroup.</summary>
+    /// <summary>The cluster's DNS domain, or an empty string in a workgroup.</summary>
     public string Domain => Use((_, cluster) =>
     {
         var name = cluster.AskText(Control.GetFullName);
@@ -98,7 +101,7 @@ public sealed class Cluster : ClusterObject
 
     public uint HangRecoveryAction { get => Number(); set => Set(value); }
 
-    /// <summary>No property tells it, but the cluster registry does.</summary>
+    /// <summary>The cluster's GUID. It is read from the cluster registry, because no cluster property exposes it.</summary>
     public string Id => Use((connection, _) =>
     {
         using var root = RegistryKey.Root(connection.Handle);
@@ -225,12 +228,15 @@ public sealed class Cluster : ClusterObject
 
     public uint AcceleratedNetworkingEnabled { get => Number(); set => Set(value); }
 
-    /// <summary>The time since it was last asked to apply the changes that are due.</summary>
+    /// <summary>
+    /// The time since a property read last made the simulation complete this cluster's overdue operations. Freshness uses it as a rate
+    /// limit.
+    /// </summary>
     internal Stopwatch SinceAdvance { get; set; } = Stopwatch.StartNew();
 
     internal override IControlled Open(Connection connection) => new Borrowed(connection.Handle);
 
-    /// <summary>The connection's own handle, which it closes itself.</summary>
+    /// <summary>Wraps a connection's cluster handle without owning it, so Dispose leaves the handle open.</summary>
     private sealed class Borrowed : IControlled
     {
         private readonly ClusterHandle handle;

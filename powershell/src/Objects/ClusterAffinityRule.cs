@@ -1,6 +1,6 @@
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Keeps roles together or apart.</summary>
+/// <summary>An affinity rule, which keeps groups together on the same node or fault domain, or apart.</summary>
 public sealed class ClusterAffinityRule : ClusterObject
 {
     internal ClusterAffinityRule(Connection connection, string name) : base(connection.Cluster, name)

@@ -3,7 +3,9 @@ using System.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>A key that Windows copies to the node on which a resource runs. Virtual clusters only list it.</summary>
+/// <summary>
+/// A registry or cryptographic key that Windows replicates to the node that hosts a resource. The simulation only stores its name.
+/// </summary>
 public abstract class ClusterCheckpoint
 {
     private protected ClusterCheckpoint(ClusterResource resource, string text)
@@ -16,7 +18,7 @@ public abstract class ClusterCheckpoint
 
     public abstract string Name { get; }
 
-    /// <summary>As the control codes have it.</summary>
+    /// <summary>The checkpoint's string as the checkpoint control codes take and return it, such as a registry path.</summary>
     internal string Text { get; }
 
     public override string ToString() => Name;
@@ -39,7 +41,7 @@ public sealed class ClusterRegistryCheckpoint : ClusterCheckpoint
     public override string Name => Text;
 }
 
-/// <summary>Its text is the type of the provider, the provider and the container, with backslashes between them.</summary>
+/// <summary>A checkpoint of a cryptographic key. Its string has the form "provider type\provider name\key container".</summary>
 public sealed class ClusterCryptoCheckpoint : ClusterCheckpoint
 {
     internal ClusterCryptoCheckpoint(ClusterResource resource, string text) : base(resource, text)

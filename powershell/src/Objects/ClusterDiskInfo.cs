@@ -5,7 +5,7 @@ using System.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>A disk that nodes share and that is no resource.</summary>
+/// <summary>A disk that can be added to the cluster, as Get-ClusterAvailableDisk returns it.</summary>
 public sealed class ClusterDiskInfo
 {
     private const uint Signature = 0x00050002;
@@ -13,7 +13,7 @@ public sealed class ClusterDiskInfo
     private const uint DiskNumber = 0x00070002;
     private const uint DiskSize = 0x000C0006;
 
-    // The examples of Get-ClusterAvailableDisk and Add-ClusterDisk have this port.
+    // The SCSI port of every simulated disk, taken from Microsoft's examples for Get-ClusterAvailableDisk and Add-ClusterDisk.
     private const uint ScsiPort = 3;
 
     private ClusterDiskInfo(Cluster cluster, byte[] list, IReadOnlyList<(uint Syntax, int Start, int Size)> values)
@@ -36,7 +36,7 @@ public sealed class ClusterDiskInfo
 
     public Cluster Cluster { get; }
 
-    /// <summary>Its GUID, or its signature in hexadecimal.</summary>
+    /// <summary>The GUID of a GPT disk, or the hexadecimal signature of an MBR disk.</summary>
     public string Id { get; } = string.Empty;
 
     public string Name { get; internal set; }
@@ -47,14 +47,17 @@ public sealed class ClusterDiskInfo
 
     public ClusterDiskPartitionInfo[] Partitions { get; }
 
-    /// <summary>Packs port, path, target and LUN from the lowest byte up, as CLUS_SCSI_ADDRESS does. The LUN is the low byte of the number.</summary>
+    /// <summary>
+    /// A SCSI address derived from the disk number, whose low byte is the LUN. As in CLUS_SCSI_ADDRESS, the bytes are port, path, target
+    /// and LUN, from the lowest up.
+    /// </summary>
     public uint ScsiAddress => ScsiPort | ((Number & 0xFF00) << 8) | (Number << 24);
 
     internal bool IsGpt { get; }
 
     public override string ToString() => Name;
 
-    /// <summary>The disks of a value list, each of which begins with its signature or GUID.</summary>
+    /// <summary>Parses a CLUSPROP value list into disks. Each disk's entries begin with its signature or GUID.</summary>
     internal static IEnumerable<ClusterDiskInfo> Read(Cluster cluster, byte[] list)
     {
         var disk = new List<(uint Syntax, int Start, int Size)>();
@@ -77,7 +80,8 @@ public sealed class ClusterDiskPartitionInfo
 {
     private const uint PartitionInfo = 0x000D0001;
 
-    // CLUS_PARTITION_INFO_EX: flags, device name, label, three numbers, file system, sizes, device and partition number.
+    // Field offsets in CLUS_PARTITION_INFO_EX, which has flags, device name, label, three DWORDs, file system, sizes, device and partition
+    // number.
     private const int NameAt = 4;
     private const int NameSize = 2 * 260;
     private const int FileSystemAt = NameAt + (2 * NameSize) + 12;
@@ -103,7 +107,7 @@ public sealed class ClusterDiskPartitionInfo
 
     public bool HasDriveLetter => Name.Length == 2 && Name[1] == ':';
 
-    /// <summary>A simulated volume has no content that could be compressed.</summary>
+    /// <summary>Always false, because simulated volumes have no content to compress.</summary>
     public bool IsCompressed => false;
 
     public ClusterDiskDirtyState IsDirty => ClusterDiskDirtyState.Unknown;
@@ -116,7 +120,7 @@ public sealed class ClusterDiskPartitionInfo
 
     public bool IsPartitionSizeValid => Size != 0;
 
-    /// <summary>No simulated volume is mounted in a folder of another.</summary>
+    /// <summary>Always empty, because simulated volumes are never mounted in folders.</summary>
     public Collection<string> MountPoints { get; } = new Collection<string>();
 
     public string Name { get; }

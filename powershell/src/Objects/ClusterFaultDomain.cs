@@ -4,7 +4,7 @@ using System.Xml.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>A site, a rack, a chassis or a node.</summary>
+/// <summary>A fault domain: a site, rack, chassis or node.</summary>
 public sealed class ClusterFaultDomain : ClusterObject
 {
     private ClusterFaultDomain(Cluster cluster, XElement entry, IEnumerable<string> children) : base(cluster, entry.Member("name")!)

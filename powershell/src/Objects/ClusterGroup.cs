@@ -7,7 +7,7 @@ namespace Microsoft.FailoverClusters.PowerShell;
 public sealed class ClusterGroup : ClusterObject
 {
     private const uint CoreFlag = 1;
-    private const uint Contained = 1; // CLUSTER_GROUP_ENUM
+    private const uint Contained = 1; // the CLUSTER_GROUP_ENUM flag that lists a group's resources
     private const uint Preferred = 2;
 
     private ClusterGroupState? state;
@@ -15,7 +15,7 @@ public sealed class ClusterGroup : ClusterObject
     private string? id;
     private uint? flags;
 
-    /// <summary>A group that is read when somebody looks at more than its name.</summary>
+    /// <summary>Creates a lazily loaded group, whose state and properties are read from the cluster on first use.</summary>
     internal ClusterGroup(Cluster cluster, string name, string? id, ClusterNode? owner) : base(cluster, name)
     {
         this.id = id;
@@ -111,7 +111,7 @@ public sealed class ClusterGroup : ClusterObject
         base.Update();
     }
 
-    /// <summary>All groups with all that there is to know, in one list of the library.</summary>
+    /// <summary>Returns all groups with their states and common properties, from a single ClusterGroupOpenEnumEx enumeration.</summary>
     internal static IEnumerable<ClusterGroup> All(Connection connection)
     {
         if (PropertyNames(connection, PowerShell.Listed.Groups, id => ClusApi.OpenClusterGroup(connection.Handle, id)) is not var (names, fixedNames))
@@ -133,11 +133,10 @@ public sealed class ClusterGroup : ClusterObject
         }
     }
 
-    /// <summary>What it has in it, by name.</summary>
     internal IEnumerable<ClusterResource> Resources(Connection connection) =>
         Listed(connection, Contained).Select(name => connection.ReadOne(name, () => Kinds.Resource.Find(connection, name))).OfType<ClusterResource>();
 
-    /// <summary>The nodes that it prefers, the best first.</summary>
+    /// <summary>Returns the group's preferred owners, in order of preference.</summary>
     internal IEnumerable<ClusterNode> PreferredOwners(Connection connection) => Listed(connection, Preferred).Select(connection.Node);
 
     internal override string Key => id ?? Label;
@@ -179,7 +178,7 @@ public sealed class ClusterGroup : ClusterObject
         return true;
     }
 
-    /// <summary>The state of a group; returns the name of its owner.</summary>
+    /// <summary>Returns the name of a group's owner node, and stores the group's state in <paramref name="state"/>.</summary>
     internal static string ReadState(GroupHandle group, out ClusterGroupState state)
     {
         var read = -1;

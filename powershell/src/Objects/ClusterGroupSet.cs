@@ -2,7 +2,7 @@ using System.Collections.Generic;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Roles that start together, after those of the sets on which they depend.</summary>
+/// <summary>A set of groups that start only after the sets on which it depends are ready.</summary>
 public sealed class ClusterGroupSet : ClusterObject
 {
     internal ClusterGroupSet(Cluster cluster, GroupSetHandle set) : base(cluster, set.AskText(Control.GetName))

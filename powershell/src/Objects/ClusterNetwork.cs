@@ -32,7 +32,7 @@ public sealed class ClusterNetwork : ClusterObject
 
     public StringCollection Ipv6PrefixLengths => Texts();
 
-    /// <summary>One that is set is not chosen by the cluster.</summary>
+    /// <summary>The network's metric. Setting it also turns AutoMetric off.</summary>
     public uint Metric
     {
         get => Number();

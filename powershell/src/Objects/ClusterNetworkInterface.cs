@@ -36,7 +36,7 @@ public sealed class ClusterNetworkInterface : ClusterObject
 
     public ClusterNetwork Network { get; }
 
-    /// <summary>The name of the node.</summary>
+    /// <summary>The name of the node that has this network interface.</summary>
     public string Node => Text();
 
     public ClusterNetworkInterfaceState State => Current(ref state);

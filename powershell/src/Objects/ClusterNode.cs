@@ -13,7 +13,7 @@ public sealed class ClusterNode : ClusterObject
 
     internal ClusterNode(Cluster cluster, NodeHandle node) : base(cluster, node.AskText(Control.GetName)) => Read(node);
 
-    /// <summary>A node that waits for the quorum, so that its cluster cannot be asked.</summary>
+    /// <summary>Creates a node in the state Joining without querying the cluster, for a node that is still waiting for quorum.</summary>
     internal ClusterNode(Cluster cluster, string name, string id) : base(cluster, name)
     {
         this.id = id;

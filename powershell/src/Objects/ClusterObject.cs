@@ -8,8 +8,9 @@ using System.Runtime.CompilerServices;
 namespace Microsoft.FailoverClusters.PowerShell;
 
 /// <summary>
-/// What cmdlets return: it prints as its name and equals it. Its properties follow the cluster, as <see cref="Freshness"/>
-/// explains, and one that is set takes effect at once. Each class declares them in the order of Microsoft's.
+/// Base class of the cluster objects that cmdlets return. An object prints as its name, and equals that name. Most properties refresh
+/// automatically (see <see cref="Freshness"/>), and an assignment changes the cluster at once. Subclasses declare properties in Microsoft's
+/// order.
 /// </summary>
 public abstract class ClusterObject
 {
@@ -24,10 +25,10 @@ public abstract class ClusterObject
         Label = name;
     }
 
-    /// <summary>The name, which every class shows as its property Name.</summary>
+    /// <summary>The object's name, which each subclass exposes as its Name property.</summary>
     internal string Label { get; private protected set; }
 
-    /// <summary>What it is opened by: an id, which stays when the name changes, or a name where it never does.</summary>
+    /// <summary>The name with which the object is reopened. Several subclasses return the ID instead, which survives a rename.</summary>
     internal virtual string Key => Label;
 
     internal Cluster Home => cluster ?? (Cluster)this;
@@ -43,10 +44,12 @@ public abstract class ClusterObject
 
     public override int GetHashCode() => StringComparer.OrdinalIgnoreCase.GetHashCode(Label);
 
-    /// <summary>Reads the object anew. Older scripts call it after they have set a property, which is stored by then.</summary>
+    /// <summary>
+    /// Refreshes the object from the cluster. Older scripts call this after assigning a property, although assignments are stored at once.
+    /// </summary>
     public virtual void Update() => properties = null;
 
-    /// <summary>Opens it for control codes; the connection is one to its cluster.</summary>
+    /// <summary>Opens this object through a connection to its cluster, so that control codes can be sent to the object.</summary>
     internal abstract IControlled Open(Connection connection);
 
     internal T Use<T>(Func<Connection, IControlled, T> use)
@@ -56,10 +59,10 @@ public abstract class ClusterObject
         return use(connection, target);
     }
 
-    /// <summary>Reads the object again if the cluster has changed.</summary>
+    /// <summary>Refreshes this object's cached values if the cluster has changed since they were read.</summary>
     internal void Follow()
     {
-        // On Windows these are CIM instances, which are copies.
+        // Never refresh these types: on Windows they are CIM instances, which are snapshots.
         if (this is ClusterGroupSet or ClusterAffinityRule or ClusterFaultDomain) return;
         freshness = freshness.Renew(Home, connection =>
         {
@@ -68,20 +71,22 @@ public abstract class ClusterObject
         });
     }
 
-    /// <summary>Returns a field that <see cref="ReadAgain"/> keeps up to date.</summary>
+    /// <summary>Refreshes this object if the cluster has changed, and then returns the given cached field.</summary>
     private protected T Current<T>(ref T field)
     {
         Follow();
         return field;
     }
 
-    /// <summary>Reads what has been read before. The rest is still read at its first use.</summary>
+    /// <summary>
+    /// Refreshes the values that this object has already cached. Values that were never read are still loaded on first use.
+    /// </summary>
     private protected virtual void ReadAgain(Connection connection, IControlled target)
     {
         if (properties != null) Keep(target.Ask(Control.GetCommonProperties), target.Ask(Control.GetFixedCommonProperties));
     }
 
-    /// <summary>Takes properties that were read with a list.</summary>
+    /// <summary>Caches the object's common properties, given the writable and the read-only property list.</summary>
     private protected void Keep(byte[] list, byte[] fixedList)
     {
         var read = new Dictionary<string, Property>(StringComparer.OrdinalIgnoreCase);
@@ -91,8 +96,8 @@ public abstract class ClusterObject
     }
 
     /// <summary>
-    /// The names of the common properties of a kind, those that can be set and the others, as the library's lists want them. Any
-    /// object that can be read tells them; null: there is none.
+    /// Returns the names of the writable and read-only common properties of a kind of object, as the multi-strings that the OpenEnumEx
+    /// functions take. They come from the first readable object. Returns null if no object exists.
     /// </summary>
     private protected static (byte[] Names, byte[] FixedNames)? PropertyNames(Connection connection, Listed kind, Func<string, ObjectHandle> open)
     {
@@ -106,7 +111,7 @@ public abstract class ClusterObject
             }
             catch (Win32Failure failure) when (index < all.Count - 1 || Win32.IsGone(failure.Code))
             {
-                // The next one will do.
+                // This object was deleted or is unreadable, so read the property names from the next object.
             }
         }
 
@@ -130,7 +135,7 @@ public abstract class ClusterObject
 
     private protected byte[] Data([CallerMemberName] string name = "") => Get<byte[]>(name) ?? Array.Empty<byte>();
 
-    /// <summary>A common property; the default of its type where the cluster does not know it.</summary>
+    /// <summary>Returns a common property of this object, or the type's default value if the object lacks the property.</summary>
     private protected T? Get<T>(string name)
     {
         if (properties is null)
@@ -149,7 +154,6 @@ public abstract class ClusterObject
         return properties!.TryGetValue(name, out var property) ? LanguagePrimitives.ConvertTo<T>(property.Value) : default;
     }
 
-    /// <summary>Sets a common property in the cluster.</summary>
     private protected void Set(object? value, [CallerMemberName] string name = "")
     {
         Change($"The property '{name}' of '{Label}' cannot be set.", (_, target) =>
@@ -160,7 +164,7 @@ public abstract class ClusterObject
         Update();
     }
 
-    /// <summary>Sets several common properties, all or none. Those without a value stay as they are.</summary>
+    /// <summary>Sets several common properties atomically. Properties whose value is null are left unchanged.</summary>
     internal void Store(Connection connection, params (string Name, object? Value)[] values)
     {
         var given = values.Where(item => item.Value != null).Select(item => (item.Name, PropertyList.FormatOf(item.Value), item.Value)).ToList();
@@ -170,14 +174,15 @@ public abstract class ClusterObject
         properties = null;
     }
 
-    /// <summary>Gives it another name by one of the library's functions.</summary>
+    /// <summary>Renames the object by calling the given API function, and updates the cached name.</summary>
     private protected void Rename(string name, Func<IControlled, uint> rename)
     {
         Change($"'{Label}' cannot be renamed to '{name}'.", (_, target) => rename(target));
         Label = name;
     }
 
-    // An assignment shows the message alone, so the cause belongs to it.
+    // Applies the change of a property setter, and throws if it fails. The message includes the Win32 error text, because PowerShell shows
+    // only the message of a failed assignment.
     private protected void Change(string failure, Func<Connection, IControlled, uint> change)
     {
         uint code;

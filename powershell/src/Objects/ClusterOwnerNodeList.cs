@@ -3,7 +3,9 @@ using System.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Preferred owners of a group, the best first, or possible owners of a resource or its type.</summary>
+/// <summary>
+/// The result of Get-ClusterOwnerNode: a group's preferred owners in order, or the possible owners of a resource or resource type.
+/// </summary>
 public sealed class ClusterOwnerNodeList
 {
     internal ClusterOwnerNodeList(ClusterObject clusterObject, Collection<ClusterNode> owners)

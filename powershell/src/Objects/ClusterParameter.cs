@@ -2,7 +2,9 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>A private property. Scripts make their own to hand several to Set-ClusterParameter.</summary>
+/// <summary>
+/// A private property of a cluster object. Scripts can construct these objects, to pass several values to Set-ClusterParameter at once.
+/// </summary>
 public sealed class ClusterParameter
 {
     public ClusterParameter(object? clusterObject, string name, object? value)

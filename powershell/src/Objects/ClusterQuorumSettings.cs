@@ -20,7 +20,9 @@ public sealed class ClusterQuorumSettings
 
     public ClusterQuorumType QuorumType { get; }
 
-    /// <summary>The name of the quorum resource, empty without one, and what it is for.</summary>
+    /// <summary>
+    /// Returns the name of the quorum resource, or an empty string if there is none. <paramref name="kind"/> receives the quorum type.
+    /// </summary>
     internal static string Read(Connection connection, out uint kind)
     {
         uint read = 0;

@@ -9,7 +9,7 @@ public sealed class ClusterResource : ClusterObject
     private const uint CoreFlag = 1;
     private const uint StorageClass = 1;
     private const uint NetworkClass = 2;
-    private const uint Providers = 1; // CLUSTER_RESOURCE_ENUM
+    private const uint Providers = 1; // the CLUSTER_RESOURCE_ENUM flag that lists a resource's dependencies
     private const uint Dependents = 2;
     private const uint Nodes = 4;
 
@@ -60,7 +60,10 @@ public sealed class ClusterResource : ClusterObject
 
     public uint LooksAlivePollInterval { get => Number(); set => Set(value); }
 
-    /// <summary>The private property has it also for a disk that is offline, which the control code does not answer for.</summary>
+    /// <summary>
+    /// Whether the disk is in maintenance mode. This reads the private property, because the control code for it fails while the disk is
+    /// offline.
+    /// </summary>
     public bool MaintenanceMode => IsStorageClassResource &&
         Use((_, resource) => PrivateProperties.Read(resource).TryGetValue(nameof(MaintenanceMode), out var mode) && mode.Value is uint and not 0u);
 
@@ -108,7 +111,7 @@ public sealed class ClusterResource : ClusterObject
         base.Update();
     }
 
-    /// <summary>All resources with all their common properties, in one list of the library.</summary>
+    /// <summary>Returns all resources with their common properties, from a single ClusterResourceOpenEnumEx enumeration.</summary>
     internal static IEnumerable<ClusterResource> All(Connection connection)
     {
         if (PropertyNames(connection, Listed.Resources, id => ClusApi.OpenClusterResource(connection.Handle, id)) is not var (names, fixedNames))
@@ -133,10 +136,9 @@ public sealed class ClusterResource : ClusterObject
         }
     }
 
-    /// <summary>The nodes on which it may run.</summary>
     internal IEnumerable<ClusterNode> PossibleOwners(Connection connection) => Related(connection, Key, Nodes).Select(connection.Node);
 
-    /// <summary>The names of all that a resource needs, directly or through others.</summary>
+    /// <summary>Returns the names of all resources on which a resource depends, directly or indirectly.</summary>
     internal static List<string> AllProviders(Connection connection, string resource)
     {
         var seen = new HashSet<string>(StringComparer.OrdinalIgnoreCase);
@@ -145,14 +147,14 @@ public sealed class ClusterResource : ClusterObject
         return found;
     }
 
-    /// <summary>The names of the resources that depend directly on one.</summary>
+    /// <summary>Returns the names of the resources that depend directly on the given resource.</summary>
     internal static List<string> DependentsOf(Connection connection, string resource) => Related(connection, resource, Dependents);
 
     internal override string Key => id;
 
     internal override IControlled Open(Connection connection) => Win32.Check(ClusApi.OpenClusterResource(connection.Handle, Key));
 
-    /// <summary>The state of a resource with the names of its node and its group.</summary>
+    /// <summary>Returns a resource's state, and outputs the names of its owner node and its group.</summary>
     internal static ClusterResourceState ReadState(ResourceHandle resource, out string node, out string group)
     {
         for (var capacity = 128u; ; capacity *= 2)
@@ -192,7 +194,8 @@ public sealed class ClusterResource : ClusterObject
         }
     }
 
-    // The list has no states. Each resource is asked, because the state of a group tells only of its top-level resources.
+    // Builds a resource from an enumeration item. The item lacks the state, so the resource is queried: the group's state would reflect
+    // only its top-level resources.
     private static ClusterResource FromList(Connection connection, ResourceEnumItem item, Dictionary<string, ClusterGroup> groups)
     {
         groups.TryGetValue(Items.Text(item.OwnerGroupId), out var group);

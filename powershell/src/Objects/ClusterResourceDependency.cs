@@ -10,7 +10,7 @@ public sealed class ClusterResourceDependency
 
     public ClusterResource Resource { get; }
 
-    /// <summary>Names, or ids, in square brackets; empty when it needs nothing.</summary>
+    /// <summary>The resource's dependencies, as names or IDs in square brackets, such as "[A] or [B]". Empty if it has none.</summary>
     public string DependencyExpression { get; }
 
     public override string ToString() => DependencyExpression;

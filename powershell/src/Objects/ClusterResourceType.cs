@@ -49,10 +49,10 @@ public sealed class ClusterResourceType : ClusterObject
 
     public uint PendingTimeout { get => Number(); set => Set(value); }
 
-    /// <summary>The nodes on which its resources may run.</summary>
+    /// <summary>Returns the nodes that can host resources of this type.</summary>
     internal IEnumerable<ClusterNode> PossibleOwners(Connection connection)
     {
-        const uint nodes = 1; // CLUSTER_RESOURCE_TYPE_ENUM
+        const uint nodes = 1; // the CLUSTER_RESOURCE_TYPE_ENUM flag that lists possible owner nodes
         var list = Win32.Check(ClusApi.ClusterResourceTypeOpenEnum(connection.Handle, Label, nodes));
         try
         {

@@ -4,7 +4,7 @@ using System.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>A disk that all nodes use at the same time, below C:\ClusterStorage.</summary>
+/// <summary>A Cluster Shared Volume: a disk that all nodes access at the same time, under C:\ClusterStorage.</summary>
 public sealed class ClusterSharedVolume : ClusterObject
 {
     private ClusterResourceState state;
@@ -33,7 +33,9 @@ public sealed class ClusterSharedVolume : ClusterObject
 
     internal override IControlled Open(Connection connection) => Win32.Check(ClusApi.OpenClusterResource(connection.Handle, Key));
 
-    /// <summary>Tells whether a resource is one; what is no disk does not know the question.</summary>
+    /// <summary>
+    /// Returns whether a resource is a Cluster Shared Volume. Resources other than disks reject the control code, and give false.
+    /// </summary>
     internal static bool Is(ResourceHandle resource)
     {
         try
@@ -58,10 +60,11 @@ public sealed class ClusterSharedVolume : ClusterObject
     }
 }
 
-/// <summary>One volume of such a disk.</summary>
+/// <summary>Describes one volume on a Cluster Shared Volume disk.</summary>
 public sealed class ClusterSharedVolumeInfo
 {
-    // CLUS_CSV_VOLUME_INFO: offset, partition, fault state, backup state, then two texts of fixed length.
+    // Field offsets in CLUS_CSV_VOLUME_INFO, which has volume offset, partition number, fault state, backup state, friendly name and volume
+    // name.
     private const int PartitionNumberAt = 8;
     private const int FaultStateAt = 12;
     private const int BackupStateAt = 16;
@@ -69,7 +72,7 @@ public sealed class ClusterSharedVolumeInfo
     private const int FriendlyNameSize = 2 * 260;
     private const int NameSize = 2 * 50;
 
-    // CLUS_CSV_VOLUME_NAME: offset, then the same two texts in the other order, both of the longer length.
+    // The offset of the volume name in CLUS_CSV_VOLUME_NAME. The friendly name follows it, and each has 260 characters.
     private const int BareNameAt = 8;
 
     private ClusterSharedVolumeInfo(byte[] list, int start, ClusterDiskPartitionInfo[] partitions)
@@ -84,7 +87,7 @@ public sealed class ClusterSharedVolumeInfo
         Partition = partitions.FirstOrDefault(partition => partition.PartitionNumber == number) ?? partitions.FirstOrDefault();
     }
 
-    /// <summary>A volume that is not online, of which only the names are known.</summary>
+    /// <summary>Parses a CLUS_CSV_VOLUME_NAME entry, which has only the offset and names. Used for a volume that is not online.</summary>
     private ClusterSharedVolumeInfo(byte[] list, int start, ClusterDiskPartitionInfo? partition)
     {
         FaultState = ClusterSharedVolumeFaultState.NoAccess;
@@ -131,7 +134,7 @@ public sealed class ClusterSharedVolumeInfo
     }
 }
 
-/// <summary>How a node reaches a shared volume.</summary>
+/// <summary>The I/O state of a Cluster Shared Volume on one node, such as direct or redirected.</summary>
 public sealed class ClusterSharedVolumeStateInfo
 {
     internal ClusterSharedVolumeStateInfo(ClusterSharedVolume volume, ClusterSharedVolumeInfo info, ClusterNode node, bool hasPath)
@@ -150,7 +153,7 @@ public sealed class ClusterSharedVolumeStateInfo
 
     public ClusterSharedVolumeBlockRedirectedIOReason BlockRedirectedIOReason { get; }
 
-    /// <summary>UserRequest is the only reason that a virtual volume has.</summary>
+    /// <summary>Why I/O is redirected at the file system level. The only simulated reason is UserRequest.</summary>
     public ClusterSharedVolumeFileSystemRedirectedIOReasons FileSystemRedirectedIOReason => StateInfo == ClusterSharedVolumeState.FileSystemRedirected
         ? ClusterSharedVolumeFileSystemRedirectedIOReasons.UserRequest
         : ClusterSharedVolumeFileSystemRedirectedIOReasons.NotFileSystemRedirected;

@@ -3,7 +3,7 @@ namespace Microsoft.FailoverClusters.PowerShell;
 /// <summary>The settings of Storage Spaces Direct, which are common properties of the cluster.</summary>
 public sealed class ClusterStorageSpacesDirect
 {
-    // S2DCacheBehavior has the two bits of a CacheModeType for each kind of drive, and one for storage class memory.
+    // The shifts that extract the two-bit cache mode for HDDs and for SSDs from the S2DCacheBehavior property.
     private const int HddShift = 1;
     private const int SsdShift = 3;
     private const ulong ModeBits = (ulong)CacheModeType.ReadWrite;
@@ -43,7 +43,7 @@ public sealed class ClusterStorageSpacesDirect
     public override string ToString() => Name;
 }
 
-/// <summary>What enabling it returns.</summary>
+/// <summary>The result of Enable-ClusterStorageSpacesDirect, with the path of its report.</summary>
 public sealed class ClusterStorageSpacesDirectEnable
 {
     internal ClusterStorageSpacesDirectEnable(string node, string report)

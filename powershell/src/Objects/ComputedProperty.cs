@@ -3,7 +3,9 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>A property that is computed at each read, until a script assigns it. Unlike a script property, it works in any runspace.</summary>
+/// <summary>
+/// A PowerShell property that is computed at each read, until a script assigns a value. Unlike a script property, it works in any runspace.
+/// </summary>
 internal sealed class ComputedProperty(string name, Func<object?> read) : PSNoteProperty(name, null)
 {
     public override object? Value { get => read(); set => read = () => value; }
@@ -12,6 +14,8 @@ internal sealed class ComputedProperty(string name, Func<object?> read) : PSNote
 
     public override PSMemberInfo Copy() => new ComputedProperty(Name, read);
 
-    /// <summary>Get-Member calls it, and must not count as a read.</summary>
+    /// <summary>
+    /// Describes the property without evaluating it, because Get-Member calls this method, and must not trigger the getter's side effects.
+    /// </summary>
     public override string ToString() => $"object {Name}";
 }

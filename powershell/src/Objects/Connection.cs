@@ -5,7 +5,7 @@ using System.Runtime.InteropServices;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>What ClusterOpenEnumEx lists: CLUSTER_ENUM.</summary>
+/// <summary>The kinds of object that ClusterOpenEnumEx can list (CLUSTER_ENUM).</summary>
 internal enum Listed : uint
 {
     Nodes = 0x00000001,
@@ -18,8 +18,8 @@ internal enum Listed : uint
 }
 
 /// <summary>
-/// An open cluster. The library keeps its state folder as long as any handle is open, so a connection lasts no longer than the
-/// cmdlet or the property that needs it.
+/// An open cluster handle. Keep a connection only for one cmdlet or property access, because the library cannot switch to another state
+/// folder while any handle is open.
 /// </summary>
 internal sealed class Connection : IDisposable
 {
@@ -38,28 +38,37 @@ internal sealed class Connection : IDisposable
 
     internal Cluster Cluster { get; }
 
-    /// <summary>Is told of an object that a list has to leave out. Null: the list fails instead.</summary>
+    /// <summary>
+    /// Receives the error for each object that a listing skips because it is unreadable. If null, the whole listing fails instead.
+    /// </summary>
     internal Action<ClusterCmdletException>? Report { get; set; }
 
-    /// <summary>Names of all resources by their ids, as of the first look.</summary>
+    /// <summary>Maps resource IDs to names. The map is read on first use, and never refreshed.</summary>
     internal Dictionary<string, string> ResourceNames => resourceNames ??=
         List(Listed.Resources).ToDictionary(resource => resource.Id, resource => resource.Name, StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Opens a cluster by its name or that of a node, short or with a domain; null, "" or ".": the cluster of this computer.</summary>
+    /// <summary>
+    /// Connects to a cluster by its name or a node's name, with or without a domain. Null, "" and "." mean the local computer's cluster.
+    /// </summary>
     internal static Connection Open(string? name)
     {
         Library.Prepare();
         return Computer.NameToConnectAs is { } own ? TestInterface.ConnectAs(own, () => OpenByName(name)) : OpenByName(name);
     }
 
-    /// <summary>Opens the cluster of an object again. On Windows the object keeps its connection, so the name need not be online.</summary>
+    /// <summary>
+    /// Reconnects to an existing object's cluster, even if the cluster's network name is offline, because on Windows the object would still
+    /// have its connection.
+    /// </summary>
     internal static Connection Reopen(Cluster cluster)
     {
         Library.Prepare();
         return TestInterface.Directly(() => Open(cluster.Address));
     }
 
-    /// <summary>Opens a cluster through no node, so that it also works on one that is down.</summary>
+    /// <summary>
+    /// Connects to a cluster without depending on any node, so that a script on a node that is down can still reach the cluster.
+    /// </summary>
     internal static Connection OpenFromAnywhere(string? name)
     {
         Library.Prepare();
@@ -69,7 +78,7 @@ internal sealed class Connection : IDisposable
         }
         catch (Win32Failure failure) when (failure.Code == Win32.ServerUnavailable && !Computer.IsMeantBy(name))
         {
-            return OpenByName(name); // only this resolves the name of a role
+            return OpenByName(name); // Retry as an ordinary connection, because only that can resolve a role's network name to its cluster.
         }
     }
 
@@ -87,10 +96,14 @@ internal sealed class Connection : IDisposable
 
     public void Dispose() => Handle.Dispose();
 
-    /// <summary>Reads the cluster's name again: a new one takes effect when its resource starts, and objects reopen the cluster by it.</summary>
+    /// <summary>
+    /// Re-reads the cluster's name, by which objects reconnect. A pending rename takes effect when the network name resource comes online.
+    /// </summary>
     internal void FollowRename() => Cluster.Relabel(ReadName(Handle));
 
-    /// <summary>Reads one object of a list. Returns null if it is gone or unreadable, so that the others are still listed.</summary>
+    /// <summary>
+    /// Reads one object during a listing. Returns null if the object was deleted or is unreadable, so that the listing can continue.
+    /// </summary>
     internal T? ReadOne<T>(string name, Func<T?> read) where T : class
     {
         try
@@ -103,27 +116,27 @@ internal sealed class Connection : IDisposable
         }
         catch (Win32Failure failure) when (Report != null)
         {
-            _ = ReadName(Handle); // fails if it is the cluster that has gone
+            _ = ReadName(Handle); // Probe the cluster: if the whole cluster is unreachable, this throws and ends the listing.
             Report(Errors.Of(failure, $"reading '{name}'"));
             return null;
         }
     }
 
-    /// <summary>The node of this name, one object for all that refer to it. It is read when somebody looks at more than its name.</summary>
+    /// <summary>Returns this connection's shared object for the named node. The node's properties are loaded on first use.</summary>
     internal ClusterNode Node(string name)
     {
         if (!nodes.TryGetValue(name, out var node)) nodes[name] = node = new ClusterNode(Cluster, name);
         return node;
     }
 
-    /// <summary>The group of this name, in the same way.</summary>
+    /// <summary>Returns this connection's shared object for the named group. The group's properties are loaded on first use.</summary>
     internal ClusterGroup Group(string name, string? id, ClusterNode owner)
     {
         if (!groups.TryGetValue(name, out var group)) groups[name] = group = new ClusterGroup(Cluster, name, id, owner);
         return group;
     }
 
-    /// <summary>Ids and names of all objects of a kind, by name.</summary>
+    /// <summary>Returns the ID and name of every cluster object of a kind, sorted by name.</summary>
     internal List<(string Id, string Name)> List(Listed kind)
     {
         var list = Win32.Check(ClusApi.ClusterOpenEnumEx(Handle, (uint)kind, IntPtr.Zero));
@@ -142,7 +155,7 @@ internal sealed class Connection : IDisposable
         }
     }
 
-    // The library goes by the host name, and does not read COMPUTERNAME.
+    // Opens the local computer's cluster. Tries $env:COMPUTERNAME first, because OpenCluster(null) ignores that variable.
     private static ClusterHandle OpenLocal()
     {
         if (Computer.ChosenName is { } own)
@@ -165,7 +178,7 @@ internal sealed class Connection : IDisposable
         Items.Text((char[] text, ref uint length) => ClusApi.GetClusterInformation(handle, text, ref length, IntPtr.Zero));
 }
 
-/// <summary>Reading lists and texts of which the library tells the size.</summary>
+/// <summary>Helpers for API functions that fill a caller's buffer. They retry with a larger buffer after ERROR_MORE_DATA.</summary>
 internal static class Items
 {
     internal delegate uint ReadItem(uint index, IntPtr item, ref uint size);
@@ -174,7 +187,9 @@ internal static class Items
 
     internal delegate uint ReadName(uint index, out uint type, char[] text, ref uint length);
 
-    /// <summary>All items of a list; its end may come later than its count says, or sooner.</summary>
+    /// <summary>
+    /// Reads and converts all items of an ...EnumEx enumeration. It continues until ERROR_NO_MORE_ITEMS, because the count can be outdated.
+    /// </summary>
     internal static List<TResult> Read<TItem, TResult>(ReadItem read, Func<TItem, TResult> convert) where TItem : struct
     {
         var results = new List<TResult>();
@@ -184,7 +199,7 @@ internal static class Items
         {
             for (uint index = 0; ;)
             {
-                Marshal.WriteInt32(buffer, 1); // every item begins with its version, which is 1
+                Marshal.WriteInt32(buffer, 1); // Set dwVersion, the first field of every enumeration item, to 1.
                 var size = capacity;
                 var status = read(index, buffer, ref size);
                 if (status == Win32.NoMoreItems) return results;
@@ -206,7 +221,7 @@ internal static class Items
         }
     }
 
-    /// <summary>All names of a list, in its order.</summary>
+    /// <summary>Returns all names of an API enumeration, in the enumeration's order.</summary>
     internal static List<string> Names(ReadName read)
     {
         var names = new List<string>();
@@ -226,7 +241,9 @@ internal static class Items
         }
     }
 
-    /// <summary>A text; somebody may make it longer between two tries.</summary>
+    /// <summary>
+    /// Reads a string from an API function. It retries until the buffer suffices, because the string can grow between calls.
+    /// </summary>
     internal static string Text(ReadText read)
     {
         for (var capacity = 128u; ;)

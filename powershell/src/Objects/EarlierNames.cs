@@ -4,15 +4,18 @@ using Microsoft.FailoverClusters.NativeHelp;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Keeps the names that 0.3.0 gave to enumerations, as type accelerators. Windows does not have them.</summary>
+/// <summary>
+/// Registers the enumeration type names of version 0.3.0, which Windows does not have, as type accelerators for older scripts.
+/// </summary>
 /// <remarks>
-/// The earlier name of a value is a second member of its enumeration. Its position decides which of the two .NET prints.
+/// The old name of a single value is kept as a duplicate member of its enumeration. The members' order decides which name .NET prints.
 /// </remarks>
 public sealed class EarlierNames : IModuleAssemblyInitializer
 {
     public void OnImport()
     {
-        // Asking the library creates the state folder, which a plain import must not do.
+        // Skip the old type names in strict mode. Check the variable first, because querying the library would create the state folder on
+        // every import.
         if (Environment.GetEnvironmentVariable("CLUSAPI_STRICT") != null && StrictMode.Selects("earlier-type-names")) return;
         Add("QuorumType", typeof(ClusterQuorumType));
         Add("VmMigrationType", typeof(NativeGroupHelp.VmMigrationType));

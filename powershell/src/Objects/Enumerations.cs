@@ -2,7 +2,7 @@ using System;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-// The numbers are those of include/clusapi, so that a cast is enough, and the names those that scripts compare with.
+// These enumerations have the numeric values of the C API, so a cast converts them. Their member names are those that scripts compare with.
 
 public enum ClusterNodeState { Unknown = -1, Up = 0, Down = 1, Paused = 2, Joining = 3 }
 
@@ -54,7 +54,7 @@ public enum GroupType
     ClusterAwareUpdating = 117,
     ScaleoutCluster = 118,
     StorageReplica = 119,
-    VMReplicaCoordinator = VirtualMachineReplicationCoordinator, // see EarlierNames
+    VMReplicaCoordinator = VirtualMachineReplicationCoordinator, // alias kept for scripts of version 0.3.0
     VirtualMachineReplicationCoordinator = 120,
     CrossClusterOrchestrator = 121,
     InfrastructureFileServer = 122,
@@ -106,7 +106,7 @@ public enum ClusterResourceStatusInformation : ulong
     EmbeddedFailure = 2,
     InsufficientCpu = 4,
     InsufficientMemory = 8,
-    InsufficientGenericResources = InsufficientResources, // see EarlierNames
+    InsufficientGenericResources = InsufficientResources, // alias kept for scripts of version 0.3.0
     InsufficientResources = 16,
     NetworkFailure = 32,
     Unmonitored = 64,
@@ -127,9 +127,9 @@ public enum ClusterResourceAndResourceTypeCharacteristics
     BroadcastDelete = 0x20,
     SingleClusterInstance = 0x40,
     SingleGroupInstance = 0x80,
-    CoexistInSharedVolumeGroup = SharedVolumeCompatible, // see EarlierNames
+    CoexistInSharedVolumeGroup = SharedVolumeCompatible, // alias kept for scripts of version 0.3.0
     SharedVolumeCompatible = 0x100,
-    PlacementData = PlacementAware, // see EarlierNames
+    PlacementData = PlacementAware, // alias kept for scripts of version 0.3.0
     PlacementAware = 0x200,
     MonitorDetach = 0x400,
     MonitorReattach = 0x800,
@@ -139,7 +139,7 @@ public enum ClusterResourceAndResourceTypeCharacteristics
     NotifyNewOwner = 0x8000,
     SupportsUnmonitoredState = 0x10000,
     Infrastructure = 0x20000,
-    VetoDrain = CheckDrainVeto, // see EarlierNames
+    VetoDrain = CheckDrainVeto, // alias kept for scripts of version 0.3.0
     CheckDrainVeto = 0x40000,
     DrainLocalOffline = 0x80000,
 }
@@ -150,7 +150,7 @@ public enum ClusterNetworkRole { None = 0, Cluster = 1, Client = 2, ClusterAndCl
 
 public enum ClusterNetworkInterfaceState { Unknown = -1, Unavailable = 0, Failed = 1, Unreachable = 2, Up = 3 }
 
-/// <summary>Formats of properties: CLUSTER_PROPERTY_FORMAT.</summary>
+/// <summary>The data types of cluster properties, with the values of CLUSTER_PROPERTY_FORMAT.</summary>
 public enum ClusterParameterType
 {
     Unknown = 0,
@@ -260,5 +260,5 @@ public enum ClusterSharedVolumeFileSystemRedirectedIOReasons
 [Flags]
 public enum ClusterSharedVolumeBlockRedirectedIOReason { NotBlockRedirected = 0, NoDiskConnectivity = 1, StorageSpaceNotAttached = 2, VolumeReplicationEnabled = 4 }
 
-/// <summary>Listings of Windows show no other value.</summary>
+/// <summary>The dirty state of a partition. Only Unknown is defined, because known output from Windows shows no other value.</summary>
 public enum ClusterDiskDirtyState { Unknown = 0 }

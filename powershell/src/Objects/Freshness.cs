@@ -4,18 +4,19 @@ using System.Diagnostics;
 namespace Microsoft.FailoverClusters.PowerShell;
 
 /// <summary>
-/// Tells when an object that a script has kept must be read again: when the revision of the store has changed.
+/// Decides when a cluster object that a script holds must be refreshed: whenever the cluster database's revision has changed.
 /// </summary>
 /// <remarks>
-/// The script has not asked for that reading. So it triggers no fault, is not a recorded call, and never fails: an object that
-/// is deleted or out of reach keeps its last values. So does one whose test has ended, because the same names may now belong
-/// to another cluster. The code of a cmdlet sees objects as it has read them; see <see cref="Hold"/>.
+/// The script has not asked for the refresh, so the refresh triggers no injected fault, is not recorded as a call, and never fails. An
+/// object that is deleted or unreachable keeps its last values. So does an object whose test has ended, because its name may now belong to
+/// another cluster. Objects are not refreshed while a cmdlet's own code runs; see <see cref="Hold"/>.
 /// </remarks>
 internal readonly struct Freshness
 {
     private const int AdvanceEveryMs = 10;
 
-    private static readonly object Reading = new(); // the library lets one thread at a time bypass faults
+    // Serializes refreshes, because the library lets only one thread at a time bypass injected faults.
+    private static readonly object Reading = new();
 
     [ThreadStatic]
     private static bool isHeld;
@@ -27,13 +28,18 @@ internal readonly struct Freshness
 
     private static string ChosenStore => Environment.GetEnvironmentVariable("CLUSAPI_STATE_DIR") ?? $"{Environment.GetEnvironmentVariable("CLUSAPI_CONFIG")}";
 
-    // Scripts for 0.3.0 rely on objects that keep their values.
+    // Whether the user has turned off the automatic refreshing of cluster objects, for scripts that rely on the snapshots of version 0.3.0.
     private static bool KeepsSnapshots => Environment.GetEnvironmentVariable("CLUSAPI_SNAPSHOT_OBJECTS") == "1";
 
-    /// <summary>Take it before reading an object, so that no change is missed.</summary>
+    /// <summary>
+    /// Captures the cluster database's current revision. Call this before reading an object, so that a change during the read is not
+    /// missed.
+    /// </summary>
     internal static Freshness Now() => new(ChosenStore, StoreRevision.Read());
 
-    /// <summary>Stops or resumes all rereading on this thread, until the result is disposed.</summary>
+    /// <summary>
+    /// Suspends (true) or resumes (false) the automatic refreshing of cluster objects on this thread, until the result is disposed.
+    /// </summary>
     internal static Scope Hold(bool held)
     {
         var outer = new Scope(isHeld);
@@ -42,7 +48,10 @@ internal readonly struct Freshness
         return outer;
     }
 
-    /// <summary>Calls <paramref name="read"/> if anything has changed. Returns the object's new freshness.</summary>
+    /// <summary>
+    /// Calls <paramref name="read"/> to refresh an object if the cluster database has changed. Returns the revision stamp that the object
+    /// should keep.
+    /// </summary>
     internal Freshness Renew(Cluster home, Action<Connection> read)
     {
         if (isHeld || KeepsSnapshots || store != ChosenStore || StoreRevision.IsOfBurst(revision)) return this;
@@ -53,7 +62,8 @@ internal readonly struct Freshness
         return now;
     }
 
-    // A pending operation completes only when somebody asks the cluster, and a loop on State may be the only one who does.
+    // Makes the simulated cluster complete operations that are due. It does so only when queried, and a script that polls an object's State
+    // may be its only client.
     private static void ApplyDueChanges(Cluster home)
     {
         if (home.SinceAdvance.ElapsedMilliseconds < AdvanceEveryMs) return;
@@ -90,7 +100,8 @@ internal readonly struct Freshness
         }
         catch (Exception failure) when (failure is Win32Failure or ClusterCmdletException)
         {
-            // The next cmdlet reports it. PowerShell would hide the error of a property, and return null.
+            // Keep the old values if a refresh fails, because PowerShell would turn a getter's exception into null. The next cmdlet reports
+            // the error.
         }
     }
 

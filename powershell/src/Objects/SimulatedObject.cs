@@ -4,7 +4,8 @@ using System.Dynamic;
 namespace Microsoft.FailoverClusters.PowerShell;
 
 /// <summary>
-/// An empty object to which a script adds properties. PowerShell silently gives null for any other property, so this records it as missing.
+/// Base object for simulated results, whose properties are added dynamically. It records each access to a missing member for the test's
+/// final warning, because PowerShell would silently return null.
 /// </summary>
 public class SimulatedObject(string type, string name) : DynamicObject
 {

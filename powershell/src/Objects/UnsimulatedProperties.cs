@@ -8,9 +8,9 @@ using System.Management.Automation.Runspaces;
 namespace Microsoft.FailoverClusters.PowerShell;
 
 /// <summary>
-/// The properties that Windows has and the cluster does not know. Each is null, and reading it records a gap.
-/// A session or job reads all properties to send an object. That is no gap yet: a type name carries the list to the receiver, where this
-/// converter lets the copy record its own reads.
+/// Adds properties that Windows has but the simulation lacks. Each is null, and reading it is recorded for the test's final warning.
+/// Serializing an object for a session or job does not count as reading. Instead, a type name carries the list of properties to the
+/// receiver, where this converter makes the copy record its own reads.
 /// </summary>
 [TypeConverter(typeof(UnsimulatedProperties))]
 public sealed class UnsimulatedProperties : PSTypeConverter
@@ -34,7 +34,8 @@ public sealed class UnsimulatedProperties : PSTypeConverter
         var words = sourceValue.TypeNames.First(each => each.Contains(Marker + ' ')).Split(' ');
         var copy = new PSObject(new SimulatedObject(words[1], sourceValue.ToString()));
         copy.TypeNames.Clear();
-        foreach (var each in sourceValue.TypeNames) copy.TypeNames.Add(each == Received ? Marker : each); // its type data would hide the display set
+        // Copy the type names, but drop "Deserialized." from the marker, whose type data would hide the default display properties.
+        foreach (var each in sourceValue.TypeNames) copy.TypeNames.Add(each == Received ? Marker : each);
         foreach (var each in sourceValue.Properties) copy.Properties.Add(new PSNoteProperty(each.Name, each.Value));
         AddProperties(copy, words[1], [.. words.Skip(2).Where(name => sourceValue.Properties[name]?.Value is null)]);
         return copy;
@@ -44,7 +45,10 @@ public sealed class UnsimulatedProperties : PSTypeConverter
 
     public override object ConvertTo(object sourceValue, Type destinationType, IFormatProvider formatProvider, bool ignoreCase) => throw new NotSupportedException();
 
-    /// <summary>Prepares the types with which a process reads the objects of another.</summary>
+    /// <summary>
+    /// Registers this converter in a type table, so that objects deserialized from another process still record reads of unsimulated
+    /// properties.
+    /// </summary>
     internal static TypeTable Register(TypeTable types)
     {
         types.AddType(new TypeData(Received) { TargetTypeForDeserialization = typeof(UnsimulatedProperties), IsOverride = true });

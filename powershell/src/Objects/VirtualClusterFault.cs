@@ -5,7 +5,7 @@ using System.Xml.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>A fault that a cluster keeps, as the operation "fault list" tells it. What does not apply is null.</summary>
+/// <summary>An injected fault, as Get-VirtualClusterFault returns it. Options that do not apply to the fault are null.</summary>
 public sealed class VirtualClusterFault
 {
     private VirtualClusterFault(string? cluster, XElement json)
@@ -34,7 +34,7 @@ public sealed class VirtualClusterFault
 
     public string Description { get; }
 
-    /// <summary>What has it: resource, type, interface, network, call or function.</summary>
+    /// <summary>The kind of target that the fault affects: resource, type, interface, network, call or function.</summary>
     public string Kind { get; }
 
     public string Name { get; }
@@ -49,12 +49,12 @@ public sealed class VirtualClusterFault
 
     public bool LostReply { get; }
 
-    /// <summary>How often it was triggered by now, also after it is removed or consumed.</summary>
+    /// <summary>How many times the fault has triggered so far. The count remains available after the fault is removed or used up.</summary>
     public long Hits => (long)TestInterface.Send(Cluster ?? string.Empty, "fault hits", ("number", Number)).Element("hits");
 
     public uint? DelayMilliseconds { get; }
 
-    /// <summary>The times that are left; null: always.</summary>
+    /// <summary>How many more times the fault will trigger, or null if there is no limit.</summary>
     public uint? Times { get; }
 
     public string[] Node { get; }
@@ -69,7 +69,9 @@ public sealed class VirtualClusterFault
 
     public bool Exact { get; }
 
-    /// <summary>The name by which the cluster was asked, so that the next cmdlet in the pipe asks the same one.</summary>
+    /// <summary>
+    /// The cluster name with which the fault was listed. The next cmdlet in the pipeline binds it, and so uses the same cluster.
+    /// </summary>
     public string? Cluster { get; }
 
     public override string ToString() => Description;

@@ -3,14 +3,17 @@ using System.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>A virtual machine is a resource with the machine's id as a parameter. Nothing runs in it.</summary>
+/// <summary>Helpers for simulated virtual machines. Each is only a resource, with the machine's ID in the private property VmId.</summary>
 internal static class VirtualMachine
 {
     internal const string ResourceType = "Virtual Machine";
     internal const string ConfigurationType = "Virtual Machine Configuration";
     internal const string IdParameter = "VmId";
 
-    /// <summary>The resource of the machine with this id. All zeros stand for none, and give null.</summary>
+    /// <summary>
+    /// Returns the resource of the virtual machine with this ID, or throws if there is none. Guid.Empty means "not specified", and gives
+    /// null.
+    /// </summary>
     internal static ClusterResource? Find(Connection connection, Guid id) => id == Guid.Empty
         ? null
         : TryFind(connection, id) ?? throw Errors.Argument($"No virtual machine with the id '{id}' was found.");
@@ -25,7 +28,7 @@ internal static class VirtualMachine
         return PrivateProperties.Read(handle).TryGetValue(IdParameter, out var id) ? id.Value as string : null;
     }
 
-    /// <summary>Returns why the last move of a role has failed; null unless that was a live migration that did.</summary>
+    /// <summary>Returns the error of the role's last live migration, or null if no virtual machine in the role reports one.</summary>
     internal static Win32Failure? MigrationFailure(Connection connection, ClusterGroup role)
     {
         foreach (var machine in role.Resources(connection).Where(resource => resource.ResourceType.Equals(ResourceType)))

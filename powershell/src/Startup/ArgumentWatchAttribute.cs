@@ -5,7 +5,10 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell.Startup;
 
-/// <summary>Records the gaps that show only in the arguments of PowerShell's own cmdlets. It refuses nothing.</summary>
+/// <summary>
+/// Inspects the arguments of built-in cmdlets, and records uses of unsimulated features, such as UNC paths, for the test's final warning.
+/// It never rejects an argument.
+/// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class ArgumentWatchAttribute(string command, Action<string, string> examine) : ValidateArgumentsAttribute
 {
@@ -33,7 +36,8 @@ internal sealed class ArgumentWatchAttribute(string command, Action<string, stri
         if (Readers.IsOnlyOurs(name) && !RunningScript.IsPester) Gaps.NoteSupplied(name);
     }
 
-    // PowerShell also calls these cmdlets itself, to load the module of a command.
+    // Records a warning for the test if the script asks for a module that is missing, or probes for one of our placeholders. Ignores
+    // PowerShell's own calls that autoload a module.
     private static void ExamineModule(string command, string name)
     {
         var imports = command == "Import-Module";
@@ -55,7 +59,8 @@ internal sealed class ArgumentWatchAttribute(string command, Action<string, stri
         if (asksForDrive && RunningScript.Mentions("New-PSDrive")) Gaps.NoteSupplied("drive C:");
     }
 
-    // PowerShell for Linux can copy into a folder of a session's drive, but neither from that drive nor to a new name.
+    // Returns whether Copy-Item uses a session's C: drive in a way that PowerShell on Linux cannot handle: as the source, or with a new
+    // file name as the destination.
     private static bool IsRemoteFile(string path) => GapWatch.Matches(path, @"^C:[\\/]") && RunningScript.Text is var statement &&
         (RunningScript.Contains(statement, "-FromSession") ||
             (RunningScript.Contains(statement, "-ToSession") && GapWatch.Matches(path, @"^[^*]*\.\w+$") && !File.Exists(NodeFolders.Root + path.Substring(2).Replace('\\', '/'))));

@@ -5,10 +5,12 @@ using System.Text.RegularExpressions;
 
 namespace Microsoft.FailoverClusters.PowerShell.Startup;
 
-/// <summary>Lists the objects of the local cluster. It asks clusctl, because the script may not have loaded the library.</summary>
+/// <summary>
+/// Lists the objects of the local cluster by running clusctl, because the script may not have loaded the clusapi library.
+/// </summary>
 internal static class ClusterLists
 {
-    /// <summary>Returns the JSON of each object, or null if clusctl fails.</summary>
+    /// <summary>Runs "clusctl KIND list --json", and returns the JSON text of each listed object, or null if clusctl fails.</summary>
     internal static string[]? List(string kind)
     {
         var clusctl = Path.Combine(Path.GetDirectoryName(typeof(ClusterLists).Assembly.Location), "clusctl");

@@ -9,22 +9,29 @@ using System.Text.RegularExpressions;
 namespace Microsoft.FailoverClusters.PowerShell.Startup;
 
 /// <summary>
-/// Imports FailoverClusters.Computer into the runspace of this thread, just before it first needs one of its commands.
-/// A process can load only one build of the module, so waiting lets a script import the copy of its choice.
+/// Imports FailoverClusters.Computer into the current runspace, just before the script first needs one of its commands. A process can load
+/// only one build of the module, so the delay lets a script import the copy of its choice.
 /// </summary>
 public static class ComputerModule
 {
-    /// <summary>Marks the processes of a session on a simulated computer. Its value is the folder of the caller's module.</summary>
+    /// <summary>
+    /// The environment variable that marks a process as part of a simulated remote session. Its value is the caller's module folder.
+    /// </summary>
     public const string SessionVariable = "CLUSAPI_REMOTE_SESSION";
 
     private const string Name = "FailoverClusters.Computer";
 
     private static readonly HashSet<string> Triggers = new(ReadCommands().Append("Get-Command"), StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>The $ExecutionContext of this thread's runspace. The public way to it fails while a pipeline runs.</summary>
+    /// <summary>
+    /// The $ExecutionContext of this thread's runspace. It is read by reflection, because the public API fails while a pipeline runs.
+    /// </summary>
     public static EngineIntrinsics? Engine => RunningScript.Member(RunningScript.Context, "EngineIntrinsics") as EngineIntrinsics;
 
-    /// <summary>Returns a cmdlet of the module, even a hidden one. Null: there is none, or the runspace has not imported it.</summary>
+    /// <summary>
+    /// Returns a cmdlet of FailoverClusters.Computer, even if another command hides it. Null if the cmdlet is unknown, or the module is not
+    /// imported.
+    /// </summary>
     public static CommandInfo? Find(string cmdlet) =>
         Engine?.InvokeCommand.GetCommands($@"{Name}\{cmdlet}", CommandTypes.Cmdlet, nameIsPattern: false).FirstOrDefault();
 
@@ -32,12 +39,15 @@ public static class ComputerModule
     {
         if (Engine?.InvokeCommand is not { } commands) return;
 
-        // In a session, the module checks every command.
+        // Outside a remote session, import the module only for its own commands. In a session, always import it, because it guards every
+        // command.
         if (Environment.GetEnvironmentVariable(SessionVariable) is null && !IsTrigger(commands, command)) return;
         if (!IsImported) ImportNow();
     }
 
-    /// <summary>On Linux, the module also has the registry.</summary>
+    /// <summary>
+    /// On Linux, imports FailoverClusters.Computer if the script mentions HKLM, because that module provides the simulated registry drive.
+    /// </summary>
     internal static void ImportIfRegistryIsMentioned()
     {
         if (Path.DirectorySeparatorChar == '/' && !IsImported && RunningScript.Mentions("HKLM", "HKEY_LOCAL_MACHINE")) ImportNow();
@@ -47,7 +57,7 @@ public static class ComputerModule
 
     private static void ImportNow()
     {
-        // An execution policy can block the module's script, but not its assembly.
+        // Try the module's manifest first, and fall back to its DLL, because an execution policy can block scripts but not assemblies.
         var path = Path.Combine(FindFolder(), Name);
         if (Import(path + ".psd1") is { } failure && Import("Microsoft.PowerShell.Management", path + ".dll") != null)
         {
@@ -57,7 +67,7 @@ public static class ComputerModule
 
     private static bool IsTrigger(CommandInvocationIntrinsics commands, string command)
     {
-        const int longestChain = 16; // Aliases can form a circle.
+        const int longestChain = 16; // Limits how many aliases are followed, because aliases can form a cycle.
         for (var step = 0; step < longestChain; step++)
         {
             if (Triggers.Contains(command.Substring(command.LastIndexOf('\\') + 1))) return true;
@@ -69,7 +79,7 @@ public static class ComputerModule
         return false;
     }
 
-    /// <summary>Returns the reason of a failure, or null.</summary>
+    /// <summary>Imports modules globally into the current runspace. Returns null on success, and otherwise the error message.</summary>
     private static string? Import(params string[] modules)
     {
         try
@@ -85,7 +95,8 @@ public static class ComputerModule
         }
     }
 
-    // Prefers the copy that the script or its caller has loaded, and then the one that it would load by name.
+    // Returns the folder from which to import the module. Prefers a copy that the script or the session's caller has loaded, then
+    // PSModulePath, then this assembly's folder.
     private static string FindFolder() => AppDomain.CurrentDomain.GetAssemblies()
         .Where(each => each.GetName().Name == "FailoverClusters").Select(each => Path.GetDirectoryName(each.Location))
         .Concat(Environment.GetEnvironmentVariable(SessionVariable) is { } ofCaller ? [ofCaller] : [])

@@ -9,8 +9,8 @@ using Microsoft.FailoverClusters.PowerShell.Computers;
 namespace Microsoft.FailoverClusters.PowerShell.Startup;
 
 /// <summary>
-/// Records what a script misses, and where a script on a node reaches the host. It sees each exception when that is thrown, so
-/// neither a catch block nor -ErrorAction hides one. Sessions have the stricter SessionGuard for the host.
+/// Records the unsimulated Windows features that a script needs, and the cmdlets that reach the real machine, for the test's final warning.
+/// It sees first-chance exceptions, so neither catch nor -ErrorAction hides one. Remote sessions have the stricter SessionGuard.
 /// </summary>
 internal static class GapWatch
 {
@@ -22,7 +22,7 @@ internal static class GapWatch
     [ThreadStatic]
     private static (string? Last, string? Retry) lookups;
 
-    /// <summary>PowerShell also looks for each unknown name with the prefix "get-".</summary>
+    /// <summary>Returns whether this lookup is PowerShell's automatic retry of an unknown command name with the prefix "get-".</summary>
     internal static bool IsRetry(string command) => command == lookups.Retry;
 
     internal static void BeforeLookup(string command)
@@ -34,11 +34,12 @@ internal static class GapWatch
 
     internal static void AfterLookup(CommandInfo found)
     {
-        // A test that defines a stub where the command is missing has no gap.
+        // Withdraw the "missing command" warning if the test had only probed with Get-Command, and has since defined a stub.
         if (OnlyAskedFor.TryRemove(found.Name, out var asked)) Gaps.ForgetMissing(asked);
         if (TestFolder.Variable("CLUSAPI_COMPUTER_NAME") is null || TestFolder.Variable(ComputerModule.SessionVariable) != null) return;
 
-        // The preloaded library sees the arguments of a program.
+        // Examine only cmdlets and functions that affect the real machine. Programs are left to the preloaded library, which sees their
+        // arguments.
         if (found is ApplicationInfo || Subjects.GetValue(found, HostCommands.SubjectOf) is not { } subject) return;
         if (HostCommands.IsAllowed(found.Name, subject) || RunningScript.IsPester) return;
         if (HostCommands.OnlyReads(found)) Gaps.NoteMissing($"{found.Name} (the host answered)");
@@ -72,7 +73,8 @@ internal static class GapWatch
         if (command is null || IsRetry(command)) return null;
         var isQuestion = RunningScript.Cmdlet?.MyInvocation.MyCommand?.Name == "Get-Command";
 
-        // Our cmdlets ask for their originals by qualified names. A missing script is no part of Windows.
+        // Match only names that could be Windows commands. Skip script files, and the module-qualified Get-Command probes with which our
+        // cmdlets find the built-in ones.
         var pattern = isQuestion ? @"^(\w+-\w+|[\w-]+\.exe)$" : @"^(\w[\w.-]*\\)?[\w-]+$|[\w-]+\.(exe|com)$";
         var name = Regex.Match(command, pattern, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant).Value;
         if (name.Length == 0 || (RunningScript.Text is null && !RunningScript.PipelineHas(command))) return null;
@@ -83,7 +85,8 @@ internal static class GapWatch
 
     private static string QuotedIn(string message) => Regex.Replace(message, "(?s)^.*?'(.*?)'.*", "$1");
 
-    // A script may try a type of its own before it compiles that type.
+    // Returns the missing type that an error message names, or null. Ignores a type outside Microsoft.* and System.* if the script uses
+    // Add-Type, because it may be about to compile that type.
     private static string? TypeIn(string message) => Regex.Match(message, @"\[[\w.+]+\]").Value is { Length: > 0 } type &&
         (Matches(type, @"^.(Microsoft|System)\.") || !RunningScript.Mentions("Add-Type")) ? type : null;
 

@@ -4,7 +4,10 @@ using System.Text;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Writes the files of src/launch/gaps.hpp, from which a test makes its last warnings. Outside a test, it does nothing.</summary>
+/// <summary>
+/// Records "gaps", which are uses of features that are not simulated, as files in the state folder (see src/launch/gaps.hpp). The test
+/// warns about them at its end. Outside a test, nothing is recorded.
+/// </summary>
 internal static class Gaps
 {
     private const int LongestFileName = 200;
@@ -26,7 +29,8 @@ internal static class Gaps
     private static void Change(string kind, string name, Action<string> change)
     {
         if (TestFolder.Current is not { } state) return;
-        var file = Uri.EscapeDataString(Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(Shorten(name)))); // without lone surrogates
+        // Percent-encode the name for use as a file name. The UTF-8 round trip replaces lone surrogates, which cannot be escaped.
+        var file = Uri.EscapeDataString(Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(Shorten(name))));
         TestFolder.Try(() => change(Path.Combine(state, "gaps", kind, Shorten(file))));
     }
 

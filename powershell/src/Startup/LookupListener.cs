@@ -7,8 +7,8 @@ using System.Runtime.CompilerServices;
 namespace Microsoft.FailoverClusters.PowerShell.Startup;
 
 /// <summary>
-/// Reaches every runspace of this process, including those of parallel blocks and thread jobs, which load no profile and inherit
-/// no module. PowerShell raises a trace event before it looks up a command, and a listener runs on the thread of that lookup.
+/// Hooks the command lookup of every runspace in the process, including those of parallel blocks and thread jobs, which load no profile and
+/// inherit no module. It listens to the trace event that PowerShell raises, on the same thread, before each lookup.
 /// </summary>
 public sealed class LookupListener : EventListener
 {
@@ -21,8 +21,9 @@ public sealed class LookupListener : EventListener
 
     private static volatile bool actsAlways;
 
+    // Prevents reentry, because the hook's own work, such as importing a module, causes further command lookups.
     [ThreadStatic]
-    private static bool isBusy; // An import looks up commands, too.
+    private static bool isBusy;
 
     private LookupListener() => AppDomain.CurrentDomain.FirstChanceException += (_, thrown) => DuringTest(() =>
     {
@@ -32,13 +33,16 @@ public sealed class LookupListener : EventListener
         }
         catch (SystemException)
         {
-            // An exception that left this handler would end the process.
+            // Swallow the error, because an exception that escapes a FirstChanceException handler would end the process.
         }
     });
 
     private static bool IsInTest => TestFolder.Variable("CLUSAPI_STATE_DIR") != null;
 
-    /// <summary>Listens until the process ends. Unless <paramref name="always"/> was set once, it acts only during a test.</summary>
+    /// <summary>
+    /// Starts to hook command lookups for the rest of the process. The hook acts only during a test, unless <paramref name="always"/> was
+    /// ever true.
+    /// </summary>
     public static void Start(bool always)
     {
         if (always) actsAlways = true;
@@ -66,7 +70,8 @@ public sealed class LookupListener : EventListener
         Exclusively(() => Drives.GetOrCreateValue(engine).Update(engine.SessionState, NodeFolders.Update(), command));
     }
 
-    // A script may have assigned handlers of its own since the last lookup. Those come first.
+    // Appends our command lookup handlers after any that the script has set. Called before each lookup, because a script may have replaced
+    // them.
     private static void Subscribe(CommandInvocationIntrinsics commands)
     {
         commands.PreCommandLookupAction = commands.PreCommandLookupAction - BeforeSearch + BeforeSearch;

@@ -1,6 +1,8 @@
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>Windows ignores the case of a variable's name, and scripts rely on that. On Linux, each spelling needs a variable.</summary>
+/// <summary>
+/// The common spellings of $env:COMPUTERNAME. Scripts rely on Windows ignoring case, so on Linux each spelling needs its own variable.
+/// </summary>
 internal static class NameVariable
 {
     internal const string Name = "COMPUTERNAME";

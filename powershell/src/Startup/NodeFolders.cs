@@ -8,12 +8,13 @@ using System.Text;
 namespace Microsoft.FailoverClusters.PowerShell.Startup;
 
 /// <summary>
-/// The Windows folders of a computer on Linux, in computers/NAME/C of the state folder, and their variables. They follow the
-/// environment, which each fixture changes. A variable that the user has set stays. Threads: any.
+/// On Linux, creates a simulated computer's Windows folders in computers/NAME/C of the state folder, and points variables such as TEMP to
+/// them. They change with each test fixture. Variables that the user has set are kept. Thread-safe.
 /// </summary>
 internal static class NodeFolders
 {
-    // It tells a child process which of the inherited values are ours.
+    // The variable that holds the simulated C: folder. A child process uses it to tell which inherited variables were set here, and not by
+    // the user.
     private const string RootVariable = "CLUSCTL_SYSTEM_DRIVE";
     private const string Profile = TestFolder.Profile;
 
@@ -27,10 +28,12 @@ internal static class NodeFolders
 
     private static readonly object Gate = new();
 
-    /// <summary>The folder that stands for C:, or null.</summary>
+    /// <summary>The Linux folder that represents the local simulated computer's C: drive, or null if there is none.</summary>
     internal static string? Root => TestFolder.Variable(RootVariable);
 
-    /// <summary>Returns the new <see cref="Root"/>.</summary>
+    /// <summary>
+    /// Points variables such as TEMP to the current simulated computer's folders, creating them if needed. Returns the C: folder, or null.
+    /// </summary>
     internal static string? Update()
     {
         if (RuntimeInformation.IsOSPlatform(OSPlatform.Windows)) return null;
@@ -58,7 +61,8 @@ internal static class NodeFolders
         _ = CreateLink(Encoding.UTF8.GetBytes(shared + '\0'), Encoding.UTF8.GetBytes($"{root}/{TestFolder.SharedStorage}\0"));
     }
 
-    // Windows ignores the case of a name.
+    // Returns the Windows folder variables with their values under `root`. Each name comes in several spellings, because Windows scripts
+    // ignore case.
     private static IEnumerable<(string Name, string? Value)> Variables(string? root) =>
         from each in Folders.Select(each => (each.Names, Value: $"{root}/{each.Folder}")).Append((Names: "SystemDrive HomeDrive", Value: "C:"))
         from name in each.Names.Split(' ')

@@ -7,12 +7,17 @@ using System.Reflection;
 
 namespace Microsoft.FailoverClusters.PowerShell.Startup;
 
-/// <summary>Lets us see the arguments of PowerShell's own cmdlets, in all runspaces of the process.</summary>
+/// <summary>
+/// Attaches extra validation attributes to built-in cmdlets, so that their arguments can be inspected in every runspace of the process.
+/// </summary>
 internal static class ParameterChecks
 {
     private const BindingFlags AnyMember = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
 
-    /// <summary>Adds a check to those of the parameters that exist, in place of an earlier one of its type. It uses internals of PowerShell.</summary>
+    /// <summary>
+    /// Attaches a validation attribute to the named parameters of a cmdlet, replacing any earlier one of the same type. Skips parameters
+    /// that do not exist. Uses PowerShell's internals.
+    /// </summary>
     internal static void Add(CmdletInfo cmdlet, ValidateArgumentsAttribute check, params string[] names)
     {
         static object Member(object owner, string name) => owner.GetType().GetProperty(name, AnyMember).GetValue(owner);

@@ -10,8 +10,8 @@ using System.Text.RegularExpressions;
 namespace Microsoft.FailoverClusters.PowerShell.Startup;
 
 /// <summary>
-/// Loads the script modules of the folder "readers". They are not in PSModulePath, because importing a whole module would replace
-/// the user's functions. Instead, a lookup that has found nothing imports that one command.
+/// Loads the "readers": script functions that imitate Windows commands such as Get-VM. They are not in PSModulePath, because importing a
+/// whole module would replace the user's functions. Instead, a failed command lookup imports just that command.
 /// </summary>
 internal static class Readers
 {
@@ -23,10 +23,15 @@ internal static class Readers
 
     internal static bool Includes(CommandInfo command) => command.Module?.ModuleBase == Folder;
 
-    /// <summary>Returns null if no reader has this name, or the script has a stub for it.</summary>
+    /// <summary>
+    /// Imports our stand-in for a Windows command such as Get-VM. Returns null if there is none, or if the script is about to define its
+    /// own stub.
+    /// </summary>
     internal static CommandInfo? Import(string name) => Offers(name) ? Load(name, intoScript: true) : null;
 
-    /// <summary>Removes the readers that an earlier test has loaded into this runspace.</summary>
+    /// <summary>
+    /// If CLUSAPI_READERS is 0, unloads the stand-in commands, such as Get-VM, that an earlier test has loaded into this runspace.
+    /// </summary>
     internal static void RemoveIfTurnedOff(EngineIntrinsics engine)
     {
         if (TestFolder.HasReaders || !Loaded.TryGetValue(engine, out var modules)) return;
@@ -36,12 +41,17 @@ internal static class Readers
             .AddParameter("WhatIf", false).AddParameter("Confirm", false).Invoke();
     }
 
-    /// <summary>Serves a name such as Hyper-V\Get-VM, unless the system or the user has that module.</summary>
+    /// <summary>
+    /// Returns our stand-in for a module-qualified command such as Hyper-V\Get-VM. Returns null if there is none, or the real module is
+    /// installed.
+    /// </summary>
     internal static CommandInfo? FindQualified(string qualified) =>
         qualified.Split('\\') is { Length: 2 } parts && Files.Value.Contains(parts[1]) && WindowsModules.IsPlaceholder(parts[0]) &&
         !ComputerModule.Engine!.InvokeCommand.GetCommands(qualified, CommandTypes.All, nameIsPattern: false).Any() ? Load(parts[1], intoScript: false) : null;
 
-    /// <summary>Returns whether a lookup of this name finds a reader, and would fail without one.</summary>
+    /// <summary>
+    /// Returns whether a command exists only as one of our stand-ins, such as Get-VM, so that its lookup would otherwise fail.
+    /// </summary>
     internal static bool IsOnlyOurs(string name) =>
         Offers(name) && ComputerModule.Engine!.InvokeCommand.GetCommand(name, CommandTypes.All) is var found && (found is null || Includes(found));
 

@@ -9,29 +9,34 @@ using System.Text.RegularExpressions;
 
 namespace Microsoft.FailoverClusters.PowerShell.Startup;
 
-/// <summary>What the runspace of this thread is doing. Should PowerShell's internals change, the answers are null or false.</summary>
+/// <summary>
+/// Inspects the script that runs on this thread, partly through PowerShell's internals. Should those change, the members return null or
+/// false.
+/// </summary>
 internal static class RunningScript
 {
     internal static object? Context => Member(Runspace.DefaultRunspace, "ExecutionContext");
 
-    /// <summary>The cmdlet whose code runs now.</summary>
+    /// <summary>The cmdlet that is currently executing on this thread, or null.</summary>
     internal static PSCmdlet? Cmdlet => Member(Member(Context, "CurrentCommandProcessor"), "Command") as PSCmdlet;
 
     internal static IScriptExtent? Statement => Runspace.DefaultRunspace?.Debugger?.GetCallStack().FirstOrDefault()?.Position;
 
-    /// <summary>The text of the running statement. Null: the host itself is at work.</summary>
+    /// <summary>The text of the running statement, or null if the PowerShell host itself is running, and no script.</summary>
     internal static string? Text => Statement?.Text ?? PlainPipeline;
 
     /// <summary>
-    /// The runspace's pipeline in PowerShell's syntax, if it was built without script text. Invoke-Command and Start-Job send a block
-    /// that way if it has only commands.
+    /// The running pipeline rendered as PowerShell text, if it was built from commands instead of a script, and otherwise null.
+    /// Invoke-Command and Start-Job send a block that way if it contains only commands.
     /// </summary>
     internal static string? PlainPipeline =>
         Commands is { } commands && !commands.Any(each => each.IsScript)
             ? string.Join(" | ", commands.Select(each => string.Join(" ", each.Parameters.Select(AsText).Prepend(each.CommandText))))
             : null;
 
-    /// <summary>Pester looks for commands that it does not run.</summary>
+    /// <summary>
+    /// Whether the running statement is Pester's own code. Its lookups are ignored, because Pester probes for commands that it never runs.
+    /// </summary>
     internal static bool IsPester => Statement?.File?.EndsWith("Pester.psm1", StringComparison.OrdinalIgnoreCase) == true;
 
     private static CommandCollection? Commands =>
@@ -39,21 +44,31 @@ internal static class RunningScript
             ? pipeline.GetType().GetProperty("Commands")?.GetValue(pipeline) as CommandCollection
             : null;
 
-    /// <summary>Returns whether the runspace's pipeline has this command, as after AddCommand.</summary>
+    /// <summary>
+    /// Returns whether the running pipeline contains this command directly, as added by PowerShell.AddCommand, and not inside script text.
+    /// </summary>
     internal static bool PipelineHas(string command) => Commands?.Any(each => !each.IsScript && each.CommandText == command) == true;
 
-    /// <summary>Searches the script and the command line, because a lookup does not show the arguments of its command.</summary>
+    /// <summary>
+    /// Returns whether the script's text or the process's command line contains any of the words. This is a heuristic for lookup hooks,
+    /// which cannot see a command's arguments.
+    /// </summary>
     internal static bool Mentions(params string[] words) =>
         !IsPester && Contains((Statement?.StartScriptPosition.GetFullScript() ?? PlainPipeline) + Environment.CommandLine, words);
 
     internal static string? LineOf(InvocationInfo call) => call.Line is { Length: > 0 } line ? line : PlainPipeline;
 
-    /// <summary>Returns whether the script asks for a command that it would otherwise define itself.</summary>
+    /// <summary>
+    /// Returns whether the script is probing with Get-Command for a command that it would define as a function if the command were missing.
+    /// </summary>
     internal static bool LooksBeforeDefining(string name) =>
         !IsPester && Statement is { } statement && Contains(statement.Text, "Get-Command") &&
         Regex.IsMatch($"{statement.StartScriptPosition.GetFullScript()}", $@"(?i)function(\s+|:\\?)(\w+:)?({Regex.Escape(name)}\b|\$)");
 
-    /// <summary>Returns a function of the running script or module. It is defined in a scope that ends at once.</summary>
+    /// <summary>
+    /// Creates a PowerShell function that is bound to the running script or module, and returns it. The definition is temporary, so it
+    /// hides no command.
+    /// </summary>
     internal static CommandInfo NewFunction(string name, string body) => (CommandInfo)ScriptBlock.Create(
         $"function {name} {{ {body} }} $ExecutionContext.InvokeProvider.Item.Get('Function:{name}')").Invoke().Single().BaseObject;
 
@@ -66,7 +81,7 @@ internal static class RunningScript
     private static string AsText(CommandParameter parameter) =>
         (parameter.Name is null ? "" : '-' + parameter.Name.Trim('-', ':') + ' ') + AsText(parameter.Value);
 
-    // Other objects are left out, because their ToString could run a script.
+    // Formats an argument in PowerShell syntax. Objects of other types give an empty string, because their ToString could run a script.
     private static string AsText(object? value) => ((value as PSObject)?.BaseObject ?? value) switch
     {
         string text => Regex.IsMatch(text, @"^[\w:.*\\/-]+$") ? text : $"'{text.Replace("'", "''")}'",

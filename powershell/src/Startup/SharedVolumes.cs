@@ -6,17 +6,20 @@ using static Microsoft.FailoverClusters.PowerShell.Startup.ClusterLists;
 
 namespace Microsoft.FailoverClusters.PowerShell.Startup;
 
-/// <summary>Keeps C:\ClusterStorage in step with the cluster. Threads: any.</summary>
+/// <summary>Maintains a folder for each Cluster Shared Volume in the simulated C:\ClusterStorage. Thread-safe.</summary>
 internal static class SharedVolumes
 {
-    // A change that is due is stored only when somebody looks at the cluster.
+    // The longest time for which the volumes' states are cached. Unchanged database files do not prove them current, because the simulation
+    // applies timed changes only when queried.
     private const int LongestReuseMs = 2000;
 
     private static readonly object Gate = new();
     private static readonly Stopwatch Age = new();
     private static (string? Root, string? Stamp, string[] Inaccessible) last;
 
-    /// <summary>Creates the folders of the volumes that no cmdlet has read yet, once for each drive.</summary>
+    /// <summary>
+    /// If the script mentions ClusterStorage, creates the folders of all Cluster Shared Volumes, once for each simulated C: drive.
+    /// </summary>
     internal static void AddIfMentioned()
     {
         lock (Gate)
@@ -25,7 +28,10 @@ internal static class SharedVolumes
         }
     }
 
-    /// <summary>Creates the folders of all volumes, and returns those that the computer of this drive could not use on Windows.</summary>
+    /// <summary>
+    /// Creates the folders of all Cluster Shared Volumes. Returns the names of those that would be inaccessible on Windows, because the
+    /// volume is offline or the node is down.
+    /// </summary>
     internal static string[] ListInaccessible(string root)
     {
         lock (Gate)
@@ -41,7 +47,7 @@ internal static class SharedVolumes
 
     private static string[] Read(string root)
     {
-        // Without quorum, all volumes are gone.
+        // If the volumes cannot be listed, as without quorum, report every volume folder as inaccessible.
         if (List("volume") is not { } volumes) return [.. Directory.GetDirectories(Path.Combine(root, TestFolder.SharedStorage)).Select(Path.GetFileName)];
         foreach (var each in volumes) TestFolder.AddVolume(Member(each, "folder"));
         var computer = Path.GetFileName(Path.GetDirectoryName(root));

@@ -8,15 +8,18 @@ using System.Reflection;
 namespace Microsoft.FailoverClusters.PowerShell.Startup;
 
 /// <summary>
-/// Decides whether a call of mkdir, sort or sleep is meant for PowerShell, as on Windows, or for the Linux program.
-/// Where the text of the call shows that it is for the program, the lookup keeps the program. Other calls go to the functions of
-/// readers/ShortNames.psm1, which ask again with the values of the arguments.
+/// Decides whether mkdir, sort or sleep means PowerShell's command, as on Windows, or the Linux program.
+/// If the call's text shows that it is for the program, the lookup is left alone. Other calls go to the functions in
+/// readers/ShortNames.psm1, which decide by the values of the arguments.
 /// </summary>
 public static class ShortNames
 {
     private const string WindowsPath = @"^[A-Z]:[\\/]|^\\\\\w";
 
-    /// <summary><paramref name="hasObjects"/>: the pipeline brings more than strings.</summary>
+    /// <summary>
+    /// Returns whether the arguments of mkdir, sort or sleep are meant for PowerShell's command instead of the Linux program.
+    /// <paramref name="hasObjects"/> says whether the piped input has objects other than strings.
+    /// </summary>
     public static bool IsForPowerShell(string name, object?[] arguments, bool hasObjects)
     {
         var texts = arguments.SelectMany(each => each as object?[] ?? [each]).Select(each => $"{each}").ToList();
@@ -29,7 +32,9 @@ public static class ShortNames
         };
     }
 
-    /// <summary>Makes $? false after the function that calls it. The public way would also write an error.</summary>
+    /// <summary>
+    /// Makes $? false after the calling PowerShell function returns. Uses reflection, because the public API would also write an error.
+    /// </summary>
     public static void FailCall()
     {
         var runtime = RunningScript.Member(RunningScript.Member(RunningScript.Context, "CurrentCommandProcessor"), "CommandRuntime");
@@ -37,7 +42,10 @@ public static class ShortNames
         pipeline?.GetType().GetProperty("ExecutionFailed", BindingFlags.Instance | BindingFlags.NonPublic)?.SetValue(pipeline, true);
     }
 
-    /// <summary>Returns the function that takes the call of a Linux program, or null.</summary>
+    /// <summary>
+    /// If a lookup has found Linux's mkdir, sort or sleep, returns a wrapper function that can run PowerShell's command instead. Returns
+    /// null to keep the command that was found.
+    /// </summary>
     internal static CommandInfo? FindInPlaceOf(string asked, CommandInfo found)
     {
         if (found is not ApplicationInfo program || Path.GetDirectoryName(program.Path) is not ("/usr/bin" or "/bin")) return null;
@@ -45,11 +53,12 @@ public static class ShortNames
         if (asked is not ("md" or "mkdir" or "sleep" or "sort") || !TestFolder.HasReaders) return null;
         if (CallsOf(asked) is { Length: > 0 } calls && calls.All(each => IsWrittenForProgram(program.Name, each))) return null;
 
-        // A copy outside the module sees the caller's mocks, drives and preferences.
+        // Return a copy of the function that is not bound to its module, so that it sees the caller's mocks, drives and preferences.
         return Readers.Load(program.Name, intoScript: false) is FunctionInfo function ? RunningScript.NewFunction(program.Name, function.Definition) : null;
     }
 
-    // On Windows, these names are aliases of cmdlets.
+    // Records a warning for the test if a Linux program such as ls or cp gets a Windows path. On Windows, that name is an alias of a
+    // cmdlet.
     private static void NoteWindowsPaths(string name)
     {
         if (CallsOf(name).SelectMany(each => each.CommandElements).Any(each => GapWatch.Matches($"{ValueOf(each) ?? each.Extent.Text.Trim('"')}", WindowsPath)))
@@ -77,7 +86,9 @@ public static class ShortNames
     private static bool IsProgram(CommandBaseAst? element) => (element as CommandAst)?.GetCommandName() is { } name &&
         ComputerModule.Engine!.InvokeCommand.GetCommands(name, CommandTypes.All, nameIsPattern: false).FirstOrDefault() is ApplicationInfo;
 
-    /// <summary>Returns null where only running the script would tell.</summary>
+    /// <summary>
+    /// Returns the value of a command's argument if it is a parameter name, a constant or a string variable, and otherwise null.
+    /// </summary>
     private static object? ValueOf(CommandElementAst element) => element switch
     {
         CommandParameterAst => element.Extent.Text,

@@ -3,8 +3,8 @@ using Microsoft.FailoverClusters.PowerShell;
 using Microsoft.FailoverClusters.PowerShell.Startup;
 
 /// <summary>
-/// .NET calls this class, by its name and outside any namespace, before the Main of every program whose DOTNET_STARTUP_HOOKS lists
-/// this assembly. `clusctl run` and the fixtures set that variable. A program without PowerShell loads nothing more.
+/// The .NET startup hook that installs the simulation in PowerShell processes. .NET calls it before Main if DOTNET_STARTUP_HOOKS lists this
+/// assembly, as under `clusctl run` and the fixtures. It must have this name, and no namespace.
 /// </summary>
 internal static class StartupHook
 {

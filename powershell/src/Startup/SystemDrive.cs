@@ -3,7 +3,9 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell.Startup;
 
-/// <summary>The drive C: of one runspace on Linux. It makes way for a drive C: of the script's own.</summary>
+/// <summary>
+/// Provides a simulated C: drive in one runspace on Linux. The drive is removed if the script creates a C: drive of its own.
+/// </summary>
 internal sealed class SystemDrive
 {
     private const string Name = "C", Scope = "global", Description = "The system drive of a simulated computer";
@@ -11,10 +13,13 @@ internal sealed class SystemDrive
     private string? root;
     private bool makesWay;
 
-    /// <summary>Runs before each lookup. A null folder removes the drive.</summary>
+    /// <summary>
+    /// Maps the C: drive to a folder, or removes the drive if <paramref name="folder"/> is null. Called before each command lookup.
+    /// </summary>
     internal void Update(SessionState state, string? folder, string command)
     {
-        // All commands of a pipeline are looked up before the first one runs.
+        // Keep our C: drive removed throughout a New-PSDrive statement, because PowerShell looks up all commands of a pipeline before it
+        // runs the first.
         if (makesWay || RunningScript.Contains(command, "New-PSDrive"))
         {
             var statement = RunningScript.Text;

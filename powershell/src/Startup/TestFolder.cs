@@ -3,7 +3,7 @@ using System.IO;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>The state folder of the running test.</summary>
+/// <summary>Locates the running test's state folder, and the folders in it that represent the drives of simulated computers.</summary>
 internal static class TestFolder
 {
     internal const string SharedStorage = "ClusterStorage";
@@ -12,18 +12,18 @@ internal static class TestFolder
 
     private const string Computers = "computers";
 
-    /// <summary>False if the user has turned the readers, the short names and the Windows folders off.</summary>
+    /// <summary>Whether the stand-ins for Windows commands, aliases and folders are enabled. CLUSAPI_READERS=0 turns them off.</summary>
     internal static bool HasReaders => Variable("CLUSAPI_READERS") != "0";
 
-    /// <summary>Null outside a test.</summary>
+    /// <summary>The full path of the running test's state folder, from CLUSAPI_STATE_DIR. Null outside a test.</summary>
     internal static string? Current => Variable("CLUSAPI_STATE_DIR") is not { } state ? null
         : Directory.Exists(state) ? Path.GetFullPath(state) : Expanded(state);
 
     internal static string? Variable(string name) => Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
 
     /// <summary>
-    /// Returns the folder that stands for C: of a computer, by default the local one. Null: the process runs on no simulated computer,
-    /// and neither under `clusctl run` nor in a fixture.
+    /// Returns the folder that represents a simulated computer's C: drive, by default the local computer's. Returns null unless the process
+    /// runs as a simulated computer, under `clusctl run`, or in a test fixture.
     /// </summary>
     internal static string? DriveOf(string? computer)
     {
@@ -35,14 +35,16 @@ internal static class TestFolder
     internal static string DriveIn(string state, string? computer) =>
         Path.Combine(state, Computers, computer?.Split('.')[0].ToUpperInvariant().Replace('/', '_') ?? "localhost", "C");
 
-    /// <summary>Creates a folder on that drive, and returns its path, or null.</summary>
+    /// <summary>
+    /// Creates a folder on a simulated computer's C: drive, and returns its real path. Returns null outside a test, or on failure.
+    /// </summary>
     internal static string? OnComputer(string? computer, string folder) =>
         DriveOf(computer) is { } drive && Path.GetFullPath(Path.Combine(drive, folder)) is var path && Try(() => Directory.CreateDirectory(path)) ? path : null;
 
     internal static bool IsOfComputers(string path) =>
         Current is { } state && Array.Exists([Computers, SharedStorage], each => path.StartsWith(Path.Combine(state, each) + '/', StringComparison.Ordinal));
 
-    /// <summary>Creates the folder of a shared volume, if the nodes have Windows folders.</summary>
+    /// <summary>Creates a Cluster Shared Volume's folder in the test's ClusterStorage folder, if the test has one.</summary>
     internal static void AddVolume(string folder)
     {
         if (Current is not { } state || folder.IndexOf('/') >= 0 || !Directory.Exists(Path.Combine(state, SharedStorage))) return;
@@ -52,7 +54,10 @@ internal static class TestFolder
 #if POWERSHELL
     private static Tuple<string, string?>? lastExpanded;
 
-    /// <summary>Asks the library what a path with a variable or a tilde means. It is asked once, because it creates the folder.</summary>
+    /// <summary>
+    /// Returns the state folder for a CLUSAPI_STATE_DIR that contains a variable or tilde, as the library expands it, or null. The result
+    /// is cached, because each query creates the folder.
+    /// </summary>
     private static string? Expanded(string written)
     {
         if (written.IndexOfAny(['%', '$']) < 0 && written[0] != '~') return null;
@@ -66,11 +71,16 @@ internal static class TestFolder
         return Directory.Exists(known.Item2) ? known.Item2 : null;
     }
 #else
-    /// <summary>The startup hook has no library. It needs none, because clusctl and the fixtures give it the folder itself.</summary>
+    /// <summary>
+    /// The startup hook's version, which cannot call the library to expand a path. It need not, because clusctl and the fixtures pass an
+    /// expanded path.
+    /// </summary>
     private static string? Expanded(string _) => null;
 #endif
 
-    /// <summary>Returns false if the folder is read-only, or its test is deleting it.</summary>
+    /// <summary>
+    /// Runs a file system operation, and returns false on an I/O or access error, as when the test's folder is read-only or being deleted.
+    /// </summary>
     internal static bool Try(Action change)
     {
         try

@@ -6,13 +6,15 @@ using System.Text.RegularExpressions;
 
 namespace Microsoft.FailoverClusters.PowerShell.Startup;
 
-/// <summary>Records where a path of a script on a simulated computer does not behave as on Windows.</summary>
+/// <summary>
+/// Detects file paths that behave differently in the simulation than on Windows, and records them for the test's final warning.
+/// </summary>
 internal static class WatchedPaths
 {
-    // The readers report each virtual machine's disk in this folder.
+    // The folder in which the simulated Hyper-V commands claim that each virtual machine's disk file is.
     private const string FolderOfDisks = "Virtual Hard Disks";
 
-    /// <summary>Runs before a cmdlet uses the path.</summary>
+    /// <summary>Records a warning for the test if a path that a cmdlet is about to use would behave differently on Windows.</summary>
     internal static void Examine(string command, string path)
     {
         if (NodeFolders.Root is not { } root || Resolve(path) is not { } full) return;
@@ -29,11 +31,13 @@ internal static class WatchedPaths
             if (Array.Exists(SharedVolumes.ListInaccessible(root), PatternOf(volume).IsMatch)) Gaps.NoteMissing("the folder of a CSV that is not accessible");
         }
 
-        // A copy from a session asks for such a path itself, and has a gap of its own.
+        // Warn of a path that differs from an existing file only in case. Skip all-uppercase C:/ paths, which Copy-Item generates itself
+        // when it copies from a session.
         if (!Regex.IsMatch(path, @"^C:/\P{Ll}*$")) TestFolder.Try(() => NoteOtherCase(root, parts));
     }
 
-    // On Windows, both kinds of path would stay on the drive of the computer that uses them.
+    // Records a warning for the test if a path leads to the real machine's root or, in a session, to another simulated computer's drive. On
+    // Windows, both would stay on the current computer's drive.
     private static void ExamineOutsideDrive(string root, string path, string full)
     {
         var isInSession = TestFolder.Variable(ComputerModule.SessionVariable) != null;
@@ -49,7 +53,8 @@ internal static class WatchedPaths
         }
     }
 
-    // A test can create the file itself.
+    // Returns whether a path refers to a simulated virtual machine's .vhdx file, which does not exist unless the test creates it. New-Item
+    // and similar cmdlets are exempt.
     private static bool MissesDiskOfMachine(string command, string[] parts, string full)
     {
         var at = Array.FindLastIndex(parts, each => SameName(each, FolderOfDisks));
@@ -76,7 +81,7 @@ internal static class WatchedPaths
         }
         catch (Exception invalid) when (invalid is RuntimeException or ArgumentException or InvalidOperationException or NotSupportedException)
         {
-            return null; // The cmdlet reports it.
+            return null; // Ignore an invalid path here, because the cmdlet itself reports the error.
         }
     }
 

@@ -6,8 +6,8 @@ using System.Runtime.InteropServices;
 namespace Microsoft.FailoverClusters.PowerShell.Startup;
 
 /// <summary>
-/// Scripts import modules such as ServerManager and Hyper-V by name. Linux lacks them, although we supply commands of theirs. So a
-/// test gets empty modules of those names, at the end of the search path, where they hide none of the user's.
+/// Provides empty placeholder modules such as ServerManager and Hyper-V on Linux, so that a script can import them by name. They are at the
+/// end of PSModulePath, and so hide none of the user's modules.
 /// </summary>
 internal static class WindowsModules
 {
@@ -18,7 +18,7 @@ internal static class WindowsModules
 
     private static string[] SearchPath => $"{Environment.GetEnvironmentVariable(Variable)}".Split([Path.PathSeparator], StringSplitOptions.RemoveEmptyEntries);
 
-    // The script may have appended a folder since the last call.
+    // Moves the folders of the placeholder modules to the end of PSModulePath, to which the script may have appended since the last call.
     internal static void Offer()
     {
         if (RuntimeInformation.IsOSPlatform(OSPlatform.Windows)) return;
@@ -27,7 +27,7 @@ internal static class WindowsModules
         if (!wanted.SequenceEqual(before)) Environment.SetEnvironmentVariable(Variable, string.Join($"{Path.PathSeparator}", wanted));
     }
 
-    /// <summary>Returns the first folder of the search path that has this module, or null.</summary>
+    /// <summary>Returns the first folder in PSModulePath that contains this module, or null.</summary>
     internal static string? FolderOf(string module) => Array.Find(SearchPath, folder =>
     {
         var hasIt = false;

@@ -7,7 +7,8 @@ using Microsoft.FailoverClusters.PowerShell.Computers;
 
 namespace Microsoft.FailoverClusters.PowerShell.Cim;
 
-// What simulated computers answer outside root\MSCluster. No request for one of them goes to the network.
+// This part of the class handles CIM requests to simulated computers outside root\MSCluster, such as for Win32_Service. Such requests never
+// go to the network.
 public abstract partial class CimCommand
 {
     private static Match Parse(string? text, string pattern) =>
@@ -15,7 +16,10 @@ public abstract partial class CimCommand
 
     private object? Given(string parameter) => MyInvocation.BoundParameters.TryGetValue(parameter, out var value) ? Unwrap(value) : null;
 
-    /// <summary>Returns false if the request concerns a cluster, or only real computers.</summary>
+    /// <summary>
+    /// Handles a CIM request that targets a simulated computer. Returns false, without handling it, if the request concerns a cluster or
+    /// only real computers.
+    /// </summary>
     private bool AnswerForComputers()
     {
         if ((Given("ClassName") ?? Given(Piped)) is ComputerInstance instance)
@@ -54,7 +58,9 @@ public abstract partial class CimCommand
         return true;
     }
 
-    /// <summary>Also records the class of this request as missing.</summary>
+    /// <summary>
+    /// Returns the exception for a request that is not simulated, and records the requested CIM class for the test's final warning.
+    /// </summary>
     private protected CimException NotSimulated(CimStatus status, string message)
     {
         Gaps.NoteMissing($"{CommandName} {Given("ClassName") ?? Given("Class") ?? Parse(Given("Query") as string, @"\bFROM\s+(\w+)").Groups[1]}".Trim());
@@ -95,7 +101,9 @@ public abstract partial class CimCommand
         throw ShutdownOfHost();
     }
 
-    /// <summary>Adds the members that are not simulated, such as the model, where the system can supply them.</summary>
+    /// <summary>
+    /// Converts an instance for the script. For the local computer, fills unsimulated properties, such as Model, from the real machine.
+    /// </summary>
     private PSObject WithHardware(ComputerInstance instance)
     {
         var shown = instance.Show(AsWmi);
@@ -121,7 +129,8 @@ public abstract partial class CimCommand
         var asksOnlyForOurs = Parse(condition, $@"^\s*Name\s*=\s*['""]{ClusterService.Key}['""]\s*$").Success;
         var found = isStatic ? [] : ComputerInstance.Query(computer.AskedName, name, className, condition);
 
-        // The methods of the host's services would change the host, so a script that names the computer does not get them.
+        // Add the real machine's other services only if the script names no computer, or localhost, because their methods would change the
+        // real machine.
         if (IsService(className) && !asksOnlyForOurs && Computer.IsMeantBy(name) && AsksHost(computer, name))
         {
             var notOurs = ClusterService.AllOf(computer, name).Select(each => each.Name).Union([ClusterService.Key])
@@ -148,7 +157,8 @@ public abstract partial class CimCommand
         found.ForEach(Deliver);
     }
 
-    // On Windows, the filter might have matched the value of a property that is null here.
+    // Records each unsimulated property that a WQL filter uses, for the test's final warning. Such a property is null here, but might have
+    // matched on Windows.
     private static void NoteGapsOfFilter(SimulatedComputer computer, string className, string condition)
     {
         bool Names(string word) => Parse(condition, $@"\b{Regex.Escape(word)}\b").Success;

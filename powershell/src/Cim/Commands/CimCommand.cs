@@ -9,14 +9,14 @@ using Microsoft.FailoverClusters.PowerShell.Computers;
 namespace Microsoft.FailoverClusters.PowerShell.Cim;
 
 /// <summary>
-/// A cmdlet that has the name of one of Windows. It answers what concerns root\MSCluster, and hands all else to the cmdlet of the
-/// system, with the parameters and the object from the pipe.
+/// Base class of the replacements for Windows' CIM and WMI cmdlets. They answer requests for root\MSCluster and simulated computers, and
+/// forward all others to the original cmdlet.
 /// </summary>
 public abstract partial class CimCommand : PSCmdlet, IDisposable
 {
     private const string Piped = "InputObject";
 
-    // This cmdlet fills these variables itself, also with what the system's one writes.
+    // Common parameters that are not forwarded to the original cmdlet, because PowerShell already applies them to this cmdlet's output.
     private static readonly string[] NotHandedOn =
         { "ErrorVariable", "WarningVariable", "InformationVariable", "OutVariable", "PipelineVariable", "OutBuffer" };
 
@@ -28,10 +28,12 @@ public abstract partial class CimCommand : PSCmdlet, IDisposable
 
     private protected virtual bool AsWmi => false;
 
-    /// <summary>Its name without the prefix that it has on Windows.</summary>
+    /// <summary>
+    /// The cmdlet's declared name, such as Get-CimInstance, without the prefix with which the module is imported on Windows.
+    /// </summary>
     private protected string CommandName => GetType().GetCustomAttributes<CmdletAttribute>().Select(name => $"{name.VerbName}-{name.NounName}").Single();
 
-    /// <summary>Tells whether the system has a cmdlet of this name.</summary>
+    /// <summary>Whether PowerShell has an original cmdlet of this name, to which requests can be forwarded.</summary>
     private protected bool HasSystem
     {
         get
@@ -70,7 +72,9 @@ public abstract partial class CimCommand : PSCmdlet, IDisposable
 
     private protected bool IsGiven(string parameter) => MyInvocation.BoundParameters.ContainsKey(parameter);
 
-    /// <summary>Does something and writes its failure, so that the next computer or object goes on.</summary>
+    /// <summary>
+    /// Runs an action, and writes its failure as a non-terminating error, so that the cmdlet continues with the next computer or object.
+    /// </summary>
     private protected void Attempt(object? target, Action action)
     {
         try
@@ -87,7 +91,9 @@ public abstract partial class CimCommand : PSCmdlet, IDisposable
         }
     }
 
-    /// <summary>Runs the cmdlet of the system. <paramref name="changes"/> replace parameters; null takes one away.</summary>
+    /// <summary>
+    /// Forwards this call to PowerShell's original cmdlet. Each of <paramref name="changes"/> replaces a parameter, or removes it if null.
+    /// </summary>
     private protected void HandOn(params (string Name, object? Value)[] changes)
     {
         var parameters = new Hashtable(MyInvocation.BoundParameters, StringComparer.OrdinalIgnoreCase);
@@ -98,13 +104,13 @@ public abstract partial class CimCommand : PSCmdlet, IDisposable
             else parameters[name] = value;
         }
 
-        // The system knows a session of this module only by its computer.
+        // Replace this module's CimSession objects with their computer names, because the original cmdlet cannot use them.
         if (parameters["CimSession"] is object[] sessions)
         {
             parameters["CimSession"] = Array.ConvertAll(sessions, session => (Unwrap(session) as CimSession)?.ComputerName ?? session);
         }
 
-        // The system binds an object from the pipe by its type, which need not lead to InputObject.
+        // Pass piped input through the pipeline again: the original cmdlet binds it by type, not always to -InputObject.
         var input = MyInvocation.ExpectingInput ? parameters[Piped] : null;
         if (input != null) parameters.Remove(Piped);
         if (Unwrap(input) is CimSession own) (parameters["CimSession"], input) = (own.ComputerName, null);

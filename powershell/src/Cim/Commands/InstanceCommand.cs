@@ -5,7 +5,7 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell.Cim;
 
-/// <summary>A cmdlet that asks computers about instances.</summary>
+/// <summary>Base class of the cmdlets that query or invoke CIM instances on one or more computers.</summary>
 public abstract class InstanceCommand : CimCommand
 {
     [Parameter]
@@ -18,13 +18,17 @@ public abstract class InstanceCommand : CimCommand
 
     private protected virtual IEnumerable<object>? Sessions => null;
 
-    /// <summary>The computers that are named, or else the one that an instance comes from, or else this one.</summary>
+    /// <summary>
+    /// Returns the computers to query: those of -ComputerName and -CimSession, or else the instance's computer, or else the local one.
+    /// </summary>
     private protected IEnumerable<Source> Sources(Source? ofInstance = null) => (ComputerName ?? [])
         .Concat((Sessions ?? []).Select(CimSession.ComputerOf)).Select(name => new Source(name)).DefaultIfEmpty(ofInstance ?? new Source(null));
 
     private protected void Write((string, object?)[] query, Source? ofInstance = null) => Run(query, ofInstance, row => WriteObject(row.Show(AsWmi)));
 
-    /// <summary>Asks each computer, writes the failures, and uses each instance.</summary>
+    /// <summary>
+    /// Runs a query on each target computer, writes any errors, and calls <paramref name="use"/> for each resulting instance.
+    /// </summary>
     private protected void Run((string, object?)[] query, Source? ofInstance, Action<Row> use)
     {
         foreach (var source in Sources(ofInstance))
@@ -38,7 +42,9 @@ public abstract class InstanceCommand : CimCommand
         }
     }
 
-    /// <summary>Answers the parameters for a class or a query, or hands them on if they are about another namespace.</summary>
+    /// <summary>
+    /// Writes the instances that a class name or WQL query selects. Requests for other namespaces are forwarded to the original cmdlet.
+    /// </summary>
     private protected void Select(string? className, string? query, string? filter, string[]? columns, params string[] unsupported)
     {
         var asksNamespaces = Schema.IsNamespace(Namespace, Schema.Root) && (Schema.Same(className, Schema.Namespaces)
@@ -53,7 +59,10 @@ public abstract class InstanceCommand : CimCommand
         }
     }
 
-    /// <summary>Returns true for what is answered here. All else is handed on, or refused where the system has no such cmdlet.</summary>
+    /// <summary>
+    /// Returns true if this module answers the request. Otherwise forwards it to the original cmdlet, and returns false. Throws if that
+    /// cmdlet is missing, or an <paramref name="unsupported"/> parameter is used.
+    /// </summary>
     private protected bool IsAnswered(bool isOurs, params string[] unsupported)
     {
         if (isOurs)
@@ -76,7 +85,10 @@ public abstract class InstanceCommand : CimCommand
         return false;
     }
 
-    /// <summary>Returns the row of an instance of this module. For other objects it does as <see cref="IsAnswered"/> and returns null.</summary>
+    /// <summary>
+    /// Returns the data of a CIM instance that this module created. For other input, forwards the call to the original cmdlet, and returns
+    /// null.
+    /// </summary>
     private protected Row? RowOf(object? input)
     {
         var row = (Unwrap(input) as Instance)?.Row;
@@ -104,7 +116,8 @@ public abstract class InstanceCommand : CimCommand
         return [("namespace", Namespace), ("query", text), ("class", className), ("filter", filter), ("columns", names)];
     }
 
-    // The system lists its own namespaces. It is not asked if a filter has found this one, or about a computer that is simulated.
+    // Answers a __NAMESPACE query by adding MSCluster to the original cmdlet's results. If MSCluster was found, that cmdlet is skipped for
+    // a filtered query or a named computer.
     private void AmongNamespaces(Func<(string, object?)[]> build, bool isFiltered)
     {
         List<Row> rows;
@@ -123,7 +136,6 @@ public abstract class InstanceCommand : CimCommand
     }
 }
 
-/// <summary>Adds the parameters that the cmdlets of CIM share.</summary>
 public abstract class CimInstanceCommand : InstanceCommand
 {
     [Parameter]

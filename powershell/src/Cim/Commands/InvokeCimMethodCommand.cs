@@ -7,7 +7,7 @@ namespace Microsoft.FailoverClusters.PowerShell.Cim;
 [OutputType(typeof(PSObject))]
 public sealed class InvokeCimMethodCommand : CimInstanceCommand
 {
-    /// <summary>The first position takes the name of a class, a class or an instance.</summary>
+    /// <summary>The name of the CIM class. As the first positional argument, it can also be a CimClass object or an instance.</summary>
     [Parameter(Position = 0, ParameterSetName = nameof(ClassName))]
     [Alias("Class")]
     public object? ClassName { get; set; }

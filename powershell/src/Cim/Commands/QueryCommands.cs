@@ -7,11 +7,11 @@ namespace Microsoft.FailoverClusters.PowerShell.Cim;
 [OutputType(typeof(CimObject))]
 public sealed class GetCimInstanceCommand : CimInstanceCommand
 {
-    /// <summary>The first position takes the name of a class or an instance.</summary>
+    /// <summary>The name of the CIM class. As the first positional argument, it can also be an instance to refresh.</summary>
     [Parameter(Position = 0)]
     public object? ClassName { get; set; }
 
-    /// <summary>The pipe brings an instance or a session.</summary>
+    /// <summary>The pipeline input: either a CIM instance to refresh, or a CIM session to query.</summary>
     [Parameter(ValueFromPipeline = true)]
     [Alias("CimInstance")]
     public object? InputObject { get; set; }

@@ -6,7 +6,7 @@ using System.Threading;
 
 namespace Microsoft.FailoverClusters.PowerShell.Cim;
 
-/// <summary>Stands for the name of a cluster or of a node. It holds no connection.</summary>
+/// <summary>A stand-in for a CIM session. It only remembers the name of a cluster or computer, and holds no connection.</summary>
 public sealed class CimSession
 {
     private static int last;
@@ -27,12 +27,14 @@ public sealed class CimSession
 
     public string Protocol => "WSMAN";
 
-    /// <summary>The sessions that are not removed. Lock it to use it.</summary>
+    /// <summary>The sessions that Remove-CimSession has not yet removed. Lock the list while using it.</summary>
     internal static List<CimSession> Open { get; } = new List<CimSession>();
 
     public override string ToString() => ComputerName;
 
-    /// <summary>The computer of a session of this module or of the system, or of a name. A local session of the system has none.</summary>
+    /// <summary>
+    /// Returns the computer name of a CIM session object, or the argument's text if it is not a session. Returns "." for a local session.
+    /// </summary>
     internal static string ComputerOf(object? session) =>
         session is null ? "." : PSObject.AsPSObject(session).Properties[nameof(ComputerName)] is PSPropertyInfo name
             ? name.Value?.ToString() ?? "."
@@ -72,7 +74,8 @@ public sealed class NewCimSessionCommand : CimCommand
     [Parameter]
     public object? SessionOption { get; set; }
 
-    // A session of the system serves this namespace, too. So only computers that the system cannot reach get one of this module.
+    // Creates a stand-in session for each simulated computer or cluster. Other computers get a real session from the original cmdlet, if
+    // that exists, because real sessions also work for root\MSCluster.
     private protected override void Process()
     {
         if (ComputerName is null && HasSystem)
@@ -106,7 +109,7 @@ public sealed class NewCimSessionCommand : CimCommand
 [Cmdlet(VerbsCommon.Remove, "CimSession", DefaultParameterSetName = nameof(CimSession), SupportsShouldProcess = true)]
 public sealed class RemoveCimSessionCommand : CimCommand
 {
-    /// <summary>The first position also takes the number of a session, or the name of its computer.</summary>
+    /// <summary>The sessions to remove. As the first positional argument, each can also be a session ID or a computer name.</summary>
     [Parameter(Position = 0, Mandatory = true, ValueFromPipeline = true, ParameterSetName = nameof(CimSession))]
     public object[]? CimSession { get; set; }
 

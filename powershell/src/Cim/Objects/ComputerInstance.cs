@@ -5,7 +5,9 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell.Cim;
 
-/// <summary>An instance in root\cimv2 of a simulated computer. The engine has its members and performs its methods.</summary>
+/// <summary>
+/// A root\cimv2 instance, such as a Win32_Service, of a simulated computer. The native CIM library supplies its properties and methods.
+/// </summary>
 public sealed class ComputerInstance : SimulatedObject
 {
     private static readonly (string, object?) Namespace = ("namespace", "root/cimv2");
@@ -21,7 +23,9 @@ public sealed class ComputerInstance : SimulatedObject
 
     internal string Server => values.Server;
 
-    /// <summary>Only Workgroup is null on Windows, too.</summary>
+    /// <summary>
+    /// The names of the properties that are not simulated, and so are null. Workgroup is excluded, because it can be null on Windows too.
+    /// </summary>
     internal IEnumerable<string> Unsimulated => values.Properties(asWmi: false).Where(each => each.Value is null && each.Name != "Workgroup").Select(each => each.Name);
 
     public PSObject StartService() => Call(nameof(StartService));
@@ -36,7 +40,10 @@ public sealed class ComputerInstance : SimulatedObject
 
     internal static bool HasClass(string name) => Engine.Request("isOfComputer", new Source(null), [("class", name)]).IsYes;
 
-    /// <summary><paramref name="named"/> is the name that the script has given, or null.</summary>
+    /// <summary>
+    /// Returns a simulated computer's instances of a root\cimv2 class that match a WQL condition. <paramref name="named"/> becomes their
+    /// PSComputerName.
+    /// </summary>
     internal static List<ComputerInstance> Query(string computer, string? named, string className, string? condition) =>
         new Source(computer).Ask("query", [Namespace, ("class", className), ("filter", condition)]).Whole()
             .Select(each => new ComputerInstance(each, named)).ToList();
@@ -51,7 +58,10 @@ public sealed class ComputerInstance : SimulatedObject
         return shown;
     }
 
-    /// <summary>Lets the shown instance record the reads whose result may be wrong.</summary>
+    /// <summary>
+    /// Makes the instance record reads that may differ from Windows, for the test's final warning: reads of unsimulated properties, and of
+    /// a LastBootUpTime that is ahead of the real clock.
+    /// </summary>
     internal PSObject WithGaps(PSObject shown)
     {
         const string bootTime = "LastBootUpTime";
@@ -67,7 +77,9 @@ public sealed class ComputerInstance : SimulatedObject
         return shown;
     }
 
-    /// <summary>Windows PowerShell adds this method to every result of Get-WmiObject.</summary>
+    /// <summary>
+    /// Converts a WMI datetime string to local time. Imitates the method that Windows PowerShell adds to every result of Get-WmiObject.
+    /// </summary>
     public static System.DateTime ConvertToDateTime(PSObject instance, string time) => Values.ReadTime(time).ToLocalTime();
 
     internal PSObject Call(string method, IDictionary? arguments = null, bool asWmi = true)

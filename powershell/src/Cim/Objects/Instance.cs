@@ -9,10 +9,13 @@ using System.Threading;
 
 namespace Microsoft.FailoverClusters.PowerShell.Cim;
 
-/// <summary>What scripts get. The build derives a type for each class, whose properties call <see cref="Value"/>.</summary>
+/// <summary>
+/// Base class of the CIM instances that scripts receive. The build generates subclasses for each CIM class, whose properties call
+/// <see cref="Value"/>.
+/// </summary>
 public abstract class Instance
 {
-    // References and embedded objects are made once, so that they keep what a script adds to them.
+    // Caches references and embedded objects by member index, so that they keep any members that a script adds to them.
     private Dictionary<int, object?>? made;
     private Row row;
 
@@ -35,7 +38,7 @@ public abstract class Instance
     }
 }
 
-/// <summary>An instance of Get-CimInstance.</summary>
+/// <summary>A CIM instance in the form that Get-CimInstance returns.</summary>
 public abstract class CimObject : Instance
 {
     private protected CimObject(Row row) : base(row)
@@ -57,7 +60,9 @@ public abstract class CimObject : Instance
         $"{Row.Class.CimClassName} ({string.Join(", ", Row.Class.Keys.Select(key => $"{key.Name} = \"{Value(key.Index)}\""))})";
 }
 
-/// <summary>An instance of Get-WmiObject. It prints as its path, and its methods open the cluster for themselves.</summary>
+/// <summary>
+/// A WMI instance in the form that Get-WmiObject returns. It prints as its object path. Each method call opens its own connection.
+/// </summary>
 [SuppressMessage("Naming", "CA1707", Justification = "The names are those of WMI.")]
 public abstract class WmiObject : Instance
 {
@@ -84,7 +89,7 @@ public abstract class WmiObject : Instance
 
     public object? GetPropertyValue(string name) => Value(Row.Class.Member(name).Index);
 
-    /// <summary>Reads the instance again.</summary>
+    /// <summary>Refreshes the instance's properties from the cluster, as ManagementObject.Get does.</summary>
     public void Get() => Row = Row.ReadAgain(Row.Source);
 
     public PSObject[] GetRelated(string? relatedClass = null, string? relationshipClass = null) =>
@@ -102,7 +107,9 @@ public abstract class WmiObject : Instance
     }
 }
 
-/// <summary>The value of PrivateProperties. Each private property is added to it as a member.</summary>
+/// <summary>
+/// The embedded object in a WMI instance's PrivateProperties. Each private property is added to this object as a PowerShell member.
+/// </summary>
 [SuppressMessage("Naming", "CA1707", Justification = "The names are those of WMI.")]
 public sealed class EmbeddedObject
 {
@@ -152,7 +159,7 @@ public sealed class PropertyValue
     public override string ToString() => $"{Name} = {Value}";
 }
 
-/// <summary>The members of an instance, in their order and by name.</summary>
+/// <summary>The properties of a CIM instance, accessible by position or by case-insensitive name.</summary>
 public sealed class PropertyValues : KeyedCollection<string, PropertyValue>
 {
     internal PropertyValues(IEnumerable<PropertyValue> values) : base(StringComparer.OrdinalIgnoreCase)

@@ -4,23 +4,23 @@ using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell.Cim;
 
-/// <summary>An instance as it was read. It needs no connection.</summary>
+/// <summary>A snapshot of one CIM instance's path and property values. It holds no connection.</summary>
 internal sealed class Row(CimClass type, Source source, string path, string server, string hint, object?[] values)
 {
     internal CimClass Class => type;
 
     internal Source Source => source;
 
-    /// <summary>Without host and namespace.</summary>
+    /// <summary>The instance's relative WMI object path, without server and namespace.</summary>
     internal string Path => path;
 
-    /// <summary>The node that has answered.</summary>
+    /// <summary>The name of the node that returned the instance.</summary>
     internal string Server => server;
 
-    /// <summary>One for each member of the class. A reference is a row with keys only.</summary>
+    /// <summary>The property values, one for each member of the CIM class. A reference property is a Row that has only its keys.</summary>
     internal object?[] Values => values;
 
-    /// <summary>Makes the object for a script, with the type names that the real one has.</summary>
+    /// <summary>Wraps the row as the object that a script receives, with the type names of a real CIM or WMI instance.</summary>
     internal PSObject Show(bool asWmi)
     {
         var shown = new PSObject(asWmi ? Class.AsWmi(this) : Class.AsCim(this));
@@ -30,12 +30,14 @@ internal sealed class Row(CimClass type, Source source, string path, string serv
 
     internal Row ReadAgain(Source from) => (Row)from.Ask("get", [("path", path), ("hint", hint)]).Whole().Single();
 
-    /// <summary>Returns the query for the instances that are linked with this one.</summary>
+    /// <summary>Returns the arguments of an ASSOCIATORS OF query for this instance.</summary>
     internal (string, object?)[] Associators(string? association, string? resultClass, bool keysOnly = false) =>
         [("path", path), ("hint", hint), ("association", association), ("resultClass", resultClass), ("keysOnly", keysOnly)];
 }
 
-/// <summary>The private properties of an instance, the output parameters of a method, or an instance of a computer.</summary>
+/// <summary>
+/// Named CIM values whose class is not in the schema: private properties, a method's output parameters, or a root\cimv2 instance.
+/// </summary>
 internal sealed class EmbeddedValues(string name, string[] members, object?[] values, string path, string server)
 {
     internal string Name => name;
@@ -48,7 +50,10 @@ internal sealed class EmbeddedValues(string name, string[] members, object?[] va
         members.Zip(values, (member, value) => new PropertyValue(member, value is Row row ? row.Show(asWmi) : Values.Show(value, asWmi)))
             .GroupBy(property => property.Name, StringComparer.OrdinalIgnoreCase).Select(alike => alike.Last()));
 
-    /// <summary>The system properties of WMI make PowerShell print a list, as on Windows. A table would hide later output.</summary>
+    /// <summary>
+    /// Converts a method's output parameters to a PSObject. For WMI, adds system properties such as __CLASS, so that PowerShell prints a
+    /// list, as on Windows. A table would hide later output.
+    /// </summary>
     internal PSObject ShowAsResult(bool asWmi)
     {
         const string parameters = "__PARAMETERS";
@@ -72,7 +77,7 @@ internal sealed class EmbeddedValues(string name, string[] members, object?[] va
             }
             catch (Exception refused) when (refused is ExtendedTypeSystemException or PSArgumentException)
             {
-                // PowerShell keeps some names, such as PSObject, for itself. The collection still has the property.
+                // Skip a property whose name PowerShell reserves, such as PSObject. It stays available in the Properties collection.
             }
         }
 

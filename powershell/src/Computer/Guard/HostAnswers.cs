@@ -6,9 +6,9 @@ using Microsoft.FailoverClusters.PowerShell.Startup;
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
 /// <summary>
-/// Warns, once for each command, that the host has answered in place of a simulated computer.
-/// Every session is a process of its own, and its programs have no warning stream. So they leave the file host-answers/NAME in the
-/// state folder, and the caller that creates host-answers/told/NAME warns. Without CLUSAPI_STATE_DIR, each process warns itself.
+/// Warns, once per command, that a command in a simulated remote session has returned data of the real machine.
+/// A session is a separate process, whose programs have no warning stream. So it creates the file host-answers/NAME in the state folder,
+/// and the first caller to create host-answers/told/NAME shows the warning. Without CLUSAPI_STATE_DIR, each process warns itself.
 /// </summary>
 internal static class HostAnswers
 {
@@ -38,7 +38,7 @@ internal static class HostAnswers
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            // The test has ended, and is deleting the folder.
+            // Ignore the error: the test has ended, and is deleting the folder with the pending warnings.
         }
     }
 

@@ -9,8 +9,9 @@ using System.Text.RegularExpressions;
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
 /// <summary>
-/// Knows the system's commands that act on the computer itself. A command of the same name from elsewhere is a user's stub.
-/// Whole modules are listed, so that a later Windows can add commands. management/preload/portable/windows_programs.cpp has the programs of Windows.
+/// Classifies the cmdlets and Linux programs that read or change the real machine. A namesake from another source counts as a user's stub.
+/// Whole modules are listed, to cover commands that a later Windows adds.
+/// Windows programs are listed in management/preload/portable/windows_programs.cpp.
 /// </summary>
 internal static class HostCommands
 {
@@ -20,19 +21,20 @@ internal static class HostCommands
 
     private const string ReadingVerbs = "Get-* Test-* Find-* Measure-* Resolve-* Show-* Compare-* ConvertFrom-* ConvertTo-*";
 
-    // These only build objects or open connections.
+    // Commands that do not change the machine despite their verbs, because they only build objects or open connections.
     private const string Harmless = "New-ScheduledTask New-ScheduledTask?* New-*Option New-JobTrigger New-DscChecksum Configuration";
 
     private const string ItemCmdlets = "*-Item *-ItemProperty Get-ItemPropertyValue Get-ChildItem Test-Path ?et-Acl";
 
-    // The restarts of systemctl are simulated beneath PowerShell.
+    // The systemctl and sudo commands that are allowed to run, because the preloaded library redirects them to the simulated computer.
     private const string PowerWords = "reboot poweroff halt shutdown";
 
-    // The usual way to install updates is not a part of Windows. Its Install-WindowsUpdate is an alias of this cmdlet.
+    // The third-party module that scripts usually install updates with. Its Install-WindowsUpdate is an alias of Get-WindowsUpdate, so that
+    // cmdlet is not read-only.
     private const string UpdateModule = "PSWindowsUpdate";
     private const string UpdateCmdlet = "Get-WindowsUpdate";
 
-    // The programs of a subject, and the words with which a program only reads.
+    // The tables of linux_programs.h: the Linux programs in each category, such as "disks", and each program's read-only arguments.
     private static readonly Dictionary<string, string> Linux = ReadLinuxLists();
     private static readonly string Elevators = Linux["system"];
 
@@ -53,7 +55,9 @@ internal static class HostCommands
             "Get-ComputerInfo Get-Uptime Get-WinEvent Get-EventLog Get-Counter", Elevators),
     ];
 
-    /// <summary>Returns what a command reads or changes, or null if it does not concern the host's system.</summary>
+    /// <summary>
+    /// Returns the part of the real machine that a command reads or changes, such as "disks" or "services", or null if there is none.
+    /// </summary>
     internal static string? SubjectOf(CommandInfo command)
     {
         if (command is ApplicationInfo program)
@@ -76,14 +80,15 @@ internal static class HostCommands
             return arguments.Any(word => Lists(Linux["*"], word) || (Linux.TryGetValue(program, out var own) && own.Split(' ').Contains(word)));
         }
 
-        // The words of an unknown program may mean anything.
+        // Judge "sudo PROGRAM ..." by that program. Trust read-only arguments such as "status" only for known programs.
         var inner = Path.GetFileName(arguments[0]);
         return Subjects.Any(each => Lists(each.LinuxPrograms, inner))
             ? OnlyReads(inner, [.. arguments.Skip(1)])
             : Lists("cat --list --version --help", inner);
     }
 
-    // Only the first word counts: "sudo virsh shutdown" is not ours.
+    // Returns whether a systemctl or sudo command line is a reboot or shutdown, which is simulated. Only the first word after the options
+    // counts, so "sudo virsh shutdown" does not.
     internal static bool IsSimulated(string program, string[] arguments)
     {
         var words = arguments.SkipWhile(word => word.StartsWith("-", StringComparison.Ordinal)).ToArray();
@@ -91,7 +96,10 @@ internal static class HostCommands
         return Lists(PowerWords, words[0]) || (program != "systemctl" && IsSimulated(words[0], [.. words.Skip(1)]));
     }
 
-    /// <summary>Tells whether it works on any drive, so that only its path shows whether it concerns the registry.</summary>
+    /// <summary>
+    /// Returns whether this is a built-in provider cmdlet, such as Set-Item, for which only the path shows whether it accesses the
+    /// registry.
+    /// </summary>
     internal static bool TakesItems(CmdletInfo cmdlet) => Lists(ItemCmdlets, cmdlet.Name) && IsOfSystem(cmdlet);
 
     internal static bool Lists(string patterns, string name) => patterns.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries)
@@ -112,12 +120,12 @@ internal static class HostCommands
         if (command is CmdletInfo && Lists($"Microsoft.PowerShell.* {UpdateModule}", command.ModuleName)) return true;
         if (command.Module is not { } module) return false;
 
-        // PowerShell 7 reaches some modules of Windows through proxies in a temporary folder.
+        // Detect implicit-remoting proxies, through which PowerShell 7 loads some Windows modules from a temporary folder.
         var isProxy = module.PrivateData is IDictionary data && data.Contains("ImplicitRemoting");
         string?[] homes = [Path.GetDirectoryName(typeof(PSObject).Assembly.Location), SystemFolder("System32"), SystemFolder("SysWOW64")];
         var isInstalled = homes.Any(home => home != null && module.ModuleBase.StartsWith(home, StringComparison.OrdinalIgnoreCase));
 
-        // A function that reads may have private helpers with any verb.
+        // Count only a system module's cmdlets and exported functions, because a read-only function may call private helpers with any verb.
         return (isProxy || isInstalled || module.Name == "CimCmdlets") && (command is CmdletInfo || module.ExportedFunctions.ContainsKey(command.Name));
     }
 

@@ -6,14 +6,16 @@ using System.Text.RegularExpressions;
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
 /// <summary>
-/// Refuses a path in the host's registry for a cmdlet such as Set-ItemProperty, or notes that the cmdlet reads it.
-/// These cmdlets also serve files and variables, in the caller's scope and with the parameters of each provider. A replacement
-/// would differ there, so the check is added to the original's own parameters.
+/// A parameter check that stops cmdlets such as Set-ItemProperty from writing to the real machine's registry, and warns of reads.
+/// It is added to the built-in cmdlets, because a replacement would behave differently for files, variables and other providers.
 /// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class RegistryPathAttribute(string command, bool onlyReads) : ValidateArgumentsAttribute
 {
-    /// <summary>Uses internals of PowerShell. Should they change, a write still fails beneath it, as "access denied".</summary>
+    /// <summary>
+    /// Attaches the registry check to a cmdlet's -Path and -LiteralPath, through PowerShell's internals. Should those change, writes still
+    /// fail, as "access denied".
+    /// </summary>
     internal static void AddTo(CmdletInfo cmdlet) =>
         Startup.ParameterChecks.Add(cmdlet, new RegistryPathAttribute(cmdlet.Name, HostCommands.OnlyReads(cmdlet)), "Path", "LiteralPath");
 
@@ -42,7 +44,7 @@ internal sealed class RegistryPathAttribute(string command, bool onlyReads) : Va
         }
         catch (Exception invalid) when (invalid is RuntimeException or ArgumentException or NotSupportedException or InvalidOperationException)
         {
-            return false; // The cmdlet reports it.
+            return false; // Ignore an invalid path here, because the cmdlet itself reports the error.
         }
     }
 }

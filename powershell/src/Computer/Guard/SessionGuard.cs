@@ -6,9 +6,9 @@ using System.Runtime.CompilerServices;
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
 /// <summary>
-/// Keeps the commands of a session from changing the host, on which the session really runs.
-/// It judges what PowerShell's command lookup has found. So stubs and mocks win, while aliases and qualified names are no way around.
-/// On Windows, management/preload/node/session.hpp covers programs and direct calls of the registry and service functions.
+/// Keeps commands in a simulated remote session from changing the real machine, on which the session actually runs.
+/// It checks the result of PowerShell's command lookup, so stubs and mocks still work, but aliases and qualified names cannot bypass it. On
+/// Windows, management/preload/node/session.hpp guards programs and direct registry and service calls.
 /// </summary>
 public static class SessionGuard
 {
@@ -17,10 +17,12 @@ public static class SessionGuard
 
     private const string AllowVariable = HostCommands.AllowVariable;
 
-    // A loop looks the same command up again and again.
+    // Caches which part of the real machine each command affects, because a script's loop looks up the same command repeatedly.
     private static readonly ConditionalWeakTable<CommandInfo, string?> Subjects = new();
 
-    /// <summary>For the function that stands in for a cmdlet.</summary>
+    /// <summary>
+    /// Returns the error for a command that is blocked because it would change the real machine. Public, because generated stubs call it.
+    /// </summary>
     public static ErrorRecord Refusal(string command)
     {
         Gaps.NoteMissing(command);
@@ -29,7 +31,10 @@ public static class SessionGuard
             ErrorId, ErrorCategory.PermissionDenied, command);
     }
 
-    /// <summary>For the function that stands in for a Linux program.</summary>
+    /// <summary>
+    /// Returns whether a guarded Linux program may run with these arguments: it must only read, or be a simulated shutdown. Public, because
+    /// generated stubs call it.
+    /// </summary>
     public static bool MayRun(string program, string[] arguments)
     {
         if (!HostCommands.OnlyReads(program, arguments)) return HostCommands.IsSimulated(program, arguments);
@@ -41,7 +46,10 @@ public static class SessionGuard
         $"Stub it with a function{(SimulatedComputer.InSession ? $" in the script that {ScriptVariable} names" : "")}, " +
         $"or allow it with {AllowVariable}={command}.";
 
-    /// <summary>Returns whether a cmdlet may change the host. If so, this process gets back the rights that it needs.</summary>
+    /// <summary>
+    /// Returns whether CLUSAPI_ALLOW_ON_HOST lets a cmdlet change the real machine. If so, in a session on Windows, also lifts the
+    /// preloaded DLL's block for this process.
+    /// </summary>
     internal static bool Admit(string command, string subject)
     {
         if (!HostCommands.IsAllowed(command, subject)) return false;
@@ -62,7 +70,8 @@ public static class SessionGuard
         }
         else if (!Admit(found.Name, subject))
         {
-            lookup.Command = null; // PowerShell ignores an exception here, and would run the original.
+            // Clear the command first: if StandIn throws, PowerShell ignores the exception, and would run the original command.
+            lookup.Command = null;
             lookup.Command = StandIn(found);
         }
     }
@@ -73,7 +82,8 @@ public static class SessionGuard
         return HostCommands.SubjectOf(command);
     }
 
-    // Pester builds a mock from the result of a lookup, so the function has the name and the parameters of the original.
+    // Creates the function that runs in place of a blocked command. It has the original's name and parameters, because Pester builds mocks
+    // from them.
     private static CommandInfo StandIn(CommandInfo original)
     {
         var guard = $"[{typeof(SessionGuard).FullName}]";
