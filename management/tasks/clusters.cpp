@@ -24,7 +24,7 @@ struct SetupWatch {
   const Caller& caller;
   std::vector<SetupProblem> problems{};
   std::optional<Error>
-      rejection{};  // the error of the first node that failed validation; a node that is merely slow does not count
+      rejection{};  // the error of the first node that failed validation; a timeout alone does not count
   std::string last_explanation{};
   std::map<std::string, DWORD> retried{};
   bool creates_account = false;
@@ -41,8 +41,8 @@ struct SetupWatch {
     return !next.progress || next.progress(next.progress_argument, phase, type, severity, percent, object, status);
   }
 
-  // Records the error of a node that fails validation. If CreateCluster ends during the node's retries, the phase
-  // reports a timeout or abort, so the error of the last retry is used instead.
+  // Records in `rejection` why a node failed the validation phase of CreateCluster. If that phase ends with a timeout
+  // or abort, records the error of the node's last retry instead.
   void note_validation(const std::string& object, CLUSTER_SETUP_PHASE_TYPE type, DWORD status) {
     if (type == ClusterSetupPhaseReport) last_explanation = object;
     if (type == ClusterSetupPhaseContinue && status != ERROR_SUCCESS) retried[object] = status;
@@ -55,7 +55,7 @@ struct SetupWatch {
 std::vector<Network> described_networks(const Texts& nodes) try {
   return networks_of_computers(nodes);
 } catch (const Error&) {
-  return {};  // CreateCluster will report the error
+  return {};  // ignore the error here, because CreateCluster reports it later
 }
 
 // Returns the IP addresses to pass to CreateCluster. With Defaults::Windows, adds the subnet address, which requests
@@ -70,7 +70,7 @@ std::vector<Address> plan_cluster_addresses(const ClusterRequest& request, const
       addresses.push_back(read_address(kDefaultNetwork));
     return addresses;
   }
-  // CreateCluster refuses an address that is on no client network, so such a request is passed on unchanged.
+  // If an address is on no client network, skip adding DHCP addresses, and let CreateCluster reject the request.
   const auto is_misplaced = [&](const Address& each) { return !client_network_of(networks, each.ip); };
   if (request.name_type == CLUSTER_MGMT_POINT_RESTYPE_DNN || std::ranges::any_of(addresses, is_misplaced))
     return addresses;
@@ -144,8 +144,8 @@ std::optional<Error> reason_to_undo(const Handle& cluster, const SetupWatch& wat
   return std::nullopt;
 }
 
-// Makes a disk of Available Storage the witness, if the node count calls for one. If no disk is accepted, only warns,
-// because the cluster also works without a witness.
+// Makes a disk of Available Storage the witness of a simulated cluster, if the node count calls for a witness. Only
+// warns if no disk is accepted, because the cluster also works without a witness.
 void choose_disk_witness(const Caller& caller, const Handle& cluster) {
   if (resources_of_type(cluster, kDiskType).empty()) return;
   const Handle storage = system_group(cluster, ClusGroupTypeAvailableStorage);
@@ -184,8 +184,8 @@ void add_objects_of_release(const Caller& caller, const Handle& cluster) {
                                    [&](const Handle& group) { create_resource(group, kUserManager, kUserManager); }));
 }
 
-// Adds what Microsoft's cluster service creates by itself: a site for each subnet and, in strict mode, the release's
-// default resources. Skips real clusters.
+// Adds what Microsoft's cluster service creates by itself: a site for each subnet and, in strict mode, the default
+// resources of the Windows release. Does nothing for a cluster on real machines.
 void add_sites_and_objects(const Caller& caller, const Handle& cluster) {
   if (!client::has_test_interface() || is_real(cluster)) return;
   create_subnet_sites(cluster);
@@ -211,7 +211,7 @@ CreatedCluster create_cluster(const Caller& caller, const ClusterRequest& reques
   if (!is_windows) return {cluster, std::move(watch.problems)};
 
   if (const auto objection = reason_to_undo(cluster, watch)) {
-    // Undo the creation. DestroyCluster frees all nodes even if it returns an error. Keep a prestaged computer account.
+    // Destroy the new cluster, but keep a prestaged computer account. Ignore errors: the nodes are freed anyway.
     DestroyCluster(cluster.cluster(), nullptr, nullptr, watch.creates_account ? TRUE : FALSE);
     raise(*objection);
   }

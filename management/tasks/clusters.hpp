@@ -4,8 +4,9 @@
 // Defaults::Minimal only calls CreateCluster or AddClusterNode. Defaults::Windows adds what Microsoft's cmdlets do:
 //   - Each client network gets an address, by DHCP if none is given.
 //   - An unreachable node, or an address that is in use, fails the creation.
-//   - The cluster gets disks, a disk witness and a site for each subnet; in strict mode, also the default resources of
-//     its Windows release. If one of these steps fails, the new cluster or node is not removed.
+//   - A simulated cluster gets a disk witness, a site for each subnet and, in strict mode, the default resources of its
+//     Windows release. A failure in this last step does not remove the cluster.
+//   - After a node is added, the disks that have become available are clustered.
 #include "tasks/task.hpp"
 
 namespace clus::tasks {
@@ -27,12 +28,12 @@ struct SetupProblem {
 struct CreatedCluster {
   Handle cluster;
   std::vector<SetupProblem> problems;  // the setup phases that ended with an error
-  Texts quorum_warnings{};             // threats to quorum; only for a simulated cluster with Defaults::Windows
+  Texts quorum_warnings{};  // warnings about a weak quorum; set only for a simulated cluster with Defaults::Windows
 };
 
 CreatedCluster create_cluster(const Caller& caller, const ClusterRequest& request);
 
-// Gives a cluster that `clusctl apply` has just created what New-Cluster would add: shared disks, a disk witness and
+// Adds New-Cluster's defaults to a cluster that `clusctl apply` has just created: shared disks, a disk witness and
 // sites. Keeps the disks, witness and sites that the cluster already has.
 void complete_cluster(const Caller& caller, const Handle& cluster);
 

@@ -19,7 +19,7 @@ void add_available_disks(const Caller& caller, const Handle& cluster);
 // Binds a Physical Disk resource to the disk with this GUID or decimal signature.
 void attach_disk(const Handle& resource, const std::string& id);
 
-// Maps each clustered disk that some of `nodes` cannot reach to those nodes. An empty `nodes` means all running nodes.
+// Returns, by clustered disk, those of `nodes` that cannot reach the disk. An empty `nodes` means all running nodes.
 std::map<std::string, Texts> disks_without_path(const Handle& cluster, const Texts& nodes = {});
 
 }  // namespace clus::tasks

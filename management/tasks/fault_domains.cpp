@@ -66,7 +66,8 @@ std::map<std::string, Batch> keys_of(const FaultDomains& tree) {
   return keys;
 }
 
-// Commits a registry batch. Returns false if the command at index `condition` fails, and throws for other failures.
+// Commits a registry batch in which the command at index `condition` is a precondition. Returns false if that
+// precondition does not hold, and throws for other failures.
 bool commit_batch(const client::RegistryKey& root, const Batch& commands, INT condition) {
   HREGBATCH batch = nullptr;
   INT failed = -1;
@@ -135,7 +136,7 @@ FaultDomains::FaultDomains(const Handle& cluster) : cluster_(cluster.cluster()) 
     const Texts above = values.texts("FaultDomain");
     const FaultDomain* const parent = above.empty() ? nullptr : find(above.back().substr(above.back().find(':') + 1));
     const std::string id = node->id();
-    // If a site, rack or chassis has this node's name, move it to another map key, so that lookups find the node.
+    // If a site, rack or chassis has this node's name, give it another map key, so that the name finds the node.
     if (auto namesake = all_.extract(fold_case(name))) {
       namesake.key() += '\0';
       all_.insert(std::move(namesake));
@@ -146,7 +147,7 @@ FaultDomains::FaultDomains(const Handle& cluster) : cluster_(cluster.cluster()) 
   }
 }
 
-// Reads the sites, racks and chassis from the registry. Ignores invalid parent links, which any program could write.
+// Reads the sites, racks and chassis from the registry. Ignores a parent that is missing or not of a higher level.
 void FaultDomains::read_domains(const client::RegistryKey& holder) {
   std::map<std::string, std::pair<FaultDomain*, std::string>> with_parent_ids;
   const auto next = [&](DWORD index, WCHAR* name, DWORD* cch) {
@@ -245,7 +246,7 @@ void FaultDomains::set(const std::string& name, const FaultDomainChanges& change
   if (!changes.name || *changes.name == domain.name) return;
   if (domain.type == FaultDomain::kNode) refuse_change(domain.name, "is a node, and keeps the name of its computer.");
   if (!same_folded(*changes.name, domain.name)) check_new_name(*changes.name);
-  // re-key in place, so that the children's `parent` pointers stay valid
+  // Rename by changing the map entry's key in place, so that the children's `parent` pointers stay valid.
   auto entry = all_.extract(fold_case(domain.name));
   entry.key() = fold_case(entry.mapped().name = *changes.name);
   all_.insert(std::move(entry));

@@ -31,7 +31,7 @@ class FaultDomains {
   explicit FaultDomains(const Handle& cluster);
   FaultDomains(const FaultDomains&) = delete;
 
-  // Runs `edit` on the current tree, and stores the result atomically. Repeats both after a concurrent change.
+  // Reads the fault domains, calls `edit` on them, and stores the result atomically. Retries after a concurrent change.
   static void change(const Handle& cluster, const std::function<void(FaultDomains&)>& edit);
 
   // Returns all fault domains, including nodes, keyed by case-folded name.
@@ -52,7 +52,7 @@ class FaultDomains {
   void read_domains(const client::RegistryKey& holder);
 
   HCLUSTER cluster_;
-  std::string revision_;  // raw data of the registry value FaultDomains\Revision; empty if the value is missing
+  std::string revision_;  // the registry value FaultDomains\Revision, which detects concurrent changes; may be empty
   std::map<std::string, FaultDomain> all_;
 };
 

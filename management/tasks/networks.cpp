@@ -53,8 +53,8 @@ std::vector<Network> networks_of_computers(const Texts& names) {
 bool is_left_out(const Network& network, const std::vector<Address>& ignored) {
   if (!contains_any(network.subnet, ignored)) return false;
   if (!network.has_dhcp) return true;
-  // Windows cannot ignore a network with DHCP (Microsoft, "Add-ClusterFileServerRole", -IgnoreNetwork). Strict mode
-  // does the same; otherwise the network is ignored, with an advisory.
+  // Windows leases a DHCP address even on an ignored network (Microsoft, "Add-ClusterFileServerRole", -IgnoreNetwork).
+  // Strict mode imitates that; otherwise, ignore the network and warn.
   if (is_selected(Leniency{"ignored-dhcp-network"})) return false;
   test_request({}, "warning add",
                {{"code", 0},

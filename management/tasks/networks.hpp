@@ -7,8 +7,8 @@ namespace clus::tasks {
 
 using model::Subnet;
 
-// The placeholder subnet of a cluster that was created without addresses. While it is the only network, a role with
-// Defaults::Windows may take an address from any subnet.
+// The placeholder subnet of a cluster that was created without addresses. If the cluster has no other network, a role
+// with Defaults::Windows may use any IP address.
 inline constexpr char kDefaultNetwork[] = "192.0.2.0/24";
 
 struct Address {
@@ -23,7 +23,7 @@ Address read_address(const std::string& text);
 std::vector<Address> read_addresses(const Texts& texts);
 
 struct Network {
-  std::string name{};  // empty if no cluster exists yet
+  std::string name{};  // the cluster network's name; empty if no cluster exists yet
   Subnet subnet{};
   bool is_for_clients = false, has_dhcp = false;
 };
@@ -37,7 +37,8 @@ std::vector<Network> networks_of_computers(const Texts& names);
 const Network* client_network_of(const std::vector<Network>& networks, const IpAddress& address);
 bool contains_any(const Subnet& subnet, const std::vector<Address>& addresses);
 
-// Returns whether to give a client network no address, because the user's `ignored` list has an address in its subnet.
+// Returns whether a client network must get no address, because `ignored` has an address in its subnet. In strict mode,
+// a network with DHCP is never ignored.
 bool is_left_out(const Network& network, const std::vector<Address>& ignored);
 
 [[noreturn]] void refuse_unconfigured(const Subnet& subnet);

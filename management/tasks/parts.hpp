@@ -38,7 +38,8 @@ Texts resources_of_type(const Handle& cluster, const std::string& type);
 bool has_resource_type(const Handle& cluster, const std::string& type);
 void ensure_resource_type(const Handle& cluster, const std::string& type, const char* dll);
 
-// Returns an unused resource name: `wanted`, or else "wanted (2)" and so on. The name `own` counts as unused.
+// Returns an unused resource name: `wanted`, or else "wanted (2)" and so on. When renaming, `own` is the resource's
+// current name, which may be returned.
 std::string free_name(const Handle& cluster, const std::string& wanted, const std::string& own = {});
 
 // Creates a group, and calls `fill` to populate it. If `fill` throws, destroys the group with its resources, unless the
@@ -50,8 +51,8 @@ Handle create_resource(const Handle& group, const std::string& type, const std::
 // Sets the dependency expression of `resource` to `providers`, joined by `word`, which is "and" or "or".
 void depend(const Handle& resource, const char* word, const std::vector<Handle>& providers);
 
-// The wait_for_*() functions wait until the group or resource is no longer pending. They warn, and do not throw, if it
-// has missed `goal`, a CLUSAPI_GOAL_*.
+// Waits until the group is no longer pending, for at most `seconds`. If the group cannot reach `goal`, such as
+// CLUSAPI_GOAL_ONLINE, warns instead of throwing.
 void wait_for_group(const Caller& caller, const Handle& group, DWORD goal, std::optional<std::uint32_t> seconds = {});
 void wait_for_resource(const Caller& caller, const Handle& resource, DWORD goal);
 void start_group(const Caller& caller, const Handle& group, std::optional<std::uint32_t> seconds = {});

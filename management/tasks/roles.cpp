@@ -60,9 +60,9 @@ bool has_nodes(const Handle& cluster, const Network& network) {
   return !cluster.open(CLUS_OBJECT_NETWORK, network.name).list(CLUSTER_NETWORK_ENUM_NETINTERFACES).empty();
 }
 
-// Reduces `open`, the client networks without a static address, to those that get a DHCP address. Throws if a simulated
-// network lacks DHCP. Real machines do not report DHCP, and every bridge counts as a client network. So a real role
-// gets one address from the machines' allowlist, and only if it has no static address.
+// Decides which of the client networks in `open` get a DHCP address, and removes the others. In a simulated cluster,
+// all do, and a network without DHCP is an error. Real machines do not report DHCP, so there only the first network
+// does, and only if the role has no static address.
 void keep_leasable(const Handle& cluster, std::vector<Network>& open, bool has_static) {
   if (is_real(cluster)) return open.resize(has_static ? 0 : 1);
   const std::set<std::string> with_dhcp = networks_with_dhcp(cluster);
@@ -103,7 +103,7 @@ std::vector<PlannedResource> plan_windows_addresses(const Handle& cluster, const
   if (planned.empty())
     refuse_argument(
         "No network is left for the address of the role. Give it a static address, or ignore fewer networks.");
-  // planned): Since Windows Server 2016, new IPv4 address resources have NetBIOS disabled (KB4556018).
+  // Disable NetBIOS on new IPv4 address resources, as Windows Server does since 2016 (KB4556018).
   for (PlannedResource& each : planned)
     if (each.type == "IP Address") each.settings.emplace_back("EnableNetBIOS", "0");
   return planned;
@@ -113,8 +113,8 @@ bool begins_with_drive(std::string_view text) {
   return text.size() > 1 && text[1] == ':' && std::isalpha(static_cast<unsigned char>(text[0])) != 0;
 }
 
-// Returns whether the program's path in a command line ends where `rest` begins: at a quote, at an extension such as
-// ".exe ", at an option or another path, or at the end of the line.
+// Returns whether `rest`, the remainder of a command line, marks the end of the program's path: it is empty, or starts
+// with a quote, an extension such as ".exe ", an option or another path.
 bool ends_program(std::string_view rest) {
   for (const std::string_view each : {"\"", ".exe ", ".com ", ".bat ", ".cmd ", " -", " /"})
     if (same_folded(rest.substr(0, each.size()), each)) return true;
@@ -204,8 +204,8 @@ std::vector<Handle> review_disks(const Caller& caller, const Handle& cluster, co
   return disks;
 }
 
-// Moves the disks into a new role, and makes `dependent` depend on them. On failure, moves the disks back, because the
-// role will be destroyed with its resources. The dependencies are removed first, or `dependent` would move along.
+// Moves the disks into a new role, and makes `dependent` depend on them. On failure, removes those dependencies and
+// moves the disks back, so that they are not destroyed with the incomplete role.
 void take_disks(const Caller& caller, const Handle& group, const std::vector<Handle>& disks,
                 const std::optional<Handle>& dependent) {
   Texts origins;
@@ -257,7 +257,7 @@ void fill_role(const Caller& caller, const Handle& group, const RoleRequest& req
   if (runs_on_machines && !request.health_check.empty())
     set_common(main, {{"RestartThreshold", "0"}, {"LooksAlivePollInterval", "2000"}, {"IsAlivePollInterval", "5000"}});
   depend(main, "or", providers);
-  request.configure(main, plan.main->settings);  // last, because UseNetworkName needs the dependency on the name
+  request.configure(main, plan.main->settings);  // set these last: UseNetworkName needs the name dependency
   for (const std::string& key : request.checkpoints)
     main.tell(CLCTL_ADD_REGISTRY_CHECKPOINT, property_list::text_bytes(key));
   take_disks(caller, group, disks, main);

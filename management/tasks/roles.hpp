@@ -9,7 +9,7 @@
 //   working directory   the program's folder                   /
 //   afterwards          online                                 offline
 //
-// A role on real machines also gets an unlimited FailoverThreshold, because Windows' default gives up for an hour.
+// On real machines, FailoverThreshold is made unlimited, because by default a failing role stays down for an hour.
 #include "tasks/parts.hpp"
 
 namespace clus::tasks {
@@ -19,7 +19,7 @@ struct RoleRequest {
   DWORD kind = ClusGroupTypeUnknown;  // the CLUSGROUP_TYPE that decides which main resource the role gets
   std::optional<DWORD> group_type{};  // the type of the new group, if it differs from `kind`
   Defaults defaults = Defaults::Windows;
-  std::string program{}, arguments{};  // the service name, program or script to run; a program's arguments
+  std::string program{}, arguments{};  // `program` is a service name, program or script; `arguments` go to a program
   std::string health_check{};
   std::string network_name{};
   Texts addresses{}, ignored_networks{}, disks{}, checkpoints{}, preferred_owners{};

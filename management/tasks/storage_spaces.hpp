@@ -21,7 +21,7 @@ struct StorageSpacesRequest {
 
 // Enables Storage Spaces Direct and starts its groups. Returns the IDs of those groups.
 Texts enable_storage_spaces(const Caller& caller, const Handle& cluster, const StorageSpacesRequest& request);
-// Takes the storage pools offline, and disables Storage Spaces Direct. Keeps the resources, which scripts delete.
+// Takes the storage pools offline, and disables Storage Spaces Direct. Deletes no resources.
 void disable_storage_spaces(const Caller& caller, const Handle& cluster);
 void set_storage_spaces(const Handle& cluster, const StorageSpacesSettings& settings);
 // Brings the storage pools online. Throws if Storage Spaces Direct is not enabled.

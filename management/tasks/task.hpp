@@ -17,7 +17,7 @@ using client::check, client::check_started, client::Error, client::Handle, clien
 
 // Selects how much a task creates beyond the request. The cmdlets use `Windows`; clusctl defaults to `Minimal`.
 enum class Defaults {
-  Windows,  // everything that Microsoft's cmdlet creates, with the same names
+  Windows,  // also the objects that Microsoft's cmdlet creates, with the same names
   Minimal   // only the objects that the request names
 };
 
@@ -31,13 +31,13 @@ struct Caller {
 
   void warn(const std::string& text) const;
   void check_cancelled() const;
-  // Reports a request that Windows would reject. Throws if the strict-mode rule `leniency` is on, and otherwise records
-  // a warning for the test report. `remedy` must not name an object.
+  // Handles a request that Windows would reject. Throws `code` if the strict-mode rule `leniency` is on, and otherwise
+  // records a warning for the test report. `remedy` is general advice, and must not name an object.
   void refuse(Leniency leniency, DWORD code, const std::string& reason, const std::string& remedy,
               const std::string& cluster = {}) const;
 };
 
-// A suffix for error messages whose Win32 code was chosen by this project.
+// A suffix for an error message whose Win32 code is our guess, because no source gives the code that Windows returns.
 inline constexpr char kCodeIsOurs[] = " (Windows' own code is unpublished.)";
 
 // Returns whether the strict-mode rule `leniency` is on, so that the task must behave like Windows. Always true with

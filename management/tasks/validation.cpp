@@ -32,7 +32,7 @@ bool is_wanted(const ValidationTest& test, const ValidationRequest& request) {
   return (request.included.empty() || is_among(test, request.included)) && !is_among(test, request.ignored);
 }
 
-// Returns the computers that are cluster nodes, running nodes first. Omits evicted nodes that were never cleaned up.
+// Returns those of `computers` that are cluster nodes, running nodes first. Omits evicted nodes that await cleanup.
 Texts clustered_among(const Texts& computers) {
   Texts running, stopped;
   for (const std::string& each : computers) {
@@ -52,8 +52,8 @@ struct FoundCluster {
   std::string name;
 };
 
-// Finds the cluster to which one of the computers belongs, even if that node is down or the cluster has no quorum.
-// Validation must work then: Microsoft's remedy for a loss of quorum (event 1177) is to run the network tests.
+// Finds the cluster to which one of the computers belongs. Works even if that node is down or the cluster has no
+// quorum, because Microsoft advises running validation after a loss of quorum (event 1177).
 FoundCluster cluster_of_any(const Texts& computers) {
   const Texts nodes = clustered_among(computers);
   if (nodes.empty()) return {};
@@ -191,7 +191,7 @@ const char* name_of(TestOutcome outcome) {
 std::string Validation::verdict() const {
   constexpr const char* kVerdicts[] = {"NotApplicable", "ClusterApproved", "ClusterConditionallyApproved",
                                        "HadFailures"};
-  // Always report unselected tests, because some tests are not simulated. A default run on Windows skips some, too.
+  // Always begin the verdict with HadUnselectedTests, because some of Microsoft's tests are not simulated.
   return std::string("HadUnselectedTests, ") + kVerdicts[static_cast<std::size_t>(outcome)];
 }
 

@@ -1,9 +1,8 @@
 #pragma once
 // Validates computers or a cluster, as Test-Cluster does, without changing anything.
 //
-// Microsoft's tests are known by name, but only those that apply to simulated computers run. Nothing unexamined is
-// approved: a requested test or category that cannot run gives a warning, and a computer that does not answer always
-// fails the validation.
+// Only some of Microsoft's tests are simulated; the others are listed, but do not run. A requested test or category
+// that cannot run gives a warning. A computer that does not answer fails the validation.
 #include "tasks/task.hpp"
 
 namespace clus::tasks {

@@ -104,8 +104,7 @@ std::string problem_of_resource(const Handle& resource) {
   return "The resource " + resource.name() + (state == ClusterResourceFailed ? " has failed." : " is pending.");
 }
 
-// Warns of failed and pending resources. Lists shared volumes separately and drops duplicates, because
-// CLUSTER_ENUM_RESOURCE may or may not include them.
+// Warns of failed and pending resources. Also enumerates the shared volumes, in case CLUSTER_ENUM_RESOURCE omits them.
 TestFinding check_resources(const Examined& it) {
   if (!it.cluster) return needs_cluster(it);
   Texts problems;
@@ -189,8 +188,8 @@ bool has_fault(const Examined& it, const std::string& interface_name) {
   });
 }
 
-// Returns a message if a network interface has failed, or else "". The interfaces of a down node are only Unavailable,
-// so for them this checks for an injected fault.
+// Returns a message if a network interface has failed, or else "". A down node's interface reads as Unavailable, and
+// counts as failed if a fault was injected into it.
 std::string why_disconnected(const Examined& it, const Handle& adapter) {
   const CLUSTER_NETINTERFACE_STATE state = state_of_interface(adapter);
   if (state == ClusterNetInterfaceStateUnknown) return unknown_state(adapter);
@@ -222,8 +221,8 @@ Texts problems_of_interfaces(const Examined& it, const Describe& describe) {
       .details;
 }
 
-// Reports the failed and, with `checks_reach`, unreachable adapters of the tested computers. Used for a stopped
-// cluster, whose network interfaces cannot be queried.
+// Returns a message for each failed adapter of the tested computers, and with `checks_reach` for each unreachable one.
+// Used for a cluster without quorum, whose network interfaces cannot be queried.
 Texts problems_of_adapters(const Examined& it, bool checks_reach) {
   Texts problems;
   for (const std::string& node : tested_nodes(it)) {
@@ -246,8 +245,8 @@ TestFinding check_addresses(const Examined& it) {
                     problems_of_interfaces(it, [&](const Handle& each) { return why_disconnected(it, each); }));
 }
 
-// Reports the split-off nodes if the tested nodes lie on both sides of a network partition. Pinging would miss this,
-// because both sides still answer a workstation.
+// If a network partition separates the tested nodes, returns a message for each node on the split-off side. A ping
+// would not detect the partition, because both sides still answer a workstation.
 Texts problems_of_split(const Examined& it) {
   Texts problems;
   if (it.cluster_name.empty() || it.computers.empty()) return problems;
@@ -264,8 +263,8 @@ Texts problems_of_split(const Examined& it) {
   return has_other_side ? problems : Texts();
 }
 
-// Runs "Validate Network Communication". A broken network only warns, because Microsoft's "Understanding Cluster
-// Validation Tests: Network" does not call that a failure.
+// Runs "Validate Network Communication". A failed or unreachable interface is only a warning, because Microsoft's
+// "Understanding Cluster Validation Tests: Network" does not call that a failure.
 TestFinding check_communication(const Examined& it) {
   if (!it.silent.empty()) return {TestOutcome::Failure, it.silent};
   if (Texts split = problems_of_split(it); !split.empty()) return {TestOutcome::Failure, std::move(split)};
@@ -278,7 +277,7 @@ TestFinding check_communication(const Examined& it) {
   return finding_of(TestOutcome::Warning, std::move(problems));
 }
 
-// Lists the lost disk paths of a stopped cluster. Reads the injected faults, because the disks cannot be opened.
+// Returns a message for each lost disk path of a cluster without quorum, derived from the injected faults.
 Texts path_faults(const Examined& it) {
   Texts problems;
   for (const auto& each : ask_cluster(it, "fault list")) {
@@ -304,7 +303,7 @@ Texts lost_paths(const Examined& it) {
     for (const std::string& node : !it.chosen_storage || contains(it.chosen_resources, disk) ? nodes : Texts())
       problems.push_back("The node " + node + " has no path to " + disk + '.');
   if (!problems.empty()) return problems;
-  // A path fault injected for a whole resource type also affects shared disks that are not clustered.
+  // Also report a path fault injected for all disks, which affects shared disks that are not clustered yet.
   for (const auto& each : ask_cluster(it, "fault list"))
     if (each.at("kind") == "type" && each.at("at") == "path") return {"A node has no path to the shared disks."};
   return {};

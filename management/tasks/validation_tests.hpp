@@ -11,7 +11,7 @@ namespace clus::tasks {
 struct Examined {
   std::optional<Handle> cluster;            // unset if there is no cluster, or the cluster has no quorum
   std::string cluster_name;                 // empty if the computers belong to no cluster
-  nlohmann::json findings;                  // the reply of the test interface's "computer validate"
+  nlohmann::json findings;                  // the library's own checks: the reply to "computer validate"
   std::vector<nlohmann::json> computers{};  // the "computer status" reply of each reachable simulated computer
   Texts silent{};                           // a message for each computer that does not answer
   std::optional<Texts> chosen_storage{};    // if disks or pools were requested, a message for each testable one

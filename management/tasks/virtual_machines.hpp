@@ -1,6 +1,6 @@
 #pragma once
-// Adds a virtual machine role. No guest runs, which suffices for programs that list, move and drain roles. The role is
-// kept if starting it, or adding the Hyper-V core resources, fails.
+// Adds a simulated virtual machine role, which programs can list, move and drain, but which runs no guest. The role is
+// kept if starting it, or adding Hyper-V's resources to the core group, fails.
 #include "tasks/task.hpp"
 
 namespace clus::tasks {
@@ -15,8 +15,7 @@ struct VirtualMachineRequest {
 // Adds a virtual machine role, and returns its group. The VM's ID defaults to the ID of the group.
 Handle add_virtual_machine(const Caller& caller, const Handle& cluster, const VirtualMachineRequest& request);
 
-// Each of these two functions adds a resource to the core cluster group, unless the cluster lacks the resource type or
-// already has a resource of that type.
+// Adds the Storage QoS resource to the core cluster group, unless one exists or the cluster lacks that resource type.
 void add_storage_qos(const Caller& caller, const Handle& cluster);
 void add_virtual_machine_wmi(const Caller& caller, const Handle& cluster);
 

@@ -45,7 +45,7 @@ Error await_with(const Caller& caller, const Handle& object, DWORD goal, const s
   return outcome;
 }
 
-// Returns a space and the reason for the group's last move, or "" if the library reports none.
+// Returns the reason for the group's last move, with a leading space for appending to a message, or "" if unknown.
 std::string last_move_of(const Handle& group) {
   const auto explain = CLUS_FIND_FUNCTION(ClusapiGetExplanation);
   const auto read = [&](WCHAR* buffer, DWORD* cch) {
@@ -87,7 +87,7 @@ bool has_reached(const Handle& object, DWORD goal) {
 }
 
 bool is_on_its_way(const Handle& group) {
-  // Check the state first, which is much cheaper than ClusapiGetOutcome. Only a failed group needs that call.
+  // Read the cheap group state first. Only a failed group needs ClusapiGetOutcome, to learn whether it will restart.
   const auto state = GetClusterGroupState(group.group(), nullptr, nullptr);
   if (state == ClusterGroupStateUnknown) check(GetLastError());
   if (state != ClusterGroupFailed) return state == ClusterGroupPending;

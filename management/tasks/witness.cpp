@@ -17,8 +17,8 @@ bool is_made_for_quorum(const Handle& resource) {
   return has_type(resource, kShareType) || has_type(resource, kCloudType);
 }
 
-// Creates a witness resource in the core group. Strict mode refuses a second cloud witness, unless the first is the
-// current witness: replacing that one is how users change its key.
+// Creates a witness resource in the core group. In strict mode, refuses a cloud witness if an unused one is left over.
+// The current cloud witness is no obstacle, because users replace it to change its key.
 Handle create_witness_resource(const Caller& caller, const Handle& cluster, const std::string& type) {
   const std::string name = free_name(cluster, type);
   const Handle core = system_group(cluster, ClusGroupTypeCoreCluster);
@@ -34,8 +34,8 @@ Handle create_witness_resource(const Caller& caller, const Handle& cluster, cons
   }
 }
 
-// Creates a witness resource and brings it online, or deletes it again and throws. In strict mode, the error is the
-// resource's own, as on Windows. Otherwise it is ERROR_RESOURCE_FAILED, which existing scripts expect.
+// Creates a witness resource and brings it online. On failure, deletes the resource and throws. A failed start throws
+// ERROR_RESOURCE_FAILED, or in strict mode the resource's own error, as on Windows.
 Handle start_new_witness(const Caller& caller, const Handle& cluster, const std::string& type,
                          const Settings& settings) {
   Handle witness = create_witness_resource(caller, cluster, type);
@@ -130,7 +130,7 @@ std::string witness_of(const Handle& cluster) {
 }
 
 Texts quorum_warnings(const Handle& cluster) {
-  // A real cluster's quorum depends on its voting machines, so ask the library for the warnings.
+  // A real cluster's quorum depends on its voting machines, not its node count, so return the library's own warnings.
   if (is_real(cluster))
     if (const auto shown = test_request(client::name_of_cluster(cluster.cluster()), "cluster show", {});
         shown.contains("site"))
