@@ -7,31 +7,28 @@
 
 namespace clusctl {
 
-// Handlers of the commands that display a whole cluster.
 int show_all(const Call& call);
 int watch(const Call& call);
 int dump(const Call& call);
 
-// Handlers of list, show, get, set and rename, which several kinds of objects share.
+// Implements `node list`, `group list` and so on. This and the next four handlers serve several kinds of objects.
 int list_objects(const Call& call);
 int show_object(const Call& call);
 int get_properties(const Call& call);
 int set_properties(const Call& call);
 int rename_object(const Call& call);
 
-// Handlers of the `clusctl cluster` commands.
 int list_clusters(const Call& call);
 int create_cluster(const Call& call);
 int validate_cluster(const Call& call);
 int destroy_cluster(const Call& call);
 
-// Handlers of the `clusctl node` commands.
 int add_node(const Call& call);
 int evict_node(const Call& call);
 int pause_node(const Call& call);
 int resume_node(const Call& call);
 
-// Handlers of the commands that inject or end a node failure, partition or quorum loss.
+// Implements `clusctl node down`, which injects a node failure.
 int lose_node(const Call& call);
 int bring_node_back(const Call& call);
 int split_cluster(const Call& call);
@@ -39,17 +36,14 @@ int heal_cluster(const Call& call);
 int cut_quorum(const Call& call);
 int restore_quorum(const Call& call);
 
-// Handlers of the `clusctl fault` commands.
 int add_fault(const Call& call);
 int list_faults(const Call& call);
 int clear_faults(const Call& call);
 
-// Handlers of the `clusctl quorum` commands.
 int show_quorum(const Call& call);
 int set_witness(const Call& call);
 int set_majority(const Call& call);
 
-// Handlers of the `clusctl group` commands.
 int show_group_history(const Call& call);
 int create_group(const Call& call);
 int delete_group(const Call& call);
@@ -58,7 +52,6 @@ int offline_group(const Call& call);
 int move_group(const Call& call);
 int group_owners(const Call& call);
 
-// Handlers of the `clusctl resource` commands.
 int create_resource(const Call& call);
 int delete_resource(const Call& call);
 int online_resource(const Call& call);
@@ -75,11 +68,10 @@ int run_command(const Call& call);
 
 class OwnStateFolder;
 using StartCommand = std::function<int(const OwnStateFolder&, const Variables& of_command)>;
-// Prepares a temporary state folder as `clusctl run` does, and runs the user's command. Returns the exit status.
-// If `start` is set, calls that function to run the command.
+// Creates a temporary folder with the simulated clusters that the options describe, runs the user's command against
+// them, and returns its exit status. If `start` is set, that function launches the command.
 int run_in_own_folder(const Call& call, const StartCommand& start);
 
-// Handlers of the commands for help and shell completion.
 int help(const Call& call);
 int completion(const Call& call);
 int complete(const Call& call);

@@ -11,7 +11,8 @@ struct Caller {
   std::string account, domain;
 };
 
-// Returns the saved CLUSAPI_ACCOUNT and CLUSAPI_DOMAIN, which `clusctl run` may override. New clusters get this domain.
+// Returns the account and domain as which the user's program runs: CLUSAPI_ACCOUNT and CLUSAPI_DOMAIN, or the options
+// of `clusctl run`. The domain is also the default for new clusters.
 Caller& caller();
 
 // Moves CLUSAPI_ACCOUNT and CLUSAPI_DOMAIN from the environment into caller(). Call this before any thread starts.

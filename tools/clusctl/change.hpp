@@ -8,9 +8,9 @@
 
 namespace clusctl {
 
-// Completes a command whose API call returned `result`. With --wait, waits until `reached` is true and `groups` are
-// stable; otherwise prints "pending" if the operation continues. Call this before any other API call can fail, or the
-// explanation of an error is lost.
+// Finishes a command whose API call returned `result`: throws for an error, or prints "pending" if the operation
+// continues. With --wait, instead waits until `reached` is true and `groups` are stable. Call this before another API
+// call can fail and replace the error's explanation.
 int finish_change(const Call& call, HCLUSTER cluster, DWORD result, const std::vector<std::string>& groups,
                   const std::function<bool()>& reached);
 

@@ -9,8 +9,8 @@ namespace clusctl {
 // Returns the locations of the clusctl executable and of the cluster library that clusctl has loaded.
 clus::launch::Installation own_installation();
 
-// Sets the environment variables that make child processes load our cluster libraries. The destructor restores the
-// variables, and deletes the folder of library links. Setup problems only cause warnings.
+// Sets the environment variables that make child processes load our cluster libraries, through links in a temporary
+// folder. The destructor restores the variables, and deletes the links. Setup problems only cause warnings.
 class ChildEnvironment {
  public:
   ChildEnvironment(const OwnStateFolder& folder, Preload preload);
@@ -18,7 +18,7 @@ class ChildEnvironment {
   ChildEnvironment(const ChildEnvironment&) = delete;
   ChildEnvironment& operator=(const ChildEnvironment&) = delete;
 
-  void delete_links() const;  // Deletes the library links early, so that they do not make the state folder look used.
+  void delete_links() const;  // deletes the library links early, so that an unused state folder is empty again
 
  private:
   std::string link_folder_;

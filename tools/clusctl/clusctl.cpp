@@ -21,8 +21,8 @@
 namespace clusctl {
 namespace {
 
-// Returns whether all API calls of a command bypass injected API faults, which are meant for the program under test.
-// Other commands bypass these faults only for reads.
+// Returns whether a command is exempt from all injected API faults, which are meant for the program under test. Other
+// commands are exempt only when they read.
 bool only_sets_up(const Command& command) {
   const char* const asked = std::getenv("CLUSCTL_BYPASS_FAULTS");
   return command.words == "apply" || command.carries || (asked != nullptr && std::string(asked) == "1");
@@ -59,7 +59,7 @@ int run(const std::vector<std::string>& arguments) {
     sandbox::arrive();
     choose_message_format();
     set_caller_aside();
-    put_variable("CLUSAPI_EXPLORE_FOLDER", {});  // under `clusctl explore`, do not disturb clusctl's own calls
+    put_variable("CLUSAPI_EXPLORE_FOLDER", {});  // keep `clusctl explore` from injecting faults into clusctl
     return perform(read_command_line(arguments));
   } catch (const WrongUsage& wrong) {
     print_error(wrong);

@@ -70,7 +70,7 @@ int destroy_cluster(const Call& call) {
     }
   }
   const Handle cluster = open_cluster(call.word(0));
-  const FromAnywhere anywhere;  // exempts DestroyCluster from strict mode's refusal of a cluster with roles
+  const FromAnywhere anywhere;  // lets DestroyCluster destroy a cluster with roles, even in strict mode
   check(DestroyCluster(cluster.cluster(), nullptr, nullptr, TRUE));
   return kDone;
 }

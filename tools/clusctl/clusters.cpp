@@ -54,7 +54,7 @@ std::string cluster_without_quorum(const std::string& name) {
 Json read_all_without_quorum(const std::string& cluster, bool with_resources) {
   Json stored = stored_cluster(cluster);
   if (stored.is_null()) return stored;
-  // Show an unreadable list as empty, because this output is the only diagnosis available without quorum.
+  // Reads one object list from the stored state. An unreadable list becomes empty, so that the rest is still shown.
   const auto list = [&](const char* name) {
     Json with_list = stored_cluster(cluster, {name});
     return with_list.is_null() ? Json::array() : std::move(with_list[name]);

@@ -1,5 +1,5 @@
 #pragma once
-// Reads through the test interface what the cluster API cannot report: which clusters exist, and which lack quorum.
+// Reads what the cluster API cannot report, such as which clusters exist, through our library's test interface.
 #include <cstddef>
 #include <string>
 #include <vector>
@@ -20,8 +20,8 @@ std::vector<KnownCluster> read_clusters();
 // Returns all clusters, or an empty list on any failure. Meant for hints and shell completion.
 std::vector<KnownCluster> known_clusters();
 
-// Returns a cluster's stored state, including `lists` such as "groups", or null on failure. Needs no quorum, and runs
-// no timers.
+// Returns a cluster's stored state, with the object `lists` requested, such as "groups", or null on failure. Works
+// without quorum, and does not advance pending operations.
 Json stored_cluster(const std::string& name, const std::vector<std::string>& lists = {});
 
 // Returns the cluster's name if it has lost quorum, or else "". An empty `name` means the local cluster.

@@ -124,8 +124,8 @@ bool counts(const Option& option) { return option.value == "N" || option.value =
 
 bool reads_as_option(const std::string& word) { return word.size() > 1 && word.starts_with('-') && word != "--"; }
 
-// Returns the positional arguments. Rejects an unknown option before "--". If the arguments are another program's
-// command line, checks only the first.
+// Returns the positional arguments, and throws for an unknown option before "--". For a command such as `run`, only the
+// first word is checked, because the rest belongs to the user's program.
 Words plain_words(const CLI::App& app, const Command& command) {
   Words words = app.remaining();
   const auto mark = std::find(words.begin(), words.end(), "--");
@@ -174,7 +174,7 @@ void read_rest(Words rest, CommandLine& line) {
   std::reverse(rest.begin(), rest.end());  // CLI11 expects the arguments in reverse order
   try {
     app.parse(std::move(rest));
-  } catch (const CLI::ArgumentMismatch&) {  // only happens if the last option lacks its value
+  } catch (const CLI::ArgumentMismatch&) {  // CLI11 throws this if the last option lacks its value
     throw WrongUsage{last + " needs a value", command.words};
   } catch (const CLI::ParseError& error) {
     throw WrongUsage{error.what(), command.words};

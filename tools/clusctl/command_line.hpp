@@ -17,7 +17,7 @@ struct CommandLine {
 // Returns whether the arguments include another program's command line, as for `clusctl run`.
 bool carries_command(const std::vector<std::string>& arguments);
 
-// Parses the arguments that follow the program name. Throws a WrongUsage that quotes the wrong word and suggests a fix.
+// Parses the arguments that follow the program name. Throws WrongUsage if they are invalid.
 CommandLine read_command_line(const std::vector<std::string>& arguments);
 
 }  // namespace clusctl

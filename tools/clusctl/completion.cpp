@@ -82,7 +82,7 @@ const Option* option_of(const Command* command, const std::string& name) {
 // The parsed part of a command line that precedes the word being completed.
 struct Before {
   const Command* command = nullptr;
-  Words words;  // the words of the command's name until `command` is found; then its arguments
+  Words words;  // the command's name while it is incomplete; then the command's arguments
   std::string cluster;
   const Option* open = nullptr;  // the option whose value is being completed, if any
 };
@@ -181,7 +181,7 @@ int complete(const Call& call) {
     if (!offer(before, last.substr(0, value), last.substr(value)) && before.open && before.open->repeated &&
         item > value)
       offer(before, last.substr(0, item), last.substr(item));
-  } catch (const Failure&) {  // an error message would garble the line that the user is typing
+  } catch (const Failure&) {  // stay silent: an error message would garble the line that the user is typing
   }
   return kDone;
 }

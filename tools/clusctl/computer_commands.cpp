@@ -56,8 +56,8 @@ Json description_in_options(const Call& call) {
   return description;
 }
 
-// Runs the test operation that has this command's name on each named computer in turn. Checks all names first, so that
-// an invalid name changes nothing.
+// Implements `computer set`, `on`, `reboot` and `clear`, for each named computer in turn. Checks all names first, so
+// that an invalid name changes nothing.
 int change_computers(const Call& call) {
   Json arguments = description_in_options(call);
   const Session session;

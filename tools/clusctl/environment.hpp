@@ -1,8 +1,8 @@
 #pragma once
 // Changes clusctl's environment variables, and builds the environments of its child processes.
 //
-// The library's threads read the environment, so clusctl changes its own only while single-threaded. Later variables
-// are passed to each child when it starts.
+// The library's threads read the environment, so clusctl changes its own only while single-threaded. After that, it
+// passes additional variables directly to each child process.
 #include <string>
 #include <vector>
 

@@ -19,7 +19,7 @@ namespace {
 constexpr int kErrors = 2;
 
 #if defined(_WIN32)
-// Opens a file with append-only access. Unlike the C runtime's O_APPEND, this also holds in child processes.
+// Opens a file with append-only access, so that child processes append too, which O_APPEND does not ensure on Windows.
 int open_to_append(const std::string& file) {
   const HANDLE opened =
       CreateFileW(wide(file).c_str(), FILE_GENERIC_WRITE & ~FILE_WRITE_DATA,

@@ -18,7 +18,7 @@ struct Failure {
 };
 
 // Builds a Failure for the API call that just failed on this thread, including the library's explanation. Call this
-// before the next API call, which discards that explanation.
+// before another API call fails and replaces that explanation.
 Failure failure(DWORD code, std::string hint = {});
 
 // Builds a Failure from a Win32 code and an explanation, which may be null.

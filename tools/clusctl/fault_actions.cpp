@@ -12,7 +12,7 @@ void cause_fault_at_once(const Call& call, const char* operation, const Json& ar
     Session().request(operation, call.cluster, arguments);
   } catch (const Failure& refused) {
     if (refused.code == ERROR_CLUSTER_NODE_NOT_FOUND && !arguments.contains("node")) throw;
-    // For an unknown node, drop the library's explanation: the hint added below says more.
+    // For an unknown node, drop the library's error text, because fail_to_open() adds a hint with the existing nodes.
     const bool has_hint = refused.code == ERROR_CLUSTER_NODE_NOT_FOUND;
     const Failure failed = has_hint ? failure_for(refused.code, nullptr) : refused;
     const auto cluster = try_open_cluster(call.cluster);
@@ -21,7 +21,7 @@ void cause_fault_at_once(const Call& call, const char* operation, const Json& ar
   }
 }
 
-// Injects a fault through the test interface. With --wait, also waits for the resulting failovers.
+// Injects a fault such as "node down". With --wait, also waits for the resulting failovers.
 int cause_fault(const Call& call, const char* operation, const Json& arguments) {
   cause_fault_at_once(call, operation, arguments);
   return finish_fault(call);

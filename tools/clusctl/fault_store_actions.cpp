@@ -47,7 +47,7 @@ std::vector<Fault> stored_faults(const Session& session, const Call& call) {
   }
 }
 
-// Warns if a fault was stored for a cluster that does not exist yet, while others do: the name may be mistyped.
+// Warns if a fault targets a cluster that does not exist, although other clusters do, because the name may be mistyped.
 void warn_if_cluster_is_missing(const Session& session, const Call& call, const Fault& fault) {
   try {
     session.request("cluster show", call.cluster, {{"advance", false}});
@@ -57,8 +57,8 @@ void warn_if_cluster_is_missing(const Session& session, const Call& call, const 
   }
 }
 
-// With --wait, waits for the groups after a change to interface, network or disk path faults, which act immediately.
-// Skips other faults, because the wait itself could consume them.
+// With --wait, waits until the groups are stable after an interface, network or disk path fault was added or cleared.
+// Does not wait for other faults, because the wait's own API calls could trigger them.
 int finish_faults(const Call& call, const std::vector<Fault>& changed) {
   const auto acts_at_once = [](const Fault& fault) {
     return clus::faults::takes_down(fault.kind) || fault.step == clus::faults::Step::Path;

@@ -23,7 +23,7 @@ extern "C" {
 namespace clusctl {
 namespace {
 
-// Initializes COM on Windows for its lifetime, as the documentation of CreateCluster requires.
+// Keeps COM initialized on Windows while this object exists, as the documentation of CreateCluster requires.
 class Com {
 #if defined(_WIN32)
  public:
@@ -58,7 +58,6 @@ BOOL WINAPI keep_warning(PVOID warnings, CLUSTER_SETUP_PHASE, CLUSTER_SETUP_PHAS
   return TRUE;
 }
 
-// Prints the warnings of a setup call that succeeded. After a failure, only the error is printed.
 void warn_of_each(const Warnings& warnings) {
   for (const auto& warning : warnings) warn(warning);
 }
@@ -70,8 +69,8 @@ tasks::Caller reporting_caller(PCLUSTER_SETUP_PROGRESS_CALLBACK report, void* ar
   return reporting;
 }
 
-// Describes the nodes that are not up, and the address and name resources that failed during setup and are still not
-// online. Checks the current states, because an object may have recovered.
+// Returns what is incomplete in a new cluster: nodes that are not up, and address or name resources that failed during
+// setup and are still not online.
 std::vector<std::string> unfinished_parts(HCLUSTER cluster, const std::vector<tasks::SetupProblem>& problems) {
   std::vector<std::string> parts;
   for (const std::string& name : names_of(cluster, Kind::Node)) {

@@ -7,8 +7,8 @@
 
 namespace clusctl {
 
-// Warns about the recorded uses of unsimulated features of one `kind`, unless the identical warning was already
-// printed. Returns whether any are recorded. Call this only on the main thread.
+// Warns that the program under test used features that are not simulated, of one `kind`. Does not repeat an identical
+// warning. Returns whether any such use is recorded in `state_dir`. For the main thread only.
 bool advise_of_gaps(const std::string& state_dir, clus::launch::Gap kind);
 
 // Collects the warnings about unsimulated features from all runs of `clusctl explore`. The destructor prints each once.
@@ -19,8 +19,8 @@ class MergedGaps {
   MergedGaps(const MergedGaps&) = delete;
   MergedGaps& operator=(const MergedGaps&) = delete;
 
-  // Removes the warnings about unsimulated features from a run's JSON messages, and records them for later.
-  // Thread-safe.
+  // Removes the warnings about unsimulated features from a run's JSON `messages`, and saves them for the destructor to
+  // print. Thread-safe.
   void take_from(std::vector<std::string>& messages) const;
 
  private:

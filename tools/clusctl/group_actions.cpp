@@ -28,8 +28,8 @@ std::optional<Handle> destination(const Call& call, HCLUSTER cluster) {
   return call.words.size() > 1 ? std::optional(open_node(cluster, call.word(1))) : std::nullopt;
 }
 
-// Completes `group move` or `group online` with finish_change(), and warns if the group ended up on a node other than
-// the requested one.
+// Finishes `group move` or `group online`: checks `result`, waits if --wait is given, and warns if the group ended up
+// on a node other than the requested one.
 int finish_placement(const Call& call, const Handle& group, DWORD result, const std::function<bool()>& reached) {
   const int status = finish_change(call, group.cluster(), result, {call.word(0)}, reached);
   if (result != ERROR_SUCCESS && !call.has("--wait")) return status;

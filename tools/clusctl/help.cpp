@@ -104,7 +104,7 @@ std::string about_command(const Command& command) {
 // One top-level command in the overview that `clusctl --help` prints.
 struct Topic {
   const char* word;
-  const char* summary = "";  // set only if `word` has subcommands; otherwise the command's own summary is used
+  const char* summary = "";  // help text for a word with subcommands; other commands have their own summary
 };
 
 struct Section {

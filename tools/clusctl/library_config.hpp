@@ -4,7 +4,7 @@
 
 namespace clusctl {
 
-// Loads the configuration as the cluster library does: relative to the library's folder, which may not be clusctl's.
+// Loads the configuration that the cluster library sees. The lookup uses the library's folder, not clusctl's.
 inline clus::Result<clus::config::Config> library_config() {
   clus::config::Environment environment = clus::config::system_environment();
   environment.library_folder = own_installation().library_folder;

@@ -28,7 +28,7 @@ int evict_node(const Call& call) {
   Failure failed = failure(result);
   if (has_test_interface() && !uses_site() &&
       Session().request("computer show", {}, {{"name", name}}).at("description").is_object())
-    throw Failure(std::move(failed));  // the library's message already gives the remedy
+    throw Failure(std::move(failed));  // add no hint: the library's error text already gives the remedy
   failed.hint = name + " is no longer a node. ";
   failed.hint += uses_site() ? "Its machine cleans up when it comes back. If it is lost permanently, run on another "
                                "machine: clusnode leave " +

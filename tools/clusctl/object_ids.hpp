@@ -1,6 +1,6 @@
 #pragma once
-// Translates IDs on the command line into names, for arguments that are later looked up only by name: nodes, and lists
-// of groups. A word that is also a name is left alone. Works without quorum.
+// Lets users give an ID instead of a name for nodes, and in lists of groups, by translating those IDs into names. A
+// word that is already an object's name is left alone. Works without quorum.
 #include <string>
 
 #include "command.hpp"

@@ -36,7 +36,7 @@ bool is_id_in_braces(const std::string& word) {
          word.find_first_not_of("0123456789abcdefABCDEF-", 1) == word.size() - 1;
 }
 
-// Returns a hint for a cluster that was not found, or "". Does not list the clusters, because the error message does.
+// Returns a hint for a cluster that was not found, such as how to create or select one, or "" if there is no hint.
 std::string hint_for_cluster(DWORD code, const std::string& name) {
   std::vector<std::string> names;
   for (const auto& each : known_clusters()) names.push_back(each.name);
@@ -72,7 +72,7 @@ void fail_to_open(Failure failed, HCLUSTER cluster, Kind kind, const std::string
 
 void fail_to_open_cluster(Failure failed, const std::string& name) {
   const bool not_found = failed.code == RPC_S_SERVER_UNAVAILABLE || failed.code == EPT_S_NOT_REGISTERED;
-  // Add no hint for real machines: listing their clusters could block, and the error message already names them.
+  // Add a hint only for simulated clusters, because listing the clusters of real machines could block.
   if (not_found && !uses_site() && cluster_without_quorum(name).empty())
     failed.hint = hint_for_cluster(failed.code, name);
   throw Failure(std::move(failed));

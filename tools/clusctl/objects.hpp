@@ -46,7 +46,7 @@ std::vector<std::string> names_of(HCLUSTER cluster, Kind kind);
 // Throws `failed`. If the error means that the object `name` does not exist, first adds a hint with existing names.
 [[noreturn]] void fail_to_open(Failure failed, HCLUSTER cluster, Kind kind, const std::string& name);
 
-// Throws `failed`. If the error means that the cluster was not found, may first add a hint on how to select one.
+// Throws `failed`. If a simulated cluster was not found, first adds a hint, such as a similar name.
 [[noreturn]] void fail_to_open_cluster(Failure failed, const std::string& name);
 
 }  // namespace clusctl

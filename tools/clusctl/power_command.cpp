@@ -22,7 +22,7 @@ int replace_program(const Call& call) {
 }  // namespace
 
 void shut_down_simulated(const std::string& name, bool reboots) {
-  bypass_faults("none");  // the program under test asked for this shutdown, so injected faults apply
+  bypass_faults("none");  // let injected faults apply, because the program under test asked for this shutdown
   const Session session;
   const Json status = session.request("computer status", {}, {{"name", name}});
   if (status.at("known") == false)

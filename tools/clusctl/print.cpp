@@ -38,7 +38,7 @@ std::string words_of(const std::string& member) {
   return words;
 }
 
-// Returns whether a JSON member explains an object's state. Such a member is printed only if it is not null.
+// Returns whether `member` names an explanation of an object's state, such as its last failure.
 bool is_explanation(const std::string& member) {
   return member == "waiting" || member == "lastFailure" || member == "lastMove" || member == "lastFence";
 }

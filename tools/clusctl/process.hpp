@@ -18,7 +18,7 @@ void hold_signals();
 // returns nullopt on Windows.
 std::optional<int> held_signal();
 
-// Sets an environment variable, also in the C runtime's copy that getenv() reads. `name` and `value` must be ASCII.
+// Sets an environment variable so that getenv() sees it. On Windows, `name` and `value` must be ASCII.
 void set_variable(const char* name, const char* value);
 
 std::filesystem::path system_path(const std::string& utf8);
@@ -29,23 +29,22 @@ std::vector<std::string> shell_command(const std::string& line);
 // Whether a child process and its descendants are made to load clusctl's cluster libraries.
 enum class Preload { Off, On };
 
-// A temporary, private CLUSAPI_STATE_DIR for clusctl and its descendants. The destructor kills the remaining
-// descendants, and deletes the folder. Both also happen if clusctl is killed, except that on Windows the next run
-// deletes the folder.
+// A private temporary folder for the simulated clusters of one run, which also owns the run's child processes. The
+// destructor kills the remaining processes, and deletes the folder. Both also happen if clusctl is killed, except that
+// on Windows the next run deletes the folder.
 class OwnStateFolder {
  public:
-  // Own: CLUSAPI_STATE_DIR is set to the new folder. Inherited: the variable is unchanged, and the new folder holds
-  // only temporary files.
+  // Where the simulated clusters are stored. Own: in the new folder, which becomes CLUSAPI_STATE_DIR. Inherited: in the
+  // existing CLUSAPI_STATE_DIR, and the new folder holds only temporary files.
   enum class Clusters { Own, Inherited };
   explicit OwnStateFolder(Clusters clusters = Clusters::Own);
   ~OwnStateFolder();
   OwnStateFolder(const OwnStateFolder&) = delete;
   OwnStateFolder& operator=(const OwnStateFolder&) = delete;
 
-  // Runs a command until it exits, and forwards signals to it. Returns its exit status, or 128 + N after signal N.
-  // Prints an error and returns 127 if the program is not found, or 126 if it cannot start.
-  // Polls `goes_on` several times a second, and kills the command when that returns false.
-  // Preload::On requires a live ChildEnvironment.
+  // Runs a command, and returns its exit status: 127 if the program is not found, 126 if it cannot start, and on Linux
+  // 128 + N after signal N. Kills the command when `goes_on`, which is polled, returns false. On Linux, forwards
+  // signals to the command. Preload::On requires a live ChildEnvironment.
   int run(std::vector<std::string> command, const Variables& variables, Preload preload,
           const std::function<bool()>& goes_on = {}) const;
 

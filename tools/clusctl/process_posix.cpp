@@ -30,10 +30,10 @@ namespace clusctl {
 namespace {
 
 constexpr char kVariable[] = "CLUSAPI_STATE_DIR";
-// Marks child processes for the cleanup when CLUSAPI_STATE_DIR is inherited, and so does not identify them.
+// Environment variable by which the cleanup recognizes our child processes if they share an inherited state folder.
 constexpr char kExecVariable[] = "CLUSCTL_EXEC_FOLDER";
 constexpr char kLibraries[] = "/.clusctl-libraries";  // the state folder's subfolder for library links
-constexpr char kKeep = 'k', kNoProcesses = 'n';       // messages on the pipe to the cleanup process
+constexpr char kKeep = 'k', kNoProcesses = 'n';       // pipe messages: keep the folder; skip the process search
 
 sigset_t& mask_before() {
   static sigset_t mask;
@@ -47,8 +47,8 @@ bool is_windows_binary(const std::string& path) {
   return file.get() == 'M' && file.get() == 'Z';
 }
 
-// Kills the processes whose environment refers to the state folder, and returns whether there were any. This includes
-// processes that only have the folder in their library path, because another user could recreate the deleted path.
+// Kills the processes whose environment refers to `folder`, and returns whether there were any. Having the folder in
+// the library path is enough, because another user could plant libraries at that path once it is deleted.
 bool end_users(const std::string& folder) {
   const auto entry = [&](const std::string& name) { return '\0' + name + '=' + folder + '\0'; };
   bool any = false;
@@ -58,8 +58,8 @@ bool end_users(const std::string& folder) {
   return any;
 }
 
-// The body of the cleanup process. Waits until clusctl closes the pipe or dies, then kills leftover processes and
-// deletes the folder. Closes inherited files first, so that no reader waits for this process.
+// Runs in the forked cleanup process. Waits until clusctl closes the pipe or dies, then kills leftover processes and
+// deletes the folder. First closes inherited files, so that readers of clusctl's output see EOF in time.
 [[noreturn]] void clean_up_after(int pipe_end, const std::string& folder) {
   setsid();
   // Erase the environment, or an enclosing `clusctl run` would kill this process as one of its leftovers.
@@ -79,7 +79,7 @@ bool end_users(const std::string& folder) {
     stays = stays || told == kKeep;
     searches = searches && told != kNoProcesses;
   }
-  // Search until several searches in a row find nothing, because a process shows no environment during exec().
+  // Kill leftover processes until several searches in a row find none, because a search misses a process in exec().
   constexpr int kTries = 100, kEmptySearches = 3;
   for (int tries = 0, without = 0; searches && tries < kTries && without < kEmptySearches; ++tries) {
     without = end_users(folder) ? 0 : without + 1;
@@ -184,10 +184,10 @@ int OwnStateFolder::run(std::vector<std::string> command, const Variables& varia
                         const std::function<bool()>& goes_on) const {
   const std::string program = clus::fold_case(command[0]);
   const auto has_extension = [&](const char* extension) { return program.ends_with(clus::fold_case(extension)); };
-  // Under WSL, start a Windows program through sh: the preloaded hooks that guard such programs are not in clusctl.
+  // Under WSL, start a Windows program through sh, whose preloaded exec hook keeps it from shutting down the host.
   if (preload == Preload::On && clus::launch::is_under_wsl() && (has_extension(".exe") || has_extension(".com")))
     command.insert(command.begin(), {"/bin/sh", "-c", R"(exec "$0" "$@")"});
-  // Locate an .exe here, because exec's own PATH search would run a Windows binary as a shell script.
+  // Search PATH for an .exe ourselves, because execvp() would try to run a Windows binary as a shell script.
   const std::string path = has_extension(".exe") ? clus::launch::locate_program(command[0]) : std::string();
   const bool is_for_windows = is_windows_binary(path);
   if (is_for_windows) command[0] = path;
@@ -216,8 +216,8 @@ int OwnStateFolder::run(std::vector<std::string> command, const Variables& varia
     if (goes_on && !goes_on()) kill(child, SIGKILL);
     if (sigtimedwait(&set, &signal, goes_on ? &poll : nullptr) <= 0 || signal.si_signo == SIGCHLD) continue;
     if (signal.si_signo != SIGUSR1 && signal.si_signo != SIGUSR2) keeper_->ending = Ending::Interrupted;
-    // Do not forward a signal from the terminal, because the command has received it, too. In a sandbox, the outer
-    // clusctl sends terminal signals to the whole process group.
+    // Detect a signal from the terminal, which the command has received too and must not get twice. In a sandbox, such
+    // a signal comes from the outer clusctl, which sends it to the whole process group.
     const bool from_outside = signal.si_code == SI_USER && signal.si_pid == 0;
     const bool from_terminal = signal.si_code == SI_KERNEL || (from_outside && std::getenv(sandbox::kInsideVariable));
     if (!from_terminal) kill(child, signal.si_signo);

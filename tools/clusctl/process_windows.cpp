@@ -23,7 +23,7 @@ namespace {
 
 constexpr wchar_t kVariable[] = L"CLUSAPI_STATE_DIR";
 constexpr DWORD kStart = CREATE_SUSPENDED | CREATE_UNICODE_ENVIRONMENT;
-constexpr wchar_t kKeptMark[] = L"kept";  // a subfolder that protects a kept state folder from later cleanups
+constexpr wchar_t kKeptMark[] = L"kept";  // a subfolder that tells later runs not to delete this state folder
 
 std::atomic<bool> is_interrupted{false};
 
@@ -85,9 +85,9 @@ HANDLE create_job(DWORD limit_flags) {
 
 }  // namespace
 
-// Holds the state folder's path, and two nested job objects for all child processes. The outer job kills them when
-// clusctl exits. The inner job allows breakaway, because Git Bash requests that for its children, and would
-// otherwise fail to start them. Those children remain in the outer job. Source: Microsoft, "Nested jobs".
+// Holds the state folder's path, and two nested job objects that contain all child processes. The outer job kills them
+// when clusctl exits. The inner job allows breakaway, without which Git Bash cannot start its children; they still
+// remain in the outer job. Source: Microsoft, "Nested jobs".
 struct OwnStateFolder::Keeper {
   std::filesystem::path folder;
   HANDLE job = nullptr, inner_job = nullptr;
@@ -108,7 +108,7 @@ OwnStateFolder::OwnStateFolder(Clusters clusters) : keeper_(std::make_unique<Kee
   wchar_t temporary[MAX_PATH + 1] = L"";
   if (!GetTempPathW(MAX_PATH + 1, temporary)) fail("Cannot find the temporary folder");
   delete_left_over(temporary);
-  // Only choose the path: the cluster library creates the folder, with access for its owner only.
+  // Choose the state folder's path, but let the cluster library create the folder, with access for its owner only.
   keeper_->folder = std::wstring(temporary) + L"clusctl-run-" + std::to_wstring(GetCurrentProcessId()) + L"-" +
                     std::to_wstring(std::chrono::system_clock::now().time_since_epoch().count());
   if (clusters == Clusters::Own) SetEnvironmentVariableW(kVariable, keeper_->folder.c_str());
@@ -150,7 +150,7 @@ int OwnStateFolder::run_clusctl(std::vector<std::string> arguments, const Variab
   Launch launch = prepare_launch(arguments, variables);
   PROCESS_INFORMATION started{};
   {
-    static std::mutex starting;  // keeps a child from inheriting the handles meant for a concurrent one
+    static std::mutex starting;  // serializes process creation, so that no child inherits another child's handles
     const std::lock_guard lock(starting);
     SECURITY_ATTRIBUTES inherited{sizeof inherited, nullptr, TRUE};
     constexpr DWORD kShared = FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE;
@@ -181,7 +181,7 @@ int OwnStateFolder::run_clusctl(std::vector<std::string> arguments, const Variab
 
 int OwnStateFolder::run(std::vector<std::string> command, const Variables& variables, Preload preload,
                         const std::function<bool()>& goes_on) const {
-  // The child inherits this error mode, so a crash shows no dialog that waits for a click.
+  // Suppress the crash dialog, which would block the child until someone clicks. The child inherits this error mode.
   if (goes_on) SetErrorMode(SEM_NOGPFAULTERRORBOX);
   Launch launch = prepare_launch(command, variables);
   clus::preload::stop_inherited_preloading();

@@ -111,7 +111,8 @@ Assignment read_assignment(const std::string& word) {
   return {word.substr(0, equals), word.substr(equals + 1)};
 }
 
-// Finds the property to set, or returns null for a new private property. Throws for a read-only or unknown common one.
+// Returns the existing property `name`, or null for a new private property. Throws if the property is read-only, or is
+// an unknown common property.
 const Property* property_to_set(const std::string& name, Which which, const std::vector<Property>& present) {
   const auto found =
       std::find_if(present.begin(), present.end(), [&](const Property& each) { return same_name(each.name, name); });
@@ -144,8 +145,8 @@ std::string warning_of_change(const Assignment& wanted, const Property& stored, 
          "; --as text stores a string";
 }
 
-// Returns a warning for each private property that reads back with another type and value. This happens to negative
-// numbers, because the cluster registry has no signed types.
+// Returns a warning for each `written` private property that reads back with a different type and value. This happens
+// to negative numbers, because the cluster registry has no signed types.
 std::vector<std::string> warnings_of_lost_types(const Target& target,
                                                 const std::vector<codec::ListedProperty>& written) {
   const std::string list = codec::write_property_list(written);

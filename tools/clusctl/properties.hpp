@@ -35,7 +35,7 @@ std::vector<Property> decode_properties(const void* list, std::size_t cb, bool r
 // Returns a property's value as JSON: a number, a string, an array for a multi-string, or hex digits for binary data.
 Json value_of(const Property& property);
 
-// Returns a property's value as one line that set_properties() accepts. Only control characters in a string are lost.
+// Formats a property's value as one line that set_properties() accepts. Control characters in a string become spaces.
 std::string text_of(const Property& property);
 
 // Returns a warning if `name` looks like a misspelling of one of the resource type's private properties, or else "".

@@ -83,7 +83,7 @@ Json read_node(HCLUSTER cluster, const Named& named) {
   return record;
 }
 
-// Adds to each down node the reason why it is down. The cluster API lacks this, so it comes from the test interface.
+// Adds to each down node the reason why it is down, read from the stored state because the cluster API lacks it.
 Json with_reasons(HCLUSTER cluster, Json nodes) {
   std::map<std::string, Json*> down;
   for (Json& node : nodes)

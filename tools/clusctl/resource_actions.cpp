@@ -34,8 +34,8 @@ std::vector<Handle> open_all(HCLUSTER cluster, const std::vector<std::string>& w
   return resources;
 }
 
-// Returns dummy values for the private properties without which Windows does not start a generic resource. The test
-// fixtures' AddGroup relies on these values.
+// Returns dummy values for the private properties that a generic resource needs in order to start, for `resource create
+// --placeholders`.
 tasks::Settings placeholders_for(const std::string& type, const std::string& name) {
   if (same_name(type, "Generic Service")) return {{"ServiceName", name}};
   if (same_name(type, "Generic Script")) return {{"ScriptFilepath", name + ".vbs"}};

@@ -29,7 +29,7 @@ class HostChangeWatch {
 
  private:
   const std::string folder_ = clus::config::variable_called("CLUSAPI_STATE_DIR");
-  bool is_over_;  // no more warnings; set from the start for `__agent`, whose output belongs to its program
+  bool is_over_;  // stops further warnings; always set for `__agent`, which must not add to its program's output
 };
 
 // Returns whether `name` is close enough to an existing computer's name to be a typo. A very different name, such as
@@ -43,7 +43,7 @@ bool seems_mistyped(const std::string& name, const Json& computers) {
   });
 }
 
-// Expands variables and "~" in CLUSAPI_STATE_DIR, because the preloaded hooks and the PowerShell module do not.
+// Expands variables and "~" in CLUSAPI_STATE_DIR, because the preloaded library and the PowerShell module do not.
 void expand_state_folder() try {
   const std::string written = clus::config::variable_called("CLUSAPI_STATE_DIR");
   put_variable("CLUSAPI_STATE_DIR", clus::config::expanded_path(written, clus::config::system_environment()));
@@ -92,8 +92,8 @@ CommandComputer::CommandComputer(const Call& call) : call_(call), variables_(cal
   if (status.at("power") == "Off")
     throw Failure{kFailed, "Computer " + name_ + " is switched off.", "Run \"clusctl computer on " + name_ + "\"."};
   try {
-    // Attach to the computer, so that a simulated power loss waits until the command is dead. `explore` does not kill
-    // its command, so it must not attach.
+    // Register this process with the simulated computer, so that a power cut waits until the command has been killed.
+    // Skip that for `explore`, which does not kill its command at a power cut.
     if (call.command->words != "explore")
       session.request("computer attach", {}, {{"name", name_}, {"grace", call.number("--grace", 0) != 0}});
   } catch (const Refusal&) {  // run the command anyway, for example with a read-only state folder
@@ -120,7 +120,7 @@ int CommandComputer::run(const OwnStateFolder& folder) const {
     else if (!status.at("shutdown").is_null())
       deadline = Clock::now();
     boot = status.at("boot");
-    // Keep requesting the status during a shutdown, because the drain's timer runs only when the store is read.
+    // Skip polls until the stored state changes again, except during a shutdown, whose drain advances only when polled.
     if (!status.value("shuttingDown", false)) revision = std::move(newest);
   };
   HostChangeWatch host(call_);
@@ -131,13 +131,13 @@ int CommandComputer::run(const OwnStateFolder& folder) const {
     host.poll();
     try {
       poll();
-    } catch (const Refusal&) {  // a store error is not a power loss, so keep the command running
+    } catch (const Refusal&) {  // an unreadable state is not a power loss, so keep the command running
     }
     is_killed = (deadline && Clock::now() >= *deadline) || !lifeline_.holds();
     return !is_killed;
   });
   host.poll();
-  errors.reset();  // restore standard error, so that a PowerShell session gets the reason for a kill
+  errors.reset();  // restore standard error, so that a PowerShell session sees why its command was killed
   if (folder.ending() != OwnStateFolder::Ending::NotStarted) lifeline_.report_start();
   if (!is_killed) return status;
   if (deadline) warn("The command was killed, because computer " + name_ + " was switched off or rebooted.");

@@ -28,7 +28,7 @@ std::int64_t size_of_log(const std::string& file) {
 void show_end_of_log(const std::string& file, std::int64_t begin) {
   constexpr std::size_t kShown = 40;
   std::ifstream log(system_path(file), std::ios::binary);
-  if (begin <= size_of_log(file)) log.seekg(begin);  // a log that shrank was rotated, so read all of it
+  if (begin <= size_of_log(file)) log.seekg(begin);  // skip earlier runs' lines, unless the log was rotated
   std::deque<std::string> lines;
   std::size_t count = 0;
   for (std::string line; std::getline(log, line);) {
@@ -54,13 +54,13 @@ std::filesystem::path unused_marker(const OwnStateFolder& folder) {
 void warn_of_untriggered_faults() {
   try {
     const Session session;
-    session.request("scenario begin");  // keeps this session from logging unmatched scenario names
+    session.request("scenario begin");  // keep the library from logging scenario names that matched nothing
     for (const Json& line : session.request("fault check")) warn(line.get<std::string>(), "fault");
   } catch (const Failure&) {  // the command damaged the state folder, so skip the check
   }
 }
 
-// Returns the clusctl command to suggest for inspecting a kept state folder. "show" needs exactly one cluster.
+// Returns the clusctl command to suggest for inspecting a kept state folder, depending on how many clusters it has.
 const char* command_to_inspect() try {
   const Session session;
   session.request("scenario begin");
@@ -95,8 +95,7 @@ RunReport::RunReport(const Call& call, OwnStateFolder& folder)
 
 void RunReport::begin() const {
   std::error_code ignored;
-  // This fails on Windows if nothing has created the state folder yet. finish() then detects non-use by the missing
-  // folder.
+  // Create the marker, ignoring errors. On Windows the state folder may not exist yet, which also counts as unused.
   std::filesystem::create_directory(unused_marker(folder_), ignored);
 }
 

@@ -13,12 +13,12 @@ std::vector<std::string> keep_words();
 
 class RunReport {
  public:
-  // Construct this after the state folder, and before anything is logged. Throws WrongUsage for an invalid --keep
-  // value.
+  // Reads --keep, and notes where this run's part of the log begins, so construct it before anything is logged. Throws
+  // WrongUsage for an invalid --keep value.
   RunReport(const Call& call, OwnStateFolder& folder);
 
-  // Puts a marker into the state folder, which the library removes on first use. Call this just before the command
-  // starts.
+  // Marks the state folder as unused, so that finish() can warn if the command never loads our library, which removes
+  // the mark. Call this just before the command starts.
   void begin() const;
 
   // Prints the run's warnings, and the end of the log if the command failed with a status other than `expected`. Keeps

@@ -14,11 +14,11 @@
 namespace clusctl {
 namespace {
 
-// Set by `clusctl run` to a hash of its scenario's names. Nested clusctl commands with that scenario then do not warn
-// about objects that a later command may create.
+// Environment variable that tells nested clusctl commands not to warn about unknown object names in the scenario (the
+// configured faults and delays), because `clusctl run` checks them at its end. Holds a hash of those names.
 constexpr char kJudgedScenario[] = "CLUSCTL_JUDGED_SCENARIO";
 
-// Returns a hash of the object names in the configured scenario, or "" if the scenario names no objects.
+// Returns a hash of the object names in the configured faults and delays, or "" if they name no objects.
 std::string mark_of_scenario() {
   const auto config = library_config();
   if (!config || config->scenario.mentions.empty()) return {};
@@ -34,7 +34,7 @@ ScenarioWarnings::ScenarioWarnings(Of of) {
   if (mark.empty()) return;
   if (of == Of::Run) {
     set_variable(kJudgedScenario, mark.c_str());
-    since_ = 1;  // check from the first revision of the new store
+    since_ = 1;  // cover the whole run, from the new state folder's first revision
     return;
   }
   if (const char* const judged = std::getenv(kJudgedScenario); judged && judged == mark) return;

@@ -5,8 +5,8 @@
 
 namespace clusctl {
 
-// Warns about names in the configured scenario that matched no cluster object. The destructor does this, so that the
-// clusctl command has closed its handles by then.
+// When destroyed, warns about each name in the configured faults and delays that matched no cluster object. By then the
+// clusctl command has closed its handles.
 class ScenarioWarnings {
  public:
   enum class Of {
@@ -20,7 +20,7 @@ class ScenarioWarnings {
   ScenarioWarnings& operator=(const ScenarioWarnings&) = delete;
 
  private:
-  std::int64_t since_ = 0;  // the store revision from which to check names; 0 disables the check
+  std::int64_t since_ = 0;  // objects that existed since this store revision count as matches; 0 disables the check
 };
 
 }  // namespace clusctl

@@ -30,7 +30,7 @@ std::string text_of_arguments(const Json& arguments) {
 void bypass_faults(const char* calls) {
   if (!has_test_interface()) return;
   const std::string arguments = Json::object({{"calls", calls}}).dump();
-  // Ignore the result: an older library rejects this request, and then applies its faults to every call.
+  // Ask the library to bypass injected faults. Ignore the result, because an older library lacks this operation.
   CLUS_FIND_FUNCTION(ClusapiTestRequest)(nullptr, nullptr, "fault bypass", arguments.c_str(), nullptr);
 }
 

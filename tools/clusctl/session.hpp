@@ -14,8 +14,7 @@ namespace clusctl {
 
 using clus::client::has_test_interface;
 
-// Exempts this process's API calls from injected API faults. `calls` is "all", "reads" or "none". Opens no state
-// folder.
+// Exempts this process's API calls from injected API faults. `calls` is "all", "reads" or "none".
 void bypass_faults(const char* calls);
 
 // Turns off API call tracing for clusctl itself. Child processes still inherit CLUSAPI_TRACE.
@@ -26,8 +25,8 @@ struct Refusal : Failure {
   std::string cause;  // the library's explanation; may be empty
 };
 
-// A session of the library's test interface. While it is open, the library cannot switch to another state folder. All
-// methods throw a Refusal on failure.
+// A connection to our library's test interface, which offers operations such as fault injection. While it is open, the
+// process stays bound to its current state folder. All methods throw a Refusal on failure.
 class Session {
  public:
   explicit Session(PCLUSAPI_TEST_NOTICE notice = nullptr);
@@ -39,8 +38,8 @@ class Session {
   clus::client::TestSession session_;
 };
 
-// While this object exists, the thread's cluster connections depend on no particular node, so clusctl also works on a
-// node that is down. Read an API call's error before destroying this object, which may overwrite the error.
+// While this object exists, the thread connects to clusters from outside instead of through a particular node, so
+// clusctl works even if that node is down. The destructor may overwrite the last error.
 class FromAnywhere {
  public:
   FromAnywhere();

@@ -23,7 +23,7 @@ std::string nearest(const std::string& wrong, const std::vector<std::string>& kn
   if (wrong.size() > kLongest) return {};
   const std::string word = lower(wrong);
   std::string best;
-  // The best edit distance so far; starts just above the limit.
+  // The smallest edit distance so far. Initially one more than the largest acceptable distance, a third of the word.
   std::size_t least = std::max<std::size_t>(word.size() / 3, 1) + 1;
   for (const auto& each : known) {
     if (each.size() > kLongest || each == best) continue;

@@ -44,8 +44,8 @@ int validate_cluster(const Call& call) {
       print_table({{"Category", "category"}, {"Test", "name"}, {"Description", "description"}}, all);
     return kDone;
   }
-  // With --node, open a cluster only if --cluster names one that has not lost quorum. Otherwise the validation finds
-  // the nodes' own cluster, which needs no quorum.
+  // Open the cluster if no --node is given, or if --cluster names a cluster with quorum. Otherwise let the validation
+  // find the nodes' cluster, which also works without quorum.
   const bool opens = request.nodes.empty() || (!call.cluster.empty() && cluster_without_quorum(call.cluster).empty());
   const auto cluster = opens ? std::optional(open_cluster(call.cluster)) : std::nullopt;
   const tasks::Validation done = tasks::validate(task_caller(), cluster, request);

@@ -1,5 +1,5 @@
 #pragma once
-// Parses property values from the command line. Accepts the output of text_of().
+// Parses property values from the command line, in the formats that `clusctl ... get` prints.
 #include <optional>
 #include <string>
 #include <vector>

@@ -46,7 +46,7 @@ std::string state_asked_for(const Call& call) {
       call.command->words};
 }
 
-// Polls until `obstacle` returns "". Any other result describes what is still missing, and goes into the timeout error.
+// Polls `obstacle`, which describes what is still missing, until it returns "". A timeout error quotes its last result.
 int wait_while(const Call& call, const std::function<std::string()>& obstacle) {
   const Limit limit{call.number("--timeout", kUsualLimit_ms)};
   std::string last;
@@ -60,8 +60,8 @@ int wait_while(const Call& call, const std::function<std::string()>& obstacle) {
   return kDone;
 }
 
-// Returns whether a `clusctl wait` is satisfied although the cluster has no quorum. Only a wait for a node to be Down
-// or Gone can be, because a running node is useless without quorum.
+// Returns whether a `clusctl wait` is satisfied although the cluster has no quorum. That is possible only when waiting
+// for a node to be Down or Gone.
 bool is_reached_without_quorum(const Call& call) {
   if (call.command->kind != Kind::Node) return false;
   const Json stored = stored_cluster(call.cluster);
@@ -73,7 +73,8 @@ bool is_reached_without_quorum(const Call& call) {
   return wanted == kGone;
 }
 
-// Polls until `obstacle` returns "" for the open cluster. Keeps waiting while the cluster has no quorum.
+// Opens the cluster, and polls `obstacle`, which describes what is still missing, until it returns "". Keeps waiting
+// while the cluster has no quorum.
 int wait_in_cluster(const Call& call, const std::function<std::string(HCLUSTER)>& obstacle) {
   std::optional<Handle> cluster;
   bool may_retry = true;  // retry once, because quorum may return between a failed call and the quorum check

@@ -5,7 +5,7 @@
 // - shutdown.exe acts on a simulated computer instead.
 // - In a simulated remote session, programs that change the system are refused (preload/portable/windows_programs.hpp).
 // - A shell's command line is refused if it contains a shutdown or such a refused program.
-// - Anything else runs, and is recorded as running outside the simulation.
+// - Anything else runs, and is recorded as running outside the simulation unless CLUSAPI_ALLOW_ON_HOST lists it.
 #include <string>
 #include <vector>
 

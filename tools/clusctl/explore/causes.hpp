@@ -1,12 +1,12 @@
 #pragma once
-// Groups the findings of all test runs by root cause, so that one bug is reported once. Pure.
+// Groups the findings (detected misbehaviors) of all test runs by root cause, so that one bug is reported once.
 //
-// Each finding ID is represented by its clearest run: the run without a fault, or else a run in which a single call
-// fails. The finding joins an earlier cause in two cases:
-//   - Its run also has a finding of that cause, as when a null handle is passed on and the result is then wrong.
-//   - Both have the same kind and symptoms. If the fault can affect several calls, one common symptom is enough.
-// A leak joins only the leaks of its own run, and nothing joins a cause that occurs without a fault. A doubtful
-// finding that would join a definite finding is dropped.
+// Each finding is judged by its clearest run: the run without a fault, or else a run in which a single call fails. The
+// finding is merged into an earlier cause if:
+//   - that run also has a finding of the cause, as when a null handle is passed on and the result is then wrong; or
+//   - both have the same kind and symptoms. If the fault can affect several calls, one common symptom is enough.
+// Leaks merge only with leaks of the same run, and nothing merges into a cause that occurs without a fault. An
+// uncertain finding that would merge into a definite one is dropped.
 #include "explore/trial.hpp"
 
 namespace clusctl::explore {
@@ -15,7 +15,7 @@ namespace clusctl::explore {
 struct Cause {
   const Finding* finding;
   const Trial* trial;
-  std::vector<const Finding*> others{};  // the merged findings, one for each additional finding ID
+  std::vector<const Finding*> others{};  // further findings with the same root cause, one per ID
   std::set<const Trial*> runs{};
 };
 

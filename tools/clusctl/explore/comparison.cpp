@@ -84,7 +84,8 @@ class Comparison {
     if (auto found = judge_cluster()) return found;
     if (auto found = judge_actions()) return found;
     if (impact_ == Impact::FailsReboot) return judge_return();
-    // Skip the output comparison after a lost reply, because a retry may then truthfully print "already exists".
+    // Compare the output if the fault left the cluster alone, but not after a lost reply: a retry may then correctly
+    // print "already exists".
     return impact_ == Impact::None && name_ != clus::config::kLostReply ? judge_output() : std::nullopt;
   }
 
@@ -126,8 +127,8 @@ class Comparison {
     for (const auto& [symptom, sentence] : found) note(symptom, sentence);
   }
 
-  // Returns whether the program's shutdowns can be compared with the baseline after this fault. Faults that move or
-  // delete roles or fail nodes may put a role on a node at the last moment, or justify different steps.
+  // Returns whether the injected fault leaves the roles where they are, so that the program's shutdowns can be compared
+  // with a fault-free run. After other faults, a role may have moved onto a node at the last moment.
   bool leaves_roles_in_place() const {
     return (impact_ != Impact::ChangesStates && impact_ != Impact::ChangesSettings) || name_ == clus::config::kPending;
   }
@@ -140,11 +141,11 @@ class Comparison {
     return std::nullopt;
   }
 
-  // Returns a finding if, unlike the baseline runs, the program omits or adds a shutdown, or takes a role offline.
+  // Returns a finding if, compared with fault-free runs, the program omits or adds a shutdown, or takes a role offline.
   std::optional<Finding> judge_actions() {
     if (!leaves_roles_in_place()) return std::nullopt;
     note_all(omitted_shutdowns(trial_, undisturbed_));
-    // Report extra actions, except after a lost reply or a failed start, reboot or setup, which a restart may remedy.
+    // Report extra shutdowns and offline roles only after a failed call or drain. Other faults may justify them.
     if ((impact_ == Impact::None && name_ != clus::config::kLostReply) || impact_ == Impact::FailsDrain)
       for (const Action each : {Action::Shutdown, Action::Offline})
         note_all(further_actions(each, trial_, undisturbed_));
@@ -205,8 +206,8 @@ class Comparison {
       }
     }
     if (differences_.empty()) return std::nullopt;
-    // The program may intend only to start an operation, and not to wait for it. So if the user's --check has passed
-    // and no API call has newly failed, a later failure of the operation is only doubtful.
+    // Downgrade to doubtful if the operation failed only after its API call had succeeded and the user's --check
+    // passed, because the program may intend only to start the operation.
     if (criteria_.has_check && new_codes_.empty() &&
         (impact_ == Impact::FailsStart || impact_ == Impact::FailsDrain || impact_ == Impact::FailsReboot))
       return doubtful(wrong_result("an operation of the command fails later, but the check passes"));
@@ -227,8 +228,8 @@ class Comparison {
     for (const OutputRecord& each : change.missing) note(each.shown, "Its output lacks: " + each.shown);
   }
 
-  // Judges how the program's output differs from the baseline. Added lines alone are no finding, because a program may
-  // log its retries.
+  // Returns a finding if the program's output lacks or changes values of the fault-free runs. Added lines alone are
+  // acceptable, because a program may log its retries.
   std::optional<Finding> judge_output() {
     const OutputChange change = change_of(&Observation::output);
     if (!change.loses_something()) {
@@ -261,8 +262,8 @@ class Comparison {
     const OutputChange errors = change_of(&Observation::errors);
     const bool is_unhandled = has_unhandled_error(errors);
     if (reports || (!is_unhandled && !(errors.added.empty() && errors.changed.empty()))) {
-      // With a single baseline run, a changed line on stderr may be an error report or just vary, as by a process ID.
-      // Return a doubtful finding, which triggers a second baseline run.
+      // One fault-free run cannot show whether a changed stderr line reports the error or always varies, like a process
+      // ID. So return a doubtful finding, which triggers a second fault-free run.
       if (!states_result && !reports && undisturbed_.size() < 2 && !usual_.seen.errors.empty())
         return doubtful(found, "the command prints less, and its standard error may differ in every run");
       if (!states_result) return std::nullopt;

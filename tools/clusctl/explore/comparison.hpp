@@ -1,11 +1,11 @@
 #pragma once
-// Judges a run with an injected fault by comparing it with the baseline runs, which have no fault. Pure.
-// docs/guides/explore.md has the rules as tables. The checks come in this order:
+// Decides whether a program misbehaved after an injected fault, by comparing that run with fault-free baseline runs.
+// Does no I/O. docs/guides/explore.md has the rules as tables. In order:
 //
-// 1. Harmful actions, such as a reboot under a running role, count whatever the exit status is (conduct.hpp).
-// 2. A run claims success if it exits with 0 and prints no --failure-text. That claim is false, whatever else the run
-//    prints, if a monitor's alarm disappears or if the final cluster differs by more than the fault explains.
-// 3. Changed output is a finding, doubtful or correct, depending on whether the program reports the error.
+// 1. A harmful action, such as a reboot under a running role, is a bug whatever the exit status (conduct.hpp).
+// 2. Exiting with 0 and printing no --failure-text claims success. That is a bug if a monitoring program's alarm
+//    disappears, or if the final cluster differs by more than the fault explains.
+// 3. Changed output is a bug, doubtful or correct, depending on whether the program reports the error.
 #include <optional>
 
 #include "explore/trial.hpp"
@@ -13,7 +13,7 @@
 namespace clusctl::explore {
 
 struct Criteria {
-  Lines failure_texts{};  // texts by which the program reports a failure; if empty, wording.hpp guesses
+  Lines failure_texts{};  // the program's error messages (--failure-text); if empty, failures are guessed
   std::optional<int> expected_status{};
   bool has_check = false;
   std::int64_t now_s = 0;
@@ -26,9 +26,9 @@ bool needs_comparison(const Trial& trial);
 // whatever varies among the baseline runs.
 std::optional<Finding> compare(const Trial& trial, const std::vector<Trial>& undisturbed, const Criteria& criteria);
 
-// Returns a finding if the program fails even without an injected fault, because the other runs then prove nothing. A
-// nonzero exit status may be a monitor's intended alarm, so the finding is only doubtful if no API call failed and some
-// other run exits with a different status (`has_other_status`).
+// Returns a finding if the program fails even without an injected fault, which makes the other runs meaningless. If no
+// API call failed and another run exits differently (`has_other_status`), the finding is merely doubtful, because a
+// nonzero status may be a monitoring program's intended alarm.
 std::optional<Finding> failure_of_undisturbed(const Trial& first, bool has_other_status, const Criteria& criteria);
 
 }  // namespace clusctl::explore

@@ -1,5 +1,5 @@
 #pragma once
-// Records a program's disruptive actions on computers and roles, and compares them between runs. Pure.
+// Records a program's disruptive actions on computers and roles, and compares them between runs. Does no I/O.
 //
 //   Shutdown      shut down or restarted a computer
 //   Interruption  shut down a node, or stopped its cluster service, under a running role

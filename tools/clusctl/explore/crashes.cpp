@@ -35,8 +35,8 @@ std::string crash_of(int status, bool, const Journal& journal) {
   constexpr std::uint32_t kFailureBit = 0x80000000, kBreakpoint = 0x80000003, kFailFast = 0x80131623,
                           kOfDotnet = 0xE0434352, kOfVisualCpp = 0xE06D7363, kAbort = 3;
   const auto code = static_cast<std::uint32_t>(status);
-  // A status such as an HRESULT or 3 (a sanitizer's abort) may also be an ordinary exit code. It counts as a crash only
-  // if some process ended without notifying the cluster library.
+  // Detect a process that died without logging its exit. Only then does an ambiguous status, such as an HRESULT or 3 (a
+  // sanitizer's abort), count as a crash.
   const bool is_terminated = journal.processes_without_exit > journal.unloads;
   if (journal.has_aborted || (is_terminated && code == kAbort)) return "abort()";
   const bool is_exception = code >> 16 == 0xC000 || code == kBreakpoint || code == kFailFast || code == kOfDotnet ||
@@ -48,8 +48,8 @@ std::string crash_of(int status, bool, const Journal& journal) {
 
 std::string crash_of(int status, bool is_signal, const Journal& journal) {
   constexpr int kSignalBase = 128;
-  // A shell reports a child's fatal signal as status 128 + N, but a program may also exit with such a Win32 code. So
-  // rule out a crash if no signal was seen and every process that used the API exited normally.
+  // Rule out a crash if no signal was seen and every process that used the API exited normally. A status of 128 + N is
+  // then a Win32 error code, not a shell's report of signal N.
   if (!is_signal && journal.processes_without_exit == 0) return {};
   for (const int signal : {SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE, SIGKILL, SIGSEGV})
     if (status == kSignalBase + signal) return "signal " + std::to_string(signal);

@@ -83,8 +83,8 @@ class Explorer {
     return call_.number("--timeout", first.milliseconds >= kFirstTimeout_ms ? kFirstTimeout_ms : fitting);
   }
 
-  // Confirms each new finding by repeating its run alone, to rule out load from parallel runs as the cause. If the
-  // finding does not recur, tries the next run that has it, while the time budget lasts.
+  // Confirms each new finding by repeating its run with no other run in parallel, to rule out machine load as the
+  // cause. If the finding does not recur, tries the next run that has it, while the time budget lasts.
   void confirm_findings() {
     std::set<std::string> confirmed, repeated;
     const auto has_news = [&](const Trial& trial) {
@@ -93,7 +93,7 @@ class Explorer {
     for (Trial& trial : result_.trials) {
       if (held_signal()) is_interrupted_ = true;
       if (is_interrupted_) return;
-      runs_.judge(trial);  // judge again, because more baseline runs may exist by now
+      runs_.judge(trial);  // compare again, because more fault-free runs may exist by now
       const bool is_late = is_over();
       std::erase_if(trial.findings, [&](const Finding& each) {
         return !repeated.insert(each.id).second && is_late && !confirmed.contains(each.id);
@@ -102,7 +102,7 @@ class Explorer {
         if (has_doubtful_result(trial) && !knows_what_varies_ && !is_late) judge_by_further_run(trial);
       };
       try {
-        resolve_doubt();  // a doubtful result may become a finding that needs confirming
+        resolve_doubt();  // another fault-free run may turn an uncertain result into a finding
         if (trial.disturbance != kUndisturbed && has_news(trial)) repeat_alone(trial);
         resolve_doubt();
       } catch (const Failure&) {  // a repeated run gave no result, so keep the original findings
@@ -112,8 +112,8 @@ class Explorer {
     }
   }
 
-  // Adds another baseline run and judges the trial again. Baseline runs before and after the trial reveal which output
-  // changes with the time of day.
+  // Performs another fault-free run, and compares the trial again. Having such runs both before and after the trial
+  // reveals which output changes with the time of day.
   void judge_by_further_run(Trial& trial) {
     runs_.add_undisturbed();
     knows_what_varies_ = true;

@@ -16,7 +16,7 @@ void Journal::follow() {
   for (std::string line; position_ < size && std::getline(stream, line) && !stream.eof();) {
     position_ += static_cast<std::int64_t>(line.size()) + 1;
     if (const Json record = Json::parse(line, nullptr, false); record.is_object())
-      take(record);  // only valid records get here; a killed process may leave a malformed line
+      take(record);  // process only valid JSON; a killed process may leave a malformed line
   }
 }
 
@@ -68,8 +68,8 @@ Finding Journal::hang() const {
   const auto last = entries_.find(place_of_last_call());
   if (last == entries_.end()) return found;
   found.details = {"Its last call is " + called_name(last_call_) + "."};
-  // Blame the first call of the loop in key order, so that every run names the same call. The library logs large counts
-  // only at powers of two, so the counts within one loop may differ by a factor of two.
+  // Find the calls that repeat about as often as the last call, and blame the first in key order, so that every run
+  // names the same call. Allow a factor of two, because large counts are logged only at powers of two.
   for (const auto& [key, entry] : entries_) {
     if (last->second.first < kLoop || entry.first * 2 < last->second.first) continue;
     found.site = entry.second;

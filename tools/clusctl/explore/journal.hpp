@@ -31,10 +31,10 @@ class Journal {
   Plan plan;
   Json disturbance;  // the record of the injected fault; null until the program reaches the chosen call
   std::vector<Finding> leaks, misuses;
-  // A process that has unloaded the cluster library cannot log its exit, so it counts in both numbers.
+  // Processes that logged no exit, and how many of them could not, because they had unloaded the cluster library.
   int processes_without_exit = 0, unloads = 0;
   bool has_aborted = false;
-  std::size_t spins = 0;  // highest count of a failing API call's retries without a pause
+  std::size_t spins = 0;  // most times that one call was retried without a pause while the cluster was unreachable
 
  private:
   void take(const Json& record);
@@ -47,7 +47,7 @@ class Journal {
   std::map<std::uint64_t, std::size_t> newest_processes_;
   Conduct conduct_;
   CallSite last_call_;
-  // Number of calls per function and call site, counted since the fault was injected.
+  // Number of calls per function and call site, to locate a hang. Restarts when the fault is injected.
   std::map<std::string, std::pair<std::size_t, CallSite>> entries_;
   std::set<std::string> known_findings_;
 };

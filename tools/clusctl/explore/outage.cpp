@@ -22,17 +22,17 @@ void Outage::undo() {
   if (done.is_null() || std::exchange(is_undone_, true)) return;
   std::error_code ignored;
   std::filesystem::remove(system_path(folder_.path() + clus::config::kOutageFile), ignored);
-  const std::string state = done.value("folder", "");  // the cluster's data folder; a test may have deleted it
+  const std::string state = done.value("folder", "");  // the cluster's state folder; a test may have deleted it
   if (!std::filesystem::exists(system_path(state), ignored)) return;
-  // Runs clusctl on the affected cluster, in a child process because this process may be bound to other cluster state.
-  // Failure is harmless: the node may be waiting for quorum, or the program may already have repaired it.
+  // Runs a clusctl command on the affected cluster, and returns whether it succeeded. Uses a child process, because
+  // this process may be bound to another state folder. A failure is harmless: the program may have made the repair.
   const auto run = [&](Lines words) {
     words.insert(words.begin(), {"--cluster", done.value("cluster", "")});
     const Variables variables{{"CLUSAPI_STATE_DIR", state}, {"CLUSAPI_TRACE", ""}};
     return folder_.run_clusctl(std::move(words), variables, folder_.path() + "/explore.undo") == 0;
   };
-  // Clear the injected faults, and then restart the failed nodes. Exception: a reboot fault that can still be cleared
-  // never triggered, so the program may have shut that node down on purpose.
+  // Clear the injected faults, and then restart the failed nodes. Skip the restart if a reboot fault never triggered
+  // (it could still be cleared), because the program may have shut that node down on purpose.
   bool has_cleared = false;
   for (const Json& number : done.at("faults")) has_cleared = run({"fault", "clear", number.dump()});
   if (!has_cleared || !keeps_node_away())

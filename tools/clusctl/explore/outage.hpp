@@ -1,8 +1,9 @@
 #pragma once
-// Ends an injected outage after a few seconds, because a correct program may wait for the cluster to return. The outage
-// continues while the program retries without a pause, so that a busy loop shows up as a hang. A node whose reboot was
-// made to fail stays down much longer, so that a program that does not wait for the node exits first.
-// Main thread only. The folder and the journal must outlive the object.
+// Ends a cluster outage that `clusctl explore` has injected, because a correct program may wait for the cluster to
+// return. The outage lasts a few seconds, with two exceptions:
+//   - It continues while the program retries without a pause, so that a busy loop shows up as a hang.
+//   - A node whose reboot fails stays down for half the run's timeout, to reveal whether the program waits for it.
+// For the main thread only. The folder and the journal must outlive the object.
 #include <chrono>
 #include <optional>
 

@@ -29,7 +29,7 @@ std::string key_of_record(const OutputRecord& record, const VaryingValues& varyi
   return key;
 }
 
-// Groups the records by their number of values, and returns for each group the positions that vary in any record.
+// Returns which value positions differ between the fault-free runs, merged over all output records of the same length.
 std::map<std::size_t, VaryingValues> varying_by_length(const std::vector<UsualRecord>& usual) {
   std::map<std::size_t, VaryingValues> all;
   for (const UsualRecord& each : usual) {
@@ -39,10 +39,10 @@ std::map<std::size_t, VaryingValues> varying_by_length(const std::vector<UsualRe
   return all;
 }
 
-// Removes from `seen` each record that matches a baseline record, and returns the baseline records without a match.
+// Removes from the output `seen` each record that fault-free runs also print. Returns the `usual` records left over.
 std::vector<UsualRecord*> remove_matches(std::vector<UsualRecord>& usual, LeftRecords& seen) {
-  // Find the value positions that vary between runs. Indexing records by the other positions leaves few candidates to
-  // try, even in a large table of counters.
+  // Find the value positions that vary between runs, and index the records by their other positions. That keeps
+  // matching fast, even for a large table of counters.
   auto ever_varying = varying_by_length(usual);
   const auto label_of = [&](const OutputRecord& record) {
     return key_of_record(record, ever_varying[record.values.size()]);

@@ -1,5 +1,5 @@
 #pragma once
-// Compares the output of a run with an injected fault against the baseline runs, value by value. Pure.
+// Compares the output of a run with an injected fault against fault-free baseline runs, value by value. Does no I/O.
 //
 // The order of records (lines, rows or JSON objects) is ignored, but their number counts. A value that differs among
 // the baseline runs matches anything, and a record that only some baseline runs print may be missing.

@@ -99,7 +99,7 @@ Lines fields_of_row(const std::string& line, char separator) {
   return fields;
 }
 
-// SAX handler that turns a JSON document into records. Building an order-preserving tree would take quadratic time.
+// SAX handler that turns a JSON document into output records. Avoids ordered_json, whose parsing is quadratic.
 class JsonRecords {
  public:
   explicit JsonRecords(std::int64_t now_s) : now_s_(now_s) {}

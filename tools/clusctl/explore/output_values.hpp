@@ -1,5 +1,5 @@
 #pragma once
-// Splits a program's output into records of named values, so that comparisons ignore the layout. Pure.
+// Splits a program's output into records of named values, so that comparisons ignore the layout. Does no I/O.
 //
 //   JSON   one record per object, whether compact, indented or JSON Lines. A value is named by its key
 //   CSV    one record per row. A value is named by its column

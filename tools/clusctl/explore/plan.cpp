@@ -9,15 +9,15 @@ namespace clusctl::explore {
 namespace {
 
 constexpr std::size_t kFirstCalls = 3;
-// How many repetitions of a call for one object get faults. Later polls depend on timing, and might not recur.
+// Only this many repetitions of a call on one object get faults, because later polls may not occur in another run.
 constexpr std::size_t kPolls = 2;
 
 std::string thread_of(const Json& call) { return call.at("process").dump() + '/' + call.at("thread").dump(); }
 
 DWORD error_of(const Json& call) { return call.contains("error") ? call.at("error").at("value").get<DWORD>() : 0; }
 
-// Returns whether a fault is worth trying on a script. Scripts get no progress callback, so to them the failures of
-// most CreateCluster phases look alike, and only five are tried.
+// Returns whether a fault is worth injecting into a PowerShell script. Only five of CreateCluster's phase failures are,
+// because a script gets no progress callback, and so cannot tell the others apart.
 bool is_distinct_for_script(const clus::config::Disturbance& disturbance) {
   constexpr std::string_view kPhases[] = {"ValidateNodeState", "StartingClusSvc", "NodeUp", "FormingCluster",
                                           "ClusterGroupOnline"};
@@ -40,12 +40,12 @@ bool Plan::follows_size_request(const Json& call) {
   return follows;
 }
 
-// Plans a fault for the cmdlet that made the API call, unless a script would see it as a duplicate.
+// Adds a fault to the plan for the cmdlet that made this API call, unless the cmdlet already has an equivalent fault.
 void Plan::choose_for_cmdlet(const Json& call, const clus::config::Disturbance& disturbance) {
   using namespace clus::config;
   const std::string& name = disturbance.name;
   const bool changes = call.at("changes");
-  // Skip faults that add nothing: scripts never see buffers, and to a read every outage looks like a lost connection.
+  // Skip faults that a script cannot distinguish: a grown buffer, and for reads any outage but a lost connection.
   if (name == kBufferGrows || (!changes && (name == kQuorumLost || name == kNodeRestarts))) return;
   if (!is_distinct_for_script(disturbance)) return;
   Cmdlet& cmdlet = cmdlets_by_place_[call.at("place").dump()];
@@ -83,7 +83,7 @@ void Plan::learn(const Json& call) {
     const auto [row, is_new] = rows_.emplace(its_class + ':' += name, chosen_.size());
     if (is_new) chosen_.emplace_back();
     if (!is_new && (name == clus::config::kConnectionLost || name == clus::config::kNodeRestarts))
-      continue;  // plan an outage only at the first of similar calls, since it also hits the later calls
+      continue;  // an outage injected at the first such call also hits the later ones
     std::vector<std::string>& chosen = chosen_[row->second];
     if (chosen.size() > kFirstCalls) chosen.pop_back();
     chosen.push_back(clus::config::Disturbance{function, number, name, object}.text());

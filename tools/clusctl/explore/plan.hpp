@@ -15,9 +15,9 @@ namespace clusctl::explore {
 // Calls form one class if they have the same call site, function, control code, error and preceding function. Only the
 // first few calls and the last call of each class get faults.
 //
-// A PowerShell script cannot see which API call within a cmdlet failed. So a cmdlet gets each fault once per function
-// by which it changes the cluster, or just once if it only reads. In a loop, the cmdlet's last change is also made to
-// fail, because an error that the script ignores in an earlier pass may merely make the next pass fail.
+// A PowerShell script cannot see which API call within a cmdlet failed. So a cmdlet gets each fault once per API
+// function that changes the cluster, or just once if the cmdlet only reads. In a loop, some faults are also injected in
+// the last iteration, where no later iteration can expose an ignored error.
 class Plan {
  public:
   // Considers one recorded API call for fault injection. Pass the calls in the order in which they were made.
@@ -30,14 +30,14 @@ class Plan {
   struct Cmdlet {
     std::vector<std::string> at_changes, at_reads;
     std::set<std::string> known;
-    std::map<std::string, std::string> at_last_changes;  // faults for a loop's last pass, by kind
+    std::map<std::string, std::string> at_last_changes;  // faults for the cmdlet's last call in a loop, by kind
   };
 
   bool follows_size_request(const Json& call);
   void choose_for_cmdlet(const Json& call, const clus::config::Disturbance& disturbance);
 
   std::map<std::string, std::size_t> counts_;   // number of calls, by function and object
-  std::map<std::string, std::size_t> repeats_;  // number of similar calls so far, per object
+  std::map<std::string, std::size_t> repeats_;  // number of calls so far, by class of similar calls and object
   std::map<std::string, std::string> last_function_by_thread_;
   // Buffer size that the latest size query returned, by thread, function and handle.
   std::map<std::string, std::size_t> asked_sizes_;

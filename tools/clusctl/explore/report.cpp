@@ -15,8 +15,8 @@ namespace clusctl::explore {
 namespace {
 
 #if defined(_WIN32)
-// Quotes a word for PowerShell, or for cmd.exe if PROMPT is set. cmd.exe has only double quotes,
-// and its escape character ^ works only outside them.
+// Quotes a word for the user's shell: cmd.exe if the variable PROMPT is set, or else PowerShell. For cmd.exe, closes
+// the quotes around % and ", because the escape character ^ works only outside quotes.
 std::string quoted_word(const std::string& word) {
   if (clus::config::variable_called("PROMPT").empty()) return for_shell(word);
   std::string text = "\"";
@@ -54,8 +54,8 @@ std::string shell_word(const std::string& word) {
 std::string repeating_command(const Exploration& exploration, const Trial& trial) {
   std::string line = "clusctl explore --only " + shell_word(trial.disturbance);
   for (const auto& word : exploration.options) line += ' ' + shell_word(word);
-  // When reproducing a run that failed without a fault, expect status 0. Otherwise the repeated run might accept the
-  // nonzero status as a monitor's intended alarm.
+  // If the program failed without a fault, add --expect-status 0, so that the repeated run also reports a failure
+  // instead of taking the nonzero status for an intended alarm.
   if (trial.disturbance == kUndisturbed && trial.status != 0 && has_kind(trial, {"error"}) &&
       std::ranges::count(exploration.options, "--expect-status") == 0)
     line += " --expect-status 0";

@@ -11,7 +11,7 @@ struct Exploration {
   std::vector<Trial> trials;          // all runs, starting with the run without a fault
   std::vector<std::string> left_out;  // planned faults that were not tried
   std::string why_left_out;           // completes the sentence "Skipped, because ..."
-  bool is_broken_off = false;         // a signal, a broken run or late input spoiled the results
+  bool is_broken_off = false;         // results are incomplete: a signal, a run without a result, or late stdin
   std::vector<std::string> options;   // command-line options that reproduce a run, except --only
   std::vector<std::string> command;
   bool has_input = false;

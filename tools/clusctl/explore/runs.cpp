@@ -107,8 +107,8 @@ void Runs::judge(Trial& trial) {
   auto& findings = trial.findings;
   std::erase_if(findings, [](const Finding& each) { return each.kind == "wrong-result"; });
   trial.doubts = trial.harm;
-  // Skip the comparison after a failed --check, which already shows a wrong result, and after a crash or hang, which
-  // leave no result.
+  // Decide whether to compare with the fault-free runs. A failed --check already proves a wrong result, and a crash or
+  // hang leaves no result to compare.
   const bool is_compared = !undisturbed_.empty() && !call_.has("--workload") && !trial.is_settled &&
                            !has_kind(trial, {"check", "crash", "hang"});
   if (auto found = is_compared ? compare(trial, undisturbed_, criteria_) : std::nullopt) {

@@ -1,6 +1,6 @@
 #pragma once
-// Starts and judges the runs of the program under test. Each run is a child `clusctl explore --only`, because a process
-// can use only one folder of simulated cluster state.
+// Starts the runs of the program under test, and evaluates their results. Each run is a child `clusctl explore --only`,
+// because a process can use only one folder of simulated clusters at a time.
 #include <mutex>
 
 #include "command.hpp"
@@ -35,14 +35,14 @@ class Runs {
   const Trial& add_undisturbed(bool shows_warnings = false);
   void forget_undisturbed() { undisturbed_.clear(); }
 
-  // Compares the trial with the baseline runs, locates its findings in the source, and drops suppressed findings. May
-  // be called again for the same trial. Thread-safe, except during add_undisturbed() or forget_undisturbed().
+  // Completes a run's findings: compares it with the fault-free runs, adds source locations, and drops suppressed
+  // findings. May be repeated. Thread-safe, except during add_undisturbed() or forget_undisturbed().
   void judge(Trial& trial);
 
   // Adds a finding to the first trial, the baseline run, if the program fails even without an injected fault.
   void judge_undisturbed(std::vector<Trial>& trials);
 
-  // Judges the single fault-free run of `--only none`, whose nonzero exit status may be an intended alarm.
+  // Evaluates the run of `--only none`, which has no injected fault and no other run to be compared with.
   void judge_alone(Trial& trial);
 
   void warn_of_unused_suppressions() const;
@@ -53,7 +53,7 @@ class Runs {
 
   const Call& call_;
   Criteria criteria_;
-  // Holds the output files of the runs. Its cleanup also ends their processes if this process is killed.
+  // Temporary folder for the runs' output files. Also kills the runs' processes if this process is killed.
   const OwnStateFolder folder_;
   const MergedGaps gaps_{folder_.path()};
   std::vector<Trial> undisturbed_;

@@ -8,8 +8,8 @@ ServiceRounds::Period ServiceRounds::period() const {
 }
 
 void ServiceRounds::step() {
-  // Rounds that must pass if no fault is injected. The second round reveals the API calls that the service makes after
-  // it has handled a piece of work.
+  // How many rounds of workload and check must pass if no fault is injected. The second round reveals the API calls
+  // that the service makes after handling its first piece of work.
   constexpr int kUndisturbedRounds = 2;
   if (!journal_.has_calls()) return;
   if (end_of_round_ && period_of_round_ == period()) {

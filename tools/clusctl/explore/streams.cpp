@@ -25,8 +25,8 @@ namespace {
 
 [[noreturn]] void fail_to_use(const std::string& file) { throw Failure{kFailed, "Cannot use " + for_shell(file), {}}; }
 
-// read_ready_input() reads standard input without blocking, and returns the byte count. It returns 0 at the end of
-// input or for a terminal, and nothing if no data is ready yet.
+// read_ready_input() reads standard input without blocking, and returns the byte count: 0 at the end of input or for a
+// terminal, and nullopt if no data is ready yet.
 #if defined(_WIN32)
 std::optional<std::size_t> read_ready_input(std::span<char> block) {
   const HANDLE input = GetStdHandle(STD_INPUT_HANDLE);

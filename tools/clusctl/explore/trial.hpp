@@ -29,7 +29,7 @@ struct Finding {
   std::string text;
   CallSite site{};
   Lines details{};
-  // Observed effects, by which causes.hpp recognizes the same bug at other call sites.
+  // The bug's observable effects, used to merge findings that have the same root cause.
   std::set<std::string> symptoms{};
   bool is_doubtful = false;
   std::string topic{};  // kind of harmful action, such as "lost-quorum"; becomes part of the ID
@@ -56,7 +56,7 @@ struct Observation {
   std::map<std::string, Fact> facts;                         // final cluster state, by subject such as "node N1 in C1"
   std::set<std::pair<std::string, std::uint32_t>> failures;  // API functions that failed, with their error codes
   bool has_retried = false, has_made_changes = false;
-  bool has_outwaited = false;  // the program waited until a node whose reboot had failed was restored
+  bool has_outwaited = false;  // the program was still running when a node that had failed to reboot was restored
 
   void add_facts(const Json& snapshot, const std::string& suffix = {});
 };
@@ -71,13 +71,13 @@ struct Trial {
   CallSite site;  // the call at which the fault was injected
   Lines last_output;
   Observation seen;
-  bool is_settled = false;  // the comparison with the baseline is final, so `seen` has been cleared
+  bool is_settled = false;  // no further comparison with fault-free runs is needed, so `seen` was cleared
 
   // Number of recorded API calls. This field and those below are set only in a run without a fault.
   std::size_t calls = 0;
   bool truncated = false;  // a process made more API calls than are recorded
   std::vector<std::string> disturbances;
-  std::vector<Finding> harm;  // harmful actions in a run without a fault; see conduct.hpp
+  std::vector<Finding> harm;  // harmful actions, such as a reboot under a running role, in a run without a fault
 };
 
 bool has_kind(const Trial& trial, std::initializer_list<std::string_view> kinds);

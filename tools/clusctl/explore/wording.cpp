@@ -70,7 +70,7 @@ bool is_count(const std::string& text) {
   return !text.empty() && text.find_first_not_of("0123456789") == std::string::npos;
 }
 
-// Returns whether the value is a flag named like "ok" or "healthy", rather than a count as in "OK: 0 down".
+// Returns whether the output value is a yes/no flag named like "ok" or "healthy", not a count as in "OK: 0 down".
 bool is_health_flag(const OutputValue& value) {
   const std::string name = spaced_words(value.name);
   return has_any_of(name, {" OK ", " HEALTHY "}) && !has_any_of(name, {" NOT "}) && !has_failure_word(name) &&

@@ -1,6 +1,5 @@
 #pragma once
-// Heuristics that guess whether a program's English output reports a failure or says that all is well. A guessed error
-// report never excuses a wrong exit status or cluster state; see comparison.hpp.
+// Heuristics that guess whether a program's English output reports a failure or says that all is well.
 #include <set>
 
 #include "explore/output_values.hpp"
@@ -11,8 +10,8 @@ namespace clusctl::explore {
 // reports a failure, and "errors: 0" does not.
 bool names_failure(const std::vector<OutputValue>& values, const std::set<std::uint32_t>& codes = {});
 
-// Returns the error `codes` without those that merely equal a changed count, as when "groups: 6" (`gone`) becomes
-// "groups: 5" (`come`). A value that was 0 is not taken for a count, because it may be a result code.
+// Returns the error `codes`, minus those that appear in the output only as a changed count: "groups: 6" (`gone`)
+// becoming "groups: 5" (`come`) does not report error 5. A value that was 0 may be a result code, and is no count.
 std::set<std::uint32_t> without_counts(std::set<std::uint32_t> codes, const std::vector<OutputValue>& gone,
                                        const std::vector<OutputValue>& come);
 
@@ -22,7 +21,8 @@ bool gives_all_clear(const std::vector<OutputValue>& values);
 // Returns the names (keys, columns or preceding words) of the output values that signal an alarm, such as "CRITICAL".
 std::set<std::string> names_of_alarms(const std::vector<OutputValue>& values);
 
-// Returns whether one of the values named in `alarms`, which signaled an alarm before, now says "OK" or the like.
+// Returns whether the new output `come` says "OK" or the like for a value that used to signal an alarm. `alarms` holds
+// the names of such values.
 bool replaces_alarm(const std::set<std::string>& alarms, const std::vector<OutputValue>& come);
 
 // Returns whether `line` begins an error that PowerShell printed because the script did not handle it.

@@ -41,8 +41,8 @@ clus::Spawned spawn_with_host_name(const std::vector<std::string>& command, cons
     return clus::spawn_program(command, options);
   constexpr int kNaming = 1;
   clus::SpawnOptions naming = options;
-  // Set the host name in new user and UTS namespaces. The sandbox's user is never root, so the capabilities gained here
-  // are dropped at exec.
+  // Set the host name in new user and UTS namespaces. The child loses the capabilities gained here at exec, because the
+  // sandbox's user is never root.
   naming.prepare = [&, users = identity_map(getuid()), groups = identity_map(getgid())] {
     const bool is_named = unshare(CLONE_NEWUSER | CLONE_NEWUTS) == 0 && write_setting("/proc/self/setgroups", "deny") &&
                           write_setting("/proc/self/uid_map", users) && write_setting("/proc/self/gid_map", groups) &&

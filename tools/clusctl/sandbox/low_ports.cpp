@@ -20,7 +20,7 @@ void open_low_ports(pid_t inside) {
   const pid_t child = owner ? fork() : -1;
   if (child > 0) waitpid(child, nullptr, 0);
   if (child != 0) return;
-  // setns() fails for the caller's own user namespace, which keeps this code from changing the host's setting.
+  // Enter the sandbox's namespaces. This fails for our own user namespace, so the host's setting is never changed.
   if (setns(*owner, CLONE_NEWUSER) != 0 || setns(*network, CLONE_NEWNET) != 0) _exit(1);
   const int setting = open("/proc/sys/net/ipv4/ip_unprivileged_port_start", O_WRONLY | O_CLOEXEC);
   _exit(setting >= 0 && write(setting, "0", 1) == 1 ? 0 : 1);

@@ -90,8 +90,8 @@ class Mounts {
     }
   }
 
-  // Mounts a path read-only if the sandbox would otherwise hide it. For a file, mounts the whole parent folder, unless
-  // that is itself a mount such as /tmp.
+  // Makes a path that the sandbox would hide visible, read-only. For a file, exposes its whole parent folder, unless
+  // that folder has its own mount rule, as /tmp does.
   void reveal(const Path& given) {
     Path path = resolved(given);
     const auto found = status_of(path);
@@ -108,8 +108,8 @@ class Mounts {
     if (std::error_code ignored; is_symlink(path, ignored)) reveal(path.parent_path());
   }
 
-  // Mounts /dev/null over the host's visible Unix sockets. Besides /proc/net/unix, checks the mount points, because a
-  // socket that is mounted into a container may belong to another network namespace.
+  // Mounts /dev/null over the host's Unix sockets, so that the sandbox cannot connect to them. Also checks the mount
+  // points, because /proc/net/unix omits a socket that was mounted into a container from outside.
   void cover_sockets() {
     std::set<Path> candidates;
     for (const auto& [point, root] : mounted_)
@@ -163,7 +163,7 @@ class Mounts {
   }
 
   const std::map<Path, std::string> mounted_ = roots_by_mount_point();
-  // Sorted by path, so that each folder is mounted before its contents.
+  // The access rule for each path. Sorted by path, so that each folder is mounted before its contents.
   std::map<Path, Access> rules_{{"/", Access::ReadOnly}};
   std::vector<std::string> last_words_;
 };

@@ -62,7 +62,7 @@ void add_host_name(const Call& call, const std::string& shared, Arguments& words
 Arguments isolation_arguments() {
   Arguments words{"--unshare-all", "--unshare-user", "--cap-drop", "ALL", "--new-session", "--die-with-parent"};
   if (geteuid() == 0)
-    // Map root to nobody, because as root, giving a program its own host name would need a capability.
+    // Run as nobody instead of root, because root would need a capability to give a program its own host name.
     words.insert(words.end(), {"--uid", "65534"});
   words.insert(words.end(),
                {"--unsetenv", "TMPDIR", "--unsetenv", "XDG_RUNTIME_DIR", "--setenv", kInsideVariable, "1"});
@@ -84,9 +84,8 @@ struct Started {
   std::string complaint{};
 };
 
-// Waits until the clusctl inside the sandbox has started, or bwrap has failed. `socket` carries bwrap's standard error.
-// The inner clusctl sends a null byte on it, to which the kernel attaches the sender's PID in our namespace, and then
-// waits until we close the socket.
+// Waits until the clusctl inside the sandbox has started, or bwrap has failed. `socket` is bwrap's standard error. The
+// inner clusctl writes a null byte to it, from whose credentials we get that process's PID.
 void await_arrival(int socket, Started& started) {
   while (started.inside == 0) {
     std::array<char, 1024> text{};
@@ -142,8 +141,8 @@ Started start_sandbox(const Call& call, const std::string& shared, const std::st
   if (started.inside != 0) return started;
   constexpr char kForOverlays[] = "An overlay needs bubblewrap 0.11, Linux 5.11 and a local file system.";
   const auto lacks_overlays = [&] { return started.complaint.find("overlay") != std::string::npos; };
-  // Retry once, without the optional overlays if bwrap complained of them. Retry other failures too, because a host
-  // socket that was to be hidden may just have been deleted.
+  // Retry once after any failure, because a host socket that was to be hidden may just have been deleted. If bwrap
+  // complained about overlays, retry without the optional overlays.
   const Overlays overlays = lacks_overlays() ? Overlays::OnlyNamed : Overlays::Usual;
   started = start_bwrap(call, shared, mount_arguments(call, shared, file, overlays));
   if (started.inside == 0)
@@ -197,8 +196,8 @@ Outcome repeat_inside(const Call& call, const std::string& file) {
 void arrive() {
   std::istringstream given(clus::config::variable_called(kArrivalVariable));
   int errors = -1;
-  // In a sandbox, bwrap has PID 1 and this process has PID 2. Check that, so that a copied environment variable cannot
-  // make an unconfined process skip --sandbox.
+  // Return unless this is the clusctl inside a sandbox, which has PID 2 (bwrap has 1). The variable alone is no proof,
+  // because it could have been copied to an unconfined process.
   if (getpid() != 2 || !(given >> errors)) return;
   std::getline(given, folder_of_arrival, '\0');
   put_variable(kArrivalVariable, {});

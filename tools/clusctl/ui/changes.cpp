@@ -18,14 +18,14 @@ extern "C" {
 namespace clusctl::ui {
 namespace {
 
-// Commands that the web UI may run concurrently. None starts a program or accesses a user's file. Resources of a real
-// cluster run only what root's allowlist permits.
+// The clusctl commands that the web UI may run concurrently. They are safe to expose: none accesses a user's file or
+// starts a program, except the resources that a real machine's allowlist permits.
 constexpr std::string_view kCommandsOfPage[] = {
     "node pause",    "node resume",     "group create",    "group online",     "group offline",
     "group move",    "resource create", "resource online", "resource offline", "resource restart",
     "resource fail", "fault add",       "fault clear"};
 
-// Commands that the web UI may run, but only one at a time. Injected faults cannot delay them, so the wait is short.
+// Further commands that the web UI may run, but only one at a time. Injected faults cannot delay these commands.
 constexpr std::string_view kCommandsInTurn[] = {"node down",      "node up",       "quorum cut",
                                                 "quorum restore", "cluster split", "cluster heal"};
 

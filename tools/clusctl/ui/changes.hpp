@@ -17,7 +17,7 @@ void run_for_page(const std::string& cluster, const std::string& command, std::v
 // Receives each progress report of CreateCluster, with "phase", "type", "severity", "percent", "object" and "status".
 using Reporter = std::function<void(const Json& report)>;
 
-// Creates a cluster. Returns its name as "created", plus a "warning" if the creation was incomplete.
+// Creates a cluster. Returns its name as "created", plus a "warning" if it is incomplete or its quorum is weak.
 Json create_for_page(const NewCluster& wanted, Reporter reporter);
 
 }  // namespace clusctl::ui

@@ -4,8 +4,8 @@
 
 namespace clusctl::ui {
 
-// Opens a URL in the user's browser, if any. Other users can read command lines, so the browser gets the secret URL
-// through a private redirect file, the *signpost*. Returns that file's path, or an empty string.
+// Opens a URL in the user's browser, if any, through a private HTML redirect file, because other users could read the
+// secret URL on a command line. Returns the file's path, or an empty string.
 std::string open_browser(const std::string& address);
 void remove_signpost(const std::string& path);
 

@@ -27,8 +27,8 @@ class Followers {
   void follow(const std::string& cluster);
 
   std::mutex mutex_;
-  // Listeners that their cluster's thread has not yet picked up, by cluster name. An entry exists while a thread serves
-  // that name.
+  // Newly connected pages, by cluster name, until that cluster's thread takes them over. An entry exists while the
+  // thread runs.
   std::map<std::string, std::list<Listener>> newcomers_;
 };
 

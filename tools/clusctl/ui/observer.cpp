@@ -202,7 +202,7 @@ void Observer::update_groups(const Fetched& fetched, Json& message) {
       if (groups_by_id_.erase(id) > 0) message["removed"].push_back(id);
       continue;
     }
-    // Ignore an event without a state for an unknown group, which was deleted before the group list was read.
+    // Skip an event for an unknown group unless it has a state: the group was deleted before the list was read.
     if (news.state.empty() && !groups_by_id_.contains(id)) continue;
     Json& group = groups_by_id_[id];
     const std::string state = news.state.empty() ? group.at("state").get<std::string>() : news.state;

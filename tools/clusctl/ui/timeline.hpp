@@ -60,8 +60,8 @@ class Timeline {
  public:
   void add(const Event& event, const std::string& reason = {});
 
-  // Adds a batch of events, naming owners from `nodes`. Asks `cluster`, unless null, for the reasons of moves and
-  // failures.
+  // Appends a batch of events. `nodes` maps owner IDs to names. If `cluster` is not null, asks it why each group moved
+  // or resource failed.
   void add(const Fetched& fetched, const Json& nodes, HCLUSTER cluster);
 
   // Returns the entries that were added since the last call.
