@@ -40,6 +40,30 @@ class Stops(RealCluster):
         self.on("n2", self.command_in_health())
         self.await_state("Half", "Online n[13]")
 
+    def test_an_interrupted_confirmation_does_not_forgive_a_later_failed_stop(self):
+        agent = self.start_agent("Stale")
+        agent.flag("n2", "stop-hangs").touch()
+        self.ctl("group offline Stale")
+        slow_stop = soon(lambda: self.running("n2", "sleep 1000"))
+        command = self.begin("n2", "clusnode confirm-stopped Stale")
+        soon(lambda: "stopped-" in self.on("n2", "ls /run/clusapi-runner"))
+        self.signal("n2", self.running("n2", "clusnode confirm-stopped"), "KILL")
+        self.finish(command, None)
+        agent.flag("n2", "stop-hangs").unlink()
+        self.signal("n2", slow_stop, "KILL")
+        self.await_state("Stale", "Offline n2")
+        self.ctl("group online Stale n2 --wait")
+
+        for action in ("stop", "monitor"):
+            agent.flag("n2", action + "-fails").touch()
+        self.ctl("group move Stale n3", None)
+        soon(lambda: len(agent.calls("n2", "stop")) >= 6 or agent.started_on() != ["n2"])
+        self.assertEqual(agent.started_on(), ["n2"])
+        self.assertNotIn("Root confirmed", self.ctl("role history Stale"))
+        self.stop_by_hand(agent)
+        agent.flag("n2", "monitor-fails").unlink()
+        self.on("n2", self.command_in_health())
+
     def test_leftovers_stop_before_their_providers(self):
         disk = self.start_agent("Disk")
         self.add("Server", SCRIPT, "Disk", "Disk", ScriptFilepath=PATH, name="Server")

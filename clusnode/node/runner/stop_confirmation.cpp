@@ -100,14 +100,16 @@ Confirmation find_confirmation(const Files& files, SiteLine& site, const std::st
   }
 }
 
-// Leaves a confirmation file for the runner, and waits up to 14 seconds for `is_accepted`. Returns whether the runner
+// Holds a confirmation file for the runner, and waits up to 14 seconds for `is_accepted`. Returns whether the runner
 // has accepted the confirmation.
 bool submit(const Files& files, SiteLine& site, const std::string& resource_id,
             const std::function<bool()>& is_accepted) {
   if (is_accepted()) return true;
-  write_file(stop_confirmation_of(files, resource_id), "", 0600);
+  const Path file = stop_confirmation_of(files, resource_id);
+  const ProcessLock lock(file, "Another \"clusnode confirm-stopped\" is waiting for this resource.");
   const bool has_accepted = soon(std::chrono::seconds(14), is_accepted);
-  take_stop_confirmation(files, resource_id);
+  std::error_code ignored;
+  remove(file, ignored);
   if (!has_accepted && !read_own_shift(site).is_open)
     throw Refusal("The runner of " + site.self().name + " has no lease, so nothing was confirmed. See \"clusnode " +
                   "status\". Without a runner, \"clusnode confirm-off\" releases all locks of a machine.");
@@ -143,9 +145,13 @@ void confirm_stopped(const Files& files, const std::string& name) {
   say(subject + " counts as stopped on " + machine + ".");
 }
 
-bool take_stop_confirmation(const Files& files, const std::string& resource_id) {
+bool take_stop_confirmation(const Files& files, const std::string& resource_id) try {
+  const Path file = stop_confirmation_of(files, resource_id);
   std::error_code ignored;
-  return remove(stop_confirmation_of(files, resource_id), ignored);
+  // Keep a file that has no holder: a command may have just created it, and be about to lock it.
+  return ProcessLock::holder(file).has_value() && remove(file, ignored);
+} catch (const Refusal&) {
+  return false;  // an unreadable file confirms nothing; the command then times out
 }
 
 Status record_forgiven_stop(SiteLine& site, const model::Assignment& assignment, const std::string& why) {
