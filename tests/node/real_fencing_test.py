@@ -431,6 +431,25 @@ class Fencing(RealCluster):
         self.await_finding("chmod 600")
 
 
+class RemovedMachine(RealCluster):
+    PORT = ""
+
+    def test_a_wrong_device_stays_unused_after_its_machine_has_left_the_site(self):
+        agent = Agent(self, "Disk", "n2")
+        self.ctl("group online Disk n2 --wait")
+        self.file("n1", "/etc/always-off").write_text("#!/bin/sh\n! grep -q action=status || exit 2\n")
+        self.file("n1", "/etc/always-off").chmod(0o755)
+        self.file("n1", FENCING).touch(0o600)
+        self.file("n1", FENCING).write_text('{"n2": {"agent": "/etc/always-off", "options": {}}}')
+        self.await_finding("although the machine was running")
+        self.harm("n2", "cut")
+        self.await_finding("keeps trying. The agent reports that the power is off")
+        self.on("n1", "clusnode leave n2")
+        time.sleep(2 * LONGER_THAN_THE_GRACE_S)  # for the next check of the device, and the next attempt to fence
+        self.assertEqual(agent.started_on(), ["n2"])
+        self.await_finding("keeps trying. The agent reports that the power is off")
+
+
 if not all(shutil.which(each, path="/usr/sbin:/usr/bin") for each in ("fence_ipmilan", "ipmi_sim", "ipmitool")):
     skip("it takes fence-agents, ipmitool and openipmi; scripts/install-dependencies installs them")
 main()

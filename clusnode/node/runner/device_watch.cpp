@@ -134,7 +134,8 @@ void DeviceWatch::tend(const std::string& machine, const runner::FenceDevice& de
 
 DeviceWatch::Check DeviceWatch::check(const std::string& machine, const runner::FenceDevice& device, Check last) {
   try {
-    if (must(read_roster(site_.origin())).find(machine) == nullptr) return {"It is not a machine of the site."};
+    if (must(read_roster(site_.origin())).find(machine) == nullptr)
+      return {"It is not a machine of the site.", last.is_wrong};
     if (is_powered_on(device)) return {};
     // A device that reports "off" while the machine renews its heartbeat controls the wrong machine. Query it again
     // after the heartbeat, because the machine may have booted in between.
