@@ -11,6 +11,7 @@
 #include "base/text.hpp"
 #include "base/visit.hpp"
 #include "model/hosting/dll_types.hpp"
+#include "runner/lock_names.hpp"
 #include "runner/permissions/command_line.hpp"
 #include "runner/permissions/programs.hpp"
 
@@ -88,12 +89,6 @@ Flaw flaw_in(const DllEntry& entry) {
   return std::nullopt;
 }
 
-std::string fit_for_lock(std::string text) {
-  std::replace_if(
-      text.begin(), text.end(), [](char c) { return !is_alphanumeric_or(c, ".:@_-"); }, '_');
-  return text;
-}
-
 // Returns a lock name made of `kind`, the program's file name and a hash of `parts`. The parts are separated by zero
 // bytes, which none contains, so different lists never give the same hash input.
 std::string hashed_lock(const char* kind, const fs::path& program, const std::vector<std::string>& parts) {
@@ -109,7 +104,7 @@ std::string lock_for(const ApplicationEntry& entry) {
   return hashed_lock("application/", parts.front(), parts);
 }
 
-std::string lock_for(const UnitEntry& entry) { return kUnitLocks + fit_for_lock(entry.unit); }
+std::string lock_for(const UnitEntry& entry) { return lock_of_unit(entry.unit); }
 
 std::string lock_for(const AgentEntry& entry) {
   std::vector<std::string> parts{fs::path(entry.path).lexically_normal()};

@@ -1,5 +1,9 @@
 #include "runner/processes/processes.hpp"
 
+#include <algorithm>
+#include <set>
+
+#include "runner/lock_names.hpp"
 #include "runner/processes/application.hpp"
 #include "runner/processes/precedence.hpp"
 #include "runner/processes/script.hpp"
@@ -47,13 +51,17 @@ class MachineProcesses final : public Processes {
       const processes::Patience patience(kQuestionPatience_ms, {});
       scripts_.notes_of(lock).end_processes(patience.token());
       forget_stop(lock);
-      const std::string name = lock.substr(lock.find('/') + 1);
-      if (!lock.starts_with(kUnitLocks) || !processes::has_systemd() || !processes::is_service_name(name)) return;
-      const processes::Unit unit(watch_.bus(), name, patience.token());
-      if (!unit.is_at_rest()) throw processes::Failure(Error::InvalidState, "The unit " + name + " is still active.");
-      guard_.forget_failed_stop(unit);
-      guard_.close_start(unit);
-      unit.forget_failures();
+      if (!lock.starts_with(kUnitLocks) || !processes::has_systemd()) return;
+      const std::set<std::string> names = units_of_lock(lock, patience.token());
+      for (const std::string& name : names)
+        if (!processes::Unit(watch_.bus(), name, patience.token()).is_at_rest())
+          throw processes::Failure(Error::InvalidState, "The unit " + name + " is still active.");
+      for (const std::string& name : names) {
+        const processes::Unit unit(watch_.bus(), name, patience.token());
+        guard_.forget_failed_stop(unit);
+        guard_.close_start(unit);
+        unit.forget_failures();
+      }
     });
   }
 
@@ -76,6 +84,23 @@ class MachineProcesses final : public Processes {
   }
 
  private:
+  // Returns the units that a lock can stand for. Each '_' in the lock's name may have been a backslash, so the
+  // candidates include the guard's units and those that systemd has loaded.
+  std::set<std::string> units_of_lock(const std::string& lock, const std::stop_token& token) {
+    const std::string plain = lock.substr(lock.find('/') + 1);
+    std::string pattern = plain;
+    std::ranges::replace(pattern, '_', '?');
+    std::set<std::string> names{plain};
+    for (const auto& candidates :
+         {guard_.taken_units(), watch_.bus().call(token, "ListUnitsByPatterns", "asas", 0, 1, pattern.c_str())})
+      names.insert(candidates.begin(), candidates.end());
+    // This also drops the other fields of systemd's answer.
+    std::erase_if(names, [&](const std::string& name) {
+      return !processes::is_service_name(name) || lock_of_unit(name) != lock;
+    });
+    return names;
+  }
+
   // Runs a query to systemd. Returns nothing if it times out after kQuestionPatience_ms, or another has just timed out.
   std::optional<Outcome> ask_systemd(const std::function<void(const std::stop_token&)>& question) {
     if (std::chrono::steady_clock::now() < may_ask_at_) return std::nullopt;

@@ -137,12 +137,17 @@ void UnitGuard::release(const Unit& unit, const std::stop_token& token) {
   std::filesystem::remove(folder_ / unit.name());
 }
 
-void UnitGuard::release_leftovers(const std::stop_token& token) {
-  std::vector<std::string> names, ended;
+std::vector<std::string> UnitGuard::taken_units() const {
+  std::vector<std::string> names;
   std::error_code no_folder;
   for (const auto& entry : std::filesystem::directory_iterator(folder_, no_folder))
     if (is_service_name(entry.path().filename())) names.push_back(entry.path().filename());
-  for (const std::string& name : names) {
+  return names;
+}
+
+void UnitGuard::release_leftovers(const std::stop_token& token) {
+  std::vector<std::string> ended;
+  for (const std::string& name : taken_units()) {
     outcome_of([&] {
       const Unit unit(bus_, name, token);
       forbid_start(unit);

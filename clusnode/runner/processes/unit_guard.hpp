@@ -11,6 +11,7 @@
 #include <memory>
 #include <mutex>
 #include <string>
+#include <vector>
 
 #include "runner/processes/drop_in.hpp"
 #include "runner/processes/enclosure.hpp"
@@ -48,6 +49,9 @@ class UnitGuard {
 
   // Undoes take() for a stopped unit: removes its drop-in and records, and resets its failed state.
   void release(const Unit& unit, const std::stop_token& token);
+
+  // Returns the names of the units that this runner or an earlier one has taken and not released.
+  std::vector<std::string> taken_units() const;
 
   // Kills and releases the units that earlier runners have left. Skips a unit that requires fencing and has not stopped
   // cleanly. Such a unit, like one that does not end in time, cannot start until the next take().

@@ -185,6 +185,23 @@ class GenericService(machines.SystemdTest):
         self.assertEqual(calls.read_text().split(), ["start", "stop"])
         self.assertEqual((self.show("ActiveState"), self.show("DropInPaths")), ("inactive", ""))
 
+    def test_confirmation_by_lock_checks_the_active_unit_that_has_a_backslash(self):
+        self.install(SLEEP, unit=r"by\x2dhand.service")
+        self.on("n1", r"systemctl start 'by\x2dhand'")
+        self.ask("write-off", 5023, r"by\x2dhand.service is still active", unit="unit/by_x2dhand.service")
+        self.on("n1", r"systemctl stop 'by\x2dhand'")
+        self.ask("write-off", unit="unit/by_x2dhand.service")
+
+    def test_confirmation_by_lock_clears_the_failed_stop_of_a_unit_that_has_a_backslash(self):
+        name = r"my\x2dapp.service"
+        self.install("Type=oneshot", "RemainAfterExit=yes", "ExecStart=/bin/true", "ExecStop=/bin/false", unit=name)
+        self.ask("start", unit=name)
+        self.ask("terminate", 1067, "Its lock stays", unit=name)
+        self.assertIn(name + ".owed", self.on("n1", "find /run/unit-driver"))
+        self.ask("write-off", unit="unit/my_x2dapp.service")
+        self.assertNotIn(name + ".owed", self.on("n1", "find /run/unit-driver"))
+        self.assertEqual(self.unit("n1", f"'{name}'", "ActiveState"), "inactive")
+
     def install_client(self, stop):
         """Its main process fails when its stop command ends it, as that of "docker run" does."""
         self.install("RemainAfterExit=yes", "ExecStart=/bin/sleep 600", "ExecStop=/bin/sh -c 'echo stop >>/tmp/%n; "

@@ -2,6 +2,7 @@
 //   start, check, stop, terminate   call the driver
 //   start-later, stop-later         begin such a call, and do not wait for it
 //   confirm                         confirms the stop as root, and terminates
+//   write-off                       confirms the stop of an unlisted unit, given its lock instead of its name
 //   cancel                          cancels start-later, and answers with its outcome
 //   failure                         waits for the voice
 //   die                             stops this process, and has a timer kill it. It answers when, in monotonic ms
@@ -25,6 +26,8 @@ struct Run {
   std::stop_source cancel;
   std::promise<Outcome> late_start;
 };
+
+void print(const Outcome& outcome) { std::cout << clus::to_win32(outcome.status) << ' ' << outcome.why << std::endl; }
 
 void die() {
   sigevent event{};
@@ -52,6 +55,10 @@ int main() {
     for (std::size_t at = 0; at < hex.size(); at += 2)
       parameters += static_cast<char>(std::stoi(hex.substr(at, 2), nullptr, 16));
     if (verb == "die") die();
+    if (verb == "write-off") {
+      print(processes->write_off(unit));
+      continue;
+    }
     if (verb == "start") runs.erase(unit);
     Run& run = runs[unit];
     if (!run.driver) {
@@ -73,6 +80,6 @@ int main() {
     if (verb == "confirm") run.driver->confirm_stopped();
     if (verb == "terminate" || verb == "confirm") outcome = run.driver->terminate({});
     if (verb == "failure") outcome = run.failure.get_future().get();
-    std::cout << clus::to_win32(outcome.status) << ' ' << outcome.why << std::endl;
+    print(outcome);
   }
 }
