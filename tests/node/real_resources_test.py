@@ -162,6 +162,15 @@ class Types(Crashes, RealCluster):
         self.assertEqual(self.on("n4", fetch), "n3\n")
         self.assertNotIn("fd00:33::200", self.addresses_of("n2"))
 
+    def test_an_ipv6_address_with_only_a_network_gets_one_of_roots_range_and_keeps_it(self):
+        self.add("Six", "IPv6 Address", "Own", Network=self.network("fd00:33::"), PrefixLength=64, Address="fd00:33::")
+        self.ctl("resource online Six --wait")
+        self.assertEqual(self.ctl("resource get Six --private Address").strip(), "fd00:33::200")
+        self.assertIn("fd00:33::200", self.addresses_of("n2"))
+        self.move("Own", "n3")
+        self.assertIn("fd00:33::200", self.addresses_of("n3"))
+        self.assertNotIn("fd00:33::200", self.addresses_of("n2"))
+
     def test_an_interface_without_carrier_fails_its_address(self):
         self.add_address("Address", "Own", "10.33.44.200")
         self.ctl("resource online Address --wait")

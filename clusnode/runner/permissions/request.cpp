@@ -6,6 +6,7 @@
 
 #include "base/ip_address.hpp"
 #include "base/text.hpp"
+#include "model/hosting/resource_specs.hpp"
 #include "model/state/resources/standard_types.hpp"
 #include "runner/permissions/ranges.hpp"
 
@@ -36,7 +37,7 @@ Outcome never(const std::string& why) { return {Error::AccessDenied, why}; }
 Request address_request(const model::ResourceSpec& spec, bool v6, const Reserved& reserved) {
   const auto network = Subnet::parse(spec.network);
   const auto address = Ip::parse(property(spec, "Address"));
-  const bool leases = is_set(spec, "EnableDhcp");
+  const bool leases = v6 ? model::wants_lease(spec) : is_set(spec, "EnableDhcp");
   if (!leases) {
     if (!address || address->v6 != v6)
       return never(std::string("Its Address is not a numeric address for ") + (v6 ? "IPv6" : "IPv4") + ". Correct it.");

@@ -114,7 +114,6 @@ TEST_F(RootsFileTest, SomeAddressesAreNobodysWhateverTheRanges) {
                                 address_spec("127.0.0.2", "127.0.0.0/8"),
                                 address_spec("224.0.0.5", "224.0.0.0/24"),
                                 address_spec("fd00:0::1", "fd00::/64"),
-                                address_spec("fd00::", "fd00::/64"),
                                 address_spec("::1", "::/64"),
                                 address_spec("ff02::5", "ff02::/64"),
                                 address_spec("::ffff:10.0.0.1", "::/64")};
@@ -150,9 +149,19 @@ TEST_F(RootsFileTest, ALeaseIsTheOldAddressOrTheFirstFreeOne) {
 
 TEST_F(RootsFileTest, ALeaseOfAHugeRangeSkipsWhatIsReservedAndComesToAnEnd) {
   allow("fd00::/8");
-  EXPECT_EQ(lock(lease_spec("fd00::1", "fd00::/64")), "address/fd00::2");
+  EXPECT_EQ(lock(address_spec("", "fd00::/64")), "address/fd00::2");
   all_taken = true;
-  EXPECT_EQ(status(lease_spec("", "fd00::/64")), 5057U);
+  EXPECT_EQ(status(address_spec("", "fd00::/64")), 5057U);
+}
+
+TEST_F(RootsFileTest, AnIpv6AddressWithOnlyANetworkGetsAFreeAddressOfTheAllowlist) {
+  allow("fd00::200-fd00::210");
+  taken = {"address/fd00::200"};
+  for (const std::string address : {"", "fd00::"}) {
+    EXPECT_EQ(lock(address_spec(address, "fd00::/64")), "address/fd00::201") << address;
+    EXPECT_EQ(status(address_spec(address.empty() ? "" : "fd01::", "fd01::/64")), 5U) << address;
+  }
+  EXPECT_EQ(status(address_spec("nonsense", "fd00::/64")), 5U);
 }
 
 TEST_F(RootsFileTest, ANameIsOneLabelOfAPatternAndNoMachines) {
