@@ -90,6 +90,25 @@ class Enrolment(MachinesTest):
         self.on("n2", "cluster_info C1")
         self.expect_votes({"n1": True, "n2": True})
 
+    def test_a_vote_that_was_killed_before_etcd_had_data_can_be_given_up(self):
+        self.machines("up", "3")
+        self.machines("start", "n4", "n5")
+        self.give_key("n4", "n5")
+        etcd = self.file("n4", "/tmp/etcd")
+        etcd.write_text('#!/bin/sh\n[ "$1" = --version ] && exec etcd "$1"\ntouch /tmp/started\nexec sleep 999\n')
+        etcd.chmod(0o755)
+        self.on("n4", "clusnode join n1 --etcd /tmp/etcd")
+        vote = self.begin("n4", "sh -c 'echo $$ >/tmp/vote; exec clusnode vote --voters 5'")
+        soon(self.file("n4", "/tmp/started").exists)
+        self.on("n4", "kill -KILL " + self.file("n4", "/tmp/vote").read_text())
+        self.finish(vote, None)
+        soon(lambda: "did not finish" in self.on("n4", "clusnode status", None))
+        self.assertIn("has given up its vote", self.on("n4", "clusnode vote --give-up"))
+        self.expect_votes({"n1": True, "n2": True, "n3": True, "n4": False})
+        soon(lambda: "did not finish" not in self.on("n4", "clusnode status", None))
+        self.assertIn("has no vote", self.on("n4", "clusnode vote --give-up"))
+        self.assertIn("as a voter", self.on("n5", "clusnode join n1"))  # etcd admits no second learner
+
     def test_a_new_site_with_the_old_key_and_address_is_not_followed(self):
         self.machines("up", "2")
         self.on("n1", "clusnode leave --force")

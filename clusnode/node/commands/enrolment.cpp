@@ -406,10 +406,13 @@ void give_up_vote(const Files& files, std::size_t wanted_voters) {
   // Leftover etcd data means that an interrupted command must be resumed: each step is idempotent, and the data is
   // deleted last.
   const bool has_member = settings.self.votes || has_member_data(files);
-  if (has_member && members_beside(settings, settings.self, tls).empty())
+  // A "clusnode vote" that was interrupted before etcd started has left its vote only in the site's machine list.
+  const Roster newest = must(read_roster(*store::open_etcd(settings.members(tls)).store));
+  const bool has_vote = has_member || (newest.has(settings.self) && newest.find(settings.self.name)->votes);
+  if (has_vote && members_beside(settings, settings.self, tls).empty())
     throw Refusal(settings.self.name + " is the last voter. Run \"clusnode vote\" on another machine first.");
   if (wanted_voters != 0) settings.roster = want_voters(settings, tls, wanted_voters);
-  if (!has_member) return say(settings.self.name + " has no vote.");
+  if (!has_vote) return say(settings.self.name + " has no vote.");
 
   remove_member(settings, settings.self, tls);
   settings.roster = change_site(settings, tls, [&](Roster& roster) { roster.take_vote(settings.self); });
@@ -417,10 +420,12 @@ void give_up_vote(const Files& files, std::size_t wanted_voters) {
   // Wait until the daemon has saved the new machine list in the settings file, or it could overwrite the save below.
   soon(5s, [&] { return load_settings(files).roster == settings.roster; });
   save_settings(files, settings);
-  stop_member_unit(files);
-  restart_daemon(files);
-  remove_all(files.member_data());
-  await_service(files, 30s);
+  if (has_member) {
+    stop_member_unit(files);
+    restart_daemon(files);
+    remove_all(files.member_data());
+    await_service(files, 30s);
+  }
   await_voters(files);
   say(settings.self.name + " has given up its vote.");
   tell_of_count(settings.roster);
