@@ -3,7 +3,7 @@ clus_test(node_tests
   SOURCES ../loopback.cpp access/certificate_list_test.cpp access/change_log_test.cpp
           access/local_certificate_test.cpp access/real_clusters_test.cpp access/rights_test.cpp
           daemon/admission_test.cpp daemon/alive_key_test.cpp daemon/front_test.cpp daemon/interface_row_test.cpp
-          daemon/probe_history_test.cpp daemon/probe_socket_test.cpp
+          daemon/probe_history_test.cpp daemon/probe_socket_test.cpp host/programs_test.cpp
           host/service_manager_test.cpp site/backup_file_test.cpp site/backup_test.cpp site/capacity_test.cpp
           site/diagnosis_test.cpp site/history_limiter_test.cpp site/etcd_program_test.cpp site/etcd_version_test.cpp
           site/lineage_test.cpp site/member_test.cpp site/rebased_store_test.cpp site/roster_test.cpp site/shift_rows_test.cpp

@@ -49,8 +49,8 @@ void direct_programs_to_site(const Files& files, const Settings& settings) {
   nlohmann::json configuration = before;
   configuration["engine"] = "clusnode";
   configuration.erase("clusnode");
-  if (const nlohmann::json::json_pointer nodes("/clusnode/nodes"); before.contains(nodes))
-    configuration[nodes] = before[nodes];
+  for (const char* const users_key : {"/clusnode/nodes", "/clusnode/resources"})
+    if (const nlohmann::json::json_pointer key(users_key); before.contains(key)) configuration[key] = before[key];
   if (files.root != Files().root) configuration["clusnode"]["folder"] = files.run().string();
   if (settings.self.port != config::kDaemonPort) configuration["clusnode"]["port"] = settings.self.port;
   if (configuration == before) return;
