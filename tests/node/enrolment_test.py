@@ -71,6 +71,23 @@ class Enrolment(MachinesTest):
         self.on("n1", "clusnode leave --force")
         self.assertEqual(json.loads(configuration.read_text()), {"strict": False})
 
+    def test_a_comment_in_the_configuration_stops_no_repeated_join_and_a_leave_before_it_begins(self):
+        self.machines("up", "2")
+        configuration = self.file("n2", "/etc/clusapi/clusapi.json")
+        plain = configuration.read_text()
+        configuration.write_text("// mine\n" + plain)
+        for command in ("leave", "leave --force"):
+            self.assertIn("has comments", self.on("n2", "clusnode " + command, 1))
+            self.assertTrue(self.file("n2", "/var/lib/clusapi/machine.json").exists())
+        self.expect_votes({"n1": True, "n2": True})
+        self.assertIn("Nothing was changed", self.on("n2", "clusnode join n1"))
+        configuration.write_text(plain)
+        self.on("n2", "clusnode leave")
+        self.assertFalse(configuration.exists())
+        configuration.write_text("{} // mine")
+        self.assertIn("has comments", self.on("n2", "clusnode join n1", 1))
+        self.expect_votes({"n1": True})
+
     def test_a_join_that_was_killed_goes_on(self):
         self.machines("up", "1")
         self.machines("start", "n2")

@@ -436,6 +436,7 @@ void leave_site(const Files& files) {
   auto settings = find_settings(files);
   if (!settings) throw Refusal(kInNoSite);
   if (is_founding(*settings)) refuse_unfinished(files, *settings);
+  check_programs_can_be_directed_away(files);
   if (!learn_dismissal(files, *settings, other_machines(*settings))) {
     const Tls tls = tls_of(files, *settings);
     settings->roster = newest_roster(*settings, tls);
@@ -466,6 +467,7 @@ void remove_machine(const Files& files, const std::string& name) {
 
 void forget_site(const Files& files) {
   const ProcessLock lock = lock_commands(files);
+  check_programs_can_be_directed_away(files);
   clear_machine(files);
   say("This machine is no longer in a site. If the site is still running, remove the machine there with \"clusnode "
       "leave NAME\".");

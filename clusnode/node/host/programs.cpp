@@ -16,8 +16,34 @@ nlohmann::json read_configuration(const Files& files) {
   const auto found = runner::parse_json_file(text);
   if (!found) throw Refusal(file + " is not valid. " + in_words(found.error()) + " Correct or remove it.");
   if (!found->is_object()) throw Refusal(file + " is not a JSON object. Correct or remove it.");
-  if (runner::has_comments(text)) throw Refusal(file + " has comments, which rewriting it would lose. Remove them.");
   return *found;
+}
+
+// Returns whether the configuration file differs from `wanted`. Throws if it does, but has comments.
+bool needs_rewrite(const Files& files, const nlohmann::json& wanted) {
+  if (wanted == read_configuration(files)) return false;
+  if (runner::has_comments(read_file(files.configuration()).value_or("")))
+    throw Refusal(files.configuration().string() + " has comments, which rewriting it would lose. Remove them.");
+  return true;
+}
+
+nlohmann::json configuration_with_site(const Files& files, const Settings& settings) {
+  const nlohmann::json before = read_configuration(files);
+  nlohmann::json configuration = before;
+  configuration["engine"] = "clusnode";
+  configuration.erase("clusnode");
+  for (const char* const users_key : {"/clusnode/nodes", "/clusnode/resources"})
+    if (const nlohmann::json::json_pointer key(users_key); before.contains(key)) configuration[key] = before[key];
+  if (files.root != Files().root) configuration["clusnode"]["folder"] = files.run().string();
+  if (settings.self.port != config::kDaemonPort) configuration["clusnode"]["port"] = settings.self.port;
+  return configuration;
+}
+
+nlohmann::json configuration_without_site(const Files& files) {
+  nlohmann::json configuration = read_configuration(files);
+  configuration.erase("engine");
+  configuration.erase("clusnode");
+  return configuration;
 }
 
 gid_t group_id(const std::string& name) {
@@ -29,7 +55,7 @@ gid_t group_id(const std::string& name) {
 }  // namespace
 
 void check_programs_can_be_served(const Files& files, const Settings& settings) {
-  read_configuration(files);
+  needs_rewrite(files, configuration_with_site(files, settings));
   if (!settings.group.empty()) group_id(settings.group);
   if (files.member_socket().string().size() >= sizeof(sockaddr_un::sun_path))
     throw Refusal("The path " + files.member_socket().string() +
@@ -45,23 +71,19 @@ void open_to_programs(const Files& files, const Settings& settings, const net::S
 }
 
 void direct_programs_to_site(const Files& files, const Settings& settings) {
-  const nlohmann::json before = read_configuration(files);
-  nlohmann::json configuration = before;
-  configuration["engine"] = "clusnode";
-  configuration.erase("clusnode");
-  for (const char* const users_key : {"/clusnode/nodes", "/clusnode/resources"})
-    if (const nlohmann::json::json_pointer key(users_key); before.contains(key)) configuration[key] = before[key];
-  if (files.root != Files().root) configuration["clusnode"]["folder"] = files.run().string();
-  if (settings.self.port != config::kDaemonPort) configuration["clusnode"]["port"] = settings.self.port;
-  if (configuration == before) return;
+  const nlohmann::json configuration = configuration_with_site(files, settings);
+  if (!needs_rewrite(files, configuration)) return;
   make_folder(files.configuration().parent_path(), 0755);
   write_file(files.configuration(), configuration.dump(2) + '\n', 0644);
 }
 
+void check_programs_can_be_directed_away(const Files& files) {
+  needs_rewrite(files, configuration_without_site(files));
+}
+
 void direct_programs_away(const Files& files) {
-  nlohmann::json configuration = read_configuration(files);
-  configuration.erase("engine");
-  configuration.erase("clusnode");
+  const nlohmann::json configuration = configuration_without_site(files);
+  if (!needs_rewrite(files, configuration)) return;
   if (configuration.empty())
     remove(files.configuration());
   else

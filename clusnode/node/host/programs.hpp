@@ -22,6 +22,10 @@ void open_to_programs(const Files& files, const Settings& settings, const net::S
 void direct_programs_to_site(const Files& files, const Settings& settings);
 void direct_programs_away(const Files& files);
 
+// Throws if direct_programs_away() would refuse the configuration file, so that a command can fail before it changes
+// anything.
+void check_programs_can_be_directed_away(const Files& files);
+
 // Returns the contents of a client's PEM file: its certificate, its key and the trusted authorities.
 std::string certificate_file(const net::Identity& identity);
 

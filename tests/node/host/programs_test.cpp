@@ -33,5 +33,19 @@ TEST_F(ProgramsConfiguration, keeps_the_users_choice_of_simulated_nodes_and_reso
   EXPECT_FALSE(section.contains("machines"));
 }
 
+TEST_F(ProgramsConfiguration, may_have_comments_unless_it_has_to_change) {
+  direct_programs_to_site(files_, settings_);
+  const std::string commented = "// mine\n" + read();
+  write(commented);
+  EXPECT_NO_THROW(direct_programs_to_site(files_, settings_));
+  EXPECT_THROW(direct_programs_away(files_), Refusal);
+  EXPECT_EQ(read(), commented);
+
+  write("{} // mine");
+  EXPECT_NO_THROW(direct_programs_away(files_));
+  EXPECT_THROW(direct_programs_to_site(files_, settings_), Refusal);
+  EXPECT_EQ(read(), "{} // mine");
+}
+
 }  // namespace
 }  // namespace clus::node
