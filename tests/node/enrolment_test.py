@@ -133,6 +133,16 @@ class Enrolment(MachinesTest):
         self.assertIn("no majority", self.on("n2", "clusnode leave", 1))
         self.assertRegex(self.on("n2", "clusnode status", 2), r"n1:3343 +yes +down +down")
 
+    def test_a_certificate_takes_only_the_key(self):
+        self.machines("up", "1")
+        self.machines("start", "n2")
+        self.give_key("n2")
+        self.assertIn("not on the site's list", self.on("n2", "clusnode certificate agent --output /etc/clusapi/a.pem"))
+        self.file("n2", "/etc/clusapi/clusapi.json").write_text(
+            '{"engine": "clusnode", "clusnode": {"machines": ["n1"], "certificate": "a.pem"}}')
+        self.on("n1", "create_cluster --name C1 --node N1")
+        self.on("n2", "cluster_info C1")
+
     def test_a_group_keeps_other_users_out(self):
         self.machines("start", "n1")
         self.on("n1", "clusnode init --group users")

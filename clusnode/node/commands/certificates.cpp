@@ -115,13 +115,13 @@ void write_certificate(const Files& files, const CertificateOptions& options) {
   }
   const Path file = options.file.empty() ? options.name + ".pem" : options.file;
   if (exists(file)) throw Refusal(file.string() + " already exists. Delete it, or choose another --output.");
-  const std::string configuration = configuration_for(load_settings(files), file);
+  const auto settings = find_settings(files);
   write_file(file, text, 0600);
   try_to_list(files, certificate);
   std::cout << "Anyone who has " << printable(file.string()) << " may " << certificate.right
-            << " every cluster of the site until " << date_text(certificate.expires_ms)
-            << ". Use this configuration in the same folder:\n"
-            << configuration << '\n';
+            << " every cluster of the site until " << date_text(certificate.expires_ms) << '.';
+  if (settings) std::cout << " Use this configuration in the same folder:\n" << configuration_for(*settings, file);
+  std::cout << '\n';
 }
 
 void show_certificates(const Files& files, bool as_json) {
