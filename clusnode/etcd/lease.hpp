@@ -34,9 +34,6 @@ class Lease {
   Lease(const Lease&) = delete;
   Lease& operator=(const Lease&) = delete;
 
-  // Returns whether etcd has reported the lease as expired. Other clients may notice the expiry earlier.
-  bool lost() const noexcept { return lost_; }
-
   // Makes the destructor leave the key until its lease expires, instead of revoking the lease.
   void let_run_out() noexcept { runs_out_ = true; }
 
@@ -49,7 +46,7 @@ class Lease {
   const LeaseId id_;
   const std::chrono::milliseconds interval_;
   std::atomic<net::Deadline> renewed_;  // when the last successful renewal was sent
-  std::atomic<bool> lost_{false};
+  std::atomic<bool> lost_{false};       // whether etcd has reported the lease as expired
   bool runs_out_ = true;  // whether the destructor skips revoking the lease; cleared by a successful claim()
   std::jthread keeper_;
 };

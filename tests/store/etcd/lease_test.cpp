@@ -30,7 +30,6 @@ TEST_F(Leases, keep_their_key_beyond_their_time_and_their_leader) {
   std::this_thread::sleep_for(kTime + seconds(1));
   EXPECT_EQ(get(*store_, "k"), (Kv{"k", "v", 2, 2, 1}));
   EXPECT_EQ(take(members_->address(other_), kTime).error(), Error::ObjectAlreadyExists);
-  EXPECT_FALSE((*lease)->lost());
   (*lease).reset();
   EXPECT_FALSE(get(*store_, "k"));
 }
@@ -45,7 +44,8 @@ TEST_F(Leases, of_a_holder_who_is_not_heard_end_and_are_never_taken_again) {
   ASSERT_TRUE(gone);
   EXPECT_EQ(gone->events.at(0).type, Event::Type::Delete);
   relay.go_on();
-  while (!(*lease)->lost()) std::this_thread::sleep_for(std::chrono::milliseconds(5));
+  std::this_thread::sleep_for(seconds(2));  // three intervals, in which the holder tries to renew
+  EXPECT_FALSE((*lease)->is_fresh());
   EXPECT_FALSE(get(*store_, "k"));
 }
 
