@@ -86,6 +86,17 @@ class Containers(MachinesTest):
         self.renew("n3")
         soon(lambda: self.listed("n1", "group", "owner").get("G") in ("n1", "n2"))
 
+    def test_a_vote_is_given_up_in_another_container_with_the_same_volume(self):
+        self.inside("n3", "clusnode vote --give-up", None)  # ends the container before the command has finished
+        self.finish(self.containers["n3"])
+        self.start("n3", command="clusnode vote --give-up")
+        self.finish(self.containers["n3"])
+        self.assertIn("has given up its vote", self.file("n3", "/tmp/output").read_text())
+        self.renew("n3")
+        self.assertNotIn("did not finish", self.inside("n3", "clusnode status", None))
+        self.inside("n3", "clusnode vote")
+        self.assertEqual([each["votes"] for each in self.site()["machines"]], [True] * 3)
+
     def test_one_that_has_lost_its_volume_replaces_itself(self):
         self.remove("n3")
         shutil.rmtree(self.file("n3", "/var/volume"))
