@@ -28,7 +28,7 @@ std::vector<Ignored> ignored_files(const Config& config, const std::string& libr
 
 // Returns the setting that error messages should recommend for changing the state folder, as a string literal: the key
 // "state_dir" if a configuration file was read and CLUSAPI_STATE_DIR is unset, and otherwise that variable. Setting the
-// variable would disable clusapi.json.
+// variable would disable a clusapi.json that is found automatically.
 const char* setting_of_state_folder(const Environment& environment, const Config& config);
 
 }  // namespace clus::config

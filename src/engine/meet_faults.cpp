@@ -20,7 +20,8 @@ namespace clus::engine {
 namespace {
 
 constinit std::atomic<Bypass> bypassed_calls{Bypass::None}, bypassed_calls_of_thread{Bypass::None};
-// The one thread that bypasses injected faults. Not a thread_local flag, which MinGW leaks when the library unloads.
+// The thread that last asked to bypass injected faults for itself alone. Not a thread_local flag, which MinGW leaks
+// when the library unloads.
 std::atomic<std::thread::id> bypassing_thread;
 
 Bypass bypass_of_caller() {

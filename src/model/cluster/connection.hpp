@@ -26,7 +26,7 @@ struct Connection {
 
   enum class Obstacle { None, ServerDown, HostCutOff };
 
-  // Returns whether the connection is broken because the server node is down or the client's node is cut off.
+  // Returns what breaks the connection, if anything: the server node is down, or the client's node is cut off.
   // `host_now` and `server_now` are the current states of these nodes, or null if they no longer exist.
   Obstacle obstacle(const NodeView* host_now, const NodeView* server_now, const Serials& cut_off) const {
     if (server.number != 0 && !(server.is(server_now) && server_now->runs())) return Obstacle::ServerDown;

@@ -1,6 +1,6 @@
 #pragma once
-// Sets the parts of a simulated cluster that no cluster API function can change: its networks, its nodes' interfaces,
-// and which resources are core resources.
+// Sets the parts of a simulated cluster that the cluster API cannot set directly: which networks and node interfaces
+// exist, and which resources are core resources.
 #include <string>
 #include <vector>
 

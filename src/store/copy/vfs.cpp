@@ -102,7 +102,7 @@ class Reading {
 // This VFS's sqlite3_file. The underlying VFS's file object follows it in memory, at offset kFrontSize.
 struct Front {
   sqlite3_file base;
-  Reading* reading;  // a reader's state, shared by its database and WAL files; unset in the daemon
+  Reading* reading;  // a reader's state, shared by its database and WAL files; unset for the writing connection
 };
 constexpr std::size_t kFrontSize = (sizeof(Front) + 15) / 16 * 16;
 

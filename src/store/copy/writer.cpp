@@ -17,7 +17,7 @@ namespace {
 
 constexpr int kForeign_ms = 5'000;  // busy timeout, in case another SQLite briefly locks the files
 
-// The change log is trimmed once per kTrimEvery entries or kTrimEveryBytes bytes, not with each commit.
+// The change log is trimmed after at most kTrimEvery entries or kTrimEveryBytes bytes, not with each commit.
 constexpr std::int64_t kTrimEvery = 256;
 constexpr std::int64_t kTrimEveryBytes = 1 << 20;
 
