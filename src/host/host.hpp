@@ -92,8 +92,8 @@ class Host {
   void close(const std::string& id, Done done);
 
   // online() and offline() bring a resource to that state, and then call `done`. The DLL is not called if the resource
-  // is already in that state. They fail with Error::Timeout after PendingTimeout, and with kCancelled if terminate() or
-  // close() interrupts.
+  // is already in that state. They fail with Error::Timeout if the DLL reports no progress for PendingTimeout, and
+  // with kCancelled if terminate() or close() interrupts.
   void online(const std::string& id, Done done, const Hints& hints = {});
   void offline(const std::string& id, Done done, const Hints& hints = {});
   // Cancels earlier online() and offline() requests, and calls Terminate unless Offline or Terminate has already

@@ -191,6 +191,11 @@ class Setup(Lab):
         self.describe("B1", "B2", disks=["3"])
         self.assertEqual(0, self.create(["A1", "A2", "B1", "B2"]))
         self.assertEqual(({"A1"}, ["Online", "Online", "Offline"]), seen())
+        exported = self.export()
+        self.begin()
+        self.apply(exported)
+        self.handle = self.api.OpenCluster("C1")
+        self.assertEqual(({"A1"}, ["Online", "Online", "Offline"]), seen(), "in a copy")
         for node, states in (("B1", ["Offline", "Offline", "Online"]), ("A2", ["Online", "Online", "Offline"])):
             self.lab.ctl("group", "move", "Available Storage", node)
             self.assertEqual(({node}, states), seen())

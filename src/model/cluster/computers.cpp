@@ -169,6 +169,12 @@ void tell_interfaces_of_dhcp(Transaction& tx, const ComputerStatus& status, cons
   }
 }
 
+// Schedules Available Storage, because the disks that its owner sees decide which of them are on standby.
+void reconsider_available_storage(Transaction& tx, const std::string& cluster_id) {
+  if (const std::string id = group_of_type(tx, cluster_id, kGroupTypeStorage); !id.empty())
+    Hosting(tx, tx.context(), cluster_id).put_on_agenda(id);
+}
+
 void erase_if_forgotten(Transaction& tx, const std::string& cluster_id) {
   for (const auto& [key, row] : tx.list(keys::run_nodes(cluster_id)))
     if (!facts_in(row, number_at(key)).is_cleared) return;
@@ -263,9 +269,10 @@ Status edit_computer(Context context, const std::string& name, const ComputerEdi
     }
     if (status.node != 0 && wanted.adapters != status.computer.adapters) tell_interfaces_of_dhcp(tx, status, wanted);
     write_computer(tx, wanted);
+    if (status.node != 0 && wanted.disks != status.computer.disks) reconsider_available_storage(tx, status.cluster_id);
     return {};
   };
-  return change_computer(context, name, change).error();
+  return operate(context, name, change);
 }
 
 Status switch_computer(Context context, const std::string& name, bool on) {

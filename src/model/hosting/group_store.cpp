@@ -184,10 +184,8 @@ void GroupStore::find_other_sites(Group& storage) {
     if (each.other_sites.size() == world_.nodes.size()) each.other_sites.clear();
     if (each.other_sites.empty()) continue;
     const Record row = tx_.read(keys::run_resource(cluster_id_, each.id)).value_or(Record{});
-    std::erase_if(each.other_sites, [&](failover::NodeNumber node) {
-      const bool runs_there = node == storage.place.owner() && failover::is_active(each);
-      return runs_there || (row.find(value::kStateSince) != nullptr && !with_disks.contains(node));
-    });
+    if (row.find(value::kStateSince) == nullptr) continue;
+    std::erase_if(each.other_sites, [&](failover::NodeNumber node) { return !with_disks.contains(node); });
   }
 }
 
