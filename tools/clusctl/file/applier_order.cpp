@@ -10,7 +10,23 @@
 namespace clusctl::file {
 namespace {
 
-bool has_other_providers(const Object& object) { return differs(object, "needs") || differs(object, "needsSets"); }
+// Returns whether a set becomes global, stops being so, or is global and gets other groups. The steps of that change
+// could then contradict dependencies that hold before and after it.
+bool changes_global_sets(const Object& cluster) {
+  const auto is_global = [](const Object* set) {
+    const Setting* const setting = set != nullptr ? setting_in(set->common, "IsGlobal") : nullptr;
+    return setting != nullptr && clus::property_list::number_in(setting->data) != 0;
+  };
+  return std::ranges::any_of(cluster.sets, [&](const Object& set) {
+    return is_global(&set) != is_global(set.present) || (is_global(&set) && differs(set, "groups"));
+  });
+}
+
+// Returns whether the dependencies of a group or set are removed first, and set again at the end.
+bool needs_new_providers(const Object& object, bool renews_all) {
+  const bool has_providers = !object.needed_groups.empty() || !object.needed_sets.empty();
+  return (renews_all && has_providers) || differs(object, "needs") || differs(object, "needsSets");
+}
 
 // `providers` has the names.
 void set_providers(HCLUSTER cluster, const Object& dependent, const Object& providers) {
@@ -51,10 +67,12 @@ void Applier::release_order() {
   for (const Objects* all : {&wanted_.groups, &wanted_.sets, &wanted_.rules})
     for (const Object& each : *all)
       if (each.present) changed.emplace_back(each.present, &each);
+  const bool renews_all = changes_global_sets(wanted_);
   for (const auto& [old, wanted] : changed) {
     at(*old);
     const bool has_providers = !old->needed_groups.empty() || !old->needed_sets.empty();
-    if (has_providers && (wanted == &none || has_other_providers(*wanted))) set_providers(cluster_, *old, none);
+    if (has_providers && (wanted == &none || needs_new_providers(*wanted, renews_all)))
+      set_providers(cluster_, *old, none);
     for (const std::string& name : missing_in(wanted->members, old->members)) {
       const Handle group = open_group(cluster_, name);
       if (old->sort == Sort::Set)
@@ -128,9 +146,10 @@ void Applier::set_order() {
       check(CLUS_FIND_FUNCTION(ClusterAddGroupToAffinityRule)(cluster_, name.c_str(),
                                                               open_group(cluster_, group).group()));
   }
+  const bool renews_all = changes_global_sets(wanted_);
   for (const Objects* all : {&wanted_.sets, &wanted_.groups})
     for (const Object& each : *all) {
-      if (!has_other_providers(each)) continue;
+      if (!needs_new_providers(each, renews_all)) continue;
       at(each, each.needed_groups.empty() ? "needsSets" : "needs");
       set_providers(cluster_, each, each);
     }

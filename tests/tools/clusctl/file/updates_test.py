@@ -38,6 +38,14 @@ class Updates(Case):
 
 
 class Placement(Updates):
+    def test_sets_that_depend_on_each_other_become_global_together(self):
+        for is_global in 0, 1, 0:
+            properties = {"IsGlobal": is_global}
+            self.file["groupSets"] = {"A": {"groups": ["Web"], "needsSets": ["B"], "properties": properties},
+                                      "B": {"groups": ["Db"], "properties": properties}}
+            self.warnings()
+            self.assertEqual([["B"], []], [each["needsSets"] for each in self.ctl.shown("groupset", "list")])
+
     def test_groups_that_have_to_be_apart_swap_their_nodes_and_stay_bound(self):
         self.file["affinityRules"] = {"Apart": {"type": "DifferentNode", "groups": ["Db", "Web"]}}
         self.file["properties"] = {"ClusterEnforcedAntiaffinity": 1}
