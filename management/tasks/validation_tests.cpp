@@ -303,9 +303,13 @@ Texts lost_paths(const Examined& it) {
     for (const std::string& node : !it.chosen_storage || contains(it.chosen_resources, disk) ? nodes : Texts())
       problems.push_back("The node " + node + " has no path to " + disk + '.');
   if (!problems.empty()) return problems;
-  // Also report a path fault injected for all disks, which affects shared disks that are not clustered yet.
-  for (const auto& each : ask_cluster(it, "fault list"))
-    if (each.at("kind") == "type" && each.at("at") == "path") return {"A node has no path to the shared disks."};
+  // A path fault injected for a whole resource type also affects shared disks that are not clustered.
+  for (const auto& each : ask_cluster(it, "fault list")) {
+    if (each.at("kind") != "type" || each.at("at") != "path") continue;
+    const auto nodes = each.at("nodes").get<Texts>();
+    if (nodes.empty() || std::ranges::any_of(nodes, [&](const std::string& node) { return is_tested(it, node); }))
+      return {"A node has no path to the shared disks."};
+  }
   return {};
 }
 
