@@ -50,7 +50,7 @@ int perform(const CommandLine& line) {
   if (line.call.command->carries || action == complete || action == completion) return action(line.call);
   advise_of_wine_path();
   const ScenarioWarnings warnings(ScenarioWarnings::Of::Command);
-  advise_of_unused_options(line.call);
+  if (line.call.command->words != "fault add") advise_of_unused_options(line.call);  // that command refuses a repeat
   return action(with_names_for_ids(line.call));
 }
 

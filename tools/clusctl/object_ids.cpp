@@ -18,10 +18,41 @@ std::string name_among(const Json& objects, const std::string& word, const std::
   return found;
 }
 
-std::string group_name_for(const std::string& cluster, const std::string& word) {
+// Returns the objects of a kind that has GUIDs as IDs. Empty for other kinds, and if the cluster cannot be read.
+Json objects_of(const std::string& cluster, std::optional<Kind> kind) {
+  constexpr std::pair<Kind, const char*> kLists[] = {{Kind::Group, "groups"},
+                                                     {Kind::Resource, "resources"},
+                                                     {Kind::Network, "networks"},
+                                                     {Kind::Interface, "networkInterfaces"}};
+  for (const auto& [each, list] : kLists)
+    if (const Json stored = each == kind ? stored_cluster(cluster, {list}) : Json(); !stored.is_null())
+      return stored.at(list);
+  return Json::array();
+}
+
+// Replaces a GUID in a list of groups by the group's name, as cluster files need it. Any other GUID only loses its
+// braces, so that it follows a rename.
+std::string word_for_guid(const std::string& cluster, std::optional<Kind> kind, const std::string& word,
+                          bool is_in_list) {
   const auto id = clus::plain_guid(word);
-  const Json stored = id ? stored_cluster(cluster, {"groups"}) : Json();
-  return stored.is_null() ? word : name_among(stored.at("groups"), word, *id);
+  const bool needs_name = is_in_list && kind == Kind::Group;
+  if (!id || !(needs_name || word.starts_with('{'))) return word;
+  const std::string name = name_among(objects_of(cluster, kind), word, *id);
+  return needs_name || name == word ? name : *id;
+}
+
+// Splits the values of a repeatable option at commas, except where a value is the name of an existing object.
+std::vector<std::string> split_names(const std::string& cluster, Kind kind, const std::vector<std::string>& values) {
+  std::vector<std::string> names;
+  for (const std::string& value : values) {
+    const auto is_called_so = [&](const Json& each) { return same_name(each.value("name", ""), value); };
+    const std::vector<std::string> parts = split_at_commas(value);
+    if (parts.size() < 2 || std::ranges::any_of(objects_of(cluster, kind), is_called_so))
+      names.push_back(value);
+    else
+      names.insert(names.end(), parts.begin(), parts.end());
+  }
+  return names;
 }
 
 std::string node_names_for(const std::string& cluster, const std::string& list) {
@@ -44,16 +75,19 @@ Call with_names_for_ids(Call call) {
   for (std::size_t i = 0; i < call.words.size(); ++i) {
     const Argument& argument = command.arguments[std::min(i, command.arguments.size() - 1)];
     std::string& word = call.words[i];
-    if (argument.names == Kind::Node) word = node_name_for(call.cluster, word);
-    if (argument.names == Kind::Group && argument.count == Count::Any) word = group_name_for(call.cluster, word);
+    word = argument.names == Kind::Node
+               ? node_name_for(call.cluster, word)
+               : word_for_guid(call.cluster, argument.names, word, argument.count == Count::Any);
   }
   for (auto& [name, values] : call.given) {
     const Option* const option = find_option(command.options, name);
-    if (option == nullptr || !option->repeated) continue;
-    for (std::string& value : values) {
-      if (option->names == Kind::Node) value = node_names_for(call.cluster, value);
-      if (option->names == Kind::Group) value = group_name_for(call.cluster, value);
-    }
+    if (option == nullptr || !option->names) continue;
+    const Kind kind = *option->names;
+    if (option->repeated && (kind == Kind::Group || kind == Kind::Resource))
+      values = split_names(call.cluster, kind, values);
+    for (std::string& value : values)
+      value = kind == Kind::Node && option->repeated ? node_names_for(call.cluster, value)
+                                                     : word_for_guid(call.cluster, kind, value, option->repeated);
   }
   return call;
 }

@@ -10,7 +10,8 @@ namespace clusctl {
 // Returns the name of the node whose ID is `word`, or else `word` itself.
 std::string node_name_for(const std::string& cluster, const std::string& word);
 
-// Returns `call` with node IDs, and group IDs in lists, replaced by the objects' names.
+// Returns the call with its object names as commands need them: node IDs and listed group IDs replaced by names, other
+// IDs without braces, and lists of groups and resources split at commas.
 Call with_names_for_ids(Call call);
 
 }  // namespace clusctl

@@ -26,11 +26,7 @@ int change(const Call& call, DWORD (*begin)(HRESOURCE), DWORD goal) {
 // Opens the named resources. Splits a word at commas, unless the whole word is the name of a resource.
 std::vector<Handle> open_all(HCLUSTER cluster, const std::vector<std::string>& words) {
   std::vector<Handle> resources;
-  for (const auto& word : words) {
-    std::vector<std::string> names = split_at_commas(word);
-    if (names.empty() || (names.front() != word && open_if_possible(cluster, Kind::Resource, word))) names = {word};
-    for (const auto& name : names) resources.push_back(open_resource(cluster, name));
-  }
+  for (const auto& word : words) resources.push_back(open_resource(cluster, word));
   return resources;
 }
 

@@ -102,7 +102,7 @@ bool has_fitting_owner(const Call& call, HCLUSTER cluster, const std::string& ow
   const auto names_owner = [&](const char* option) {
     bool found = false;
     for (const auto& node : call.list(option))
-      found = Target(cluster, Kind::Node, node).ask_text(CLCTL_GET_NAME) == owner || found;
+      found = Target(cluster, Kind::Node, node_name_for(call.cluster, node)).ask_text(CLCTL_GET_NAME) == owner || found;
     return found;
   };
   const bool is_wanted = !call.has("--on") || names_owner("--on");

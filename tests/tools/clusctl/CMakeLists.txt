@@ -168,6 +168,9 @@ clusctl_tests(states_test.sh
 clusctl_tests(typing_test.sh
   CASES
     type_of_a_value_can_be_stated
+    id_in_braces_names_the_object_of_a_history_or_fault
+    commas_split_groups_unless_a_group_has_that_name
+    validation_ignores_a_lost_path_of_a_node_that_it_does_not_test
     text_is_not_changed_in_silence
     what_get_prints_is_set_as_the_same_value
     option_that_is_set_to_false_is_off

@@ -99,6 +99,36 @@ id_replaces_the_name_of_a_node_and_of_listed_groups() {
   expect_out '"groups": ["Db"]'
 }
 
+id_in_braces_names_the_object_of_a_history_or_fault() {
+  does cluster create C1 --node N1
+  does role create Web --service web
+  local id
+  ctl group show Web --json
+  id=$(sed -n 's/.*"id": "\(.*\)".*/\1/p' "$out" | head -n 1)
+  prints 'No failure or move is recorded.' group history "{$id}"
+  ctl resource show 'Web Service' --json
+  id=$(sed -n 's/.*"id": "\(.*\)".*/\1/p' "$out" | head -n 1)
+  prints 1 fault add --resource "{$id}"
+}
+
+commas_split_groups_unless_a_group_has_that_name() {
+  does cluster create C1 --node N1
+  local name
+  for name in Web Db Data,Log; do does group create "$name"; done
+  does rule define Near --type SameNode --group Web,Db --group Data,Log
+  ctl export
+  expect_out '"groups": ["Data,Log", "Db", "Web"]'
+}
+
+validation_ignores_a_lost_path_of_a_node_that_it_does_not_test() {
+  does cluster create C1 --node N1,N2,N3
+  does computer set N1 N2 N3 --disk 1
+  does node down N3
+  prints 1 fault add --type 'Physical Disk' --at path --node N3
+  ctl cluster validate --node N1,N2 --include Storage
+  ! grep -q 'no path' "$out" "$err" || fail 'it names a lost path'
+}
+
 empty_list_is_neither_all_nor_dropped() {
   does cluster create C1 --node N1,N2
   local command
