@@ -61,13 +61,15 @@ void Applier::run() {
   try {
     all_steps();
   } catch (const Failure& failed) {
+    restore_guards();
     restore_lifted_faults();
     if (failed.status != kFailed) throw;
     refuse(place_, failed.hint.empty() ? failed.text : failed.text + " " + failed.hint);
   }
 }
 
-// Whatever could hold up a step is taken away first, and comes last: faults, the order of groups, nodes that are not up.
+// Whatever could hold up a step is taken away first, and comes last: faults, the order of groups, nodes that are not
+// up.
 void Applier::all_steps() {
   if (is_of_file()) {  // other commands meet faults as any program does
     at(wanted_, "nodes");

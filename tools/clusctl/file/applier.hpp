@@ -51,6 +51,7 @@ class Applier {
   void place_group(const Object& group, const std::string& name);
   void pin_again(const Object& group);
   void admit(const Opened& resource, const std::string& node);
+  void restore_guards();
   void move_resource(const Opened& resource, const std::string& group);
   void set_owners(const Object& resource, bool adds);
 
@@ -77,6 +78,7 @@ class Applier {
   // applier_order.cpp: what makes groups wait for each other, or keeps them together or apart
   void release_order();
   void release_from_rules();
+  void add_to_rule(const Object& rule, const std::string& group);
   void set_order();
 
   HCLUSTER cluster_;
@@ -87,10 +89,12 @@ class Applier {
   const Index before_;
   const std::vector<const Object*> left_over_;
   bool has_new_nodes_ = false, has_released_witness_ = false;
-  std::set<std::string> disturbed_;   // groups that a step has stopped, moved or taken from; folded
-  std::set<const Object*> untied_;    // present resources whose dependencies a step has cleared
-  std::set<std::string> admitted_;    // resources that a step has given a possible owner for the time being; folded
-  std::set<const Object*> unpinned_;  // wanted groups that lack the properties which would keep them from moving
+  std::set<std::string> disturbed_;  // groups that a step has stopped, moved or taken from; folded
+  std::set<const Object*> untied_;   // present resources whose dependencies a step has cleared
+  // The temporary possible owners, each as resource and node, by the resource's folded name.
+  std::multimap<std::string, std::pair<std::string, std::string>> admitted_;
+  Names resumed_;                            // paused nodes that a step has resumed for a while
+  std::set<const Object*> unpinned_;         // wanted groups that lack the properties which would keep them from moving
   std::map<const Object*, Names> released_;  // by wanted rule: the members that stay, but were removed for a while
   FaultEntries lifted_;
   Place place_;  // of the step that is being done

@@ -93,6 +93,7 @@ void Applier::release_order() {
 // A group that the file places must not be held back or displaced by a rule, while the other members are still on their
 // former nodes. A group without a node obeys its rules, unless they are about to change. set_order() adds them again.
 void Applier::release_from_rules() {
+  if (present_.is_real) return;  // the rules of real machines stay in force
   const Index index(wanted_);
   for (const Object& rule : wanted_.rules) {
     if (!rule.present) continue;
@@ -107,6 +108,11 @@ void Applier::release_from_rules() {
       released_[&rule].push_back(name);
     }
   }
+}
+
+void Applier::add_to_rule(const Object& rule, const std::string& group) {
+  check(CLUS_FIND_FUNCTION(ClusterAddGroupToAffinityRule)(cluster_, wide(rule.name).c_str(),
+                                                          open_group(cluster_, group).group()));
 }
 
 void Applier::set_order() {
@@ -142,9 +148,7 @@ void Applier::set_order() {
     at(rule, "groups");
     Names added = new_members(rule);
     std::ranges::copy(released_[&rule], std::back_inserter(added));
-    for (const std::string& group : added)
-      check(CLUS_FIND_FUNCTION(ClusterAddGroupToAffinityRule)(cluster_, name.c_str(),
-                                                              open_group(cluster_, group).group()));
+    for (const std::string& group : added) add_to_rule(rule, group);
   }
   const bool renews_all = changes_global_sets(wanted_);
   for (const Objects* all : {&wanted_.sets, &wanted_.groups})

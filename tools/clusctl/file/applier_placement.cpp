@@ -27,9 +27,12 @@ bool Applier::is_paused(const std::string& node) const {
   return GetClusterNodeState(open_node(cluster_, node).node()) == ClusterNodePaused;
 }
 
-// A paused node takes no group and starts nothing. retire_nodes() pauses it again.
+// Resumes a paused node, so that it takes groups and starts resources; retire_nodes() pauses the node again. A real
+// node stays paused, because its maintenance may be under way.
 void Applier::resume(const std::string& node) {
-  if (is_paused(node)) check(ResumeClusterNode(open_node(cluster_, node).node()));
+  if (present_.is_real || !is_paused(node)) return;
+  check(ResumeClusterNode(open_node(cluster_, node).node()));
+  resumed_.push_back(node);
 }
 
 // Only begins the move. A group whose node stays Down remains where it is.
@@ -42,14 +45,16 @@ void Applier::move_group(const std::string& group, const std::string& node) {
   check_begun(MoveClusterGroup(opened.group(), target.node()));
 }
 
-// Begins the move of a group or shared volume to its described node, whatever its properties say.
+// Begins the move of a group or shared volume to its described node. Only in a real cluster can the group's
+// properties prevent that.
 void Applier::place_group(const Object& group, const std::string& name) {
   at(group, "node");
   const bool is_stated = group.places.contains("node") && can_run_on(wanted_, group, group.node);
   if (!is_stated && !differs(group, "node")) return;
   wait_for(name);  // a pending group refuses to move, and may be about to leave its node
   if (same_name(owner_of(open_group(cluster_, name).group()), group.node)) return;
-  if (const Object pins = pins_of(group); group.sort == Sort::Group && !pins.common.empty()) {
+  const bool may_unpin = group.sort == Sort::Group && !(present_.is_real && group.present);
+  if (const Object pins = pins_of(group); may_unpin && !pins.common.empty()) {
     Object without{Sort::Group, name};
     without.present = &pins;
     set_properties(Opened(cluster_, Sort::Group, name), without, Scope::Common);
@@ -67,7 +72,27 @@ void Applier::pin_again(const Object& group) {
 void Applier::admit(const Opened& resource, const std::string& node) {
   if (has_name(possible_owners(resource.resource()), node)) return;
   check(AddClusterResourceNode(resource.resource(), open_node(cluster_, node).node()));
-  admitted_.insert(clus::fold_case(resource.name()));
+  admitted_.emplace(clus::fold_case(resource.name()), std::pair(resource.name(), node));
+}
+
+// After a failed step, restores the rules, properties, possible owners and pauses that earlier steps have suspended.
+void Applier::restore_guards() {
+  const auto attempt = [](const auto& step) {
+    try {
+      step();
+    } catch (const Failure&) {  // already restored, or the object is gone; the step's failure is the one to report
+      return;
+    }
+  };
+  for (const auto& [rule, groups] : released_)
+    for (const std::string& group : groups) attempt([&, rule = rule] { add_to_rule(*rule, group); });
+  for (const Object* group : unpinned_) attempt([&] { pin_again(*group); });
+  for (const auto& [key, each] : admitted_)
+    attempt([&, &each = each] {
+      check(RemoveClusterResourceNode(open_resource(cluster_, each.first).resource(),
+                                      open_node(cluster_, each.second).node()));
+    });
+  for (const std::string& node : resumed_) attempt([&] { check(PauseClusterNode(open_node(cluster_, node).node())); });
 }
 
 // A resource can change only between groups on one node. Otherwise a temporary group carries it, so that neither of

@@ -149,13 +149,15 @@ def is_displaced(group, owner, down):
     """Where a group fails over, and whether it can start there, depends on the past of its cluster."""
     if "node" in group:
         return group["node"] in down
-    limits = [each.get("possibleOwners", []) for each in group.get("resources", {"": group}).values()]
-    limits.append(group.get("preferredOwners", [])[:1])  # a new cluster puts the group there
-    return owner in down or any(down.intersection(each) for each in limits)
+    limits = [set(each["possibleOwners"]) for each in group.get("resources", {"": group}).values()
+              if "possibleOwners" in each]
+    first = group.get("preferredOwners", [])[:1]  # a new cluster puts the group there
+    return bool(down.intersection([owner, *first])) or bool(limits) and set.intersection(*limits) <= down
 
 
 def waits(name, file, warnings):
-    has_rule = any(name in rule["groups"] for rule in file["affinityRules"].values())
+    has_rule = any(name in rule["groups"] and len(rule["groups"]) > 1 and rule["properties"]["Enabled"]
+                   for rule in file["affinityRules"].values())
     return has_rule and "node" not in file["groups"][name] and re.search(f'"{name}" is not online.*affinity', warnings)
 
 

@@ -46,6 +46,23 @@ class Placement(Updates):
             self.warnings()
             self.assertEqual([["B"], []], [each["needsSets"] for each in self.ctl.shown("groupset", "list")])
 
+    def test_a_timeout_leaves_rules_locks_and_pauses_in_force(self):
+        self.file["nodes"]["N1"] = {"state": "Paused"}
+        self.web["properties"] = {"LockedFromMoving": 1}
+        self.warnings()
+        self.ctl("rule", "define", "Apart", "--type", "DifferentNode", "--group", "Db,Web")
+        del self.ctl.environment["CLUSAPI_INSTANT"]
+        slow = self.ctl.folder / "slow.json"
+        slow.write_text('{"timeouts": {"offline_ms": 170000}}')
+        self.ctl.environment["CLUSAPI_CONFIG"] = str(slow)
+        self.web["node"] = "N1"
+        done = self.ctl.run("apply", self.ctl.save(self.file), "--timeout", "100")
+        self.assertEqual(2, done.returncode, done.stderr)
+        after = self.ctl.exported()
+        self.assertEqual(["Db", "Web"], after["affinityRules"]["Apart"]["groups"])
+        self.assertEqual(1, after["groups"]["Web"]["properties"]["LockedFromMoving"])
+        self.assertEqual("Paused", after["nodes"]["N1"]["state"])
+
     def test_groups_that_have_to_be_apart_swap_their_nodes_and_stay_bound(self):
         self.file["affinityRules"] = {"Apart": {"type": "DifferentNode", "groups": ["Db", "Web"]}}
         self.file["properties"] = {"ClusterEnforcedAntiaffinity": 1}
