@@ -23,10 +23,14 @@ int finish_change(const Call& call, HCLUSTER cluster, DWORD result, const std::v
   return kDone;
 }
 
-int finish_fault(const Call& call) {
+int finish_repair(const Call& call) {
   if (!call.has("--wait")) return kDone;
+  return finish_change(call, open_cluster(call.cluster).cluster(), ERROR_SUCCESS, {}, [] { return true; });
+}
+
+int finish_fault(const Call& call) {
   try {
-    return finish_change(call, open_cluster(call.cluster).cluster(), ERROR_SUCCESS, {}, [] { return true; });
+    return finish_repair(call);
   } catch (const Failure&) {
     if (cluster_without_quorum(call.cluster).empty()) throw;
     return kDone;

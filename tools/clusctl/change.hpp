@@ -17,6 +17,9 @@ int finish_change(const Call& call, HCLUSTER cluster, DWORD result, const std::v
 // With --wait, waits until all groups are stable after an injected fault. Also succeeds if quorum is lost.
 int finish_fault(const Call& call);
 
+// With --wait, waits until all groups are stable after a repair. Fails while the cluster has no quorum.
+int finish_repair(const Call& call);
+
 // Prints that a change was stored, and takes effect when the resource next comes online.
 void tell_stored();
 

@@ -30,8 +30,7 @@ int cause_fault(const Call& call, const char* operation, const Json& arguments) 
 // Ends an injected fault. With --wait, waits until the groups are stable, and fails if the cluster still has no quorum.
 int repair_fault(const Call& call, const char* operation, const Json& arguments) {
   cause_fault_at_once(call, operation, arguments);
-  if (!call.has("--wait")) return kDone;
-  return finish_change(call, open_cluster(call.cluster).cluster(), ERROR_SUCCESS, {}, [] { return true; });
+  return finish_repair(call);
 }
 
 }  // namespace

@@ -59,13 +59,13 @@ void warn_if_cluster_is_missing(const Session& session, const Call& call, const 
 
 // With --wait, waits until the groups are stable after an interface, network or disk path fault was added or cleared.
 // Does not wait for other faults, because the wait's own API calls could trigger them.
-int finish_faults(const Call& call, const std::vector<Fault>& changed) {
+int finish_faults(const Call& call, const std::vector<Fault>& changed, int (*finish)(const Call&)) {
   const auto acts_at_once = [](const Fault& fault) {
     return clus::faults::takes_down(fault.kind) || fault.step == clus::faults::Step::Path;
   };
   if (!call.has("--wait") || std::none_of(changed.begin(), changed.end(), acts_at_once)) return kDone;
   std::fflush(stdout);
-  return finish_fault(call);
+  return finish(call);
 }
 
 }  // namespace
@@ -79,7 +79,7 @@ int add_fault(const Call& call) {
   } catch (const Refusal& refused) {
     fail_to_add(call, fault, refused);
   }
-  return finish_faults(call, {fault});
+  return finish_faults(call, {fault}, finish_fault);
 }
 
 int list_faults(const Call& call) {
@@ -105,7 +105,7 @@ int clear_faults(const Call& call) {
   std::vector<Fault> meant = stored_faults(session, call);
   std::erase_if(meant, [&](const Fault& fault) { return !numbers.empty() && !clus::contains(numbers, fault.number); });
   session.request("fault clear", call.cluster, numbers.empty() ? Json{{"all", true}} : Json{{"numbers", numbers}});
-  return finish_faults(call, meant);
+  return finish_faults(call, meant, finish_repair);
 }
 
 }  // namespace clusctl

@@ -115,6 +115,7 @@ clusctl_tests(faults_test.sh
     faults_of_every_kind_are_added_listed_and_cleared
     senseless_faults_are_refused_and_not_stored
     faults_of_a_create_stand_under_its_name
+    repair_that_leaves_no_quorum_fails_its_wait
     mistyped_cluster_does_not_look_free_of_faults
     faults_need_no_quorum_and_go_with_their_cluster
     words_of_faults_are_completed

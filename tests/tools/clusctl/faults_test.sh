@@ -138,6 +138,14 @@ faults_of_a_create_stand_under_its_name() {
   does cluster create Shop --node N1
 }
 
+repair_that_leaves_no_quorum_fails_its_wait() {
+  does cluster create C1 --node N1,N2,N3
+  prints 1 fault add --type 'Physical Disk' --at path
+  does quorum cut
+  ctl fault clear 1 --wait
+  expect_code 1
+}
+
 mistyped_cluster_does_not_look_free_of_faults() {
   does cluster create Shop --node N1
   fails 'did you mean "Shop"?' fault list --cluster Shpo
