@@ -22,13 +22,16 @@ def _with_hint(message: Dict[str, Any], key: str) -> str:
     return f"{message[key]}\nHint: {message['hint']}" if "hint" in message else str(message[key])
 
 
+class _SecondResult(RuntimeError, TimeoutError):
+    """Exit status 2 after output: a critical result of `clusctl health`, or the timeout of `clusctl watch`."""
+
+
 def error_of(status: int, said: str, output: str = "") -> Exception:
     messages = [_message(line) for line in said.splitlines()]
     text = "\n".join(_with_hint(each, "text") for each in messages)
-    # Output without an error message means that the command ran, and that its exit status is a result, as with
-    # `clusctl health`. So do not read the status as a timeout or a usage error.
+    # Without an error message, the exit status is the command's result, as with `clusctl health`.
     if output.strip() and not any(each["level"] == "error" for each in messages):
-        return RuntimeError(f"{text}\n{output}".strip())
+        return (_SecondResult if status == 2 else RuntimeError)(f"{text}\n{output}".strip())
     if status == 2:
         return TimeoutError(text)
     if status == 64:

@@ -102,6 +102,7 @@ class FaultsOfFunctions(unittest.TestCase):
         self.cluster.fault(resource="Web", at="health")
         with self.assertRaisesRegex(RuntimeError, "CRITICAL"):
             self.cluster.ctl("health")
+        self.assertRaises(TimeoutError, self.cluster.ctl, "health")  # as for every exit status 2
 
     def test_block_ends_a_fault_that_waits_under_another_name(self):
         self.cluster.name = "NEXT"
