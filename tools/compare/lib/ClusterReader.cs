@@ -32,8 +32,8 @@ namespace ClusapiCompare
 
         sealed class Kind
         {
-            public int Number;   // CLUSTER_CONTROL_OBJECT
-            public int[] Lists;  // CLUSTER_ENUM
+            public int Number;   // the CLUSTER_CONTROL_OBJECT value in this kind's control codes
+            public int[] Lists;  // the CLUSTER_ENUM values that enumerate objects of this kind
             public OpenFunction Open;
             public Func<IntPtr, bool> Close;
             public ControlFunction Control;
@@ -156,7 +156,7 @@ namespace ClusapiCompare
             return Parse(Control(kind, name, readOnly), "read-only ").Concat(Parse(Control(kind, name, writable), "")).ToList();
         }
 
-        // A property is its name, one or more values, and an end mark. The first value is the stored one.
+        // Parses a property list. Each property has a name, one or more values and an end mark; only the first value is returned.
         static IEnumerable<Member> Parse(byte[] list, string access)
         {
             var reader = new BinaryReader(new MemoryStream(list));

@@ -1,4 +1,4 @@
-// A cluster that this process creates. Every change goes through the handle that CreateCluster returned, so no other
+// Creates a temporary cluster for experiments. Every change goes through the handle that CreateCluster returned, so no other
 // cluster can be changed. Windows PowerShell compiles this file, so it is C# 5.
 using System;
 using System.Collections;
@@ -40,7 +40,7 @@ namespace ClusapiCompare
         readonly Stack<IntPtr> groups = new Stack<IntPtr>();
         IntPtr cluster;
 
-        // The address is empty, or has its prefix length after a slash.
+        // Calls CreateCluster, and records the result in Creation. `address` is empty or has the form "10.0.0.5/24".
         public OwnCluster(string name, string[] nodes, int accessPoint, string address)
         {
             RequireFreeComputer();
@@ -50,7 +50,7 @@ namespace ClusapiCompare
 
         public bool Exists { get { return cluster != IntPtr.Zero; } }
 
-        // Throws on a node, even a stopped one, and in a domain, where a cluster could create accounts.
+        // Throws if this computer is a cluster node, even a stopped one, or is in a domain, where setup could create accounts.
         public static void RequireFreeComputer()
         {
             if (IsNode()) throw new InvalidOperationException("This computer is already a cluster node.");
@@ -61,7 +61,7 @@ namespace ClusapiCompare
             if (joined == JoinedToDomain) throw new InvalidOperationException("This computer is in a domain.");
         }
 
-        // Asks for another cluster on the node of this one.
+        // Tries to create a second cluster on this cluster's nodes, and destroys it if that succeeds.
         public SetupCall CreateSecond(string name)
         {
             IntPtr second;
@@ -85,7 +85,7 @@ namespace ClusapiCompare
             return groups.Peek();
         }
 
-        // A group that stays shows in the result of DestroyCluster.
+        // Destroys the groups that AddGroup created. Ignores errors, because a leftover group shows in DestroyCluster's result.
         public void RemoveGroups()
         {
             while (groups.Count > 0)
@@ -119,7 +119,7 @@ namespace ClusapiCompare
             return ClusterResourceControl(resource, IntPtr.Zero, SetPrivateProperties, list.ToArray(), (int)list.Length, IntPtr.Zero, 0, out needed);
         }
 
-        // Starts a resource, and describes how that ends.
+        // Brings a resource online and waits until it is no longer pending. Returns the call's result and the final state as text.
         public string Start(IntPtr resource, string name)
         {
             int status = OnlineClusterResource(resource);
@@ -132,7 +132,7 @@ namespace ClusapiCompare
             }
         }
 
-        // Moves a group to another node, and returns whether it has arrived.
+        // Moves a group to any other node. Returns whether its owner changed before the timeout.
         public bool Move(IntPtr group, string name)
         {
             using (var reader = new ClusterReader(null))
@@ -142,13 +142,13 @@ namespace ClusapiCompare
                 return WaitFor(() =>
                 {
                     if (!owner().Equals(before)) return true;
-                    MoveClusterGroup(group, IntPtr.Zero);  // again, because the other node may still be joining
+                    MoveClusterGroup(group, IntPtr.Zero);  // retried on each poll, because the other node may still be joining
                     return false;
                 });
             }
         }
 
-        // Lets a resource depend on any of the others, of which each may run on one node only.
+        // Gives `dependent` an "or" dependency on the named resources, and makes nodes[i] the only possible owner of names[i].
         public void SetAlternatives(IntPtr dependent, string[] names)
         {
             ClusterReader.Check(SetClusterResourceDependencyExpression(dependent, "[" + string.Join("] or [", names) + "]"));
@@ -160,7 +160,7 @@ namespace ClusapiCompare
             }
         }
 
-        // Makes an online resource the witness, and returns the result of taking it offline.
+        // Makes an online resource the quorum witness, and returns the result of then taking it offline.
         public int StopAsWitness(IntPtr resource)
         {
             const int HybridQuorum = 0x400, InvalidState = 5023;
@@ -170,7 +170,7 @@ namespace ClusapiCompare
             return status;
         }
 
-        // Stops a core resource, removes its dependencies, and describes the attempts to move and to delete it.
+        // Takes a core resource offline, then tries to clear its dependencies, move it and delete it. Returns the three results as text.
         public string TryToRemove(string name, IntPtr otherGroup)
         {
             IntPtr resource = ClusterReader.Valid(OpenClusterResource(cluster, name));
@@ -179,7 +179,7 @@ namespace ClusapiCompare
             return string.Format("dependencies: {0}, move: {1}, deletion: {2}", freed, ChangeClusterResourceGroup(resource, otherGroup), DeleteClusterResource(resource));
         }
 
-        // Returns the error of reading the cluster service's status into a buffer of this size.
+        // Queries the cluster service's status with a buffer of `size` bytes. Returns the Win32 error, or 0 on success.
         public static int QueryService(int size)
         {
             IntPtr manager = ClusterReader.Valid(OpenSCManagerW(null, null, ManagerConnect));
@@ -214,7 +214,7 @@ namespace ClusapiCompare
 
         SetupCall Create(string name, int accessPoint, string address, out IntPtr created)
         {
-            // The array of node names, followed by a CLUSTER_IP_ENTRY.
+            // Build one pinned block: the pointers to the node names, followed by a CLUSTER_IP_ENTRY (address, prefix length).
             string[] parts = address.Split('/');
             IntPtr[] texts = nodes.Concat(parts.Take(1)).Select(each => Marshal.StringToHGlobalUni(each)).ToArray();
             IntPtr[] arrays = texts.Concat(parts.Skip(1).Select(each => new IntPtr(int.Parse(each)))).ToArray();
@@ -235,7 +235,7 @@ namespace ClusapiCompare
 
         static SetupCall Destroy(IntPtr handle) { return Observe(progress => DestroyCluster(handle, progress, IntPtr.Zero, false)); }
 
-        // Makes a setup call in COM's multithreaded apartment, as Microsoft requires.
+        // Makes a setup call and records its progress callbacks. Uses a thread in COM's multithreaded apartment, as Microsoft requires.
         static SetupCall Observe(Func<Progress, int> function)
         {
             var call = new SetupCall();
