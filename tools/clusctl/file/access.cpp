@@ -39,7 +39,6 @@ void sort_accounts(Object& cluster) {
   }
 }
 
-// Other commands begin with a copy of the present lists, and change them as they like.
 void merge_access(Object& wanted, const Object& present) {
   if (wanted.domain.empty()) wanted.domain = present.domain;
   Names listed;
@@ -54,6 +53,7 @@ void merge_access(Object& wanted, const Object& present) {
     std::erase_if(wanted.*level.accounts, [&](const std::string& account) { return has_by_default(level, account); });
   }
   for (const AccessLevel& level : kAccessLevels) {
+    // Keep the lists that the file omits. A command that edits the cluster (line 0) already has complete lists.
     if (wanted.place.line == 0 || wanted.places.contains(level.key)) continue;
     for (const std::string& account : present.*level.accounts)
       if (!has_name(listed, account)) (wanted.*level.accounts).push_back(account);

@@ -1,24 +1,26 @@
 #pragma once
-// The domain of a cluster, and the accounts that it grants or denies access.
+// Handles a cluster file's DNS domain and its lists of accounts that are granted or denied access.
 #include "description.hpp"
 
 namespace clusctl::file {
 
 struct AccessLevel {
-  const char* key;   // in a file
-  const char* word;  // of the command and the test interface
+  const char* key;   // the list's key in a cluster file
+  const char* word;  // the level's name in `clusctl cluster access` and the test interface
   Names Object::*accounts;
 };
 inline constexpr AccessLevel kAccessLevels[] = {{"fullAccess", "full", &Object::full_access},
                                                 {"readAccess", "read", &Object::read_access},
                                                 {"noAccess", "none", &Object::no_access}};
 
-// Returns the name that a survey has for an account. It refuses one that the cluster does not know.
+// Returns the canonical name of an account. Throws a Mistake unless the account is well-known, a SID, or in the
+// cluster's domain.
 std::string usual_account(const Object& cluster, const std::string& written, const Place& place);
 
 void sort_accounts(Object& cluster);
 
-// Keeps the domain and the lists that a file leaves out, and spells accounts as the cluster does.
+// Copies the domain and access lists that the file (`wanted`) omits from the existing cluster (`present`). Also spells
+// accounts as the cluster does.
 void merge_access(Object& wanted, const Object& present);
 
 }  // namespace clusctl::file

@@ -1,19 +1,17 @@
 #pragma once
-// What the commands of commands.cpp do; each returns the exit status of the program. Failures are thrown.
+// The handlers of the commands that commands.cpp declares. Each returns clusctl's exit status, or throws on error.
 #include "../command.hpp"
 
 namespace clusctl::file {
 
-int export_cluster(const Call& call);  // export.cpp
-int apply_file(const Call& call);      // apply.cpp
-int print_schema(const Call& call);    // schema.cpp
+int export_cluster(const Call& call);
+int apply_file(const Call& call);
+int print_schema(const Call& call);
 
-// lists.cpp
 int list_volumes(const Call& call);
 int list_sets(const Call& call);
 int list_rules(const Call& call);
 
-// edits.cpp
 int create_type(const Call& call);
 int delete_type(const Call& call);
 int create_network(const Call& call);

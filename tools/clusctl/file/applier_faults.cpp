@@ -1,5 +1,5 @@
-// The steps of an Applier that concern stored faults. A fault that stays is lifted only if it could affect a step, and
-// comes back with its number and hits.
+// The Applier's steps for injected faults. A fault that the file keeps is suspended ("lifted") if it could affect a
+// step, and is later restored with its number and hit count.
 #include <algorithm>
 
 #include "applier.hpp"
@@ -12,7 +12,7 @@ namespace clusctl::file {
 using clus::faults::Fault;
 using FaultKind = clus::faults::Kind;
 
-// Returns whether a step may start, stop or move something of this wanted group or shared volume.
+// Returns whether applying the file may start, stop or move a resource of this group or shared volume.
 bool Applier::may_disturb(const Object& group) const {
   const auto changes = [&](const Object& each) {
     return differs(each) || &before_.container_of(*each.present) != group.present;
@@ -21,7 +21,8 @@ bool Applier::may_disturb(const Object& group) const {
   if (group.resources.size() != group.present->resources.size()) return true;
   if (group.type == kCoreType) return differs(wanted_, "witness") || differs(wanted_, "witnessOnly");
   const auto changes_sort = [](const Object& each) { return !each.present || each.present->sort != each.sort; };
-  return group.type == kStorageType &&  // a disk passes through it when it becomes a shared volume, or stops being one
+  // A disk passes through Available Storage when it becomes a shared volume or stops being one.
+  return group.type == kStorageType &&
          (wanted_.volumes.size() != present_.volumes.size() || std::ranges::any_of(wanted_.volumes, changes_sort));
 }
 
@@ -31,7 +32,7 @@ void Applier::lift_faults() {
     return !node.present || (node.present->state == kDown && node.state != kDown);
   };
   const bool disturbs_all = changes_surroundings() || std::ranges::any_of(left_over_, is_node);
-  std::set<std::pair<FaultKind, std::string>> disturbed;  // the targets of faults, with folded names
+  std::set<std::pair<FaultKind, std::string>> disturbed;  // fault targets, as kind and case-folded name
   for (const Objects* owned : {&wanted_.groups, &wanted_.volumes})
     for (const Object& group : *owned) {
       if (!disturbs_all && !may_disturb(group)) continue;
@@ -43,11 +44,11 @@ void Applier::lift_faults() {
     if (gone->sort == Sort::Resource || gone->sort == Sort::Volume)
       disturbed.emplace(FaultKind::Type, clus::fold_case(gone->type));
 
-  // Lifting a network fault brings nodes back, and groups with them.
+  // Lift network faults only if necessary, because nodes then rejoin and groups may move.
   const bool lifts_network_faults = !network_faults_stay(wanted_) || std::ranges::any_of(wanted_.nodes, joins);
   const auto is_in_the_way = [&](const Fault& fault) {
     if (clus::faults::takes_down(fault.kind)) return lifts_network_faults;
-    if (fault.kind == FaultKind::Function) return false;  // clusctl bypasses it
+    if (fault.kind == FaultKind::Function) return false;  // clusctl's own calls bypass API function faults
     if (fault.kind == FaultKind::Phase) return disturbs_all;
     return disturbed.contains({fault.kind, clus::fold_case(fault.name)});
   };
@@ -58,12 +59,13 @@ void Applier::lift_faults() {
   lifted_ = std::move(lifted);
 }
 
-// Besides the lifted faults, those are missing that the steps have deleted with their objects.
+// Injects the file's new faults, and restores those that were lifted or were deleted along with their target.
 void Applier::set_faults() {
   std::set<std::uint32_t> stored;
   for (const FaultEntry& each : beyond_.faults()) stored.insert(each.fault.number);
   for (const FaultEntry& each : wanted_.faults) {
-    if (options_.is_preflight && each.place.line == 0) continue;  // the cluster has it, and its copy has none
+    // The trial run's copy of the cluster has no faults, so skip those that do not come from the file.
+    if (options_.is_preflight && each.place.line == 0) continue;
     place_ = each.place;
     if (each.fault.number == 0 || options_.is_preflight)
       beyond_.add_fault(each.fault);
@@ -72,12 +74,12 @@ void Applier::set_faults() {
   }
 }
 
-// After a failed step, so that the next apply still finds the faults that stay.
+// Restores the lifted faults that the file keeps. Called after a failed step, so that the next apply finds them.
 void Applier::restore_lifted_faults() {
   for (const FaultEntry& each : lifted_) {
     try {
       if (fault_stays(wanted_, each.fault)) beyond_.restore_fault(each.fault);
-    } catch (const Failure&) {  // it is back already, or its object is gone; the step's failure is the one to report
+    } catch (const Failure&) {  // ignore an already restored fault or a deleted target, and report the step's error
       continue;
     }
   }

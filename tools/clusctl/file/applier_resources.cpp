@@ -1,4 +1,4 @@
-// The steps of an Applier that concern groups, resources and shared volumes.
+// The Applier's steps for groups, resources and shared volumes.
 #include <algorithm>
 #include <cstdio>
 #include <cstring>
@@ -51,7 +51,8 @@ void Applier::wait_for(const std::string& group) {
   wait_for_groups(cluster_, {group}, options_.limit, [] { return true; });
 }
 
-// An earlier step can have set the group in motion, as when it fails back to a node that has joined.
+// Makes an API call on a resource. If the resource's group is busy, as during a failback to a node that has just
+// joined, waits for the group and retries once.
 DWORD Applier::when_settled(const Handle& resource, const std::function<DWORD()>& call) {
   const DWORD result = call();
   if (result != ERROR_INVALID_STATE && result != ERROR_CLUSTER_GROUP_MOVING) return result;
@@ -71,7 +72,8 @@ void Applier::stop(const Opened& resource) {
   wait_for(group);
 }
 
-// Takes from a resource what it is not going to have, so that others can take it. Null: the resource is to go.
+// Releases the core flag, drive letter, shared volume status or folder that a resource is about to lose, so that
+// another resource can take it. `wanted` is null if the resource will be deleted.
 void Applier::loosen(const Object& old, const Object* wanted) {
   at(wanted ? *wanted : old);
   const Opened opened(cluster_, Sort::Resource, old.name);
@@ -87,7 +89,7 @@ void Applier::loosen(const Object& old, const Object* wanted) {
 }
 
 void Applier::remove_resources() {
-  std::set<std::string> leaving;  // their groups, or the cluster
+  std::set<std::string> leaving;  // names of resources that leave their group or are deleted
   std::map<const Object*, const Object*> successors;
   walk(wanted_, [&](const Object& object, const Object& container) {
     if (!object.present || (object.sort != Sort::Resource && object.sort != Sort::Volume)) return;
@@ -115,7 +117,7 @@ void Applier::remove_resources() {
   std::vector<const Object*> gone;
   std::copy_if(left_over_.begin(), left_over_.end(), std::back_inserter(gone),
                [](const Object* each) { return each->sort == Sort::Resource || each->sort == Sort::Volume; });
-  for (const Object* each : gone) {  // all at once, because each takes its time
+  for (const Object* each : gone) {  // begin all stops before waiting, so that they run in parallel
     at(*each);
     begin_stop(open_resource(cluster_, each->name));
   }
@@ -133,7 +135,7 @@ void Applier::make_group(const Object& group) {
   at(group);
   if (!group.present) {
     CLUSTER_CREATE_GROUP_INFO info{CLUSTER_CREATE_GROUP_INFO_VERSION, ClusGroupTypeUnknown};
-    const std::uint32_t type = group_type_number(group.type);  // also one that the enumeration lacks
+    const std::uint32_t type = group_type_number(group.type);  // may be outside the enum, hence memcpy
     std::memcpy(&info.groupType, &type, sizeof type);
     owned(CreateClusterGroupEx(cluster_, wide(group.name).c_str(), &info), CloseClusterGroup);
   } else if (!same_name(group.present->name, group.name)) {
@@ -144,7 +146,8 @@ void Applier::make_group(const Object& group) {
   if (group.present && differs(group, "type"))
     write_value(opened.key(KEY_ALL_ACCESS).get(), number_setting("GroupType", group_type_number(group.type)));
   at(group, "node");
-  if (!group.present) move_group(group.name, group.node);  // before it gets resources or is locked
+  // Move a new group now, before its resources or LockedFromMoving can prevent the move.
+  if (!group.present) move_group(group.name, group.node);
   if (differs(group, "preferredOwners")) {
     std::vector<Handle> nodes;
     std::vector<HNODE> handles;
@@ -156,10 +159,10 @@ void Applier::make_group(const Object& group) {
   set_all(group, group.name);
 }
 
-// Windows accepts that setting only after the dependency on the name.
+// Returns whether UseNetworkName is set, which Windows accepts only once the resource depends on a network name.
 bool Applier::uses_network_name(const Object& resource) { return number_of(resource.own, "UseNetworkName") != 0; }
 
-// An empty name of a group leaves it where it is.
+// Creates or updates a resource in `group`. If `group` is empty, an existing resource stays in its current group.
 void Applier::make_resource(const Object& resource, const std::string& group) {
   at(resource);
   if (!resource.present) {
@@ -177,7 +180,7 @@ void Applier::make_resource(const Object& resource, const std::string& group) {
     beyond_.set_core(Opened(cluster_, Sort::Resource, resource.name).ask_text(CLCTL_GET_ID), true);
 }
 
-// By ids, because a name may have the brackets of an expression.
+// Sets a resource's dependencies. The expression uses IDs, because resource names may contain brackets.
 void Applier::set_needs(const Object& resource) {
   if (resource.needs.empty() || (!differs(resource, "needs") && !untied_.contains(resource.present))) return;
   at(resource, "needs");
@@ -212,7 +215,8 @@ void Applier::make_volumes() {
     const Handle disk = open_resource(cluster_, volume.name);
     check_begun(when_settled(disk, [&] { return OnlineClusterResource(disk.resource()); }));
   }
-  for (const bool has_folder : {true, false})  // the others take the names that are left
+  // Handle volumes with an explicit folder first, so that default folder names cannot collide with theirs.
+  for (const bool has_folder : {true, false})
     for (const Object& volume : wanted_.volumes) {
       if (has_folder == volume.folder.empty()) continue;
       at(volume);
@@ -226,7 +230,7 @@ void Applier::make_volumes() {
     }
 }
 
-// Returns whether the description changes something outside the groups that a start can depend on.
+// Returns whether the file changes faults, nodes, networks or resource types, which can affect any resource's start.
 bool Applier::changes_surroundings() const {
   bool found = differs(wanted_, "faults");
   for (const Objects* some : {&wanted_.nodes, &wanted_.networks, &wanted_.types})
@@ -235,7 +239,8 @@ bool Applier::changes_surroundings() const {
   return found;
 }
 
-// A failure that no change of a file can concern is left alone: a test may have caused it.
+// Returns whether the group has a failed resource that the file's changes might repair. Other failed resources are left
+// alone, because a test may have failed them on purpose.
 bool Applier::may_be_mended(const Object& group) const {
   const auto resources = resources_in(group);
   if (!is_of_file() || std::none_of(resources.begin(), resources.end(), was_failed)) return false;
@@ -252,7 +257,7 @@ bool Applier::is_touched(const Object& group) const {
          std::any_of(group.resources.begin(), group.resources.end(), changes);
 }
 
-// A resource that does not come online is no mistake of the file.
+// Begins to bring a group or shared volume to its described state. A refused start only produces a warning.
 void Applier::start(const Object& group) {
   const auto resources = resources_in(group);
   const auto warn_unless_begun = [&](DWORD result) {
@@ -279,27 +284,30 @@ void Applier::start(const Object& group) {
     if (each.offline || is_for_other_node(wanted_, group, each)) continue;
     const Handle resource = open_resource(cluster_, each.name);
     const DWORD result = OnlineClusterResource(resource.resource());
-    if (result != ERROR_NETWORK_NOT_AVAILABLE) warn_unless_begun(result);  // else it is for another subnet
+    // ERROR_NETWORK_NOT_AVAILABLE is expected for an address of another subnet.
+    if (result != ERROR_NETWORK_NOT_AVAILABLE) warn_unless_begun(result);
   }
 }
 
-// A start takes along every alternative that is needed, and one that is refused stores nothing.
+// Corrects the persistent states after start(): starting a resource also starts the alternatives of its "or"
+// dependencies, which may be meant to stay offline, and a refused start does not set PersistentState.
 void Applier::finish_states(const Object& group) {
-  const auto store_wish = [](const Opened& opened) {
+  const auto persist_online = [](const Opened& opened) {
     if (!is_to_be_online(opened)) write_value(opened.key(KEY_ALL_ACCESS).get(), number_setting("PersistentState", 1));
   };
   for (const Object& each : resources_in(group)) {
     at(each, "offline");
     const Opened opened(cluster_, Sort::Resource, each.name);
     if (!each.offline)
-      store_wish(opened);
+      persist_online(opened);
     else if (is_to_be_online(opened) || !is_offline(opened))
       check_begun(OfflineClusterResource(opened.resource()));
   }
-  if (group.sort == Sort::Group && !group.offline) store_wish(Opened(cluster_, Sort::Group, group.name));
+  if (group.sort == Sort::Group && !group.offline) persist_online(Opened(cluster_, Sort::Group, group.name));
 }
 
-// Each step is begun for all groups before any is waited for.
+// Moves the affected groups to their nodes, and starts or stops their resources. Each phase begins for all groups
+// before waiting for any.
 void Applier::set_states() {
   const Progress progress("Placing and starting the groups");
   const auto has_providers = [](const Object& each) {
@@ -329,7 +337,8 @@ void Applier::set_states() {
   for_all([&](const Object& group, const std::string&) { start(group); });
   for_all([&](const Object& group, const std::string&) { finish_states(group); });
   for (const auto& [group, name] : touched) {
-    for (const Object& each : resources_in(*group))  // apply warns of the old failures in all groups
+    // Skip resources that had failed before this run, because warn_of_old_failures() reports them.
+    for (const Object& each : resources_in(*group))
       if (!each.offline && !(is_of_file() && was_failed(each))) warn_if_resource_failed(cluster_, each);
     if (is_of_file() && !group->offline) warn_if_waiting(cluster_, *group);
   }

@@ -1,4 +1,4 @@
-// clusctl apply
+// Implements `clusctl apply`, which creates or updates a cluster from a cluster file.
 #include <cstdio>
 #include <exception>
 #include <optional>
@@ -34,7 +34,7 @@ std::string place_in_words(const std::string& file, std::size_t line, const std:
          (key.empty() ? "" : ": " + key);
 }
 
-// Runs a step, and tells its mistake as the configuration does.
+// Runs `step`, and converts a Mistake into a Failure that names the file, line and key.
 template <class Step>
 void with_file(const std::string& path, const char* hint, Step step) {
   try {
@@ -63,7 +63,7 @@ Object load(const std::string& path, const std::string& name) {
   return file;
 }
 
-// Returns nothing if there is none. The name of a node does not count.
+// Opens the cluster with this name, or returns nullopt if none exists. A node's name does not match.
 std::optional<Handle> find_cluster(const std::string& name) {
   Failure failed{};
   auto cluster = try_open_cluster(name, &failed);
@@ -91,7 +91,7 @@ void update(const Object& wanted, ApplyOptions options) {
   describe_computers(wanted);
 }
 
-// A cluster that cannot be completed is taken back, unless it only takes its time.
+// Creates the cluster that a file describes. An error rolls the cluster back, but a timeout leaves it in place.
 void create(Object file, ApplyOptions options, bool has_windows_defaults = false) {
   if (file.nodes.empty() && has_windows_defaults)
     advise("--windows-defaults has no effect, because the file has no nodes.");
@@ -105,7 +105,7 @@ void create(Object file, ApplyOptions options, bool has_windows_defaults = false
     try {
       Session().request("cluster discard", file.name);
       if (keeps_account) Session().request("computer account", {}, {{"name", file.name}, {"disabled", true}});
-    } catch (const Failure&) {  // it has a quorum
+    } catch (const Failure&) {  // "cluster discard" refuses a cluster that has quorum
       const FromAnywhere anywhere;
       DestroyCluster(cluster.cluster(), nullptr, nullptr, keeps_account ? FALSE : TRUE);
     }
@@ -126,7 +126,7 @@ void create(Object file, ApplyOptions options, bool has_windows_defaults = false
   }
 }
 
-// The copy has the ids of the cluster, so the merged description holds for it, too.
+// Tries the changes on a temporary copy of the cluster. The copy has the same object IDs, so `wanted` is valid for it.
 void preflight_changes(const Object& wanted) {
   const Preflight preflight(wanted.name);
   preflight.require_in_effect();
@@ -139,8 +139,8 @@ void preflight_create(const Object& file) {
   create(file, {.is_preflight = true});
 }
 
-// A large cluster is built in memory and published whole, which needs no preflight and a few commits. A small one
-// gains little, and might cost more to copy the state. Returns false if nothing was done.
+// Builds a large new cluster in memory and publishes it at the end, which saves the trial run and most commits. A small
+// cluster might not repay the cost of copying the state. Returns false if the caller must still create the cluster.
 bool create_in_memory(const Object& file, ApplyOptions options, bool has_windows_defaults) {
   constexpr std::size_t kFewestObjects = 100;
   std::size_t objects = 0;
@@ -168,8 +168,10 @@ bool create_in_memory(const Object& file, ApplyOptions options, bool has_windows
   return true;
 }
 
-// `wanted` is the merged `file`, or a copy of it for a new cluster. A file can end without quorum, and then nothing runs.
+// Warns about resources that are still failed, and groups that are not on the node that the file names. `wanted` is
+// `file` after merge(), or equals `file` for a new cluster.
 void warn_of_deviations(const Object& file, const Object& wanted) {
+  // Opening fails if the file has left the cluster without quorum.
   const auto cluster = file.nodes.empty() ? std::nullopt : try_open_cluster(file.name);
   if (!cluster) return;
   warn_of_old_failures(cluster->cluster(), wanted);
@@ -241,12 +243,12 @@ int apply_file(const Call& call) {
   return kDone;
 }
 
-// Nobody else knows the folder yet, so its many small changes are made in memory.
 void apply_in_new_folder(const std::string& path, const std::string& name, bool has_windows_defaults) {
+  // No other program uses the new state folder yet, so buffer the many small changes in memory.
   std::optional<Session> buffering(std::in_place);
   try {
     buffering->request("store buffer");
-  } catch (const Refusal&) {  // the hosts of resource DLLs share the folder
+  } catch (const Refusal&) {  // buffering is refused if resource DLL hosts already use the folder
     buffering.reset();
   }
   with_file(path, "", [&] {

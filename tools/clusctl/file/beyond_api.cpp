@@ -55,7 +55,7 @@ void BeyondApi::read_access(Object& cluster) const {
     for (const AccessLevel& level : kAccessLevels)
       if (entry.at("level") == level.word && entry.at("default") == false)
         (cluster.*level.accounts).push_back(entry.at("account"));
-  // An account that is blocked may have a grant as well, which then has no effect.
+  // A denied account may also have a grant. The denial wins, so drop the grant.
   for (Names* granted : {&cluster.full_access, &cluster.read_access})
     std::erase_if(*granted, [&](const std::string& account) { return has_name(cluster.no_access, account); });
   sort_accounts(cluster);
@@ -81,7 +81,8 @@ void BeyondApi::restore_fault(const clus::faults::Fault& fault) const {
   session_.request("fault add", name_, arguments);
 }
 
-// A node that is stopped gives up its vote. Where it cannot, the others have had their quorum by force.
+// Stops a node gracefully, which hands over its vote. If the other nodes would lack a majority, fails the node instead,
+// and forces quorum if it is lost.
 void BeyondApi::stop_node(const std::string& node) const {
   try {
     session_.request("node down", name_, {{"node", node}, {"graceful", true}});

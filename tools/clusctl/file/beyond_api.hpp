@@ -1,6 +1,6 @@
 #pragma once
-// What no function of the API reads or changes, or only in many calls. These use the test interface, and so are only for
-// clusters of this library. Failures are thrown.
+// Reads and changes what the Cluster API cannot, or could only with many calls. Uses our library's test interface, so
+// it does not work on Windows clusters. Errors are thrown.
 #include <cstdint>
 #include <map>
 #include <string>
@@ -12,10 +12,10 @@
 
 namespace clusctl::file {
 
-// A group or a resource, as the operation `group settings` reports it.
+// The settings of a group or resource, from the test interface's "group settings" operation.
 struct Reported {
   std::string name, id;
-  Settings common, own;  // what is missing has its default
+  Settings common, own;  // common and private properties; omitted writable ones have their defaults
   Names owners;
 };
 
@@ -37,18 +37,21 @@ class BeyondApi {
 
   bool is_real() const;
   FaultEntries faults() const;
-  Names resiliency() const;                             // the settings of quarantine and isolation that are stored
-  std::map<std::string, ReportedGroup> groups() const;  // by name; only those that have nothing more to report
-  void read_access(Object& cluster) const;              // without the default entries
+  Names resiliency() const;  // Returns the names of the quarantine and isolation properties that have been set.
+  // Returns the groups by name, except those with extra registry keys, group dependencies or resources run by a DLL.
+  std::map<std::string, ReportedGroup> groups() const;
+  void read_access(Object& cluster) const;  // Reads the access lists into `cluster`, without the default entries.
 
   void set_access(const Object& cluster) const;
-  void clear_faults(const FaultEntries& some) const;  // of those that faults() has returned
+  // Removes injected faults, identified by the numbers that faults() returned.
+  void clear_faults(const FaultEntries& some) const;
   void add_fault(const clus::faults::Fault& fault) const;
-  void restore_fault(const clus::faults::Fault& fault) const;  // a cleared one, with its number and hits
+  // Injects a cleared fault again, with its former number and hit count.
+  void restore_fault(const clus::faults::Fault& fault) const;
   void set_down(const std::string& node, bool is_down) const;
   void set_core(const std::string& resource_id, bool is_core) const;
 
-  // Gives the cluster the networks and the interfaces of the description.
+  // Replaces the simulated cluster's networks and interfaces with those in `cluster`.
   void declare_networks(const Object& cluster) const;
 
  private:

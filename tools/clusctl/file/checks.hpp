@@ -1,16 +1,17 @@
 #pragma once
-// Checks that the parts of a description fit together. The rules of clusters are left to the library, which is asked in
-// a preflight.
+// Checks that a cluster file is consistent in itself. The library enforces the remaining cluster rules during the trial
+// run (see preflight.hpp).
 #include "description.hpp"
 
 namespace clusctl::file {
 
 bool has_disk_id(const Object& disk);
 
-// Gives each name that refers to an object the spelling of that object. Throws the first Mistake.
+// Checks that names are valid and unique and that references resolve, and spells each reference like its target. Throws
+// a Mistake for the first error.
 void check_references(Object& cluster);
 
-// Does the same and more for a file, and fills in its plain defaults.
+// Validates a parsed cluster file, including references, quorum and properties. Also calls fill_plain_defaults().
 void check_file(Object& cluster);
 
 }  // namespace clusctl::file

@@ -1,5 +1,5 @@
 #pragma once
-// What the rest of clusctl uses of cluster files.
+// The entry points through which the rest of clusctl uses cluster files.
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -8,13 +8,14 @@
 
 namespace clusctl::file {
 
-// Adds the commands of this folder, each behind the others that begin with its word.
+// Adds this folder's commands to `all`, each after the commands that have the same first word.
 void add_commands(std::vector<Command>& all);
 
-// Makes the cluster of a file in a state folder that is new, and prints only warnings. An empty name: that of the file.
+// Creates a file's cluster in a new state folder, without listing the changes. A non-empty `name` overrides the cluster
+// name in the file.
 void apply_in_new_folder(const std::string& path, const std::string& name, bool has_windows_defaults);
 
-// Returns the CLUSGROUP_TYPE of the option --type. Throws WrongUsage.
+// Returns the CLUSGROUP_TYPE that the --type option names. Throws WrongUsage if the type is invalid.
 std::uint32_t group_type_asked_for(const Call& call);
 Option group_type_option();
 

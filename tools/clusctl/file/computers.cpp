@@ -18,7 +18,7 @@ namespace {
 
 using clus::model::name_key;
 
-// Returns the replies of `computer list` by folded name.
+// Returns the simulated computers that have stored settings, as entries of "computer list" indexed by name_key().
 std::map<std::string, Json> described_computers() {
   std::map<std::string, Json> all;
   if (!has_test_interface()) return all;
@@ -26,14 +26,15 @@ std::map<std::string, Json> described_computers() {
     for (const Json& each : Session().request("computer list", {}, {{"described", true}}))
       all.emplace(name_key(each.at("name").get<std::string>()), each);
   } catch (const Refusal& refused) {
-    if (refused.code != ERROR_INVALID_FUNCTION) throw;  // library 0.2.0 has no computers
+    if (refused.code != ERROR_INVALID_FUNCTION) throw;  // library version 0.2.0 lacks this operation
   }
   return all;
 }
 
-// A node's version can be that of a release which cannot be chosen by name.
+// Converts an entry of the "computer list" reply into an Object.
 Object computer_in(const Json& listed) {
   Json description = listed.at("description");
+  // A node may run a release that users cannot select by name, which read_object() would reject.
   if (!clus::find_release(description.value("release", ""))) description.erase("release");
   Object computer = read_object(Sort::Computer, description.dump());
   computer.name = listed.at("name");
@@ -61,7 +62,7 @@ std::set<std::string> keys_of_nodes(const Object& file) {
   return keys;
 }
 
-// Gives a member a value, unless the file has given it another one.
+// Sets a member of `object` to the value that `computer` implies. Throws a Mistake if the file gives a different value.
 void imply(Object& object, const char* key, std::string Object::*member, const std::string& value,
            const Object& computer) {
   if (value.empty()) return;
@@ -100,7 +101,8 @@ void connect_node(Object& file, Object& node, const Object& computer) {
   }
 }
 
-// `wired` has the nodes whose computers have adapters. The others are on every network.
+// Fills in the node lists that networks omit. Nodes in `wired`, whose computers list adapters, are only on the networks
+// where they have an interface. Other nodes are on every network.
 void list_nodes_of_networks(Object& file, const std::set<std::string>& wired) {
   for (Object& network : file.networks) {
     if (wired.empty() || !network.on_nodes.empty()) continue;
@@ -110,7 +112,7 @@ void list_nodes_of_networks(Object& file, const std::set<std::string>& wired) {
   }
 }
 
-// Without an account, the computers of a cluster can be in several domains.
+// Returns whether all nodes must be in one domain, which is the case if the cluster's name has a computer account.
 bool needs_one_domain(const Object& cluster) {
   const auto is_core_name = [](const Object& each) { return each.core && clus::model::is_name_type(each.type); };
   const auto has_core_name = [&](const Object& group) { return std::ranges::any_of(group.resources, is_core_name); };
@@ -118,7 +120,8 @@ bool needs_one_domain(const Object& cluster) {
          std::ranges::any_of(cluster.groups, has_core_name);
 }
 
-// Returns the descriptions that nodes go by, by folded name. A stored one yields to the file once its computer is a node.
+// Returns the file's computers and the other stored computers, indexed by name_key(). If a stored computer is already a
+// node, omits the settings that could contradict the file.
 std::map<std::string, Object> descriptions_for(const Object& file) {
   std::map<std::string, Object> all;
   for (const Object& each : file.computers) {
@@ -139,7 +142,8 @@ std::map<std::string, Object> descriptions_for(const Object& file) {
   return all;
 }
 
-// No file of 0.3.0 has these keys, so their absence says nothing.
+// Keeps a computer's stored processors, memoryMb and features if the file omits them, because files written for version
+// 0.3.0 lack these keys.
 void keep_later_keys(Object& file) {
   if (file.computers.empty()) return;
   const auto described = described_computers();
@@ -183,7 +187,8 @@ std::set<std::string> folded_set(const Names& names) {
   return folded;
 }
 
-// A prestaged account that a cluster has taken stays with it.
+// Returns the changes that the file makes to computer accounts and to the right to create them. A prestaged account
+// that a cluster already uses is left alone.
 std::vector<AccountChange> changes_to_accounts(const Session& session, const Object& file) {
   std::vector<AccountChange> changes;
   const auto add_missing = [&](const char* key, const Names& wanted, const Names& present, bool is_disabled) {
@@ -297,7 +302,7 @@ bool is_prestaged(const std::string& name) try {
     if (each.at("name").get<std::string>() == clus::model::netbios_name(name)) return each.at("state") == "Disabled";
   return false;
 } catch (const Refusal&) {
-  return false;  // older libraries have no such accounts
+  return false;  // older library versions have no prestaged accounts
 }
 
 void prestage_own_account(const Object& file) {
@@ -315,7 +320,7 @@ void survey_computers(Object& cluster) {
     Object computer = computer_in(found->second);
     const Json& listed = found->second;
     if (listed.at("membership") != "Node" || listed.at("cluster") != cluster.name) continue;
-    computer.power.clear();  // the node tells it
+    computer.power.clear();  // a file states a node's power through "state" and "service"
     const bool is_outside = !cluster.domain.empty() && !clus::same_folded(computer.domain, cluster.domain);
     if (is_outside && needs_one_domain(cluster)) computer.domain.clear();
     cluster.computers.push_back(std::move(computer));

@@ -24,7 +24,7 @@ namespace {
 
 namespace model = clus::model;
 
-// Calls `visit` with each text of the object that has a default, and with that default.
+// Calls `visit(member, default)` for a resource type's DLL and display name, a group's type, or the quorum folder.
 template <class Visit>
 void each_plain_default(Object& object, Visit visit) {
   if (object.sort == Sort::Type) {
@@ -55,7 +55,8 @@ void drop_keys_on_the_way(Keys& keys) {
   }
 }
 
-// An address that does not change stays on its network.
+// Returns the Network and the SubnetMask or PrefixLength that follow from a resource's Address. An unchanged address
+// stays on its current network.
 std::vector<Setting> implied_by_address(const Object& cluster, const Object& resource) {
   const auto address = clus::parse_ip(text_of(resource.own, "Address"));
   if (!address) return {};
@@ -103,7 +104,7 @@ void drop_implied_properties(const Object& cluster, Object& object) {
   }
 }
 
-// Puts them in the order of the nodes. A list of all nodes is no list.
+// Sorts node names into the cluster's node order. Clears a list of all nodes, because an empty list means all.
 void normalize_nodes(const Object& cluster, Names& names) {
   if (names.empty()) return;
   Names ordered;
@@ -112,8 +113,10 @@ void normalize_nodes(const Object& cluster, Names& names) {
   names = ordered.size() == cluster.nodes.size() ? Names() : ordered;
 }
 
-// What needs a resource that is offline is offline, too. The library refuses chains of more than a hundred.
+// Marks each resource offline that has a dependency on only offline resources. A non-empty group is then offline
+// exactly if all its resources are.
 void spread_offline(Object& group) {
+  // The library refuses longer dependency chains.
   constexpr int kLongestChain = 100;
   std::set<std::string> offline;
   const auto is_offline = [&](const std::string& name) { return offline.contains(name); };
@@ -129,7 +132,8 @@ void spread_offline(Object& group) {
   if (!group.resources.empty()) group.offline = offline.size() == group.resources.size();
 }
 
-// The addresses of a network are left out if they are those that its interfaces would get in an empty state folder.
+// Clears the default adapter names of a network's interfaces. Also clears their addresses, if all equal those that
+// `apply` would assign in an empty state folder.
 void condense_interfaces(Object& cluster, std::size_t index) {
   const Object& network = cluster.networks[index];
   const model::Subnet subnet = *parse_subnet(network.subnet);
@@ -181,7 +185,7 @@ void fill_implied_properties(Object& cluster) {
   fill_implied_versions(cluster);
   walk(cluster, [&](Object& object, Object&) {
     if (object.place.line == 0) return;
-    // An object that was created outside strict mode stays as it is.
+    // Strict mode gives a new address EnableNetBIOS = 0. Do not add that to an existing resource that lacks it.
     const auto was_created_without = [&](const std::string& name) {
       return object.present && !setting_in(object.present->own, name) && setting_in(initial_settings(object), name);
     };

@@ -1,25 +1,26 @@
 #pragma once
-// What holds where a file says nothing. Reading a file fills it in, and writing one takes it out again.
+// The defaults for what a cluster file omits. `apply` fills them in, and `export` removes them.
 #include "description.hpp"
 
 namespace clusctl::file {
 
-// Fills in what depends on nothing but the object.
+// Fills in simple defaults, such as a resource type's DLL, a group's type and a node's version.
 void fill_plain_defaults(Object& cluster);
 
-// Fills in the properties that follow from other objects, for the objects that come from a file.
+// Fills in derived properties of the file's objects, such as an IP address's Network and SubnetMask.
 void fill_implied_properties(Object& cluster);
 
-// Gives one form to what can be said in several ways.
+// Makes equivalent descriptions compare equal: sorts unordered name lists, and propagates `offline` to dependents.
 void normalize(Object& cluster);
 
-// Takes out all that the three above would fill in.
+// Removes the values that `apply` would fill in as defaults, to keep an exported file short.
 void condense(Object& cluster);
 
 Object default_network();
 std::string default_adapter(std::size_t network);
 
-// Of a group or a shared volume.
+// Returns the default owner of a group or shared volume: the first node that can run it. Nodes that are up take
+// precedence, and then preferred owners.
 std::string default_node(const Object& cluster, const Object& group);
 
 }  // namespace clusctl::file

@@ -1,5 +1,6 @@
 #pragma once
-// A cluster in memory, as a file says it or as a survey has found it. format.cpp says which members each sort has.
+// A "description" is a cluster's configuration as a tree of Objects, read from a cluster file or, by survey(), from a
+// running cluster. format.cpp lists the members that each Sort of object uses.
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -33,7 +34,7 @@ enum class Sort {
 
 const char* noun_of(Sort sort);
 
-// Where something stands in the file. Line 0: it is not from a file.
+// A location in the cluster file, for error messages. Line 0 means that the item does not come from a file.
 struct Place {
   std::size_t line = 0;
   std::string path{};
@@ -41,11 +42,11 @@ struct Place {
   Place member(std::string_view key, std::size_t its_line) const;
 };
 
-// What is thrown for a mistake of a file.
+// The exception for an error in a cluster file, with the error's line and key path.
 using Mistake = clus::config::JsonFault;
 [[noreturn]] void refuse(const Place& place, std::string what);
 
-// A property, or a value of the registry, with the type and the bytes that it has there.
+// A property or registry value, with its REG_* type and raw bytes.
 struct Setting {
   std::string name;
   std::uint32_t type = 0;
@@ -54,7 +55,7 @@ struct Setting {
 
   bool operator==(const Setting& other) const { return type == other.type && data == other.data; }
 };
-using Settings = std::map<std::string, Setting>;  // by folded names
+using Settings = std::map<std::string, Setting>;  // indexed by case-folded name
 
 const Setting* setting_in(const Settings& settings, std::string_view name);
 void put(Settings& settings, Setting setting);
@@ -66,7 +67,7 @@ struct Key {
 
   bool operator==(const Key& other) const { return values == other.values; }
 };
-using Keys = std::map<std::string, Key>;  // by folded paths, so a key comes before its subkeys
+using Keys = std::map<std::string, Key>;  // indexed by case-folded path, so a key precedes its subkeys
 
 struct FaultEntry {
   clus::faults::Fault fault;
@@ -77,22 +78,23 @@ struct FaultEntry {
 using FaultEntries = std::vector<FaultEntry>;
 
 using Names = std::vector<std::string>;
-using Needs = std::vector<Names>;  // one resource of each part
+using Needs = std::vector<Names>;  // resource dependencies: an AND of OR lists
 
 struct Object;
 using Objects = std::vector<Object>;
 
 struct Object {
   Sort sort = Sort::Cluster;
-  std::string name{};  // of an interface: that of its network
+  std::string name{};  // an interface is named after its network
 
   Place place{};
-  std::map<std::string_view, Place> places{};  // of the members that the file has
-  std::string id{};                            // as a survey has found it
-  bool is_real = false;                        // the same, of a cluster
-  bool has_release = false;                    // the same: it was created with a configured release
-  bool is_failed = false;                      // the same, of a resource
-  const Object* present = nullptr;             // the same object in the cluster; null: it is new
+  std::map<std::string_view, Place> places{};  // the location of each key that the file gives for this object
+  std::string id{};                            // the existing object's ID, set by survey()
+  bool is_real = false;                        // whether the cluster runs on real machines instead of being simulated
+  bool has_release = false;  // whether the simulated cluster was created with a configured Windows Server release
+  bool is_failed = false;    // whether the resource was Failed when survey() read it
+  // The existing object that merge() matched to this one, or null if this object is new.
+  const Object* present = nullptr;
 
   std::string type{}, node{}, state{}, version{}, subnet{}, address{}, adapter{}, dll{}, display_name{}, drive{};
   std::string folder{}, witness{}, lower_priority_node{};
@@ -111,7 +113,7 @@ struct Object {
   FaultEntries faults{};
   Objects nodes{}, interfaces{}, networks{}, types{}, groups{}, resources{}, volumes{}, sets{}, rules{};
 
-  // See computers.hpp.
+  // The remaining members describe simulated computers, their adapters and computer accounts (see computers.hpp).
   std::string release{}, feature{}, power{}, gateway{};
   bool dhcp = false;
   std::uint32_t processors = 0, memory_mb = 0;
@@ -119,7 +121,7 @@ struct Object {
   std::string account_creation{};
   Objects computers{}, adapters{};
 
-  // Returns the place of a member, or that of the object if the file does not have the member.
+  // Returns the location of `key` in the file, or the object's own location if the file omits the key.
   const Place& place_of(std::string_view key) const;
 };
 
@@ -127,21 +129,22 @@ inline constexpr char kCoreType[] = "CoreCluster", kStorageType[] = "AvailableSt
 inline constexpr char kPaused[] = "Paused", kDown[] = "Down";
 inline constexpr char kOff[] = "Off", kStopped[] = "Stopped", kStarted[] = "Started";
 
-// Visits an object and all that it contains, each with its container. That of the first is itself.
+// Visits an object and its descendants, each with its parent. The root is passed as its own parent.
 void walk(Object& object, const std::function<void(Object&, Object& container)>& visit);
 void walk(const Object& object, const std::function<void(const Object&, const Object& container)>& visit);
 
-// These search one after the other, and return null if there is none.
+// Linear searches by name or group type. Both return null if nothing matches.
 const Object* named(const Objects& objects, std::string_view name);
 const Object* group_of_type(const Object& cluster, std::string_view type);
 
-// A shared volume is the one resource of its group.
+// Returns a group's resources. For a shared volume, returns the volume itself.
 std::span<const Object> resources_in(const Object& group);
 
 bool has_name(const Names& names, std::string_view name);
 void sort_by_name(Objects& objects);
 
-// Finds the objects of a cluster by name, as long as none comes or goes. Shared volumes count as resources.
+// Finds a cluster's objects by name; shared volumes count as resources. Adding or removing objects invalidates the
+// index.
 class Index {
  public:
   explicit Index(const Object& cluster);

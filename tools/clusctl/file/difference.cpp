@@ -32,7 +32,7 @@ bool differs_in(const Field& field, const Object& wanted, const Object& present)
   return !clus::same_folded(names_of(wanted), names_of(present));
 }
 
-// Calls `visit` with the entries of two maps that have the same key and differ. One of them may be null.
+// Calls `visit(wanted entry, present entry)` for each key at which the two maps differ. A missing entry is null.
 template <class Map, class Visit>
 void each_differing(const Map& wanted, const Map& present, Visit visit) {
   for (const auto& [folded, entry] : wanted) {
@@ -70,13 +70,13 @@ void compare_field(const Field& field, const Object& wanted, const Object& prese
 void compare_faults(const FaultEntries& wanted, const FaultEntries& present, std::vector<Change>& changes) {
   if (wanted == present) return;
   const std::size_t before = changes.size();
-  const auto tell_missing = [&](Action action, const FaultEntries& these, const FaultEntries& others) {
+  const auto add_missing = [&](Action action, const FaultEntries& these, const FaultEntries& others) {
     for (const FaultEntry& each : these)
       if (std::find(others.begin(), others.end(), each) == others.end())
         changes.push_back({action, "fault", each.fault.name, in_one_line(json_of(each))});
   };
-  tell_missing(Action::Remove, present, wanted);
-  tell_missing(Action::Add, wanted, present);
+  add_missing(Action::Remove, present, wanted);
+  add_missing(Action::Add, wanted, present);
   const auto is_renumbered = [&](const FaultEntry& each) {
     return each.fault.number == 0 && std::ranges::count(present, each) != 0;
   };

@@ -1,5 +1,5 @@
 #pragma once
-// What differs between the cluster that is wanted and the one that is there.
+// Compares a cluster's desired configuration with its current one.
 #include "description.hpp"
 
 namespace clusctl::file {
@@ -9,11 +9,14 @@ struct Change {
   std::string kind, name, detail;
 };
 
-// These take the objects of a merged description. Names are compared without regard to case.
+// Returns whether the file key `key` has a different value in a merged object than in the existing one
+// (`object.present`). References to other objects are compared case-insensitively.
 bool differs(const Object& object, std::string_view key);
-bool differs(const Object& object);  // in anything but what it contains; one that is new does
+// Returns whether a merged object is new or differs from the existing one, ignoring child objects.
+bool differs(const Object& object);
 
-// Takes a merged description, or one of a cluster that is not there. Values of secrets are left out.
+// Lists the changes that applying `wanted` makes, with secret values hidden. `wanted` must have been through merge(),
+// unless the cluster is new.
 std::vector<Change> changes_to(const Object& wanted);
 
 }  // namespace clusctl::file

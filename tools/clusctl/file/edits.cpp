@@ -1,5 +1,5 @@
-// Commands for single things that a file can say. Where no function of the API does it, the command changes the
-// description of the cluster and applies that.
+// Commands that each change one item of a cluster file, such as a network or an affinity rule. Most of them read the
+// cluster's configuration, edit it and apply the result. The others call the Cluster API directly.
 #include <algorithm>
 #include <utility>
 
@@ -31,7 +31,7 @@ int as_command(Step step) {
   }
 }
 
-// `change` takes the description and the handle of the cluster.
+// Reads the cluster's configuration, lets `change(configuration, cluster handle)` edit it, and applies the result.
 template <class Change>
 int edit(const Call& call, Change change) {
   if (!has_test_interface())
@@ -47,7 +47,7 @@ int edit(const Call& call, Change change) {
   });
 }
 
-// Fails as other commands do when there is none. Also finds an object by its id.
+// Returns the object in `wanted` that the user named, or throws. Except for sets and rules, `word` may be an ID.
 Object& object_named(Object& wanted, HCLUSTER cluster, Sort sort, const std::string& word) {
   const bool has_handle = sort != Sort::Set && sort != Sort::Rule;
   const std::string name = has_handle ? Opened(cluster, sort, word).ask_text(CLCTL_GET_NAME) : word;
@@ -144,9 +144,10 @@ int delete_network(const Call& call) {
 
 int set_address(const Call& call) {
   return edit(call, [&](Object& wanted, HCLUSTER cluster) {
-    const Settings told = Opened(cluster, Sort::Interface, call.word(0)).properties(CLCTL_GET_RO_COMMON_PROPERTIES);
-    for (Object& link : object_named(wanted, cluster, Sort::Node, text_of(told, "Node")).interfaces) {
-      if (link.name != text_of(told, "Network")) continue;
+    const Settings properties =
+        Opened(cluster, Sort::Interface, call.word(0)).properties(CLCTL_GET_RO_COMMON_PROPERTIES);
+    for (Object& link : object_named(wanted, cluster, Sort::Node, text_of(properties, "Node")).interfaces) {
+      if (link.name != text_of(properties, "Network")) continue;
       link.address = canonical_text(Sort::Interface, "address", call.word(1));
       if (call.has("--adapter")) link.adapter = call.text("--adapter");
     }
@@ -167,7 +168,7 @@ int set_access(const Call& call) {
     const std::string written = call.word(0);
     const auto account =
         same_name(word, "default") && written.find('\\') != std::string::npos
-            ? clus::account_name(written, wanted.domain).value_or(written)  // maybe of an earlier domain
+            ? clus::account_name(written, wanted.domain).value_or(written)  // may be from a former domain
             : usual_account(wanted, written, {});
     for (const AccessLevel& level : kAccessLevels) {
       std::erase_if(wanted.*level.accounts, [&](const std::string& each) { return same_name(each, account); });

@@ -1,4 +1,4 @@
-// clusctl export
+// Implements `clusctl export`, which writes a cluster's configuration as a cluster file.
 #include <cstdio>
 #include <set>
 #include <utility>
@@ -40,7 +40,8 @@ void drop_secrets(Object& cluster, Names& losses) {
   });
 }
 
-// Clusters on Windows have these things, and the library would refuse them.
+// Repairs what Windows allows but `apply` would refuse, and records each case in `losses`: reserved or duplicate drive
+// letters, disks without an ID, and addresses on unknown networks.
 void drop_what_cannot_be_rebuilt(Object& cluster, Names& losses) {
   std::set<std::string> letters;
   walk(cluster, [&](Object& object, Object&) {
@@ -58,7 +59,7 @@ void drop_what_cannot_be_rebuilt(Object& cluster, Names& losses) {
   });
 }
 
-// Whoever exports should learn this now, and not who gets the file.
+// Warns if the exported text fails `apply`'s validation, so that the user finds out before passing the file on.
 void warn_if_refused(const std::string& text) {
   try {
     Object file = read_description(text);
@@ -69,7 +70,8 @@ void warn_if_refused(const std::string& text) {
   }
 }
 
-// The hints of open_cluster() would make a state folder on a server of somebody else.
+// Opens a cluster through our library or Windows' clusapi.dll. The latter needs a different error hint, because those
+// of open_cluster() are about simulated clusters.
 Handle open_any_cluster(const std::string& name) {
   if (library_explains()) return open_cluster(name);
   try {

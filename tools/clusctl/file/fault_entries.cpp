@@ -61,7 +61,8 @@ FaultEntry read_fault(const JsonValue& value, const Place& place) {
     if (std::string why = clus::faults::objection_to(entry.fault); !why.empty()) refuse(place, std::move(why));
     return entry;
   } catch (const WrongUsage& wrong) {
-    std::string what = wrong.text;  // it names options, and here they are keys
+    // Strip the "--" from option names in the message, because the file has them as keys.
+    std::string what = wrong.text;
     for (const Option& option : options)
       if (const std::size_t at = what.find(option.name); at != std::string::npos) what.erase(at, 2);
     refuse(place, std::move(what));

@@ -1,5 +1,6 @@
 #pragma once
-// A fault as the file has it: an object of the options of `fault add`.
+// Reads and writes the injected faults of a cluster file. Each is a JSON object with the options of `clusctl fault
+// add`.
 #include "json_tree.hpp"
 
 namespace clusctl::file {

@@ -30,7 +30,8 @@ struct CloseFile {
 };
 using File = std::unique_ptr<std::FILE, CloseFile>;
 
-// create_file() fails if the name is taken. Nobody else can open a private file, not even while it is still empty.
+// Platform-specific file access. create_file() fails if the file exists. Outside Windows it sets a private file's mode
+// on creation, so that no other user can open the file in between.
 #if defined(_WIN32)
 fs::path native(const std::string& path) { return wide(path); }
 File open_file(const fs::path& path, const char* mode) { return File(_wfopen(path.c_str(), wide(mode).c_str())); }
@@ -38,7 +39,8 @@ File create_file(const fs::path& path, bool /*is_private*/) {
   const int file = _wopen(path.c_str(), _O_WRONLY | _O_CREAT | _O_EXCL | _O_BINARY, _S_IREAD | _S_IWRITE);
   return File(file < 0 ? nullptr : _fdopen(file, "wb"));
 }
-// The C runtime finds no links, and no paths that begin with \\?\ or \\.\ .
+// Returns whether the path is a device, link or directory. Uses Win32, because the C runtime recognizes neither links
+// nor paths with a "\\?\" or "\\.\" prefix.
 bool is_special_file(const std::string& path) {
   if (clus::kind_of_file(path) == clus::FileKind::Device) return true;
   const DWORD attributes = GetFileAttributesW(native(path).c_str());
@@ -85,7 +87,8 @@ std::string read_file(const std::string& path) {
 void write_file(const std::string& path, const std::string& text, bool is_private) {
   std::error_code error, ignored;
   const fs::path target = native(path_of(path));
-  const bool is_direct = is_special_file(path_of(path));  // a link, a pipe or a device stays what it is
+  // Write a link, pipe or device in place, because renaming a temporary file over it would replace it.
+  const bool is_direct = is_special_file(path_of(path));
   const fs::file_status old = is_direct ? fs::file_status() : fs::status(target, ignored);
   fs::path written = target;
   File file = is_direct ? open_file(target, "wb") : File();

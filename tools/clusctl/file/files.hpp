@@ -1,13 +1,14 @@
 #pragma once
-// Reads and writes a cluster file as a whole. Failures are thrown.
+// Reads or writes a whole cluster file. Errors are thrown.
 #include <string>
 
 namespace clusctl::file {
 
-// The path "-" is the standard input.
+// Returns a file's contents. The path "-" means standard input.
 std::string read_file(const std::string& path);
 
-// A file that is there stays as it is unless all can be written. One that is private is for its owner alone.
+// Writes a file. An existing regular file is replaced only after the whole text is written. Outside Windows,
+// `is_private` restricts access to the owner.
 void write_file(const std::string& path, const std::string& text, bool is_private);
 
 }  // namespace clusctl::file

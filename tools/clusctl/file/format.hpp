@@ -1,5 +1,6 @@
 #pragma once
-// The one description of the file's format. The reader, the writer, the schema and the list of differences follow it.
+// Defines the cluster file format as tables of fields, which drive the reader, the writer, the schema and the
+// comparison.
 #include <optional>
 #include <span>
 #include <variant>
@@ -9,15 +10,17 @@
 
 namespace clusctl::file {
 
-// What a text has to look like.
+// The allowed form of a string value, such as a subnet or a node state.
 struct Syntax {
   const char* expected = nullptr;
-  const char* pattern = nullptr;  // for the schema; null: it is one of the choices
-  std::optional<std::string> (*canonical)(const std::string&) = nullptr;  // nothing: it is no such text
+  const char* pattern = nullptr;  // regular expression for the JSON schema; null if only `choices` are allowed
+  // Returns the canonical form of a string, or nullopt if the string is invalid.
+  std::optional<std::string> (*canonical)(const std::string&) = nullptr;
   Names (*choices)() = nullptr;
 };
 
-// Members that the file has in an object of their own.
+// Marks a field, such as "quorum", that is a nested object in the file but whose members are stored in the parent
+// Object.
 struct Section {};
 
 using Slot = std::variant<std::string Object::*, bool Object::*, std::optional<bool> Object::*, std::uint32_t Object::*,
@@ -28,25 +31,28 @@ struct Field {
   const char* key;
   Slot slot;
   const char* explanation;
-  std::optional<Sort> of = {};  // what it contains, or else what its names refer to
+  std::optional<Sort> of = {};  // the sort of the field's children, or of the objects that its names refer to
   const Syntax* syntax = nullptr;
   bool is_required = false;
 };
 
-// In the order of the file.
+// Returns the fields of one sort of object, in the order in which they are written.
 std::span<const Field> fields_of(Sort sort);
 
-// Returns whether a key of the top level needs no cluster. A file that has only such keys needs no others.
+// Returns whether a top-level key is about computers or their accounts. A file with only such keys needs no "name" or
+// "nodes".
 bool is_outside_cluster(std::string_view key);
 
-// Visits the fields that tell of the object itself: also those of its sections, and not what it contains.
+// Visits the fields of one sort of object, including those in a Section. Skips lists of child objects, and keys for
+// which is_outside_cluster() holds.
 void each_own_field(Sort sort, const std::function<void(const Field&)>& visit);
 
-// Return the canonical form of a member's text. They refuse a text of another form.
+// Both overloads return the canonical form of a string value, and throw a Mistake if it is invalid.
 std::string canonical_text(const Syntax& syntax, const std::string& text, const Place& place);
 std::string canonical_text(Sort sort, std::string_view key, const std::string& text);
 
-// The words of the file for CLUSGROUP_TYPE and CLUS_AFFINITY_RULE_TYPE. A number without a word is given in digits.
+// Convert between CLUSGROUP_TYPE or CLUS_AFFINITY_RULE_TYPE values and their names in a file. A value without a name is
+// written in decimal.
 std::string group_type_word(std::uint32_t number);
 std::uint32_t group_type_number(const std::string& word);
 Names group_type_words();
@@ -56,11 +62,12 @@ Names rule_type_words();
 
 using clus::model::parse_subnet;
 
-// The properties of a node that its version is made of.
+// The node properties that make up its Windows version.
 inline constexpr const char* kVersionParts[] = {"MajorVersion", "MinorVersion", "BuildNumber"};
-std::vector<std::uint32_t> parse_version(const std::string& text);  // empty: it is none
+// Splits a version such as "10.0.17763" into its three numbers. Returns an empty vector if it is malformed.
+std::vector<std::uint32_t> parse_version(const std::string& text);
 
-// Returns whether its values can also be JSON numbers, as in the configuration: a release or a disk signature.
+// Returns whether a field accepts JSON numbers as well as strings, for a release such as 2022 or a disk signature.
 bool takes_numbers(const Field& field);
 
 }  // namespace clusctl::file

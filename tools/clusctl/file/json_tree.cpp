@@ -13,11 +13,12 @@ namespace {
 constexpr std::size_t kColumns = 120;
 
 std::string in_quotes(const std::string& text) {
-  const bool escapes_all = clus::has_unseen(text);  // so that a reviewer sees it
+  // If the text has invisible characters, escape all non-ASCII ones so that a reader of the file notices them.
+  const bool escapes_all = clus::has_unseen(text);
   return Json(text).dump(-1, ' ', escapes_all, Json::error_handler_t::replace);
 }
 
-// Returns false as soon as the line is longer than `most`.
+// Appends `value` to `line` as single-line JSON. Gives up and returns false if the line grows longer than `most`.
 bool append_flat(const JsonValue& value, std::string& line, std::size_t most) {
   if (const auto* object = std::get_if<JsonObject>(&value.data)) {
     line += '{';

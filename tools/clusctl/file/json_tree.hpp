@@ -1,5 +1,5 @@
 #pragma once
-// Takes the values of the configuration's JSON reader apart, makes such values, and prints them for people.
+// Helpers to parse, inspect, build and pretty-print JsonValue trees.
 #include <cstdint>
 #include <string>
 
@@ -13,15 +13,17 @@ using clus::config::JsonNumber;
 using clus::config::JsonObject;
 using clus::config::JsonValue;
 
-// Throws the mistake of a text that is no JSON.
+// Parses JSON, and throws a Mistake on a syntax error.
 JsonValue parse_json(std::string_view bytes);
 
-// Each refuses a value of another form.
+// refuse_value() and refuse_key() throw a Mistake at `place`. The as_*() functions do so if the value has the wrong
+// type.
 [[noreturn]] void refuse_value(const JsonValue& value, const Place& place, const std::string& expected);
 [[noreturn]] void refuse_key(const std::string& key, const Place& place, const Names& known);
 const JsonObject& as_object(const JsonValue& value, const Place& place);
 const JsonArray& as_array(const JsonValue& value, const Place& place);
-const std::string& as_text(const JsonValue& value, const Place& place);  // not empty, without control characters
+// Also rejects an empty string and control characters.
+const std::string& as_text(const JsonValue& value, const Place& place);
 bool as_flag(const JsonValue& value, const Place& place);
 Place place_in(const JsonArray& array, std::size_t index, const Place& place);
 
@@ -31,7 +33,7 @@ JsonValue json_texts(const Names& texts);
 
 std::string in_one_line(const JsonValue& value);
 
-// Puts whatever fits into 120 columns on one line. The text ends with a line feed.
+// Pretty-prints JSON with a final newline. A nested value that fits into 120 columns stays on one line.
 std::string in_lines(const JsonValue& value);
 
 }  // namespace clusctl::file

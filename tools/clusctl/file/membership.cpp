@@ -19,7 +19,7 @@ constexpr std::pair<const char*, bool Object::*> kFlagsOfDownNode[] = {{"paused"
                                                                        {"isolated", &Object::isolated},
                                                                        {"cleared", &Object::cleared}};
 
-// Returns the first key that says more than that a node is stopped; null: there is none.
+// Returns the first file key that gives details of why the node is down, or null if none is set.
 const char* key_of_reason(const Object& node) {
   if (!node.service.empty()) return "service";
   for (const auto& [key, flag] : kFlagsOfDownNode)
@@ -32,7 +32,8 @@ bool states_reason(const Object& node) {
          std::ranges::any_of(kFlagsOfDownNode, [&](const auto& each) { return node.places.contains(each.first); });
 }
 
-// A copy may be created without a configured release, so its file has to ask for quarantine.
+// Enables quarantine by setting QuarantineThreshold to its default, unless it is set. A cluster created with a
+// configured release has quarantine anyway, but a copy of it may be created without one.
 void enable_quarantine(Object& cluster) {
   constexpr char kThreshold[] = "QuarantineThreshold";
   cluster.common.emplace(clus::fold_case(kThreshold), default_setting(cluster, Scope::Common, kThreshold));
@@ -46,7 +47,8 @@ bool stops_waiting_to_join(const Object& node) {
   return node.state == kDown && node.present && node.present->service == kStarted && node.service != kStarted;
 }
 
-// Null: it stays as it is. Only a node that fails is isolated.
+// Returns the state to give a node's cluster service in this step, or null for no change. A node that is to be isolated
+// is first set to Off, because only a failure causes isolation.
 Json service_to_set(const Object& node, MembershipStep step) {
   if (!sets_service(node)) return nullptr;
   if (step != MembershipStep::AfterFaults) return node.isolated ? kOff : kStopped;
@@ -61,7 +63,7 @@ void survey_membership(Object& cluster) {
   for (const Json& each : shown.at("nodes")) by_name[each.at("name")] = &each;
   for (Object& node : cluster.nodes) {
     const Json* const facts = by_name[node.name];
-    if (facts == nullptr) continue;  // it has just been evicted
+    if (facts == nullptr) continue;  // the node was evicted since it was enumerated
     node.failures = facts->at("failures");
     if (shown.at("votesDependOnHistory") == true && facts->at("vote") != 0) cluster.voters.push_back(node.name);
     if (node.state != kDown) continue;
@@ -71,7 +73,7 @@ void survey_membership(Object& cluster) {
   }
   std::ranges::sort(cluster.voters);
   cluster.witness_votes = !cluster.voters.empty() && shown.at("witnessVotes") == true;
-  // Without dynamic quorum, a copy is forced while its nodes are stopped, unless its file says otherwise.
+  // Without dynamic quorum, stopping the nodes of a copy can force its quorum. So export "forced": false, too.
   const bool has_fixed_votes = cluster.common.contains(clus::fold_case("DynamicQuorumEnabled"));
   if (shown.contains("forced") && (shown.at("forced") == true || (has_fixed_votes && !cluster.voters.empty())))
     cluster.forced = shown.at("forced") == true;
@@ -106,7 +108,8 @@ void merge_membership(Object& wanted, const Object& present) {
     if (old == nullptr) continue;
     if (!node.places.contains("failures") || present.is_real) node.failures = old->failures;
     if (node.state != kDown || old->state != kDown) continue;
-    node.paused = old->paused;  // these two are decided as it goes down
+    // `paused` and `isolated` were fixed when the node went down, so the file cannot change them.
+    node.paused = old->paused;
     node.isolated = old->isolated;
     if (states_reason(node) && !present.is_real) continue;
     const bool would_join = loses_network_fault && old->service == kStarted && node.places.contains("state");

@@ -1,24 +1,26 @@
 #pragma once
-// The keys that tell why a node is down, and who has the votes. They make a copy react as its original does.
+// Handles the cluster file keys that record why a node is down and who has a vote. With them, a cluster created from an
+// export reacts to failures like the original.
 #include "description.hpp"
 
 namespace clusctl::file {
 
-// Adds them to a survey. Needs the test interface.
+// Reads the votes, failure counts and reasons why nodes are down into `cluster`. Requires our library's test interface.
 void survey_membership(Object& cluster);
 
-// Refuses keys that contradict each other.
+// Throws a Mistake for contradictory keys, such as "quarantined" on a node that is not Down.
 void check_membership(const Object& cluster);
 
-// Gives `wanted` what the cluster has, where the file is silent or cannot change it.
+// Copies the existing cluster's votes and node conditions into `wanted`, where the file omits them or cannot change
+// them.
 void merge_membership(Object& wanted, const Object& present);
 
-// A started node may need a fault to stay down. So it is stopped before faults are lifted, and only started after they
-// are stored.
+// When set_membership() runs, relative to the injected faults. A node with a started service may be kept down only by a
+// fault. So the service is stopped before faults are suspended, and started only after they are injected.
 enum class MembershipStep { BeforeLifting, BeforeFaults, AfterFaults };
 void set_membership(const Object& wanted, MembershipStep step);
 
-// Warns if the file forces a quorum that has ended at once.
+// Warns if the file sets "forced" although the cluster has quorum without it.
 void advise_of_needless_force(const Object& wanted);
 
 }  // namespace clusctl::file

@@ -52,7 +52,8 @@ class Merge {
     return true;
   }
 
-  // An object of another kind has the name, and has to be replaced.
+  // Handles an existing object that must be recreated because its type or subnet changes. Throws a Mistake if that
+  // would need --prune.
   void replace(const Object& object, const Object& found, const char* key, const std::string& old) {
     if (rest_ == Rest::Stays) {
       refuse(object.place_of(key), "is \"" + old + "\" in the cluster, and cannot change; with --prune the " +
@@ -60,7 +61,7 @@ class Merge {
     }
   }
 
-  // A network is known by its subnet, so it can get another name.
+  // Matches a network to an existing one with the same subnet, which lets a file rename a network.
   void link_network(Object& network) {
     if (rest_ == Rest::IsOfCreate && !present_.is_real) return;
     const Object* namesake = named(present_.networks, network.name);
@@ -92,7 +93,7 @@ class Merge {
     });
   }
 
-  // Returns a copy that is linked, without what it contains.
+  // Returns a copy of an existing object, matched to the original and without its interfaces or resources.
   static Object kept(const Object& object) {
     Object copy = object;
     copy.present = &object;
@@ -126,7 +127,8 @@ class Merge {
           keep_if(stays || (keeps_quorum() && each.name == present_.witness), each, group.resources);
   }
 
-  // CreateCluster gives a real cluster its witness.
+  // Returns whether the quorum settings stay because the file has none. Even --prune keeps the "File Share Witness" of
+  // a real cluster, because CreateCluster adds it.
   bool keeps_quorum() const {
     return (rest_ == Rest::Stays || (present_.is_real && present_.witness == "File Share Witness")) &&
            !wanted_.places.contains("quorum");
@@ -137,16 +139,19 @@ class Merge {
       if (all || is_secret(setting, path)) wanted.emplace(folded, setting);
   }
 
-  // An export leaves secrets out, so their absence says nothing.
+  // Copies the existing properties and registry values that stay although the file omits them. Secrets stay even with
+  // --prune, because `export` omits them.
   void keep_settings(Object& object, const Object& present) const {
     keep_values(object.common, present.common, false);
     keep_values(object.own, present.own, false);
-    if (const Setting* site = setting_in(present.common, "FaultDomain"))  // no file of 0.3.0 has it
+    // Keep a node's FaultDomain, because files written for version 0.3.0 lack it.
+    if (const Setting* site = setting_in(present.common, "FaultDomain"))
       object.common.emplace(clus::fold_case(site->name), *site);
     for (const auto& [folded, usual] : release_defaults(object))
       if (const Setting* has = setting_in(present.common, usual.name); has && *has == usual)
         object.common.emplace(folded, usual);
-    for (const auto& [folded, setting] : present.own)  // what a program or a resource DLL keeps there
+    // Without --prune, keep private properties that have no default, since a program or DLL may have stored them.
+    for (const auto& [folded, setting] : present.own)
       if (rest_ == Rest::Stays && default_setting(object, Scope::Private, setting.name).data.empty())
         object.own.emplace(folded, setting);
     for (const auto& [folded, key] : present.registry) {
@@ -157,11 +162,13 @@ class Merge {
   }
 
   void keep_state_of_cluster() {
-    if (present_.is_real)  // it has other defaults
+    // A real cluster has its own heartbeat defaults, so keep the current values unless the file sets them.
+    if (present_.is_real)
       for (const char* name : {"SameSubnetDelay", "SameSubnetThreshold"})
         if (const Setting* usual = setting_in(present_.common, name))
           wanted_.common.emplace(clus::fold_case(name), *usual);
-    for (Object& node : wanted_.nodes)  // of a machine it only tells whether that votes
+    // In a real cluster, NodeWeight only reports whether a node votes, so never reset it to its default.
+    for (Object& node : wanted_.nodes)
       if (const Setting* weight =
               present_.is_real && node.present ? setting_in(node.present->common, "NodeWeight") : nullptr)
         node.common.emplace(clus::fold_case("NodeWeight"), *weight);
@@ -173,7 +180,8 @@ class Merge {
     }
     merge_faults(wanted_, present_);
     if (!network_faults_stay(wanted_)) return;
-    for (Object& node : wanted_.nodes)  // those faults keep a started node from joining
+    // A started node stays Down while the network faults that may keep it from joining remain.
+    for (Object& node : wanted_.nodes)
       if (node.present && node.present->state == kDown && node.present->service == kStarted) node.state = kDown;
   }
 
@@ -201,14 +209,16 @@ class Merge {
     if (named(wanted_.nodes, group.node) && !stays_down(wanted_, group.node)) return;
     group.node = default_node(wanted_, group);
     if (!old || !named(wanted_.nodes, old->node)) return;
-    // A drain can leave a group on a node that may not own it. It stays there, unless the file opens a better one.
+    // A drain can leave a group on a node that is not a possible owner. Leave the group there, unless the file newly
+    // allows its default node.
     const bool was_stranded = !can_run_on(present_, *old, old->node) && can_run_on(present_, *old, group.node);
     const bool has_to_leave = !can_run_on(present_, group, old->node) && !was_stranded;
     if (!has_to_leave || !can_run_on(present_, group, group.node) || stays_down(wanted_, group.node))
       group.node = old->node;
   }
 
-  // What holds for the file alone need not hold together with what stays, or without what goes.
+  // Checks the references that merging can break: a dependency on a resource that changes groups, and an address on a
+  // network that will not exist.
   void check_ties() const {
     const Index index(wanted_);
     walk(wanted_, [&](const Object& object, const Object& group) {
@@ -227,7 +237,7 @@ class Merge {
     });
   }
 
-  // The trial run is simulated, so it would accept these.
+  // Rejects settings that only a real cluster refuses, and that the trial run on a simulated copy would therefore miss.
   void check_for_real_cluster() const {
     const Object* const witness = Index(wanted_).find(Sort::Resource, wanted_.witness);
     if (witness && witness->place.line != 0 && witness->offline)
@@ -241,7 +251,7 @@ class Merge {
   const Object& present_;
   const Index index_;
   const Rest rest_;
-  std::set<const Object*> taken_;  // of those that are present
+  std::set<const Object*> taken_;  // existing objects that are already matched or kept
 };
 
 }  // namespace

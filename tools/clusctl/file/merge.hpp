@@ -1,24 +1,24 @@
 #pragma once
-// Makes the description of the whole cluster that is wanted, out of a file and the cluster that is there.
+// Merges a cluster file with the existing cluster's configuration into the complete desired configuration.
 #include "description.hpp"
 
 namespace clusctl::file {
 
-// What becomes of the things that the file does not have.
+// What merge() does with existing objects and settings that the file omits.
 enum class Rest {
   Stays,
-  Goes,       // but for secrets, and for where groups run
-  IsOfCreate  // the cluster has just been formed for the file
+  Goes,       // deleted, as with --prune; some items stay, such as secrets and group owners
+  IsOfCreate  // replaced, because the cluster has just been created for this file
 };
 
-// Afterwards each object of `wanted` that is there points to itself in `present`, and all others of `present` have to
-// go. Throws a Mistake if the file cannot be applied to this cluster.
+// Completes the file `wanted` from the existing cluster `present`, and points each object's `present` member at its
+// existing counterpart. Unmatched existing objects are to be deleted. Throws a Mistake if the file cannot be applied.
 void merge(Object& wanted, const Object& present, Rest rest);
 
-// Returns the objects that have to go.
+// Returns the existing objects that merge() left unmatched, and that are therefore to be deleted.
 std::vector<const Object*> left_over(const Object& wanted, const Object& present);
 
-// Returns whether the node is Down both in the cluster and in the merged description.
+// Returns whether the node is Down now and also in the desired configuration.
 bool stays_down(const Object& wanted, std::string_view node);
 
 }  // namespace clusctl::file

@@ -12,7 +12,7 @@ namespace {
 using clus::faults::Fault;
 using FaultKind = clus::faults::Kind;
 
-// Unlike can_overlap(), this knows the type of each resource.
+// Returns whether one operation could trigger both faults. Refines can_overlap() by looking up each resource's type.
 bool order_matters(const Index& index, const Fault& a, const Fault& b) {
   const auto is_of_other_type = [&](const Fault& of_resource, const Fault& of_type) {
     if (of_resource.kind != FaultKind::Resource || of_type.kind != FaultKind::Type) return false;
@@ -26,7 +26,6 @@ std::string key_of(const Fault& fault) { return clus::fold_case(clus::faults::de
 
 }  // namespace
 
-// Faults apply in the order of their numbers. So a fault cannot keep its number if it has to follow a newer one.
 void merge_faults(Object& wanted, const Object& present) {
   if (wanted.faults.empty()) return;
   constexpr std::uint32_t kNewest = UINT32_MAX;
@@ -34,6 +33,8 @@ void merge_faults(Object& wanted, const Object& present) {
   const Index index(wanted);
   std::map<std::string, std::set<std::uint32_t>> unmatched;
   for (const FaultEntry& each : present.faults) unmatched[key_of(each.fault)].insert(each.fault.number);
+  // Faults take effect in the order of their numbers. So an existing fault keeps its number only if that is higher than
+  // the numbers of the overlapping faults before it in the file.
   for (auto each = wanted.faults.begin(); each != wanted.faults.end(); ++each) {
     std::uint32_t last_before = 0;
     for (auto earlier = wanted.faults.begin(); earlier != each; ++earlier)

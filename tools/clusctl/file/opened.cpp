@@ -7,7 +7,8 @@
 namespace clusctl::file {
 namespace {
 
-// Windows pads texts and lists in several ways.
+// Re-encodes a string or multi-string value so that equal values have equal bytes, because Windows pads them in several
+// ways.
 Setting in_one_form(Setting setting) {
   namespace list = clus::property_list;
   if (setting.type == REG_MULTI_SZ) setting.data = list::texts_bytes(texts_in(setting.data));
@@ -58,7 +59,8 @@ Settings settings_in(std::string_view bytes) {
   Settings settings;
   for (const auto& property : *listed) {
     if (property.values.empty()) continue;
-    auto stored = clus::property_list::stored_value(property.values.front());  // a second value is the first, expanded
+    // Use only the first value. A second one is the expanded form of an expandable string.
+    auto stored = clus::property_list::stored_value(property.values.front());
     if (stored) put(settings, in_one_form({property.name, stored->type, stored->data}));
   }
   return settings;

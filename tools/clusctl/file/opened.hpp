@@ -1,5 +1,5 @@
 #pragma once
-// An open object of any sort, through Microsoft's functions alone.
+// Opens and reads cluster objects using only Microsoft's API, so that this also works on Windows clusters.
 #include <optional>
 
 #include "../properties.hpp"
@@ -7,10 +7,11 @@
 #include "registry.hpp"
 namespace clusctl::file {
 
-// Failures are thrown.
+// An open handle to the cluster or one of its objects. Methods throw on error.
 class Opened : public clus::client::Handle {
  public:
-  Opened(HCLUSTER cluster, Sort sort, const std::string& name);  // an interface by its own name
+  // Opens an object by name. An interface takes its real name here, not its network's name.
+  Opened(HCLUSTER cluster, Sort sort, const std::string& name);
 
   OpenKey key(REGSAM access) const;
   Settings properties(DWORD code) const;
@@ -20,15 +21,15 @@ class Opened : public clus::client::Handle {
   std::string type_name_;
 };
 
-Settings settings_in(std::string_view bytes);  // of a property list
+Settings settings_in(std::string_view bytes);  // parses a property list
 CLUSTER_RESOURCE_STATE state_of(const clus::client::Handle& resource);
 std::string owner_of(HGROUP group);
 using clus::client::group_of;
 
-// Returns the name of a described group, or of the group that holds a described shared volume.
+// Returns the name of `group` or, if `group` is a shared volume, of the cluster group that contains it.
 std::string group_name(HCLUSTER cluster, const Object& group);
 
-// Accepts ERROR_IO_PENDING.
+// Throws unless `result` is ERROR_SUCCESS or ERROR_IO_PENDING.
 void check_begun(DWORD result);
 
 }  // namespace clusctl::file

@@ -10,7 +10,7 @@ std::string subject_of(const Object& group) {
   return (group.sort == Sort::Volume ? "Cluster Shared Volume \"" : "Group \"") + group.name + '"';
 }
 
-// The last move explains nothing if the node could not take the group in the first place.
+// Explains why a group is not on `node`: the node is Down, or else the reason for the group's last move.
 std::string why_not_on(const Handle& node, const Handle& group) {
   if (GetClusterNodeState(node.node()) == ClusterNodeDown) return " That node is Down.";
   const auto move = explanation_of(group.group(), CLUSAPI_EXPLAIN_LAST_MOVE);

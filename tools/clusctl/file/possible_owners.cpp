@@ -14,7 +14,8 @@ bool can_run_on(const Object& cluster, const Object& group, const std::string& n
   if (std::ranges::all_of(group.resources, may)) return true;
   if (cluster.is_real || (cluster.present && cluster.present->is_real)) return false;
 
-  std::set<std::string> barred, needed;  // folded names
+  // Case-folded names of the resources that cannot run on the node, and of the resources that have dependents.
+  std::set<std::string> barred, needed;
   const auto is_barred = [&](const std::string& name) { return barred.contains(clus::fold_case(name)); };
   const auto is_lost = [&](const Names& any_of) { return std::ranges::all_of(any_of, is_barred); };
   for (bool grows = true; std::exchange(grows, false);)
@@ -24,7 +25,7 @@ bool can_run_on(const Object& cluster, const Object& group, const std::string& n
   for (const Object& each : group.resources)
     for (const Names& any_of : each.needs)
       for (const std::string& name : any_of) needed.insert(clus::fold_case(name));
-  return std::ranges::includes(needed, barred);  // no top-level resource is barred
+  return std::ranges::includes(needed, barred);  // The group can run if every resource without dependents can.
 }
 
 bool is_for_other_node(const Object& cluster, const Object& group, const Object& resource) {

@@ -1,6 +1,6 @@
 #pragma once
-// What the possible owners in a description mean for a group or a volume, before there is a cluster to ask. The
-// library has the last word: see src/failover/subnets.hpp.
+// Predicts from a cluster file's possible owners where a group or shared volume can run. This approximates the
+// library's rules in src/failover/subnets.hpp.
 #include <string>
 
 #include "description.hpp"
@@ -9,7 +9,8 @@ namespace clusctl::file {
 
 bool can_run_on(const Object& cluster, const Object& group, const std::string& node);
 
-// Returns whether the node of the group may not own the resource, and runs an alternative in its place.
+// Returns whether the resource stays offline because its group's node is not a possible owner, while an alternative of
+// an "or" dependency runs instead.
 bool is_for_other_node(const Object& cluster, const Object& group, const Object& resource);
 
 }  // namespace clusctl::file

@@ -11,10 +11,10 @@
 namespace clusctl::file {
 namespace {
 
-// Unlike config::variable_called(), this keeps a line end.
+// Returns an environment variable, or "" if it is unset. Unlike config::variable_called(), keeps trailing newlines.
 std::string exact_variable(const std::string& name) {
 #if defined(_WIN32)
-  Wide value(32'768, 0);  // the longest
+  Wide value(32'768, 0);  // the maximum length of a variable on Windows
   GetEnvironmentVariableW(wide(name).c_str(), value.data(), static_cast<DWORD>(value.size()));
   return narrow(value.c_str());
 #else

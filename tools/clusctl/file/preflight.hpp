@@ -1,23 +1,23 @@
 #pragma once
-// A state folder in which a file is tried before it is applied. So the library finds the mistakes that only it knows,
-// and its rules are not written a second time.
+// The trial run ("preflight") applies a cluster file in a temporary state folder first. The library thus finds errors
+// before the actual cluster changes, and clusctl need not duplicate the library's rules.
 #include <string>
 
 #include "../process.hpp"
 
 namespace clusctl::file {
 
-// While a Preflight lives, this process has a new state folder and no configuration. That changes the environment, so
-// no handle may be open, and no Progress may exist, when it begins or ends.
+// Switches this process to a temporary state folder, without a configuration file, for the object's lifetime. This
+// changes environment variables, so no cluster handle or Progress may exist during construction or destruction.
 class Preflight {
  public:
-  // The folder gets a copy of the cluster, if one is named.
+  // If `cluster` is not empty, copies that cluster into the temporary folder.
   explicit Preflight(const std::string& cluster = {});
   ~Preflight();
   Preflight(const Preflight&) = delete;
   Preflight& operator=(const Preflight&) = delete;
 
-  // Throws if the library still uses the real state.
+  // Throws if the library is not using the temporary folder.
   void require_in_effect() const;
 
  private:

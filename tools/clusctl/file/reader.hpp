@@ -1,11 +1,12 @@
 #pragma once
-// Reads the text of a cluster file. Its form is checked here, and its meaning in checks.hpp.
+// Parses a cluster file and checks its structure. checks.hpp validates the contents.
 #include "description.hpp"
 
 namespace clusctl::file {
 
-// Throws the first Mistake.
+// Parses a whole cluster file. Throws a Mistake for the first error.
 Object read_description(std::string_view bytes);
-Object read_object(Sort sort, std::string_view bytes);  // one part of a file, without its name
+// Parses the JSON of one object, such as a computer. The caller sets its name.
+Object read_object(Sort sort, std::string_view bytes);
 
 }  // namespace clusctl::file

@@ -88,7 +88,6 @@ void write_key(HKEY key, const Key& wanted, const Key* present) {
     if (!wanted.values.contains(folded)) check(ClusterRegDeleteValue(opened.get(), wide(value.name).c_str()));
 }
 
-// A batch deletes all or nothing.
 void delete_key(HKEY key, const std::string& path) {
   HREGBATCH batch = nullptr;
   check_registry(ClusterRegCreateBatch(key, &batch));

@@ -1,5 +1,5 @@
 #pragma once
-// Reads and writes the keys that programs keep in the cluster registry. Failures are thrown.
+// Reads and writes the keys that programs keep in the cluster registry. Errors are thrown.
 #include "../objects.hpp"
 #include "description.hpp"
 
@@ -7,16 +7,18 @@ namespace clusctl::file {
 
 using OpenKey = clus::client::RegistryKey;
 
-// Return whether a key has the private properties of its object, and whether one below the root is the cluster's own.
+// Returns whether `path` is the Parameters key, which holds an object's private properties.
 bool is_parameters(std::string_view path);
+// Returns whether a key directly below the root belongs to the cluster itself, such as Nodes or Groups.
 bool is_holder(std::string_view name);
 
 Settings read_values(HKEY key);
 
-// Returns the names of the keys below that of an object, but for those of the cluster itself.
+// Returns the names of an object's subkeys. For the root key, omits the cluster's own keys, such as Nodes and Groups.
 Names keys_of_programs(HKEY key, Sort sort);
 
-// Adds a key and all below it, under `path`. Of Parameters only the subkeys count.
+// Reads the subkey `name` and its descendants into `keys`, under `path`. Skips the values of Parameters, which are
+// private properties.
 void read_tree(HKEY above, const std::string& name, const std::string& path, Keys& keys);
 
 OpenKey open_key(HKEY key, const std::string& path, REGSAM access);
@@ -24,7 +26,7 @@ OpenKey create_key(HKEY key, const std::string& path);
 void write_value(HKEY key, const Setting& value);
 void write_key(HKEY key, const Key& wanted, const Key* present);
 
-// Deletes a key with all below it.
+// Deletes a key and all its subkeys atomically.
 void delete_key(HKEY key, const std::string& path);
 
 }  // namespace clusctl::file

@@ -47,7 +47,8 @@ std::uint32_t version_of_oldest(const Object& cluster) {
   return oldest;
 }
 
-// A level that differs from the oldest node's comes with the upgrade version of its own release.
+// Returns the functional level and upgrade version that the oldest node implies. If the cluster states another level,
+// the upgrade version follows from that level instead.
 std::vector<Setting> implied_by_nodes(const Object& cluster) {
   const std::uint32_t oldest = version_of_oldest(cluster), level = number_of(cluster.common, kFunctionalLevel);
   const bool is_of_oldest = level == 0 || level == clus::functional_level_of(oldest);
@@ -61,7 +62,8 @@ void fill_missing(Object& object, const std::vector<Setting>& implied) {
     if (!setting_in(object.common, each.name)) put(object.common, each);
 }
 
-// A setting that is missing has the default of its property, which a file has to state if it is not implied.
+// Removes the properties that equal their `implied` values. A missing property counts as having its default, which is
+// added if it differs from the implied value.
 void drop_implied(Object& object, const std::vector<Setting>& implied) {
   for (const Setting& each : implied) {
     fill_missing(object, {default_setting(object, Scope::Common, each.name)});

@@ -1,28 +1,30 @@
 #pragma once
-// What follows from the versions of nodes. A description has the property ClusterFunctionalLevel if and only if a
-// release was chosen for its cluster, as the root key of that cluster has.
+// Derives cluster versions from the nodes' Windows versions. A description has the property ClusterFunctionalLevel only
+// if a Windows Server release was chosen for the cluster, just as the cluster's root key does.
 #include "clusapi.h"
 #include "description.hpp"
 
 namespace clusctl::file {
 
-// Gives the release of the configuration, if there is one, to the nodes of a file that have no version.
+// Gives each node without a "version" the Windows Server release from the library's configuration, if one is set.
 void fill_configured_release(Object& file);
 
-// Fills in the cluster versions that a file leaves out: those of its nodes, and the cluster's, which is that of the
-// oldest node.
+// Fills in the nodes' highest and lowest cluster versions where the file omits them. If a release was chosen, also
+// fills in the functional level and upgrade version, from the oldest node.
 void fill_implied_versions(Object& cluster);
 
-// Takes out what those would fill in, and the default version of nodes, unless only that shows the choice.
+// Removes what fill_implied_versions() would fill in. Also clears default node versions, unless they are needed to show
+// that a release was chosen.
 void drop_implied_versions(Object& cluster);
 
-// Removes the functional level from a survey unless a release was chosen.
+// Removes the default ClusterFunctionalLevel from `cluster` if its root key does not store one.
 void drop_unchosen_level(HCLUSTER handle, Object& cluster);
 
-// Returns the values of a node's key that state its version.
+// Returns the registry values that store a node's Windows version and cluster versions.
 std::vector<Setting> values_of_version(const Object& node);
 
-// Changes a node as an upgrade in place does. The functional level stays, unless it is too high for the node.
+// Sets a node's Windows version, as an in-place upgrade does. Lowers the cluster's functional level if the node
+// requires that, but never raises it.
 void change_version(Object& cluster, Object& node, const std::string& version);
 
 }  // namespace clusctl::file

@@ -1,4 +1,4 @@
-// The JSON schema of a cluster file, for editors.
+// Implements `clusctl schema`, which prints the JSON schema of cluster files for editors.
 #include <cstdio>
 #include <utility>
 
@@ -33,7 +33,7 @@ JsonObject schema_of_text(const Syntax* syntax) {
   return schema;
 }
 
-// A release may be a number or a string.
+// Returns the schema of a string field that also accepts a Windows Server release, as 2022 or "2022".
 JsonObject schema_with_releases(const Syntax* syntax) {
   JsonArray releases;
   for (const clus::WindowsRelease& each : clus::kWindowsReleases)

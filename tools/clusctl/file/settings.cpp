@@ -24,7 +24,7 @@ using Table = std::span<const clus::model::Property>;
 
 struct Elsewhere {
   const char* property;
-  const char* key;  // null: it tells a state
+  const char* key;  // the file key that replaces the property; null for runtime state
 };
 constexpr Elsewhere kElsewhere[] = {
     {"AutoMetric", "Metric"},
@@ -43,7 +43,7 @@ constexpr Elsewhere kElsewhere[] = {
     {"Type", "type"},
 };
 
-// They are read-only, and tell what a cluster is made of.
+// Read-only properties that a file may set anyway, in order to reproduce a cluster.
 constexpr const char* kFacts[] = {"AdminAccessPoint",   "ClusterFunctionalLevel", "ClusterUpgradeVersion",
                                   "CSDVersion",         "Manufacturer",           "Model",
                                   "NodeHighestVersion", "NodeLowestVersion",      "S2DEnabled",
@@ -132,7 +132,7 @@ Rejection objection_to_value(const clus::model::Property& property, Setting& set
 
 Rejection judge(const Object& object, Scope scope, Setting& setting) {
   if (object.sort == Sort::Cluster && scope == Scope::Common && clus::same_folded(setting.name, "DynamicQuorum"))
-    setting.name = "DynamicQuorumEnabled";  // two names of one property
+    setting.name = "DynamicQuorumEnabled";  // accept the property's other name
   const auto* property = clus::model::find_property(table_of(object, scope), setting.name);
   if (!property) return objection_to_unknown(object, scope, setting);
   setting.name = property->name;
@@ -177,12 +177,13 @@ Settings release_defaults(const Object& object) {
   return settings;
 }
 
-// A metric or a functional level that is set differs from one that the cluster chooses, whatever it is. So does a
-// setting of resiliency. An address is leased anew.
+// Removes properties that have their default values, and the Address of a DHCP resource, which is leased anew. Keeps
+// Metric, the functional level and the quarantine and isolation properties, because setting them at all has an effect.
 void drop_defaults(Object& object) {
   const Settings of_release = object.present ? Settings() : release_defaults(object);
   std::erase_if(object.common, [&](const auto& each) {
-    if (each.second.line != 0 && of_release.contains(each.first)) return false;  // the file overrides it
+    // Keep even a default value from the file if strict mode may give the new object a different one.
+    if (each.second.line != 0 && of_release.contains(each.first)) return false;
     const std::string& name = each.second.name;
     const bool is_choice = name == "Metric" || name == clus::model::kFunctionalLevel || is_of_resiliency(name);
     return !is_choice && each.second == default_setting(object, Scope::Common, name);
@@ -201,10 +202,10 @@ void drop_unset_resiliency(Object& cluster, const Names& set) {
   });
 }
 
-// Clusters on Windows may retry sooner than their RestartPeriod, and an update may bring a property to an older
-// release.
 bool goes_by_registry(std::string_view name) {
-  if (is_of_resiliency(name)) return true;  // only there can it be unset
+  if (is_of_resiliency(name)) return true;  // no control code can unset the quarantine and isolation properties
+  // The control code refuses read-only properties, a RetryPeriodOnFailure below RestartPeriod, and properties newer
+  // than the cluster's release. An export from Windows can contain all of these.
   return is_fact(name) || name == "RetryPeriodOnFailure" || clus::release_that_introduced(name) != nullptr;
 }
 

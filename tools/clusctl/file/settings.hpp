@@ -1,21 +1,22 @@
 #pragma once
-// Which properties a file can have, and what they are while it does not have them. The tables are those of the library.
+// Decides which properties a cluster file can contain and what their defaults are, using the library's property tables.
 #include "description.hpp"
 
 namespace clusctl::file {
 
 enum class Scope { Common, Private };
 
-// Why a file cannot have a property.
+// The reason why a cluster file cannot contain a property.
 struct Rejection {
-  std::string what;        // empty: it can
-  bool is_a_loss = false;  // else the file says it in another way, or it only tells a state
+  std::string what;        // the message; empty if the property is allowed
+  bool is_a_loss = false;  // whether `export` reports the omission; false for runtime state, for example
 };
 
-// Also gives the setting the name and the type that its table has.
+// Checks whether a file can contain this property and value. Also gives `setting` the spelling and type from the
+// library's property table.
 Rejection judge(const Object& object, Scope scope, Setting& setting);
 
-// Returns a setting without bytes if no table has the property.
+// Returns a property's default value, or a setting with empty data if the property is unknown.
 Setting default_setting(const Object& object, Scope scope, const std::string& name);
 
 // Returns whether the library runs in strict mode.
@@ -23,15 +24,16 @@ bool is_strict();
 
 // Returns the private properties that the library stores when it creates the object.
 Settings initial_settings(const Object& object);
-// Returns the common properties that strict mode may give such an object. They stay if a file leaves them out.
+// Returns the common properties that strict mode may set on a new cluster or resource. merge() keeps these values if a
+// file omits them.
 Settings release_defaults(const Object& object);
 
 void drop_defaults(Object& object);
 
-// Removes the default settings of quarantine and isolation, except those that a user has `set`.
+// Removes the quarantine and isolation properties that have their default values, except those named in `set`.
 void drop_unset_resiliency(Object& cluster, const Names& set);
 
-// Returns whether a common property has to be written to the registry, because a control code would refuse it.
+// Returns whether `apply` must write a common property directly to the registry, instead of using a control code.
 bool goes_by_registry(std::string_view name);
 
 }  // namespace clusctl::file

@@ -25,8 +25,8 @@
 namespace clusctl::file {
 namespace {
 
-// Returns the text at an offset in the first value of a syntax that a control code answers with. Empty: there is none,
-// as for a disk that is offline.
+// Sends a control code, and returns the string at `offset` in the first returned value that has `syntax` (nullopt
+// matches any). Returns "" if there is none, as for an offline disk.
 std::string text_in_answer(const Opened& disk, DWORD code, std::optional<DWORD> syntax, std::size_t offset) {
   std::string answer;
   if (disk.receive(code, answer) != ERROR_SUCCESS) return {};
@@ -52,7 +52,7 @@ std::string folder_of(const Opened& volume) {
   return text_of(read_values(volume.key(KEY_READ).get()), "SharedVolume");
 }
 
-// Older versions of Windows do not know the code.
+// Returns the names that a control code reports, or none if this version of Windows does not know the code.
 Names names_if_known(const Opened& opened, DWORD code) {
   std::string answer;
   const DWORD result = opened.receive(code, answer);
@@ -66,9 +66,9 @@ bool is_offline(bool is_wanted, CLUSTER_RESOURCE_STATE state, bool may_start) {
   return !is_wanted || (!may_start && (state == ClusterResourceOffline || state == ClusterResourceOfflinePending));
 }
 
-// Dependencies are reported with ids.
+// Replaces the resource IDs in a group's dependencies with resource names.
 void name_dependencies(Object& group) {
-  std::map<std::string, std::string> names;  // by folded ids
+  std::map<std::string, std::string> names;  // resource names by case-folded ID
   for (const Object& resource : group.resources) names.emplace(clus::fold_case(resource.id), resource.name);
   for (Object& resource : group.resources)
     for (Names& part : resource.needs)
@@ -82,7 +82,7 @@ class Survey {
 
   Object run() {
     cluster_.name = name_of(handle_);
-    const Settings told = read_object(Opened(handle_, Sort::Cluster, {}), cluster_);
+    const Settings properties = read_object(Opened(handle_, Sort::Cluster, {}), cluster_);
     read_part(cluster_, "its root key", [&] { drop_unchosen_level(handle_, cluster_); });
     read_part(cluster_, "its domain", [&] {
       cluster_.domain = clus::model::domain_of(Opened(handle_, Sort::Cluster, {}).ask_text(CLCTL_GET_FQDN));
@@ -93,7 +93,7 @@ class Survey {
       return std::strtoul(a.id.c_str(), nullptr, 10) < std::strtoul(b.id.c_str(), nullptr, 10);
     });
     for (const Object& node : cluster_.nodes)
-      if (node.id == std::to_string(number_of(told, "LowerQuorumPriorityNodeId")))
+      if (node.id == std::to_string(number_of(properties, "LowerQuorumPriorityNodeId")))
         cluster_.lower_priority_node = node.name;
     for (const std::string& name : names_of(handle_, Kind::Network)) read_network(name);
     for (const std::string& name : names_of(handle_, Kind::Interface))
@@ -120,7 +120,8 @@ class Survey {
     if (losses_) losses_->push_back(loss_of(object, what));
   }
 
-  // A cluster on Windows may refuse a part, for example when it cannot load the DLL of a resource.
+  // Calls `read`, and continues if a Windows cluster refuses that part, as when it cannot load a resource's DLL. With
+  // our library, all errors are thrown.
   template <class Read>
   void read_part(const Object& object, const std::string& part, Read read) {
     try {
@@ -131,26 +132,26 @@ class Survey {
     }
   }
 
-  void keep(Object& object, Scope scope, const Settings& told, bool tells_losses) {
-    for (const auto& [folded, original] : told) {
+  void keep(Object& object, Scope scope, const Settings& properties, bool reports_losses) {
+    for (const auto& [folded, original] : properties) {
       Setting setting = original;
       const Rejection objection = judge(object, scope, setting);
       if (objection.what.empty())
         put(scope == Scope::Common ? object.common : object.own, std::move(setting));
-      else if (objection.is_a_loss && tells_losses && lost_properties_.insert(folded).second)
+      else if (objection.is_a_loss && reports_losses && lost_properties_.insert(folded).second)
         lose(object, "the property " + setting.name + " " + objection.what.substr(0, objection.what.find(';')) +
                          ". The same may hold for other objects.");
     }
   }
 
-  // Reads what all objects have. Returns all common properties.
+  // Reads an object's properties and registry keys. Returns the common properties unfiltered.
   Settings read_object(const Opened& opened, Object& object) {
-    Settings told = opened.properties(CLCTL_GET_COMMON_PROPERTIES);
-    keep(object, Scope::Common, told, true);
+    Settings properties = opened.properties(CLCTL_GET_COMMON_PROPERTIES);
+    keep(object, Scope::Common, properties, true);
     if (object.sort != Sort::Resource && object.sort != Sort::Volume) {
       Settings read_only = opened.properties(CLCTL_GET_RO_COMMON_PROPERTIES);
       keep(object, Scope::Common, read_only, false);
-      told.merge(read_only);
+      properties.merge(read_only);
     }
     if (object.sort != Sort::Set && object.sort != Sort::Rule) {
       read_part(object, "its private properties",
@@ -162,11 +163,11 @@ class Survey {
       });
     }
     drop_defaults(object);
-    return told;
+    return properties;
   }
 
   void read_quorum() {
-    constexpr DWORD kLongest = 32'768;  // characters of any name or path
+    constexpr DWORD kLongest = 32'768;  // buffer size in characters, enough for any name or path
     Wide name(kLongest, 0), device(kLongest, 0);
     DWORD cch_name = kLongest, cch_device = kLongest, type = 0;
     check(GetClusterQuorumResource(handle_, name.data(), &cch_name, device.data(), &cch_device, &type));
@@ -182,9 +183,9 @@ class Survey {
   void read_node(const std::string& name) {
     const Opened opened(handle_, Sort::Node, name);
     Object node{Sort::Node, name};
-    const Settings told = read_object(opened, node);
+    const Settings properties = read_object(opened, node);
     Names parts;
-    for (const char* part : kVersionParts) parts.push_back(std::to_string(number_of(told, part)));
+    for (const char* part : kVersionParts) parts.push_back(std::to_string(number_of(properties, part)));
     node.version = joined(parts, ".");
     check(read_text(node.id, [&](WCHAR* buffer, DWORD* cch) { return GetClusterNodeId(opened.node(), buffer, cch); }));
     const CLUSTER_NODE_STATE state = GetClusterNodeState(opened.node());
@@ -196,12 +197,12 @@ class Survey {
   void read_network(const std::string& name) {
     const Opened opened(handle_, Sort::Network, name);
     Object network{Sort::Network, name};
-    const Settings told = read_object(opened, network);
+    const Settings properties = read_object(opened, network);
     network.id = opened.ask_text(CLCTL_GET_ID);
-    if (number_of(told, "AutoMetric") != 0) network.common.erase("METRIC");
+    if (number_of(properties, "AutoMetric") != 0) network.common.erase("METRIC");
     for (const std::string version : {"IPv4", "IPv6"}) {
-      const Names addresses = texts_of(told, version + "Addresses"),
-                  prefixes = texts_of(told, version + "PrefixLengths");
+      const Names addresses = texts_of(properties, version + "Addresses"),
+                  prefixes = texts_of(properties, version + "PrefixLengths");
       for (std::size_t i = 0; i < std::min(addresses.size(), prefixes.size()); ++i) {
         const std::string subnet = addresses[i].substr(0, addresses[i].find('%')) + '/' + prefixes[i];
         if (network.subnet.empty() && parse_subnet(subnet))
@@ -216,21 +217,22 @@ class Survey {
 
   void read_interface(const std::string& name) {
     Object link{Sort::Interface, name};
-    const Settings told = read_object(Opened(handle_, Sort::Interface, name), link);
+    const Settings properties = read_object(Opened(handle_, Sort::Interface, name), link);
     const auto is_called = [&](const char* property) {
-      return [wanted = text_of(told, property)](const Object& each) { return same_name(each.name, wanted); };
+      return [wanted = text_of(properties, property)](const Object& each) { return same_name(each.name, wanted); };
     };
     const auto node = std::find_if(cluster_.nodes.begin(), cluster_.nodes.end(), is_called("Node"));
     const auto network = std::find_if(cluster_.networks.begin(), cluster_.networks.end(), is_called("Network"));
     if (node == cluster_.nodes.end() || network == cluster_.networks.end()) return;
     if (named(node->interfaces, network->name)) return lose(link, "its node has another interface on that network.");
     const clus::model::Subnet subnet = *parse_subnet(network->subnet);
-    const std::string text = first_of(texts_of(told, subnet.network.v6 ? "IPv6Addresses" : "IPv4Addresses"));
+    const std::string text = first_of(texts_of(properties, subnet.network.v6 ? "IPv6Addresses" : "IPv4Addresses"));
     const auto address = clus::parse_ip(text.substr(0, text.find('%')));
     if (address && subnet.contains(*address)) link.address = clus::ip_text(*address);
-    const std::string plain = node->name + " - ";  // Windows tells the make of the adapter, and here its name is meant
+    // On Windows, the Adapter property is the hardware model, so take the adapter's name from the interface name.
+    const std::string plain = node->name + " - ";
     link.adapter =
-        name.starts_with(plain) && !library_explains() ? name.substr(plain.size()) : text_of(told, "Adapter");
+        name.starts_with(plain) && !library_explains() ? name.substr(plain.size()) : text_of(properties, "Adapter");
     link.name = network->name;
     node->interfaces.push_back(std::move(link));
     network->on_nodes.push_back(node->name);
@@ -239,9 +241,9 @@ class Survey {
   void read_type(const std::string& name) {
     Object type{Sort::Type, name};
     read_part(type, "its properties", [&] {
-      const Settings told = read_object(Opened(handle_, Sort::Type, name), type);
-      type.dll = text_of(told, "DllName");
-      type.display_name = text_of(told, "Name");
+      const Settings properties = read_object(Opened(handle_, Sort::Type, name), type);
+      type.dll = text_of(properties, "DllName");
+      type.display_name = text_of(properties, "Name");
     });
     cluster_.types.push_back(std::move(type));
   }
@@ -287,7 +289,8 @@ class Survey {
     resource.core = (flags & CLUS_FLAG_CORE) != 0 && !same_name(resource.name, cluster_.witness);
     if (!resource.core || !clus::model::is_name_type(resource.type)) return;
     has_name_resource_ = true;
-    put(resource.own, text_setting("Name", clus::model::netbios_name(cluster_.name)));  // a new name may be waiting
+    // Name may hold a rename that has not taken effect yet, so use the cluster's current name.
+    put(resource.own, text_setting("Name", clus::model::netbios_name(cluster_.name)));
   }
 
   void read_resources(HGROUP handle, bool may_start, Object& group) {
@@ -328,7 +331,8 @@ class Survey {
     }
   }
 
-  // Of core resources, the witness, disks and shared volumes, only control codes tell the rest.
+  // Returns whether the "group settings" reply describes this group completely. Core resources, the witness, disks and
+  // shared volumes also need control codes.
   bool is_ordinary(const ReportedGroup& group) const {
     const auto is_special = [&](const ReportedResource& each) {
       return each.type == kDiskType || same_name(each.name, cluster_.witness);
@@ -337,7 +341,7 @@ class Survey {
            std::ranges::none_of(group.resources, is_special);
   }
 
-  // Returns whether the object is wanted online.
+  // Copies the reported properties into `object`. Returns whether its PersistentState is online.
   bool keep_reported(const Reported& reported, Object& object) {
     keep(object, Scope::Common, reported.common, true);
     keep(object, Scope::Private, reported.own, true);

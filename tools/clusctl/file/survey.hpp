@@ -1,11 +1,13 @@
 #pragma once
-// Describes a cluster as it is. It needs only Microsoft's functions, so the cluster may be one of Windows.
+// Reads a running cluster's configuration. Microsoft's API is sufficient for this, so it also works on Windows
+// clusters.
 #include "../objects.hpp"
 #include "description.hpp"
 
 namespace clusctl::file {
 
-// `losses` gets a sentence for each thing that a description cannot have.
+// Returns the cluster's current configuration. Adds a message to `losses` for each item that a cluster file cannot
+// express.
 Object survey(HCLUSTER cluster, Names* losses = nullptr);
 
 std::string loss_of(const Object& object, const std::string& what);

@@ -12,7 +12,7 @@
 namespace clusctl::file {
 namespace {
 
-// Calls `visit` with each value, its object and its place.
+// Calls `visit` with each property and registry value in the cluster, its object, and its location in the file.
 template <class Visit>
 void each_value(const Object& cluster, Visit visit) {
   walk(cluster, [&](const Object& object, const Object&) {
@@ -32,7 +32,8 @@ bool has_text_that(const Setting& setting, bool (*test)(const std::string&)) {
   return std::any_of(texts.begin(), texts.end(), test);
 }
 
-// A line break counts as meant in a text of several words, unless the text also has the marks of a path.
+// Returns whether the text has a control character that probably came from an unescaped backslash. A newline in a text
+// of several words counts as intended, unless the text looks like a path.
 bool has_lost_backslash(const std::string& text) {
   const auto has = [&](const char* part) { return text.find(part) != std::string::npos; };
   if (text.find_first_of("\b\f\t") != std::string::npos) return true;
@@ -49,7 +50,8 @@ bool has_lost_backslash(const std::string& text) {
   return false;
 }
 
-// As in "sqlcmd -P x", "mysql -px", "tool /p:x", "curl -u me:x" and "net use \\server /user:me x". A number is a port.
+// Returns whether a command line may contain a password, as in "sqlcmd -P x", "mysql -u me -px", "tool /p:x", "curl -u
+// me:x" or "net use \\server /user:me x". A number after -p is taken to be a port.
 bool may_have_password(const std::string& text) {
   std::istringstream stream(text);
   Names words;

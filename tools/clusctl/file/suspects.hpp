@@ -1,16 +1,17 @@
 #pragma once
-// Values of a description that are valid, but probably not what their author wants.
+// Finds values in a cluster file that are valid, but probably not what the author intended.
 #include "description.hpp"
 
 namespace clusctl::file {
 
-// Returns the values in which JSON seems to have read a backslash of a Windows path as an escape, as in "C:\temp".
+// Returns the locations of values in which JSON seems to have read a path's backslash as an escape, as in "C:\temp".
 std::vector<Place> places_of_pasted_paths(const Object& cluster);
 
-// Returns a sentence for each value that looks like a command line with a password which is_secret() cannot be sure of.
+// Returns a warning for each value that looks like a command line with a password. Covers forms too ambiguous for
+// is_secret().
 Names possible_passwords(const Object& cluster);
 
-// Returns a warning for each private property whose name is nearly that of a known one.
+// Returns a warning for each private property of a resource whose name looks like a misspelling of a known one.
 std::vector<std::pair<Place, std::string>> misspelled_properties(const Object& cluster);
 
 }  // namespace clusctl::file

@@ -20,7 +20,7 @@ constexpr std::uint64_t kLargestDword = 0xFFFF'FFFF;
 constexpr char kForms[] =
     R"(a number, a string, an array of strings, {"qword": 1}, {"expand": "%x%"} or {"binary": "01ff"})";
 
-// A negative number stands for the DWORD with the same bits, as in PowerShell.
+// Reads an unsigned integer. A negative number stands for the DWORD with the same bits, as in PowerShell.
 std::uint64_t whole_number(const JsonValue& value, const Place& place) {
   if (const auto* number = std::get_if<JsonNumber>(&value.data); number && number->whole) {
     if (number->value < 0 && number->value >= INT32_MIN) return static_cast<std::uint32_t>(number->value);
@@ -80,7 +80,7 @@ void read_typed(const JsonValue& value, const Place& place, Setting& setting) {
 
 std::string one_text_in(std::string_view data) { return clus::to_utf8(codec::text_in(data)).value_or(""); }
 
-// Looks for a word that names a secret, and is an option or is given a value: "-token x", "Pwd=x", "\"key\": x".
+// Returns whether the text uses a secret's name as an option or assigns to it: "-token x", "Pwd=x", "\"key\": x".
 bool assigns_a_secret(const std::string& folded) {
   constexpr char kOfWords[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-";
   for (std::size_t at = folded.find_first_of(kOfWords); at != std::string::npos;) {
@@ -95,7 +95,7 @@ bool assigns_a_secret(const std::string& folded) {
   return false;
 }
 
-// As in https://user:password@host
+// Returns whether the text contains a URL with a password, as in https://user:password@host.
 bool has_login(const std::string& text) {
   for (std::size_t at = text.find("://"); at != std::string::npos; at = text.find("://", at + 1)) {
     const std::size_t end = text.find_first_of("@/ ", at + 3);
@@ -104,7 +104,7 @@ bool has_login(const std::string& text) {
   return false;
 }
 
-bool tells_a_secret(const std::string& text) {
+bool contains_a_secret(const std::string& text) {
   const std::string folded = clus::fold_case(text);
   return assigns_a_secret(folded) || has_login(text) || folded.find("PRIVATE KEY-----") != std::string::npos;
 }
@@ -188,8 +188,8 @@ JsonValue schema_of_settings() {
 bool is_secret(const Setting& setting, std::string_view path) {
   if (clus::names_a_secret(setting.name) || clus::names_a_secret(path)) return true;
   const Names texts = texts_in(setting.data);
-  return std::any_of(texts.begin(), texts.end(), tells_a_secret) ||
-         (setting.type == REG_BINARY && tells_a_secret(setting.data));
+  return std::any_of(texts.begin(), texts.end(), contains_a_secret) ||
+         (setting.type == REG_BINARY && contains_a_secret(setting.data));
 }
 
 }  // namespace clusctl::file

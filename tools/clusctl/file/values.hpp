@@ -1,5 +1,5 @@
 #pragma once
-// The value of a property or of the registry, as the file has it.
+// Creates and reads property and registry values, and converts them to and from a cluster file's JSON.
 #include "json_tree.hpp"
 
 namespace clusctl::file {
@@ -7,7 +7,7 @@ namespace clusctl::file {
 Setting text_setting(std::string name, std::string_view text);
 Setting number_setting(std::string name, std::uint32_t number);
 
-// A setting that is missing reads as empty, or as 0.
+// text_of(), texts_of() and number_of() return an empty value or 0 if the setting is missing.
 std::string text_of(const Settings& settings, std::string_view name);
 Names texts_of(const Settings& settings, std::string_view name);
 std::uint32_t number_of(const Settings& settings, std::string_view name);
@@ -16,12 +16,12 @@ Names texts_in(std::string_view data);
 
 Setting read_setting(const std::string& name, const JsonValue& value, const Place& place);
 
-// Gives the bytes as such where no other form would read back as the same.
+// Converts a value to JSON. Falls back to {"binary": ...} if no other form would read back as the same bytes.
 JsonValue json_of(const Setting& setting);
 
 JsonValue schema_of_settings();
 
-// Judges by the name of the value, the path of its key, and by texts such as "Password=".
+// Guesses whether a value is a secret, from its name, its registry key's `path`, or contents such as "Password=".
 bool is_secret(const Setting& setting, std::string_view path = {});
 
 }  // namespace clusctl::file

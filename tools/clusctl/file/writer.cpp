@@ -39,8 +39,8 @@ Written json_of(const Field& field, const Object& object) {
           [&](std::optional<bool> Object::*slot) { return object.*slot ? JsonValue{*(object.*slot)} : Written(); },
           [&](std::uint32_t Object::*slot) { return object.*slot != 0 ? json_number(object.*slot) : Written(); },
           [&](Names Object::*slot) {
-            const bool is_explicit =
-                slot == &Object::disks && object.places.contains(field.key);  // none is not the default
+            // Write an explicitly empty "disks" list, because omitting it means the default disks.
+            const bool is_explicit = slot == &Object::disks && object.places.contains(field.key);
             return (object.*slot).empty() && !is_explicit ? Written() : json_texts(object.*slot);
           },
           [&](Needs Object::*slot) {

@@ -1,14 +1,14 @@
 #pragma once
-// Writes a description as JSON.
+// Writes a cluster's configuration as the JSON of a cluster file.
 #include "format.hpp"
 #include "json_tree.hpp"
 
 namespace clusctl::file {
 
-// Returns nothing for a member that is empty or false.
+// Returns a field's value as JSON, or nullopt if the file omits the field because it is unset or empty.
 std::optional<JsonValue> json_of(const Field& field, const Object& object);
 
-// Returns whether the file would have no member of the object.
+// Returns whether the object would be written as an empty JSON object.
 bool is_blank(const Object& object);
 
 std::string write_description(const Object& object);
