@@ -30,7 +30,8 @@ std::string property_list_of(const std::vector<Setting>& settings) {
   return clus::property_list::write_property_list(listed);
 }
 
-// A setting without bytes brings the default back.
+// Returns the properties to send in order to turn `present` into `wanted`. An empty value resets a property to its
+// default.
 std::vector<Setting> settings_to_send(const Settings& wanted, const Settings& present) {
   std::vector<Setting> settings;
   for (const auto& [folded, setting] : wanted)
@@ -40,7 +41,8 @@ std::vector<Setting> settings_to_send(const Settings& wanted, const Settings& pr
   return settings;
 }
 
-// Nodes need one network for themselves at any time.
+// Returns whether a network carries cluster traffic. Such networks are configured first, as the cluster always needs
+// one.
 bool is_for_nodes(const Object& network) {
   return !setting_in(network.common, "Role") ||
          (number_of(network.common, "Role") & ClusterNetworkRoleInternalUse) != 0;
@@ -68,10 +70,10 @@ void Applier::run() {
   }
 }
 
-// Whatever could hold up a step is taken away first, and comes last: faults, the order of groups, nodes that are not
-// up.
+// Runs the steps in order. Whatever could block a step is removed first and put in place last: injected faults, group
+// dependencies and rules, and paused or down nodes.
 void Applier::all_steps() {
-  if (is_of_file()) {  // other commands meet faults as any program does
+  if (is_of_file()) {  // only `apply` suspends injected faults; other commands trigger them
     at(wanted_, "nodes");
     set_membership(wanted_, MembershipStep::BeforeLifting);
     lift_faults();
@@ -84,7 +86,7 @@ void Applier::all_steps() {
   set_all(wanted_, {});
   set_domain_and_access();
   make_types();
-  for (const bool is_new : {false, true})  // a new group may take the name that another gives up
+  for (const bool is_new : {false, true})  // existing groups first, since a rename may free a new group's name
     for (const Object& group : wanted_.groups)
       if (is_new == !group.present) make_group(group);
   std::size_t number = 0;
@@ -155,7 +157,8 @@ void Applier::set_properties(const Opened& opened, const Object& object, Scope s
   const auto fails_alone = [&](const Setting& each) {
     return each.line != 0 && opened.send(validate, property_list_of({each})) == result;
   };
-  // A good Address fails alone, too, but for another reason.
+  // Find the property to blame by validating each alone. Prefer one with the same error message, because a valid
+  // Address can also fail without the other properties.
   auto culprit = std::ranges::find_if(
       listed, [&](const Setting& each) { return fails_alone(each) && failure(result).text == failed.text; });
   if (culprit == listed.end()) culprit = std::ranges::find_if(listed, fails_alone);
@@ -216,10 +219,11 @@ void Applier::ready_nodes() {
       for (const Setting& each : values_of_version(node)) write_value(opened.key(KEY_ALL_ACCESS).get(), each);
   }
   if (std::ranges::any_of(wanted_.nodes, [](const Object& node) { return node.present && differs(node, "state"); }))
-    for (const Object& group : wanted_.groups)  // a failback must not take a group from the node that the file names
+    // A node that comes up can trigger a failback, so have set_states() return groups to the nodes that the file names.
+    for (const Object& group : wanted_.groups)
       if (group.present && group.places.contains("node") && number_of(group.present->common, "AutoFailbackType") != 0)
         disturbed_.insert(clus::fold_case(group.name));
-  for (const bool votes : {true, false})  // some node has to vote at any time
+  for (const bool votes : {true, false})  // voting nodes first, because some node must have a vote at all times
     for (const Object& node : wanted_.nodes)
       if (votes == !setting_in(node.common, "NodeWeight")) set_all(node, node.name);
 }
@@ -316,7 +320,7 @@ void Applier::retire_nodes() {
     if ((node.state == kPaused || node.paused) && GetClusterNodeState(opened.node()) == ClusterNodeUp)
       check(PauseClusterNode(opened.node()));
     if (node.state != kDown || !differs(node, "state")) continue;
-    if (node.isolated && !present_.is_real) continue;  // set_membership() has it fail
+    if (node.isolated && !present_.is_real) continue;  // set_membership() fails this node, which isolates it
     beyond_.set_down(node.name, true);
     has_lost_any = true;
   }

@@ -1,5 +1,6 @@
 #pragma once
-// Changes a cluster until it is as a merged description says. Only what differs is touched.
+// Changes a cluster to match the desired configuration that merge() produced, by applying only the differences. The
+// steps are defined in the files applier*.cpp.
 #include <set>
 
 #include "../wait.hpp"
@@ -11,20 +12,21 @@
 namespace clusctl::file {
 
 struct ApplyOptions {
-  Limit limit{60'000};        // of each wait
-  bool is_preflight = false;  // only what a later step needs is started, and nothing is printed
+  Limit limit{60'000};        // timeout of each wait for a group
+  bool is_preflight = false;  // a trial run, which starts only what later steps need and prints no warnings
 };
 
 class Applier {
  public:
   Applier(HCLUSTER cluster, const Object& wanted, ApplyOptions options);
 
-  // A call that fails is thrown as a Mistake, at the place of the file that has asked for the call.
+  // Applies the changes. A failed call is thrown as a Mistake that points to the responsible part of the file; a
+  // timeout remains a Failure.
   void run();
 
  private:
-  // applier.cpp: the order of all steps, and the cluster with its nodes, networks and types
-  bool is_of_file() const { return wanted_.place.line != 0; }  // otherwise a command has edited a survey
+  // Returns true when applying a cluster file, and false for a command such as `clusctl network create`.
+  bool is_of_file() const { return wanted_.place.line != 0; }
   void all_steps();
   void at(const Object& object, std::string_view key = {});
   void set_properties(const Opened& opened, const Object& object, Scope scope);
@@ -38,13 +40,11 @@ class Applier {
   void choose_witness();
   void retire_nodes();
 
-  // applier_faults.cpp
   bool may_disturb(const Object& group) const;
   void lift_faults();
   void set_faults();
   void restore_lifted_faults();
 
-  // applier_placement.cpp: how groups get to their nodes, and resources to their groups
   bool is_paused(const std::string& node) const;
   void resume(const std::string& node);
   void move_group(const std::string& group, const std::string& node);
@@ -55,7 +55,6 @@ class Applier {
   void move_resource(const Opened& resource, const std::string& group);
   void set_owners(const Object& resource, bool adds);
 
-  // applier_resources.cpp
   void wait_for(const std::string& group);
   DWORD when_settled(const Handle& resource, const std::function<DWORD()>& call);
   void begin_stop(const Handle& resource);
@@ -75,7 +74,6 @@ class Applier {
   void finish_states(const Object& group);
   void set_states();
 
-  // applier_order.cpp: what makes groups wait for each other, or keeps them together or apart
   void release_order();
   void release_from_rules();
   void add_to_rule(const Object& rule, const std::string& group);
@@ -89,18 +87,25 @@ class Applier {
   const Index before_;
   const std::vector<const Object*> left_over_;
   bool has_new_nodes_ = false, has_released_witness_ = false;
-  std::set<std::string> disturbed_;  // groups that a step has stopped, moved or taken from; folded
-  std::set<const Object*> untied_;   // present resources whose dependencies a step has cleared
-  // The temporary possible owners, each as resource and node, by the resource's folded name.
+  // Case-folded names of the groups in which a step has changed resources, or which may have failed back. set_states()
+  // restores their node and state.
+  std::set<std::string> disturbed_;
+  std::set<const Object*> untied_;  // existing resources whose dependencies a step has cleared
+
+  // Possible owners that were added temporarily, as (resource, node), indexed by case-folded resource name.
   std::multimap<std::string, std::pair<std::string, std::string>> admitted_;
-  Names resumed_;                            // paused nodes that a step has resumed for a while
-  std::set<const Object*> unpinned_;         // wanted groups that lack the properties which would keep them from moving
-  std::map<const Object*, Names> released_;  // by wanted rule: the members that stay, but were removed for a while
+  Names resumed_;  // paused nodes that a step has resumed temporarily
+
+  // Groups whose LockedFromMoving and AntiAffinityClassNames were cleared temporarily for a move.
+  std::set<const Object*> unpinned_;
+  std::map<const Object*, Names> released_;  // the groups that were temporarily removed from each affinity rule
   FaultEntries lifted_;
-  Place place_;  // of the step that is being done
-  // The group of the last new resource: opening a large group reads its list.
+  Place place_;  // the current step's location in the file, for error messages
+
+  // Caches the name and handle of the group that last got a new resource, because opening a large group is slow.
   std::optional<std::pair<std::string, Handle>> filled_;
-  bool spares_providers_ = false;  // resources are started singly, because a group would start those that it depends on
+  // Whether to start resources one by one, because OnlineClusterGroup could also start provider groups.
+  bool spares_providers_ = false;
 };
 
 }  // namespace clusctl::file

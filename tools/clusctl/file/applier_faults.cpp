@@ -48,7 +48,7 @@ void Applier::lift_faults() {
   const bool lifts_network_faults = !network_faults_stay(wanted_) || std::ranges::any_of(wanted_.nodes, joins);
   const auto is_in_the_way = [&](const Fault& fault) {
     if (clus::faults::takes_down(fault.kind)) return lifts_network_faults;
-    if (fault.kind == FaultKind::Function) return false;  // clusctl's own calls bypass API function faults
+    if (fault.kind == FaultKind::Function) return false;  // the calls of `apply` bypass API function faults
     if (fault.kind == FaultKind::Phase) return disturbs_all;
     return disturbed.contains({fault.kind, clus::fold_case(fault.name)});
   };

@@ -1,4 +1,4 @@
-// The steps of an Applier that concern group sets, affinity rules and the dependencies of groups.
+// The Applier's steps for group sets, affinity rules and dependencies between groups.
 #include <algorithm>
 
 #include "applier.hpp"
@@ -10,8 +10,8 @@
 namespace clusctl::file {
 namespace {
 
-// Returns whether a set becomes global, stops being so, or is global and gets other groups. The steps of that change
-// could then contradict dependencies that hold before and after it.
+// Returns whether a group set's IsGlobal changes, or a global set's members do. The intermediate states of such a
+// change could conflict with dependencies that are valid both before and after it.
 bool changes_global_sets(const Object& cluster) {
   const auto is_global = [](const Object* set) {
     const Setting* const setting = set != nullptr ? setting_in(set->common, "IsGlobal") : nullptr;
@@ -22,13 +22,13 @@ bool changes_global_sets(const Object& cluster) {
   });
 }
 
-// Returns whether the dependencies of a group or set are removed first, and set again at the end.
+// Returns whether a group's or set's dependencies must be removed at the start and set again at the end.
 bool needs_new_providers(const Object& object, bool renews_all) {
   const bool has_providers = !object.needed_groups.empty() || !object.needed_sets.empty();
   return (renews_all && has_providers) || differs(object, "needs") || differs(object, "needsSets");
 }
 
-// `providers` has the names.
+// Makes the group or set `dependent` depend on the groups and sets that `providers` lists as needed.
 void set_providers(HCLUSTER cluster, const Object& dependent, const Object& providers) {
   Needs ids;
   for (const std::string& name : providers.needed_groups)
@@ -51,7 +51,7 @@ void remove_from_rule(HCLUSTER cluster, const Object& rule, const Handle& group)
   check(CLUS_FIND_FUNCTION(ClusterRemoveGroupFromAffinityRule)(cluster, wide(rule.name).c_str(), group.group()));
 }
 
-// Returns those of some names that others lack. Both are sorted.
+// Returns the names in `some` that are not in `others`. Both lists must be sorted.
 Names missing_in(const Names& others, const Names& some) {
   Names missing;
   std::set_difference(some.begin(), some.end(), others.begin(), others.end(), std::back_inserter(missing));
@@ -62,7 +62,8 @@ Names missing_in(const Names& others, const Names& some) {
 
 void Applier::release_order() {
   const Object none;
-  std::vector<std::pair<const Object*, const Object*>> changed;  // what is present, and what becomes of it
+  // Pairs of an existing object and its desired state, which is `none` if the object is deleted.
+  std::vector<std::pair<const Object*, const Object*>> changed;
   for (const Object* gone : left_over_) changed.emplace_back(gone, &none);
   for (const Objects* all : {&wanted_.groups, &wanted_.sets, &wanted_.rules})
     for (const Object& each : *all)
@@ -90,10 +91,11 @@ void Applier::release_order() {
   }
 }
 
-// A group that the file places must not be held back or displaced by a rule, while the other members are still on their
-// former nodes. A group without a node obeys its rules, unless they are about to change. set_order() adds them again.
+// Temporarily removes groups from their affinity rules, so that a rule cannot block or undo a move while other members
+// are still on their old nodes. A group without a "node" stays in a rule that does not change. set_order() adds the
+// groups again.
 void Applier::release_from_rules() {
-  if (present_.is_real) return;  // the rules of real machines stay in force
+  if (present_.is_real) return;  // a real cluster's affinity rules are never suspended
   const Index index(wanted_);
   for (const Object& rule : wanted_.rules) {
     if (!rule.present) continue;

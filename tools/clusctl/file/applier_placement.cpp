@@ -1,4 +1,4 @@
-// The steps of an Applier that bring groups to their nodes, and resources to their groups.
+// The Applier's steps that move groups between nodes, and resources between groups.
 #include "../relations.hpp"
 #include "applier.hpp"
 #include "base/text.hpp"
@@ -11,7 +11,7 @@
 namespace clusctl::file {
 namespace {
 
-// Returns a group that has only the name and the properties of `group` which can keep it from moving.
+// Returns a copy of `group` with only its name and the properties that can prevent a move.
 Object pins_of(const Object& group) {
   Object pins{Sort::Group, group.name};
   for (const char* name : {"LockedFromMoving", "AntiAffinityClassNames"})
@@ -23,7 +23,7 @@ Object pins_of(const Object& group) {
 
 bool Applier::is_paused(const std::string& node) const {
   const Object* const described = named(wanted_.nodes, node);
-  if (described != nullptr && described->state.empty()) return false;  // ready_nodes() has resumed it
+  if (described != nullptr && described->state.empty()) return false;  // ready_nodes() has resumed the node
   return GetClusterNodeState(open_node(cluster_, node).node()) == ClusterNodePaused;
 }
 
@@ -35,7 +35,7 @@ void Applier::resume(const std::string& node) {
   resumed_.push_back(node);
 }
 
-// Only begins the move. A group whose node stays Down remains where it is.
+// Begins to move a group to a node, without waiting. Does nothing if the node is Down and is meant to stay so.
 void Applier::move_group(const std::string& group, const std::string& node) {
   const Handle opened = open_group(cluster_, group);
   if (same_name(owner_of(opened.group()), node)) return;
@@ -45,8 +45,8 @@ void Applier::move_group(const std::string& group, const std::string& node) {
   check_begun(MoveClusterGroup(opened.group(), target.node()));
 }
 
-// Begins the move of a group or shared volume to its described node. Only in a real cluster can the group's
-// properties prevent that.
+// Begins to move a group or shared volume to its desired node. Temporarily clears the group properties that could
+// prevent the move, except on an existing group of a real cluster.
 void Applier::place_group(const Object& group, const std::string& name) {
   at(group, "node");
   const bool is_stated = group.places.contains("node") && can_run_on(wanted_, group, group.node);
@@ -68,19 +68,19 @@ void Applier::pin_again(const Object& group) {
   set_properties(Opened(cluster_, Sort::Group, group.name), pins_of(group), Scope::Common);
 }
 
-// Lets a resource pass through a node that may not own it. set_owners() takes that back.
+// Temporarily makes `node` a possible owner, so that the resource can pass through it. set_owners() undoes this.
 void Applier::admit(const Opened& resource, const std::string& node) {
   if (has_name(possible_owners(resource.resource()), node)) return;
   check(AddClusterResourceNode(resource.resource(), open_node(cluster_, node).node()));
   admitted_.emplace(clus::fold_case(resource.name()), std::pair(resource.name(), node));
 }
 
-// After a failed step, restores the rules, properties, possible owners and pauses that earlier steps have suspended.
+// After a failed step, restores the rules, properties, possible owners and node pauses that earlier steps suspended.
 void Applier::restore_guards() {
   const auto attempt = [](const auto& step) {
     try {
       step();
-    } catch (const Failure&) {  // already restored, or the object is gone; the step's failure is the one to report
+    } catch (const Failure&) {  // already restored, or the object is gone; report the step's error instead
       return;
     }
   };
@@ -95,8 +95,8 @@ void Applier::restore_guards() {
   for (const std::string& node : resumed_) attempt([&] { check(PauseClusterNode(open_node(cluster_, node).node())); });
 }
 
-// A resource can change only between groups on one node. Otherwise a temporary group carries it, so that neither of
-// the two has to move.
+// Moves a resource to another group. The API requires both groups to be on one node. If they are not, a temporary group
+// carries the resource, so that neither group has to move.
 void Applier::move_resource(const Opened& resource, const std::string& group) {
   const std::string from = group_of(resource.resource());
   if (same_name(from, group)) return;
@@ -128,7 +128,8 @@ void Applier::move_resource(const Opened& resource, const std::string& group) {
   check(DeleteClusterGroup(carrier.group()));
 }
 
-// A resource gets new owners before its group moves, and loses the others afterwards.
+// Adds a resource's new possible owners (before its group moves), or if `adds` is false, removes the old ones (after
+// the move).
 void Applier::set_owners(const Object& resource, bool adds) {
   if (!differs(resource, "possibleOwners") && !(has_new_nodes_ && resource.present) &&
       !admitted_.contains(clus::fold_case(resource.name)))
@@ -140,7 +141,8 @@ void Applier::set_owners(const Object& resource, bool adds) {
     const bool is_wanted = resource.owners.empty() || has_name(resource.owners, node);
     if (is_wanted != adds || has_name(present, node) == adds) continue;
     if (!adds && same_name(owner_of(open_group(cluster_, group_of(opened.resource())).group()), node))
-      stop(Opened(cluster_, Sort::Resource, resource.name));  // its group has no node that is up to go to
+      // Stop the resource if its group could not leave the node that is being removed as an owner.
+      stop(Opened(cluster_, Sort::Resource, resource.name));
     check((adds ? AddClusterResourceNode : RemoveClusterResourceNode)(opened.resource(),
                                                                       open_node(cluster_, node).node()));
   }

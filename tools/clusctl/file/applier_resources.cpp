@@ -257,7 +257,8 @@ bool Applier::is_touched(const Object& group) const {
          std::any_of(group.resources.begin(), group.resources.end(), changes);
 }
 
-// Begins to bring a group or shared volume to its described state. A refused start only produces a warning.
+// Begins to bring a group or shared volume online or offline, as desired. A refused start only produces a warning,
+// unless the cluster is unreachable.
 void Applier::start(const Object& group) {
   const auto resources = resources_in(group);
   const auto warn_unless_begun = [&](DWORD result) {
@@ -289,8 +290,8 @@ void Applier::start(const Object& group) {
   }
 }
 
-// Corrects the persistent states after start(): starting a resource also starts the alternatives of its "or"
-// dependencies, which may be meant to stay offline, and a refused start does not set PersistentState.
+// Corrects the persistent states after start(). Starting a resource can also start "or" alternatives that should stay
+// offline, and a refused start does not set PersistentState.
 void Applier::finish_states(const Object& group) {
   const auto persist_online = [](const Opened& opened) {
     if (!is_to_be_online(opened)) write_value(opened.key(KEY_ALL_ACCESS).get(), number_setting("PersistentState", 1));
@@ -337,7 +338,7 @@ void Applier::set_states() {
   for_all([&](const Object& group, const std::string&) { start(group); });
   for_all([&](const Object& group, const std::string&) { finish_states(group); });
   for (const auto& [group, name] : touched) {
-    // Skip resources that had failed before this run, because warn_of_old_failures() reports them.
+    // With a file, skip resources that were already Failed, because warn_of_old_failures() reports them.
     for (const Object& each : resources_in(*group))
       if (!each.offline && !(is_of_file() && was_failed(each))) warn_if_resource_failed(cluster_, each);
     if (is_of_file() && !group->offline) warn_if_waiting(cluster_, *group);

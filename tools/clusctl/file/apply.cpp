@@ -244,7 +244,7 @@ int apply_file(const Call& call) {
 }
 
 void apply_in_new_folder(const std::string& path, const std::string& name, bool has_windows_defaults) {
-  // No other program uses the new state folder yet, so buffer the many small changes in memory.
+  // The state folder is new, so the many small changes can be buffered in memory.
   std::optional<Session> buffering(std::in_place);
   try {
     buffering->request("store buffer");

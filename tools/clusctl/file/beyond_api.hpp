@@ -37,10 +37,12 @@ class BeyondApi {
 
   bool is_real() const;
   FaultEntries faults() const;
-  Names resiliency() const;  // Returns the names of the quarantine and isolation properties that have been set.
+  // Returns the names of the quarantine and isolation properties that have been set.
+  Names resiliency() const;
   // Returns the groups by name, except those with extra registry keys, group dependencies or resources run by a DLL.
   std::map<std::string, ReportedGroup> groups() const;
-  void read_access(Object& cluster) const;  // Reads the access lists into `cluster`, without the default entries.
+  // Reads the access lists into `cluster`, without the default entries.
+  void read_access(Object& cluster) const;
 
   void set_access(const Object& cluster) const;
   // Removes injected faults, identified by the numbers that faults() returned.

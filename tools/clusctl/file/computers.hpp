@@ -14,8 +14,8 @@ void fill_from_computers(Object& file);
 
 std::vector<Change> changes_to_computers(const Object& file);
 
-// Resets the file's computers that are its nodes to defaults, so that setup accepts them. describe_computers() stores
-// their settings afterwards. A file can thus reproduce any cluster, even one in the middle of an upgrade.
+// Resets the stored settings of the computers that the file describes and lists as nodes, so that setup accepts them,
+// even from a cluster in mid-upgrade. describe_computers() stores the file's settings afterwards.
 void prepare_computers(const Object& file);
 void describe_computers(const Object& file);
 

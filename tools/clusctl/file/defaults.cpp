@@ -113,7 +113,7 @@ void normalize_nodes(const Object& cluster, Names& names) {
   names = ordered.size() == cluster.nodes.size() ? Names() : ordered;
 }
 
-// Marks each resource offline that has a dependency on only offline resources. A non-empty group is then offline
+// Marks a resource offline if all alternatives of one of its dependencies are. Then marks a non-empty group offline
 // exactly if all its resources are.
 void spread_offline(Object& group) {
   // The library refuses longer dependency chains.

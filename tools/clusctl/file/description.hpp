@@ -55,7 +55,7 @@ struct Setting {
 
   bool operator==(const Setting& other) const { return type == other.type && data == other.data; }
 };
-using Settings = std::map<std::string, Setting>;  // indexed by case-folded name
+using Settings = std::map<std::string, Setting>;  // values by case-folded name
 
 const Setting* setting_in(const Settings& settings, std::string_view name);
 void put(Settings& settings, Setting setting);
@@ -67,7 +67,7 @@ struct Key {
 
   bool operator==(const Key& other) const { return values == other.values; }
 };
-using Keys = std::map<std::string, Key>;  // indexed by case-folded path, so a key precedes its subkeys
+using Keys = std::map<std::string, Key>;  // registry keys by case-folded path, so a key precedes its subkeys
 
 struct FaultEntry {
   clus::faults::Fault fault;
@@ -85,7 +85,7 @@ using Objects = std::vector<Object>;
 
 struct Object {
   Sort sort = Sort::Cluster;
-  std::string name{};  // an interface is named after its network
+  std::string name{};  // for a network interface, this is the name of its network
 
   Place place{};
   std::map<std::string_view, Place> places{};  // the location of each key that the file gives for this object
@@ -93,6 +93,7 @@ struct Object {
   bool is_real = false;                        // whether the cluster runs on real machines instead of being simulated
   bool has_release = false;  // whether the simulated cluster was created with a configured Windows Server release
   bool is_failed = false;    // whether the resource was Failed when survey() read it
+
   // The existing object that merge() matched to this one, or null if this object is new.
   const Object* present = nullptr;
 
@@ -143,8 +144,7 @@ std::span<const Object> resources_in(const Object& group);
 bool has_name(const Names& names, std::string_view name);
 void sort_by_name(Objects& objects);
 
-// Finds a cluster's objects by name; shared volumes count as resources. Adding or removing objects invalidates the
-// index.
+// Finds a cluster's objects by name; shared volumes count as resources. Invalid once objects are added or removed.
 class Index {
  public:
   explicit Index(const Object& cluster);

@@ -1,4 +1,4 @@
-// Commands that each change one item of a cluster file, such as a network or an affinity rule. Most of them read the
+// Commands that change a single item, such as a network or an affinity rule, without a cluster file. Most read the
 // cluster's configuration, edit it and apply the result. The others call the Cluster API directly.
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #pragma once
-// Reads and writes the injected faults of a cluster file. Each is a JSON object with the options of `clusctl fault
-// add`.
+// Reads and writes the injected faults of a cluster file.
+// Each is a JSON object with the options of `clusctl fault add`.
 #include "json_tree.hpp"
 
 namespace clusctl::file {

@@ -1,6 +1,5 @@
 #pragma once
-// Defines the cluster file format as tables of fields, which drive the reader, the writer, the schema and the
-// comparison.
+// Defines the cluster file format as tables of fields, which drive reading, writing, comparing and the JSON schema.
 #include <optional>
 #include <span>
 #include <variant>
@@ -14,6 +13,7 @@ namespace clusctl::file {
 struct Syntax {
   const char* expected = nullptr;
   const char* pattern = nullptr;  // regular expression for the JSON schema; null if only `choices` are allowed
+
   // Returns the canonical form of a string, or nullopt if the string is invalid.
   std::optional<std::string> (*canonical)(const std::string&) = nullptr;
   Names (*choices)() = nullptr;
@@ -62,7 +62,7 @@ Names rule_type_words();
 
 using clus::model::parse_subnet;
 
-// The node properties that make up its Windows version.
+// The properties that make up a node's Windows version.
 inline constexpr const char* kVersionParts[] = {"MajorVersion", "MinorVersion", "BuildNumber"};
 // Splits a version such as "10.0.17763" into its three numbers. Returns an empty vector if it is malformed.
 std::vector<std::uint32_t> parse_version(const std::string& text);

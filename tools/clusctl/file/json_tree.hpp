@@ -16,13 +16,12 @@ using clus::config::JsonValue;
 // Parses JSON, and throws a Mistake on a syntax error.
 JsonValue parse_json(std::string_view bytes);
 
-// refuse_value() and refuse_key() throw a Mistake at `place`. The as_*() functions do so if the value has the wrong
-// type.
+// The refuse_*() functions throw a Mistake at `place`. The as_*() functions do so for a value of the wrong type.
 [[noreturn]] void refuse_value(const JsonValue& value, const Place& place, const std::string& expected);
 [[noreturn]] void refuse_key(const std::string& key, const Place& place, const Names& known);
 const JsonObject& as_object(const JsonValue& value, const Place& place);
 const JsonArray& as_array(const JsonValue& value, const Place& place);
-// Also rejects an empty string and control characters.
+// Returns a JSON string. Throws a Mistake for another type, an empty string or control characters.
 const std::string& as_text(const JsonValue& value, const Place& place);
 bool as_flag(const JsonValue& value, const Place& place);
 Place place_in(const JsonArray& array, std::size_t index, const Place& place);

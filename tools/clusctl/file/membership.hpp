@@ -15,8 +15,8 @@ void check_membership(const Object& cluster);
 // them.
 void merge_membership(Object& wanted, const Object& present);
 
-// When set_membership() runs, relative to the injected faults. A node with a started service may be kept down only by a
-// fault. So the service is stopped before faults are suspended, and started only after they are injected.
+// The points at which `apply` calls set_membership(). An injected fault may be all that keeps a started node down, so
+// its service is stopped before faults are suspended, and started only after they are injected.
 enum class MembershipStep { BeforeLifting, BeforeFaults, AfterFaults };
 void set_membership(const Object& wanted, MembershipStep step);
 

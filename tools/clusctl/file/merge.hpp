@@ -7,8 +7,8 @@ namespace clusctl::file {
 // What merge() does with existing objects and settings that the file omits.
 enum class Rest {
   Stays,
-  Goes,       // deleted, as with --prune; some items stay, such as secrets and group owners
-  IsOfCreate  // replaced, because the cluster has just been created for this file
+  Goes,       // omitted items are deleted (--prune), except for some, such as secrets and group owners
+  IsOfCreate  // the cluster was just created for this file, so its initial objects are replaced
 };
 
 // Completes the file `wanted` from the existing cluster `present`, and points each object's `present` member at its

@@ -25,7 +25,7 @@ bool can_run_on(const Object& cluster, const Object& group, const std::string& n
   for (const Object& each : group.resources)
     for (const Names& any_of : each.needs)
       for (const std::string& name : any_of) needed.insert(clus::fold_case(name));
-  return std::ranges::includes(needed, barred);  // The group can run if every resource without dependents can.
+  return std::ranges::includes(needed, barred);  // the group can run if every resource without dependents can
 }
 
 bool is_for_other_node(const Object& cluster, const Object& group, const Object& resource) {

@@ -132,7 +132,7 @@ Rejection objection_to_value(const clus::model::Property& property, Setting& set
 
 Rejection judge(const Object& object, Scope scope, Setting& setting) {
   if (object.sort == Sort::Cluster && scope == Scope::Common && clus::same_folded(setting.name, "DynamicQuorum"))
-    setting.name = "DynamicQuorumEnabled";  // accept the property's other name
+    setting.name = "DynamicQuorumEnabled";  // DynamicQuorum is an alias of this property
   const auto* property = clus::model::find_property(table_of(object, scope), setting.name);
   if (!property) return objection_to_unknown(object, scope, setting);
   setting.name = property->name;
@@ -203,7 +203,8 @@ void drop_unset_resiliency(Object& cluster, const Names& set) {
 }
 
 bool goes_by_registry(std::string_view name) {
-  if (is_of_resiliency(name)) return true;  // no control code can unset the quarantine and isolation properties
+  if (is_of_resiliency(name)) return true;  // `apply` unsets a quarantine or isolation property by deleting its value
+
   // The control code refuses read-only properties, a RetryPeriodOnFailure below RestartPeriod, and properties newer
   // than the cluster's release. An export from Windows can contain all of these.
   return is_fact(name) || name == "RetryPeriodOnFailure" || clus::release_that_introduced(name) != nullptr;

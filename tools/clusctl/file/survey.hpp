@@ -1,6 +1,5 @@
 #pragma once
-// Reads a running cluster's configuration. Microsoft's API is sufficient for this, so it also works on Windows
-// clusters.
+// Reads a running cluster's configuration. This needs only Microsoft's API, so it also works on Windows clusters.
 #include "../objects.hpp"
 #include "description.hpp"
 

@@ -50,8 +50,8 @@ bool has_lost_backslash(const std::string& text) {
   return false;
 }
 
-// Returns whether a command line may contain a password, as in "sqlcmd -P x", "mysql -u me -px", "tool /p:x", "curl -u
-// me:x" or "net use \\server /user:me x". A number after -p is taken to be a port.
+// Returns whether a command line may contain a password, as in "sqlcmd -P x", "mysql -u me -px", "tool /p:x",
+// "curl -u me:x" or "net use \\server /user:me x". A number after -p is taken to be a port.
 bool may_have_password(const std::string& text) {
   std::istringstream stream(text);
   Names words;
