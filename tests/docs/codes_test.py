@@ -19,6 +19,7 @@ def read(folders, *patterns):
 HEADER = read("include", "*.h")
 SOURCES = re.sub(r"//.*", "", read(PRODUCT, "*.cpp", "*.hpp") + read("src/api", "*.inc"))
 REFUSALS = read("src", "refusals.hpp")
+STANDBY = (ROOT / "src/failover/subnets.hpp").read_text(encoding="utf-8")
 ERRORS_PAGE = Page.read(ROOT / "docs/reference/errors.md")
 PHASES = {name: int(number) for name, number in re.findall(r"\bClusterSetupPhase(\w+) *= *(\d+)", HEADER)}
 
@@ -39,7 +40,7 @@ def errors_in_use():
     # Callers see only the low word of an error that has the customer bit: see to_win32().
     values = {name: int(number, 0) for name, number in re.findall(rf"(\w+) = ({NUMBER})", enumeration) if name in named}
     errors = {name: value & 0xFFFF if value & 0x20000000 else value for name, value in values.items()}
-    for name, number in re.findall(r"Error (k\w+) = from_win32\((\d+)\)", REFUSALS):
+    for name, number in re.findall(r"Error (k\w+) = from_win32\((\d+)\)", REFUSALS + STANDBY):
         if SOURCES.count(name) > 1:
             errors[name] = int(number)
     return errors
