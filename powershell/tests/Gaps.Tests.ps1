@@ -119,6 +119,7 @@ Describe 'the last warning' -Skip:$IsWindows -Tag 'most of these gaps exist only
         '$shared = Convert-Path C:\ClusterStorage; Invoke-Command $session { Test-Path $using:shared }'
         'Test-Path "C:\VMs\Virtual Hard Disks\Free.vhdx"; Test-Path "C:\VMs\Virtual Hard Disks"'
         '$disk = New-Item (Get-VM).HardDrives[0].Path -Force; Get-Item $disk; Remove-Item $disk'
+        '$disk = (Get-VM).HardDrives[0].Path; Copy-Item script.ps1 $disk; Remove-Item $disk'
         'Get-Service clus*; Get-Service | Where-Object Name -EQ ClusSvc'
         'Get-WinEvent System -FilterXPath "*[System[(EventID=1069 or EventID=1135) and Level=2]]"'
         'function Get-Disk { }; Get-Command Get-Disk, Get-Cluster, sort'

@@ -23,7 +23,8 @@ internal sealed class ArgumentWatchAttribute(string command, Action<string, stri
             _ => (takesPaths || cmdlet.Name == "Get-PSDrive") && Path.DirectorySeparatorChar == '/' ? ExaminePath : null,
         };
         if (examine is null || cmdlet.ImplementingType is not { } type || !Watched.TryAdd(type, true)) return;
-        ParameterChecks.Add(cmdlet, new ArgumentWatchAttribute(cmdlet.Name, examine), takesPaths ? ["Path", "LiteralPath", "FilePath", "Destination"] : ["Name"]);
+        ParameterChecks.Add(cmdlet, new ArgumentWatchAttribute(cmdlet.Name, examine), takesPaths ? ["Path", "LiteralPath", "FilePath"] : ["Name"]);
+        if (takesPaths) ParameterChecks.Add(cmdlet, new ArgumentWatchAttribute(cmdlet.Name, ExamineDestination), ["Destination"]);
     }
 
     protected override void Validate(object arguments, EngineIntrinsics engineIntrinsics) => LookupListener.DuringTest(() =>
@@ -47,12 +48,19 @@ internal sealed class ArgumentWatchAttribute(string command, Action<string, stri
         else if (!imports && WindowsModules.IsPlaceholder(name)) Gaps.NoteSupplied($"module {name}");
     }
 
-    private static void ExaminePath(string command, string path)
+    private static void ExaminePath(string command, string path) => ExaminePath(command, path, isDestination: false);
+
+    private static void ExamineDestination(string command, string path)
+    {
+        if (Path.DirectorySeparatorChar == '/') ExaminePath(command, path, isDestination: true);
+    }
+
+    private static void ExaminePath(string command, string path, bool isDestination)
     {
         if (command is "Join-Path" or "Split-Path") return;
         if (path.StartsWith(@"\\", StringComparison.Ordinal)) Gaps.NoteMissing(@"shares (\\computer\name)");
         if (NodeFolders.Root is null) return;
-        if (command is not "Get-PSDrive") WatchedPaths.Examine(command, path);
+        if (command is not "Get-PSDrive") WatchedPaths.Examine(command, path, isDestination);
         if (command is "Rename-Item" && GapWatch.Matches(path, TestFolder.SharedStorage + @"[\\/][^\\/]+[\\/]?$")) Gaps.NoteMissing("renaming the folder of a CSV");
         if (command is "Copy-Item" && IsRemoteFile(path)) Gaps.NoteMissing("a file on C: in a copy between sessions");
         var asksForDrive = command is "Get-PSDrive" ? path is "C" or "c" : command is "Test-Path" && GapWatch.Matches(path, @"^C:[\\/]?$");

@@ -15,7 +15,7 @@ internal static class WatchedPaths
     private const string FolderOfDisks = "Virtual Hard Disks";
 
     /// <summary>Records a warning for the test if a path that a cmdlet is about to use would behave differently on Windows.</summary>
-    internal static void Examine(string command, string path)
+    internal static void Examine(string command, string path, bool isDestination)
     {
         if (NodeFolders.Root is not { } root || Resolve(path) is not { } full) return;
         if (PartsBelow(root, full) is not { } parts)
@@ -24,7 +24,7 @@ internal static class WatchedPaths
             return;
         }
 
-        if (MissesDiskOfMachine(command, parts, full)) Gaps.NoteMissing("the file of a virtual machine's disk");
+        if (!isDestination && MissesDiskOfMachine(command, parts, full)) Gaps.NoteMissing("the file of a virtual machine's disk");
         if (parts.Length > 0 && SameName(parts[0], TestFolder.SharedStorage))
         {
             var volume = parts.ElementAtOrDefault(1) ?? (command == "Get-ChildItem" ? "*" : "");
