@@ -168,6 +168,7 @@ Describe 'a state folder that is named with a variable' -Skip:$IsWindows -Tag 'n
         $script = '$null = New-Cluster LAB -Node N1; Get-ClusterLog | ForEach-Object FullName'
         env -u CLUSAPI_CONFIG PLACE=$TestDrive 'CLUSAPI_STATE_DIR=${PLACE}/own' CLUSAPI_COMPUTER_NAME=N1 $pwsh -NoProfile -Command $script |
             Should -BeLike "$TestDrive/own/computers/N1/*"
+        Get-Content (Get-ChildItem $TestDrive/own/computers/N1 -Recurse -Filter *luster.log) | Should -Contain (Get-Content $TestDrive/own/cluster.log)[0]
     }
 }
 

@@ -93,8 +93,9 @@ public sealed class GetClusterLogCommand : ClusterObjectCommand
 
     private IEnumerable<string> Lines()
     {
-        var path = Path.Combine(Library.StateFolder, "cluster.log");
-        if (!File.Exists(path)) yield break;
+        var folder = TestInterface.Send(string.Empty, "store folder").Member("folder") ?? string.Empty;
+        var path = Path.Combine(folder, "cluster.log");
+        if (folder.Length == 0 || !File.Exists(path)) yield break;
         var advancedMs = (long)TestInterface.Send(string.Empty, "clock show").Element("advancedMs");
         var since = TimeSpan == 0 ? DateTime.MinValue : DateTime.UtcNow.AddMilliseconds(advancedMs).AddMinutes(-(double)TimeSpan);
         using var log = new StreamReader(new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete));

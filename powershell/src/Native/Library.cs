@@ -34,23 +34,6 @@ internal static class Library
     }
 
     /// <summary>
-    /// The folder in which simulated clusters are stored: CLUSAPI_STATE_DIR or the system's default. This ignores configuration files.
-    /// </summary>
-    internal static string StateFolder
-    {
-        get
-        {
-            var chosen = Environment.GetEnvironmentVariable("CLUSAPI_STATE_DIR");
-            if (!string.IsNullOrEmpty(chosen)) return chosen!;
-            if (OnWindows) return Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.CommonApplicationData), "clusapi");
-            var state = Environment.GetEnvironmentVariable("XDG_STATE_HOME");
-            return state?.StartsWith("/", StringComparison.Ordinal) == true
-                ? Path.Combine(state, "clusapi")
-                : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".local", "state", "clusapi");
-        }
-    }
-
-    /// <summary>
     /// Returns the Win32 error of the last API call that returned a handle or a state. Call it immediately, on the same thread.
     /// </summary>
     internal static uint LastError() => OnWindows ? unchecked((uint)Marshal.GetLastWin32Error()) : GetLastError();
