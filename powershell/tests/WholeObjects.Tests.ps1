@@ -15,6 +15,10 @@ Describe 'objects' {
         $clusctl = 'clusctl'
     }
 
+    It 'refuse maintenance for a volume that the disk does not have' {
+        { Suspend-ClusterResource 'Cluster Disk 3' -VolumeName Typo -Force -ErrorAction Stop } | Should -Throw "*no volume 'Typo'*"
+    }
+
     It 'have a value for every property' {
         $all = @(Get-Cluster) + (Get-ClusterNode) + (Get-ClusterGroup) + (Get-ClusterResource) + (Get-ClusterNetwork) + (Get-ClusterNetworkInterface) +
             (Get-ClusterResourceType 'IP Address') + (Get-ClusterSharedVolume) + (Get-ClusterSharedVolume).SharedVolumeInfo +

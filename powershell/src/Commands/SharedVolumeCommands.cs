@@ -199,9 +199,10 @@ public abstract class MaintenanceCommand : ResourceCommand
     /// </summary>
     private protected static void Tell(ResourceHandle handle, string? volumeName, uint code, params byte[] before)
     {
-        foreach (var volume in ClusterSharedVolumeInfo.Read(handle))
+        var volumes = ClusterSharedVolumeInfo.Read(handle).Where(each => volumeName is null || IsNamed(each, volumeName)).ToList();
+        if (volumeName != null && volumes.Count == 0) throw Errors.Argument($"The disk has no volume '{volumeName}'.");
+        foreach (var volume in volumes)
         {
-            if (volumeName != null && !IsNamed(volume, volumeName)) continue;
             var name = new byte[before.Length + (2 * PathLength)];
             before.CopyTo(name, 0);
             Control.Bytes(volume.VolumeName).CopyTo(name, before.Length);
