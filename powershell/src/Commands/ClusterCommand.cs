@@ -73,6 +73,13 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
         base.WriteObject(value);
     }
 
+    /// <summary>Writes an object or each item of a collection to the pipeline, with automatic refreshing enabled meanwhile.</summary>
+    private protected new void WriteObject(object? value, bool enumerateCollection)
+    {
+        if (!enumerateCollection || LanguagePrimitives.GetEnumerable(value) is not { } items) WriteObject(value);
+        else foreach (var each in items) WriteObject(each);
+    }
+
     /// <summary>
     /// Returns a connection to the named cluster, or to the local cluster for null. The connection is cached for the cmdlet's lifetime.
     /// </summary>
