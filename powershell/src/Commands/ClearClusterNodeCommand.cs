@@ -30,9 +30,9 @@ public sealed class ClearClusterNodeCommand : ClusterCommand
 
     private protected override void Process()
     {
-        var piped = InputObject is PSObject wrapped ? wrapped.BaseObject : InputObject;
-        var names = piped is ClusterNode node ? new[] { node.Name } : Name?.Cast<string>().ToArray() ?? new[] { Computer.Node };
-        foreach (var name in names)
+        var piped = Unwrap(InputObject);
+        if (Name is null && piped is not (null or ClusterObject)) throw Errors.Argument($"The input object '{piped}' is not a node. Pass node objects, or use -Name.");
+        foreach (var name in ClusterObjectCommand.NodeNames(piped as ClusterObject, Name))
         {
             if (!Confirmed(name, $"Are you sure you want to clear the cluster configuration of node {name}?", Force)) continue;
             WarnOfNoEffect("simulated nodes have no drives of their own", nameof(CleanupDisks));

@@ -54,7 +54,7 @@ public abstract class ClusterObjectCommand : ClusterCommand
         where T : ClusterObject => Targets(connection, input, kind, names?.Cast<string?>().ToArray() ?? Array.Empty<string?>());
 
     /// <summary>Returns the names of the nodes to act on: the piped node, or else the given names, or else the local computer.</summary>
-    private protected static string[] NodeNames(ClusterObject? input, StringCollection? names) => input switch
+    internal static string[] NodeNames(ClusterObject? input, StringCollection? names) => input switch
     {
         ClusterNode or ClusterFaultDomain { Type: FaultDomainType.Node } => new[] { input.Label },
         _ when names != null => names.Cast<string>().ToArray(),
