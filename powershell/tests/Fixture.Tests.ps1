@@ -24,6 +24,28 @@ Describe 'The fixture' {
         $cluster.Warnings | Should -BeLike '*any owner*'
     }
 
+    It 'takes no empty pipeline for all nodes or tests in silence' {
+        $cluster = New-VirtualClusterFixture -Instant -ComputerName N1
+        $cluster.AddGroup('Web', 'N1')
+        $none = 'N1' | Where-Object { $_ -eq 'N9' }
+        { Add-VirtualClusterFault Web -Node $none -ErrorAction Stop } | Should -Throw '*needs the name of a node*'
+        "$(Test-Cluster -Include @() -ReportName $TestDrive/report 3>&1)$($cluster.Warnings)" | Should -BeLike '*-Include has no effect*'
+    }
+
+    It 'does not clear this computer for a piped name' {
+        $cluster = New-VirtualClusterFixture -Instant -ComputerName N1
+        { 'N3' | Clear-ClusterNode -Force -ErrorAction Stop } | Should -Throw '*is not a node*'
+        Get-ClusterFaultDomain N3 | Clear-ClusterNode -Force
+        (Get-ClusterNode).Name | Should -Be 'N1', 'N2'
+    }
+
+    It 'refreshes held objects downstream of every cmdlet' {
+        $cluster = New-VirtualClusterFixture -Instant -ComputerName N1
+        $cluster.AddGroup('Web', 'N1')
+        $role = Get-ClusterGroup Web
+        Get-ClusterFaultDomain N1 | ForEach-Object { $cluster.Run('group', 'offline', 'Web'); "$($role.State)" } | Should -Contain 'Offline'
+    }
+
     It 'throws the report of a bad health' {
         $cluster = New-VirtualClusterFixture -Instant -ComputerName N1
         $cluster.NodeDown('N3')
