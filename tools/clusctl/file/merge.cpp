@@ -197,6 +197,7 @@ class Merge {
       Object link = given ? *given : stays ? *old : Object{Sort::Interface};
       link.name = network.name;
       link.present = old;
+      if (old) keep_settings(link, *old);
       if (old && (link.address.empty() || present_.is_real)) link.address = old->address;
       if (link.adapter.empty() || present_.is_real) link.adapter = old ? old->adapter : default_adapter(i);
       node.interfaces.push_back(std::move(link));

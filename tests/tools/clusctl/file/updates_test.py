@@ -37,6 +37,16 @@ class Updates(Case):
         return [(each["number"], each["name"], each["hits"]) for each in self.ctl.shown("fault", "list")]
 
 
+class Omissions(Updates):
+    def test_what_programs_have_stored_with_an_interface_stays_unless_it_is_pruned(self):
+        self.file["networks"] = {"Lan": {"subnet": "10.0.0.0/24"}}
+        self.file["nodes"]["N1"] = {"interfaces": {"Lan": {"private": {"Tag": "x"}, "registry": {"Agent": {"Port": 1}}}}}
+        self.warnings()
+        self.file["nodes"]["N1"] = {}
+        self.assertEqual(UNCHANGED, self.ctl.apply(self.file))
+        self.assertIn("registry.Agent: deleted", self.ctl.apply(self.file, "--prune"))
+
+
 class Placement(Updates):
     def test_sets_that_depend_on_each_other_become_global_together(self):
         for is_global in 0, 1, 0:
