@@ -13,7 +13,7 @@ namespace clus::store::etcd {
 // Holds a key on its own etcd lease, which a thread renews while this object exists.
 //
 // - The key is deleted if no renewal arrives for the lease's TTL. A new etcd leader restarts the TTL.
-// - A lost key is never put again, because other machines may have acted on its absence.
+// - A Lease never puts its lost key again, because other machines may have acted on its absence.
 class Lease {
  public:
   // Creates a lease with the TTL `time`, and puts the claim's key on it. Fails with ObjectAlreadyExists if the claim's

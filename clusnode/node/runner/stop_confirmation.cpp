@@ -130,7 +130,8 @@ void confirm_stopped(const Files& files, const std::string& name) {
   if (!found_id.empty() && !submit(files, site, found_id, [&] { return !read_own_probe(site, found_id).may_run(); }))
     throw Refusal("The runner of " + machine + " does not answer. See \"clusnode status\".");
   // Confirms the stop for one lock, and waits for its release. A waiting start may retake the lock at once, so a
-  // rewritten lock counts too if the runner has consumed the confirmation, which it does only for a stuck resource.
+  // rewritten lock counts too if the runner has consumed the confirmation, which it does only for a stuck, unlisted or
+  // stray resource.
   const auto is_freed = [&](const runner::Lock& lock) {
     return submit(files, site, lock.resource_id, [&] {
       const auto now = must(runner::read_lock(site.origin(), lock.name));

@@ -2,9 +2,9 @@
 // `clusnode confirm-stopped`: root confirms that a resource has stopped on this machine, where no probe can verify
 // that.
 //
-// While it has a lease, only the runner writes the machine's probe results and releases its locks. So the command
-// leaves a file for the runner, and waits until etcd shows the effect. The command succeeds only if a lock was released
-// or a probe result cleared, and no fence is pending.
+// While it has a lease, only the runner writes the machine's probe results and releases that lease's locks. So the
+// command leaves a file for the runner, and waits until etcd shows the effect. The command succeeds only if a lock was
+// released or a probe result cleared, and no fence is pending.
 //
 // The file counts only while the command holds a ProcessLock on it. Otherwise the file of an interrupted command would
 // confirm a later failed stop.

@@ -20,7 +20,7 @@
 namespace clus::runner::processes {
 
 // Makes systemd kill or stop the cluster's units when the runner ends. May be used from several threads. Methods throw
-// a Failure.
+// on failure.
 class UnitGuard {
  public:
   UnitGuard(Bus& bus, std::filesystem::path folder);
@@ -38,8 +38,8 @@ class UnitGuard {
   void close_start(const Unit& unit) { std::filesystem::remove(start_note_of(unit)); }
   bool is_start_open(const Unit& unit) const { return std::filesystem::exists(start_note_of(unit)); }
 
-  // Records a failed stop if the stopped unit's stop commands did not all succeed. The record survives a later start
-  // that fails. Only for units that require fencing.
+  // Records a failed stop if the unit's last start succeeded, and its stop commands did not all succeed. The record
+  // survives a later start that fails. Only for units that require fencing.
   void note_failed_stop(const Unit& unit);
   bool has_failed_stop(const Unit& unit) const { return std::filesystem::exists(stop_note_of(unit)); }
   void forget_failed_stop(const Unit& unit) { std::filesystem::remove(stop_note_of(unit)); }
