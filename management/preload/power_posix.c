@@ -6,6 +6,7 @@
  * such as a test fixture. */
 #include <errno.h>
 #include <spawn.h>
+#include <stdarg.h>
 #include <sys/auxv.h>
 #include <sys/reboot.h>
 #include <sys/syscall.h>
@@ -119,6 +120,45 @@ EXPORTED int execvpe(const char* file, char* const arguments[], char* const envi
 EXPORTED int execv(const char* file, char* const arguments[]) { return execve(file, arguments, environ); }
 
 EXPORTED int execvp(const char* file, char* const arguments[]) { return execvpe(file, arguments, environ); }
+
+/* Implements execl(), execle() and execlp(), whose versions in the C library bypass the hooks above. The arguments are
+ * collected on the stack, because malloc() is not safe after vfork(). */
+static int execute_list(__typeof__(&execve) execute, const char* file, const char* first, va_list rest,
+                        bool has_environment) {
+  va_list counted;
+  va_copy(counted, rest);
+  size_t count = 0;
+  for (const char* word = first; word; word = va_arg(counted, const char*)) ++count;
+  va_end(counted);
+  char* arguments[count + 1];
+  arguments[0] = (char*)first;
+  for (size_t i = 1; i <= count; ++i) arguments[i] = va_arg(rest, char*);
+  return execute(file, arguments, has_environment ? va_arg(rest, char* const*) : environ);
+}
+
+EXPORTED int execl(const char* file, const char* first, ...) {
+  va_list rest;
+  va_start(rest, first);
+  const int result = execute_list(execve, file, first, rest, false);
+  va_end(rest);
+  return result;
+}
+
+EXPORTED int execle(const char* file, const char* first, ...) {
+  va_list rest;
+  va_start(rest, first);
+  const int result = execute_list(execve, file, first, rest, true);
+  va_end(rest);
+  return result;
+}
+
+EXPORTED int execlp(const char* file, const char* first, ...) {
+  va_list rest;
+  va_start(rest, first);
+  const int result = execute_list(execvpe, file, first, rest, false);
+  va_end(rest);
+  return result;
+}
 
 static int spawn_substitute(Substitute* substitute, pid_t* id, const posix_spawn_file_actions_t* actions,
                             const posix_spawnattr_t* attributes, char* const* environment) {

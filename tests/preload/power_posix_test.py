@@ -67,6 +67,19 @@ class Guard(unittest.TestCase):
         self.check([[sys.executable, "-Sc", "import os; W = ['/usr/bin/sudo', 'reboot']; " + way] for way in ways]
                    + ["env /usr/bin/sudo reboot"], 0, "Graceful", "On")
 
+    def test_the_exec_functions_with_a_list_of_arguments_are_guarded(self):
+        def starting(word):
+            start = "import ctypes as t, os; os.environ['PATH'] = '/usr/bin'; c = t.CDLL(None); c."
+            return [[sys.executable, "-Sc", start + way] for way in (
+                f"execl(b'/usr/bin/sudo', b'sudo', b'{word}', None)", f"execlp(b'sudo', b'sudo', b'{word}', None)",
+                f"execle(b'/usr/bin/sudo', b'sudo', b'{word}', None, t.c_void_p.in_dll(c, 'environ'))")]
+
+        self.check(starting("reboot"), 0, "Graceful", "On")
+        self.check(starting("true"), 0, None, "On")
+        self.assertEqual(mock_host.take_calls(), ["sudo true"] * 3)
+        code = "import ctypes as t; t.CDLL(None).execle(b'/usr/bin/env', b'env', None, (t.c_char_p * 2)(b'A=b'))"
+        self.assertEqual(call([CLUSCTL, "run", sys.executable, "-Sc", code]).stdout, "A=b\n")
+
     def test_is_recorded_and_triggers_faults(self):
         with Cluster(computer_name="N2", instant=True) as cluster:
             cluster.fault(function="InitiateShutdown", error=5, times=1)
