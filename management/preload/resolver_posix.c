@@ -89,10 +89,21 @@ EXPORTED int getnameinfo(const struct sockaddr* address, socklen_t length, char*
   return service ? ORIGINAL(getnameinfo)(address, length, NULL, 0, service, service_size, flags & ~NI_NAMEREQD) : 0;
 }
 
-static bool may_be_simulated(const struct sockaddr_in* target) {
-  const bool is_loopback = target->sin_family == AF_INET && ntohl(target->sin_addr.s_addr) >> 24 == IN_LOOPBACKNET;
-  return (is_loopback && has_chosen_address) ||
-         by_address(&target->sin_addr, sizeof target->sin_addr, target->sin_family).is_simulated;
+/* Reads the IPv4 address and port of a socket address, and returns whether it has any. A dual-stack socket passes them
+ * in an IPv6 address, as ::ffff:a.b.c.d. */
+static bool read_ipv4_target(const struct sockaddr* address, socklen_t length, struct sockaddr_in* target) {
+  if (!address || length < sizeof *target) return false;
+  memcpy(target, address, sizeof *target);
+  if (address->sa_family != AF_INET6) return address->sa_family == AF_INET;
+  const struct sockaddr_in6* const dual = (const struct sockaddr_in6*)address;
+  if (length < offsetof(struct sockaddr_in6, sin6_scope_id) || !IN6_IS_ADDR_V4MAPPED(&dual->sin6_addr)) return false;
+  *target = (struct sockaddr_in){AF_INET, dual->sin6_port, {dual->sin6_addr.s6_addr32[3]}, {0}};
+  return true;
+}
+
+static bool may_be_simulated(struct in_addr address) {
+  const bool is_loopback = ntohl(address.s_addr) >> 24 == IN_LOOPBACKNET;
+  return (is_loopback && has_chosen_address) || by_address(&address, sizeof address, AF_INET).is_simulated;
 }
 
 /* Overrides connect() to block SSH to a simulated computer, because "ssh N2 sudo reboot" would reach the real
@@ -101,9 +112,9 @@ static bool may_be_simulated(const struct sockaddr_in* target) {
 EXPORTED int guarded_connect(int descriptor, const struct sockaddr* address, socklen_t length) __asm__("connect");
 int guarded_connect(int descriptor, const struct sockaddr* address, socklen_t length) {
   enum { kSshPort = 22 };
-  const struct sockaddr_in* const target = (const struct sockaddr_in*)address;
-  if (address && length >= sizeof *target && target->sin_port == htons(kSshPort) &&
-      !variable_in(environ, "CLUSCTL_SANDBOX") && may_be_simulated(target)) {
+  struct sockaddr_in target;
+  if (read_ipv4_target(address, length, &target) && target.sin_port == htons(kSshPort) &&
+      !variable_in(environ, "CLUSCTL_SANDBOX") && may_be_simulated(target.sin_addr)) {
     errno = EACCES;
     return -1;
   }

@@ -55,6 +55,16 @@ class Resolver(unittest.TestCase):
                                               sys.executable, "-Sc", code], text=True)
         self.assertEqual(output, f"{errno.EACCES} 0 0\n")
 
+    def test_a_dual_stack_socket_does_not_lead_to_it_either(self):
+        if not socket.has_dualstack_ipv6():
+            self.skipTest("this system has no IPv6")
+        code = ("import socket as s; n2 = '::ffff:' + s.gethostbyname('N2');"
+                "print(*(s.socket(s.AF_INET6).connect_ex(a) for a in [(n2, 22), (n2, 80), ('::ffff:127.0.0.1', 22)]))")
+        with socket.create_server(("", 22)), socket.create_server(("", 80)):
+            output = subprocess.check_output([CLUSCTL, "run", "--keep=never", "--instant", "--node=N1,N2",
+                                              sys.executable, "-Sc", code], text=True)
+        self.assertEqual(output, f"{errno.EACCES} 0 0\n")
+
     def test_a_loopback_entry_of_the_hosts_file_is_kept_but_does_not_lead_to_ssh(self):
         code = "import socket as s; print(*(s.socket().connect_ex(a) for a in [('N3', 80), ('N3', 22), ('N1', 80)]))"
         with socket.create_server(("127.0.0.7", 22)), socket.create_server(("127.0.0.7", 80)):
