@@ -29,16 +29,20 @@ static bool may_ask(void) {
  * not know these addresses. */
 static atomic_bool has_chosen_address;
 
-/* Returns CLUSAPI_OWN_ADDRESS if it is an IPv4 loopback address, and otherwise an empty string. */
-static const char* own_address(void) {
-  const char* const address = variable_in(environ, "CLUSAPI_OWN_ADDRESS");
-  return address && is_ipv4_loopback(address, strlen(address)) ? address : "";
+/* Reads CLUSAPI_OWN_ADDRESS, and returns whether it is an IPv4 loopback address. */
+static bool read_own_address(struct in_addr* address) {
+  const char* const value = variable_in(environ, "CLUSAPI_OWN_ADDRESS");
+  const size_t length = value ? strcspn(value, "\r\n") : 0;
+  if (!value || !is_ipv4_loopback(value, length)) return false;
+  char text[kAddressSize] = {0};
+  return inet_aton(memcpy(text, value, length), address);
 }
 
 static bool take_own_address(Host* host) {
-  if (!*own_address()) return false;
+  struct in_addr address;
+  if (!read_own_address(&address)) return false;
   const Host own = look_up_host("");
-  return strcmp(own.full_name, host->full_name) == 0 && memccpy(host->loopback, own_address(), 0, kAddressSize);
+  return strcmp(own.full_name, host->full_name) == 0 && inet_ntop(AF_INET, &address, host->loopback, kAddressSize);
 }
 
 /* Looks up a simulated name. Skips localhost and numeric addresses: libclusapi would map them to a computer, but a
@@ -58,7 +62,8 @@ static Host by_address(const void* address, socklen_t length, int family) {
   char text[INET_ADDRSTRLEN];
   if (family != AF_INET || length != sizeof(struct in_addr) || !inet_ntop(family, address, text, sizeof text))
     return (Host){0};
-  const bool is_own = strcmp(text, own_address()) == 0;
+  struct in_addr own;
+  const bool is_own = read_own_address(&own) && memcmp(address, &own, sizeof own) == 0;
   if ((!is_own && strncmp(text, "127.0.", 6) == 0) || !may_ask()) return (Host){0};
   Host host = look_up_host(is_own ? "" : text);
   memcpy(host.loopback, text, sizeof text); /* report the queried address, not the default loopback address */

@@ -78,6 +78,13 @@ class Resolver(unittest.TestCase):
             with mock.patch.dict(os.environ, CLUSAPI_OWN_ADDRESS=address):
                 self.assertEqual(resolve(["N1", "N2"], "--as=N1"), [own, usual[1]])
 
+    def test_the_own_address_must_be_well_formed_but_may_end_with_a_line_break(self):
+        usual = resolve(["N1"], "--as=N1")
+        for address, own in (("127.0.1.300", usual), ("127.0..1", usual), ("127.0.1.1.1", usual),
+                             ("127.0.1.1\r\n", [["127.0.1.1", "N1.corp.example"]])):
+            with self.subTest(address), mock.patch.dict(os.environ, CLUSAPI_OWN_ADDRESS=address):
+                self.assertEqual(resolve(["N1"], "--as=N1"), own)
+
     def test_other_names_are_the_hosts(self):
         self.assertEqual(resolve(["other", "web.example.org", "localhost"], "--as=N1"),
                          [[REAL, "other"], [REAL, "other"], ["127.0.0.1", "localhost"]])
