@@ -7,6 +7,7 @@ if(NOT WIN32 OR CMAKE_CROSSCOMPILING)
     $<TARGET_FILE:example_agent> ${CMAKE_CROSSCOMPILING_EMULATOR} $<TARGET_FILE:clusctl>)
 endif()
 if(NOT WIN32)
+  clus_test(windows_programs_tests SOURCES windows_programs_test.cpp USES clus_preload)
   add_test(NAME preload.node COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/node_posix_test.py $<TARGET_FILE:clusctl>)
   set_tests_properties(preload.node PROPERTIES LABELS no-sanitizer)  # Python loads the library
   add_executable(probe probe_posix.c)

@@ -22,7 +22,9 @@ struct SystemProgram {
 constexpr SystemProgram kSystemPrograms[] = {
     {L"net,net1", L"services",
      L",start,share,use,user,user %,localgroup,localgroup %,accounts,session,file,time,config %,view*,stat*,help*",
-     L"% clussvc,% clussvc *,% cluster service*"},
+     L"start clussvc,start clussvc *,start cluster service*,stop clussvc,stop clussvc *,stop cluster service*,"
+     L"pause clussvc,pause clussvc *,pause cluster service*,"
+     L"continue clussvc,continue clussvc *,continue cluster service*"},
     {L"sc", L"services", L",q*,enumdepend *,get*,sdshow *,\\\\% q*",
      L"% clussvc,\\\\% % clussvc,start clussvc *,\\\\% start clussvc *"},
     {L"iisreset", L"services", L"/status"},
