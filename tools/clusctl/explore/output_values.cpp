@@ -80,7 +80,10 @@ OutputValue named_value(std::string name, std::string text, bool is_field) {
   if (!text.empty() && leading(text, "0123456789.eE-") == text.size()) {
     const std::string folded = clus::fold_case(name);
     for (const char* end : {"TIME", "TIMESTAMP", "DURATION", "ELAPSED", "SECONDS", "_MS"})
-      if (folded.ends_with(end) || name.ends_with("Ms")) text = kMaskedTime;
+      if (folded.ends_with(end)) text = kMaskedTime;
+    // "elapsedMs" is a duration, but "VMs" is a plural.
+    if (name.ends_with("Ms") && (name.size() == 2 || name[name.size() - 3] < 'A' || name[name.size() - 3] > 'Z'))
+      text = kMaskedTime;
   }
   return {std::move(name), std::move(text), is_field};
 }
