@@ -152,6 +152,18 @@ TEST(ExploreComparison, lets_no_exit_status_excuse_a_reboot_under_a_role) {
   }
 }
 
+TEST(ExploreComparison, finds_a_restart_that_is_omitted_after_a_pending_operation) {
+  Trial usual = usual_run("");
+  usual.seen.actions[{Observation::Action::Shutdown, "N2"}] = {"It shuts down N2."};
+  for (const auto& [name, verdict] : {std::pair{"pending", "finding"}, {"moved", "clean"}}) {
+    Trial trial = disturbed_run("", "", name);
+    trial.seen.failures.clear();
+    EXPECT_EQ(verdict_of(compare(trial, {usual}, {})), verdict) << name;
+    trial.seen.actions = usual.seen.actions;
+    EXPECT_EQ(verdict_of(compare(trial, {usual}, {})), "clean") << name;
+  }
+}
+
 TEST(ExploreComparison, doubts_a_program_that_outwaits_a_failed_boot) {
   Trial trial = disturbed_run("", "", "boot-fails");
   EXPECT_EQ(verdict_of(compare(trial, {usual_run("")}, {})), "clean");

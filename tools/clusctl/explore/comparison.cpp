@@ -78,7 +78,7 @@ class Comparison {
       return doubtful({"error", "the command gives up at an event of normal operation", trial_.site});
     }
     if (impact_ == Impact::ChangesSettings || (impact_ == Impact::ChangesStates && new_codes_.empty()))
-      return std::nullopt;
+      return usually_succeeds ? judge_actions() : std::nullopt;
     if (successes == 0) return judge_lost_status();
     if (!usually_succeeds) return doubtful({"wrong-result", "the exit status varies without a disturbance"});
     if (auto found = judge_cluster()) return found;
@@ -304,7 +304,7 @@ bool needs_comparison(const Trial& trial) {
   if (!trial.disturbed) return false;
   if (!trial.seen.actions.empty()) return true;
   if (trial.status != 0) return is_routine(name);
-  return impact_of(name) != Impact::ChangesStates || !trial.seen.failures.empty();
+  return impact_of(name) != Impact::ChangesStates || name == clus::config::kPending || !trial.seen.failures.empty();
 }
 
 std::optional<Finding> compare(const Trial& trial, const std::vector<Trial>& undisturbed, const Criteria& criteria) {
