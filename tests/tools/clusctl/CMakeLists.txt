@@ -226,6 +226,7 @@ clusctl_tests(explore_test.sh
     findings_are_merged_by_place_and_suppressed_singly
     finding_of_a_query_is_suppressed_by_its_function_too
     every_run_gets_the_input
+    input_that_only_the_disturbed_run_gets_is_reported
     finding_that_does_not_repeat_is_not_reported
     crash_in_a_script_is_found
     clusctl_in_a_script_is_not_disturbed

@@ -280,6 +280,16 @@ every_run_gets_the_input() {
   expect_out 'Its output lacks: N3 is up'
 }
 
+input_that_only_the_disturbed_run_gets_is_reported() {
+  local only=(explore "${on_cluster[@]}" --only OpenCluster:1:ERROR_ACCESS_DENIED -- sh -c)
+  local last='explore --only' line="touch '$temp/started'; cat; '$tools' monitor keeps-silent"
+  { until [[ -e $temp/started ]]; do sleep 0.05; done && echo late; } | clusctl "${only[@]}" "$line" >"$out" 2>&1 || :
+  expect_out 'too late for the undisturbed runs'
+  clusctl "${only[@]}" "$line" <<<early >"$out" 2>&1 || :
+  expect_out early
+  [[ $(<"$out") != *'too late'* ]]
+}
+
 finding_that_does_not_repeat_is_not_reported() {
   has_no_findings "${on_cluster[@]}" -- sh -c "'$tools' monitor | grep -q N3 || ! mkdir '$temp/once' || kill -ABRT \$\$"
   expect_out 'Not confirmed when repeated alone:'

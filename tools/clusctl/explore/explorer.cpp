@@ -201,7 +201,8 @@ class Explorer {
 Trial explore_only(const Call& call) {
   constexpr int kUndisturbedRuns = 2;
   Runs runs(call);
-  save_input(runs.input_file());
+  const bool was_pending = is_input_pending();
+  const bool inherits_pipe = !save_input(runs.input_file()) && was_pending;
   Trial trial = run_trial(call, runs.input_file(), Echo::On);
   if (trial.disturbance == kUndisturbed) {
     runs.judge_alone(trial);
@@ -209,6 +210,8 @@ Trial explore_only(const Call& call) {
   }
   const bool is_compared = needs_comparison(trial) && !has_kind(trial, {"check", "crash", "hang"}) &&
                            !trial.interrupted && !call.has("--workload");
+  if (is_compared && inherits_pipe && !is_input_pending())
+    advise("Any standard input arrived too late for the undisturbed runs. Redirect it from a file.");
   for (int run = 0;
        run < kUndisturbedRuns && (run == 0 || has_kind(trial, {"wrong-result"}) || has_doubtful_result(trial)); ++run) {
     if (is_compared) runs.add_undisturbed();

@@ -105,6 +105,11 @@ void Capture::echo(std::FILE* to) {
   std::fflush(to);
 }
 
+bool is_input_pending() {
+  char byte[1];
+  return !read_ready_input(std::span(byte).first(0));
+}
+
 bool has_late_input() {
   char byte[1];
   return read_ready_input(byte).value_or(0) != 0;

@@ -40,6 +40,9 @@ struct Capture {
 // because a CI server may leave a pipe open without writing to it. Throws a Failure after 10 seconds or 64 MiB.
 bool save_input(const std::string& file);
 
+// Returns whether the standard input is still open, but has no data ready.
+bool is_input_pending();
+
 // Returns whether more standard input has arrived since save_input(). Consumes one byte of that input.
 bool has_late_input();
 
