@@ -147,6 +147,25 @@ TEST_F(Lab, GroupSetsAndTheirProvidersAreFound) {
   EXPECT_EQ(call(sets, "GetGroups", {{"ProviderGroup", "Db"}}).get("Groups"), Value(Texts{"Web"}));
 }
 
+TEST_F(Lab, AGroupSetThatCannotBeRemovedKeepsItsGroups) {
+  const char *const sets = "MSCluster_GroupSet", *const back = "MSCluster_GroupSet='Back'";
+  const auto expect_refusal = [&] {
+    EXPECT_EQ(failure_of([&] { call(back, "Remove"); }), 0x80070091);
+    EXPECT_EQ(names_in(call(sets, "GetSetFrom", {{"ContainedGroup", "Db"}}).get("Sets")), Texts{"Back"});
+  };
+  call("MSCluster_ResourceGroup", "CreateGroup", {{"GroupName", "Db"}});
+  call(sets, "CreateSet", {{"Name", "Back"}, {"Group", "Db"}});
+  call(sets, "CreateSet", {{"Name", "Front"}, {"Group", "Web"}, {"Provider", "Back"}});
+  expect_refusal();
+  call("MSCluster_GroupSet='Front'", "Remove");
+  call(sets, "AddProviderForGroup", {{"Group", "Web"}, {"Provider", "Back"}});
+  expect_refusal();
+  call(sets, "RemoveProviderForGroup", {{"Group", "Web"}, {"Provider", "Back"}});
+  call(back, "SetSet", {{"IsGlobal", true}});
+  call(back, "Remove");
+  EXPECT_EQ(paths("SELECT * FROM MSCluster_GroupSet WHERE Name = 'Back'"), Texts());
+}
+
 TEST_F(Lab, StorageSpacesDirectIsEnabledAndSet) {
   const char* const direct = "MSCluster_StorageSpacesDirect";
   call(direct, "EnableStorageSpacesDirect");

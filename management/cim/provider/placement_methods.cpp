@@ -84,6 +84,24 @@ void find_sets(MethodCall& call) {
   call.output.set("Sets", found);
 }
 
+// Returns whether a group or another set depends on the group set `name`.
+bool has_dependents(Connection& connection, const std::string& name) {
+  const auto any_depends = [&](CLUSTER_CONTROL_OBJECT kind, DWORD function) {
+    return std::ranges::any_of(all_objects(connection, kind),
+                               [&](const SubjectPtr& each) { return lists_if_given(each->handle(), function, name); });
+  };
+  return any_depends(CLUS_OBJECT_GROUPSET, CLCTL_GROUPSET_GET_PROVIDER_GROUPSETS) ||
+         any_depends(CLUS_OBJECT_GROUP, CLUSCTL_GROUP_GET_PROVIDER_GROUPSETS);
+}
+
+// Implements GroupSet.Remove. A set with dependents is not emptied, because the API will refuse to delete it.
+void remove_unused_set(MethodCall& call) {
+  if (has_dependents(call.connection, call.subject->name))
+    check(DeleteClusterGroupSet(call.handle<HGROUPSET>()));
+  else
+    remove_set(call.connection, call.subject->handle());
+}
+
 void find_groups(MethodCall& call) {
   Texts found;
   for (const SubjectPtr& each : all_objects(call.connection, CLUS_OBJECT_GROUP))
@@ -167,7 +185,7 @@ constexpr MethodBody kPlacementMethods[] = {
     {"GroupSet.CreateAvailabilitySet", create_availability_set},
     {"GroupSet.AddGroupToSet", add_group_to_set},
     {"GroupSet.RemoveGroupFromSet", remove_group_from_set},
-    {"GroupSet.Remove", [](MethodCall& call) { remove_set(call.connection, call.subject->handle()); }},
+    {"GroupSet.Remove", remove_unused_set},
     {"AffinityRule.CreateAffinityRule", create_rule},
     {"AffinityRule.SetAffinityRule", set_rule},
     {"AffinityRule.AddGroupToAffinityRule",
