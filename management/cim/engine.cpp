@@ -28,6 +28,18 @@ ClassPtr in_build(const ClassPtr& type, std::uint32_t build) {
   return with_members(type, [build](const Member& each) { return each.since <= build; });
 }
 
+// Removes the properties that the cluster's release of Windows lacks from the objects in a method's output.
+void limit_to_build(Instance& output, Connection& connection) {
+  const auto limit = [&](InstancePtr& object) {
+    if (std::ranges::any_of(object->type->members, [](const Member& each) { return each.since > 0; }))
+      object = share(as_instance_of(in_build(object->type, connection.build()), *object));
+  };
+  for (Value& value : output.values) {
+    if (auto* const object = std::get_if<InstancePtr>(&value)) limit(*object);
+    if (auto* const objects = std::get_if<Instances>(&value)) std::ranges::for_each(*objects, limit);
+  }
+}
+
 Instance description_for(Connection& connection, const ClassPtr& type, std::uint32_t build) {
   Instance description = describe(in_build(type, build));
   description.server = build == UINT32_MAX ? connection.host() : connection.server();
@@ -262,6 +274,7 @@ Instance invoke_method(const Target& target, const Instance& path, std::string_v
   } catch (const Failure& failure) {
     throw failure.after(method.name + " of " + printable(path.relative_path()) + " failed.");
   }
+  limit_to_build(call.output, connection);
   return std::move(call.output);
 }
 

@@ -122,5 +122,16 @@ TEST_F(LabOf2016, LacksLaterMembersAndClasses) {
     EXPECT_NO_THROW(paths("SELECT * FROM " + name)) << name;
 }
 
+struct LabOf2019 : Lab {
+  LabOf2019() { set_variable("CLUSAPI_RELEASE", "2019"); }
+};
+
+TEST_F(LabOf2019, MethodsReturnObjectsWithoutLaterMembers) {
+  const Instance output = call("MSCluster_AffinityRule", "CreateAffinityRule", {{"Name", "Apart"}, {"RuleType", "4"}});
+  const InstancePtr rule = std::get<InstancePtr>(output.get("CreatedAffinityRule"));
+  EXPECT_EQ(rule->get("RuleType"), unsigned_value(4));
+  EXPECT_FALSE(rule->type->find("SoftAntiAffinity"));
+}
+
 }  // namespace
 }  // namespace clus::cim
