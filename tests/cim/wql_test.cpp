@@ -31,6 +31,11 @@ TEST(Query, OfEventsNeedsAnIntervalAClassAndKnownMembers) {
         << rest;
 }
 
+TEST(Query, OfAComputersEventsIsValidButNotSupported) {
+  const char* const query = "SELECT * FROM __InstanceOperationEvent WITHIN 1 WHERE TargetInstance ISA 'Win32_Service'";
+  EXPECT_EQ(failure_of([&] { parse_event_query(query); }), 0x8004100C);
+}
+
 TEST(Time, IsReadInEachFormAsUtc) {
   for (const char* text :
        {"20260201003000.000000+060", "2026-01-31 23:30", "2026-01-31T23:30:00Z", "1/31/2026 23:30:00"})

@@ -177,6 +177,8 @@ EventQuery parse_event_query(std::string_view text) {
   for (const ClassPtr& type : all_classes())
     if (std::ranges::any_of(query.condition.classes, [&](const std::string& name) { return type->is_a(name); }))
       query.watched.push_back(type);
+  for (const std::string& name : query.condition.classes)
+    if (query.watched.empty() && is_computer_class(name)) throw not_supported("An event query for " + name);
   if (query.watched.empty()) throw invalid_query("An event query needs TargetInstance ISA and a class.");
   for (const std::string& name : query.condition.inner_members)
     if (std::ranges::none_of(query.watched, [&](const ClassPtr& type) { return type->find(name).has_value(); }))
