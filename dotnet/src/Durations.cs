@@ -26,8 +26,8 @@ internal static class Durations
     };
 
     /// <summary>
-    /// Converts a duration to milliseconds. A value without a unit throws in strict mode. Otherwise it counts as ticks or days, as in
-    /// version 0.3.0, with a warning.
+    /// Converts a duration to milliseconds. A value without a unit throws, except in PowerShell outside strict mode, where it counts
+    /// as ticks or days, as in version 0.3.0, with a warning.
     /// </summary>
     internal static long Milliseconds(object value, Func<bool> isStrict, Action<string> warn)
     {

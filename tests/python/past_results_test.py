@@ -38,7 +38,8 @@ class Past(unittest.TestCase):
 
     def test_a_resume_by_policy_moves_no_locked_group(self):
         for locked, owner in (0, "N1"), (1, "N2"):
-            self.begin(*ROLE, "group owners Web --set N1,N2", f"group set Web AutoFailbackType=1 LockedFromMoving={locked}")
+            self.begin(*ROLE, "group owners Web --set N1,N2",
+                       f"group set Web AutoFailbackType=1 LockedFromMoving={locked}")
             self.lab.api.ResumeClusterNodeEx(self.drain_n1(0), constants.FailbackGroupsPerPolicy, 0)
             self.assertEqual(owner, self.owner("Web"))
             self.doCleanups()

@@ -31,8 +31,8 @@ bool make_missing_key(const Files& files);  // creates the site key if it is mis
 net::SiteKeys keys_of(const Files& files);
 Tls tls_of(const Files& files, const Settings& settings);
 
-// Checks that etcd is usable and the daemon's port is free, because a new voter that cannot start would cost the site a
-// vote. Stores etcd's full path in `settings`.
+// Checks that the daemon's port is free, and for a voter that etcd is usable: a new voter that cannot start would cost
+// the site a vote. Stores etcd's full path in `settings`, if etcd is found.
 void check_can_run(Settings& settings, const Tls& tls);
 
 void await_member(Member& member, const Settings& settings, const Tls& tls);

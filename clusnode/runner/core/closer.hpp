@@ -9,7 +9,7 @@
 
 namespace clus::runner {
 
-// Returns how long after the lease timeout (`hold_ms`) a lease is closed. The margin covers the time that the kernel
+// Returns the least time after the lease timeout (`hold_ms`) before a lease is closed. That covers the time the kernel
 // needs to kill the runner's processes, and two clocks whose rates are off by 0.1 % each.
 constexpr Millis margin_ms(Millis hold_ms) { return 250 + hold_ms / 500; }
 

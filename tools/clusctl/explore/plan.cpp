@@ -45,7 +45,7 @@ void Plan::choose_for_cmdlet(const Json& call, const clus::config::Disturbance& 
   using namespace clus::config;
   const std::string& name = disturbance.name;
   const bool changes = call.at("changes");
-  // Skip faults that a script cannot distinguish: a grown buffer, and for reads any outage but a lost connection.
+  // Skip faults that a script cannot distinguish: a grown buffer, and for reads a lost quorum or a restarted node.
   if (name == kBufferGrows || (!changes && (name == kQuorumLost || name == kNodeRestarts))) return;
   if (!is_distinct_for_script(disturbance)) return;
   Cmdlet& cmdlet = cmdlets_by_place_[call.at("place").dump()];

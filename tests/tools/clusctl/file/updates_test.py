@@ -40,7 +40,8 @@ class Updates(Case):
 class Omissions(Updates):
     def test_what_programs_have_stored_with_an_interface_stays_unless_it_is_pruned(self):
         self.file["networks"] = {"Lan": {"subnet": "10.0.0.0/24"}}
-        self.file["nodes"]["N1"] = {"interfaces": {"Lan": {"private": {"Tag": "x"}, "registry": {"Agent": {"Port": 1}}}}}
+        stored = {"private": {"Tag": "x"}, "registry": {"Agent": {"Port": 1}}}
+        self.file["nodes"]["N1"] = {"interfaces": {"Lan": stored}}
         self.warnings()
         self.file["nodes"]["N1"] = {}
         self.assertEqual(UNCHANGED, self.ctl.apply(self.file))
