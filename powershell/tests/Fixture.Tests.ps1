@@ -39,6 +39,14 @@ Describe 'The fixture' {
         (Get-ClusterNode).Name | Should -Be 'N1', 'N2'
     }
 
+    It 'leaves its groups in a set that cannot be removed' {
+        $cluster = New-VirtualClusterFixture -Instant -ComputerName N1
+        foreach ($name in 'Db', 'App') { $cluster.AddGroup($name, 'N1'); $null = New-ClusterGroupSet "$name Set" -Group $name }
+        Add-ClusterGroupSetDependency 'App Set' -Provider 'Db Set'
+        { Remove-ClusterGroupSet 'Db Set' -Confirm:$false -ErrorAction Stop } | Should -Throw
+        (Get-ClusterGroupSet 'Db Set').GroupNames | Should -Be 'Db'
+    }
+
     It 'refreshes held objects downstream of every cmdlet' {
         $cluster = New-VirtualClusterFixture -Instant -ComputerName N1
         $cluster.AddGroup('Web', 'N1')

@@ -198,9 +198,19 @@ public sealed class RemoveClusterGroupSetCommand : CimObjectCommand<ClusterGroup
     /// <summary>Deletes a group set. Removes its groups from the set first, because the API deletes only an empty set.</summary>
     internal static void Remove(Connection connection, GroupSetHandle set)
     {
-        foreach (var group in set.AskTexts(Control.GetGroups)) RemoveClusterGroupFromSetCommand.TakeOut(connection, group);
+        // The API refuses to delete a set with dependents, which must then keep its groups.
+        var members = HasDependents(connection, set.AskText(Control.GetName)) ? [] : set.AskTexts(Control.GetGroups);
+        foreach (var group in members) RemoveClusterGroupFromSetCommand.TakeOut(connection, group);
         Win32.Check(ClusApi.DeleteClusterGroupSet(set));
     }
+
+    private static bool HasDependents(Connection connection, string name) =>
+        Kinds.GroupSet.All(connection).Any(each => each.ProviderNames.Contains(name)) ||
+        Kinds.Group.All(connection).Any(each =>
+        {
+            using var group = each.Open(connection);
+            return group.AskTexts(Control.GetProviderSetsOfGroup).Contains(name);
+        });
 }
 
 [Cmdlet(VerbsCommon.Add, "ClusterGroupToSet", DefaultParameterSetName = ByName)]
