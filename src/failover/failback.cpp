@@ -49,7 +49,8 @@ void follow_recall(Group& group, const World& world) {
   if (node == 0 || has_lock(group)) return;
   const bool is_due_back = place.due_back_on() != 0;
   place.end_recall();
-  if (group.locked) place.came_home();  // or else the failback that the resume has enabled would move the group
+  // End a failback to the resumed node, which would otherwise move the locked group after all.
+  if (group.locked && way_back(group, world) == node) place.came_home();
   if (node == place.owner() || group.locked || !suits(group, world, node)) return;
   const bool fails_back = place.memory().away && group.goes_back && way_back(group, world) == node;
   const bool leaves_paused = !world.takes_groups(place.owner());

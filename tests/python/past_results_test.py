@@ -44,6 +44,15 @@ class Past(unittest.TestCase):
             self.assertEqual(owner, self.owner("Web"))
             self.doCleanups()
 
+    def test_the_resume_of_another_node_leaves_the_failback_of_a_locked_group(self):
+        self.begin(*ROLE, "group owners Web --set N1,N2", "group set Web AutoFailbackType=1 LockedFromMoving=1",
+                   "node down N1", "node pause N3")
+        node = self.lab.api.OpenClusterNode(self.lab.handle, "N3")
+        self.addCleanup(self.lab.api.CloseClusterNode, node)
+        self.lab.api.ResumeClusterNodeEx(node, constants.FailbackGroupsPerPolicy, 0)
+        self.lab.run("group set Web LockedFromMoving=0", "node up N1")
+        self.assertEqual("N1", self.owner("Web"))
+
     def test_the_history_has_no_restart_that_a_pause_has_prevented(self):
         self.begin(*ROLE, "resource owners 'Web Service' --set N1", "node pause N1", "resource fail 'Web Service'")
         self.assertEqual("Offline", self.lab.state("resource", "Web Service"))
