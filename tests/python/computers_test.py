@@ -215,6 +215,9 @@ class Setup(Lab):
         self.describe("E1", adapters={"Lan": EAST})
         self.describe("W1", adapters={"Lan": WEST})
         self.assertEqual(0, self.create(["E1", "W1"]))
+        east, west = (each["name"] for each in self.lab.json("network", "list"))
+        for old, new in (east, "Spare"), (west, east), ("Spare", west):
+            self.lab.ctl("network", "rename", old, new)
         self.lab.ctl("resource", "set", "Cluster IP Address", "--private", "Address=10.2.0.50")
         shown = self.lab.json("resource", "show", "Cluster IP Address")
         self.assertEqual(["Online", "E1"], [shown["state"], shown["owner"]])

@@ -102,6 +102,7 @@ Error AddressResources::objection_to_role(const Record& network, std::uint32_t r
 void follow_network_name(Transaction& tx, const std::string& cluster_id, const std::string& old_name,
                          const std::string& new_name) {
   for (const auto& [key, resource] : address_resources(tx, cluster_id)) {
+    rename_running_network(tx, cluster_id, resource.name, old_name, new_name);
     const std::string at = keys::reg_parameters(cluster_id, resource.name);
     auto parameters = tx.read(at);
     if (!parameters || !same_name(parameters->text("Network"), old_name)) continue;

@@ -13,10 +13,11 @@ struct IdentityValue {
   const char* property;
   const char* copy;  // run-time row value that keeps the property as of the last start
 };
+constexpr char kStartedNetwork[] = "StartedNetwork";
 constexpr IdentityValue kIdentity[] = {{"Address", "StartedAddress"},
                                        {"DnsName", "StartedDnsName"},
                                        {"Name", "StartedName"},
-                                       {"Network", "StartedNetwork"}};
+                                       {"Network", kStartedNetwork}};
 
 // A copy of the row's StateSince. The two differ once an older version, which records no identity, changes the state.
 constexpr char kStartedAt[] = "StartedAt";
@@ -51,6 +52,15 @@ Record running_parameters(Transaction& tx, const std::string& cluster_id, const 
   if (!row->find(kStartedAt) || row->big(kStartedAt) != row->big(value::kStateSince)) return parameters;
   for (const auto& [property, copy] : kIdentity) put_text(parameters, property, row->text(copy));
   return parameters;
+}
+
+void rename_running_network(Transaction& tx, const std::string& cluster_id, const std::string& resource_id,
+                            const std::string& old_name, const std::string& new_name) {
+  const std::string key = keys::run_resource(cluster_id, resource_id);
+  auto row = tx.read(key);
+  if (!row || !same_name(row->text(kStartedNetwork), old_name)) return;
+  row->set_text(kStartedNetwork, new_name);
+  tx.write(key, *row);
 }
 
 }  // namespace clus::model

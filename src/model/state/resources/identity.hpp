@@ -16,4 +16,8 @@ bool record_identity(Transaction& tx, const std::string& cluster_id, const failo
 // are those with which it was started.
 Record running_parameters(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
 
+// Makes the recorded identity of an address resource follow the rename of its network.
+void rename_running_network(Transaction& tx, const std::string& cluster_id, const std::string& resource_id,
+                            const std::string& old_name, const std::string& new_name);
+
 }  // namespace clus::model
