@@ -1,6 +1,7 @@
 #include "node/runner/stop_confirmation.hpp"
 
 #include <algorithm>
+#include <csignal>
 
 #include "base/text.hpp"
 #include "model/hosting/group_history.hpp"
@@ -105,6 +106,7 @@ Confirmation find_confirmation(const Files& files, SiteLine& site, const std::st
 bool submit(const Files& files, SiteLine& site, const std::string& resource_id,
             const std::function<bool()>& is_accepted) {
   if (is_accepted()) return true;
+  std::signal(SIGTSTP, SIG_IGN);  // a suspended command would keep its lock, and so confirm a later failed stop
   const Path file = stop_confirmation_of(files, resource_id);
   const ProcessLock lock(file, "Another \"clusnode confirm-stopped\" is waiting for this resource.");
   const bool has_accepted = soon(std::chrono::seconds(14), is_accepted);
