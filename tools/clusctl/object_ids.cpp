@@ -47,7 +47,7 @@ std::vector<std::string> split_names(const std::string& cluster, Kind kind, cons
   for (const std::string& value : values) {
     const auto is_called_so = [&](const Json& each) { return same_name(each.value("name", ""), value); };
     const std::vector<std::string> parts = split_at_commas(value);
-    if (parts.size() < 2 || std::ranges::any_of(objects_of(cluster, kind), is_called_so))
+    if (parts.empty() || parts.front() == value || std::ranges::any_of(objects_of(cluster, kind), is_called_so))
       names.push_back(value);
     else
       names.insert(names.end(), parts.begin(), parts.end());

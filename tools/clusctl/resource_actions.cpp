@@ -23,7 +23,6 @@ int change(const Call& call, DWORD (*begin)(HRESOURCE), DWORD goal) {
                        [&] { return goal == CLUSAPI_GOAL_SETTLED || clus::tasks::has_reached(resource, goal); });
 }
 
-// Opens the named resources. Splits a word at commas, unless the whole word is the name of a resource.
 std::vector<Handle> open_all(HCLUSTER cluster, const std::vector<std::string>& words) {
   std::vector<Handle> resources;
   for (const auto& word : words) resources.push_back(open_resource(cluster, word));

@@ -116,6 +116,7 @@ commas_split_groups_unless_a_group_has_that_name() {
   local name
   for name in Web Db Data,Log; do does group create "$name"; done
   does rule define Near --type SameNode --group Web,Db --group Data,Log
+  does rule define Far --type DifferentNode --group Web,
   ctl export
   expect_out '"groups": ["Data,Log", "Db", "Web"]'
 }
