@@ -47,6 +47,16 @@ Describe 'The fixture' {
         (Get-ClusterGroupSet 'Db Set').GroupNames | Should -Be 'Db'
     }
 
+    It 'removes a global set whose groups depend on each other' {
+        $cluster = New-VirtualClusterFixture -Instant -ComputerName N1
+        foreach ($name in 'Db', 'Web') { $cluster.AddGroup($name, 'N1') }
+        $null = $cluster.Run('group', 'needs', 'Web', 'Db')
+        $null = New-ClusterGroupSet Base -Group Db, Web
+        $null = Set-ClusterGroupSet Base -IsGlobal $true
+        Remove-ClusterGroupSet Base -Confirm:$false -ErrorAction Stop
+        Get-ClusterGroupSet | Should -BeNullOrEmpty
+    }
+
     It 'refreshes held objects downstream of every cmdlet' {
         $cluster = New-VirtualClusterFixture -Instant -ComputerName N1
         $cluster.AddGroup('Web', 'N1')

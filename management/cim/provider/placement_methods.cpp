@@ -3,6 +3,7 @@
 #include "cim/provider/objects.hpp"
 #include "cim/provider/properties.hpp"
 #include "cim/provider/storage.hpp"
+#include "client/any_order.hpp"
 
 namespace clus::cim {
 namespace {
@@ -16,8 +17,10 @@ std::vector<Handle> open_groups(MethodCall& call, const char* parameter) {
 
 // Removes all groups from a set and then deletes it, because DeleteClusterGroupSet accepts only an empty set.
 void remove_set(Connection& connection, const Handle& set) {
-  for (const std::string& name : decode_texts(set.ask(CLCTL_GROUPSET_GET_GROUPS)))
-    check(ClusterRemoveGroupFromGroupSet(connection.open(CLUS_OBJECT_GROUP, name).as<HGROUP>()));
+  const auto take_out = [&](const std::string& name) {
+    return ClusterRemoveGroupFromGroupSet(connection.open(CLUS_OBJECT_GROUP, name).as<HGROUP>());
+  };
+  check(client::in_any_order(decode_texts(set.ask(CLCTL_GROUPSET_GET_GROUPS)), ERROR_CIRCULAR_DEPENDENCY, take_out));
   check(DeleteClusterGroupSet(set.as<HGROUPSET>()));
 }
 

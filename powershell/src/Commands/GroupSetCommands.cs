@@ -185,6 +185,8 @@ public sealed class SetClusterGroupSetCommand : GroupSetCommand
 [OutputType(typeof(ClusterGroupSet))]
 public sealed class RemoveClusterGroupSetCommand : CimObjectCommand<ClusterGroupSet>
 {
+    private const uint CircularDependency = 1059;
+
     private protected override Kind<ClusterGroupSet> Kind => Kinds.GroupSet;
 
     private protected override ClusterGroupSet? Act(Connection connection, ClusterGroupSet item)
@@ -199,8 +201,21 @@ public sealed class RemoveClusterGroupSetCommand : CimObjectCommand<ClusterGroup
     internal static void Remove(Connection connection, GroupSetHandle set)
     {
         // The API refuses to delete a set with dependents, which must then keep its groups.
-        var members = HasDependents(connection, set.AskText(Control.GetName)) ? [] : set.AskTexts(Control.GetGroups);
-        foreach (var group in members) RemoveClusterGroupFromSetCommand.TakeOut(connection, group);
+        var members = new Queue<string>(HasDependents(connection, set.AskText(Control.GetName)) ? [] : set.AskTexts(Control.GetGroups));
+        for (var refusals = 0; members.Count > 0;)
+        {
+            var group = members.Dequeue();
+            try
+            {
+                RemoveClusterGroupFromSetCommand.TakeOut(connection, group);
+                refusals = 0;
+            }
+            catch (Win32Failure failure) when (failure.Code == CircularDependency && refusals++ < members.Count)
+            {
+                members.Enqueue(group); // a group can leave a global set only after the members that depend on it
+            }
+        }
+
         Win32.Check(ClusApi.DeleteClusterGroupSet(set));
     }
 

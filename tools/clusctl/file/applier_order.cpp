@@ -1,7 +1,9 @@
 // The Applier's steps for group sets, affinity rules and dependencies between groups.
 #include <algorithm>
+#include <exception>
 
 #include "applier.hpp"
+#include "client/any_order.hpp"
 #include "difference.hpp"
 #include "format.hpp"
 #include "model/dependency.hpp"
@@ -10,23 +12,7 @@
 namespace clusctl::file {
 namespace {
 
-// Returns whether a group set's IsGlobal changes, or a global set's members do. The intermediate states of such a
-// change could conflict with dependencies that are valid both before and after it.
-bool changes_global_sets(const Object& cluster) {
-  const auto is_global = [](const Object* set) {
-    const Setting* const setting = set != nullptr ? setting_in(set->common, "IsGlobal") : nullptr;
-    return setting != nullptr && clus::property_list::number_in(setting->data) != 0;
-  };
-  return std::ranges::any_of(cluster.sets, [&](const Object& set) {
-    return is_global(&set) != is_global(set.present) || (is_global(&set) && differs(set, "groups"));
-  });
-}
-
-// Returns whether a group's or set's dependencies must be removed at the start and set again at the end.
-bool needs_new_providers(const Object& object, bool renews_all) {
-  const bool has_providers = !object.needed_groups.empty() || !object.needed_sets.empty();
-  return (renews_all && has_providers) || differs(object, "needs") || differs(object, "needsSets");
-}
+bool has_other_providers(const Object& object) { return differs(object, "needs") || differs(object, "needsSets"); }
 
 // Makes the group or set `dependent` depend on the groups and sets that `providers` lists as needed.
 void set_providers(HCLUSTER cluster, const Object& dependent, const Object& providers) {
@@ -68,20 +54,22 @@ void Applier::release_order() {
   for (const Objects* all : {&wanted_.groups, &wanted_.sets, &wanted_.rules})
     for (const Object& each : *all)
       if (each.present) changed.emplace_back(each.present, &each);
-  const bool renews_all = changes_global_sets(wanted_);
+  std::vector<std::pair<const Object*, std::string>> leaving;  // each set with a group that leaves it
   for (const auto& [old, wanted] : changed) {
     at(*old);
     const bool has_providers = !old->needed_groups.empty() || !old->needed_sets.empty();
-    if (has_providers && (wanted == &none || needs_new_providers(*wanted, renews_all)))
-      set_providers(cluster_, *old, none);
+    if (has_providers && (wanted == &none || has_other_providers(*wanted))) set_providers(cluster_, *old, none);
     for (const std::string& name : missing_in(wanted->members, old->members)) {
-      const Handle group = open_group(cluster_, name);
       if (old->sort == Sort::Set)
-        check(CLUS_FIND_FUNCTION(ClusterRemoveGroupFromGroupSet)(group.group()));
+        leaving.emplace_back(old, name);
       else
-        remove_from_rule(cluster_, *old, group);
+        remove_from_rule(cluster_, *old, open_group(cluster_, name));
     }
   }
+  check(clus::client::in_any_order(leaving, ERROR_CIRCULAR_DEPENDENCY, [&](const auto& each) {
+    at(*each.first);
+    return CLUS_FIND_FUNCTION(ClusterRemoveGroupFromGroupSet)(open_group(cluster_, each.second).group());
+  }));
   for (const Object* gone : left_over_) {
     at(*gone);
     if (gone->sort == Sort::Set)
@@ -121,18 +109,33 @@ void Applier::set_order() {
   const auto new_members = [](const Object& each) {
     return missing_in(each.present ? each.present->members : Names(), each.members);
   };
+  std::vector<const Object*> sets;
   for (const Object& set : wanted_.sets) {
     at(set);
+    sets.push_back(&set);
     if (!set.present) {
       const auto close = CLUS_NEWER_FUNCTION(CloseClusterGroupSet);
       clus::client::owned(CLUS_NEWER_FUNCTION(CreateClusterGroupSet)(cluster_, wide(set.name).c_str()), close);
     }
-    set_all(set, set.name);
-    at(set, "groups");
-    const Opened opened(cluster_, Sort::Set, set.name);
-    for (const std::string& name : new_members(set))
-      check(CLUS_FIND_FUNCTION(ClusterAddGroupToGroupSet)(opened.set(), open_group(cluster_, name).group()));
   }
+  // A set can become global only after its providers, and can stop being global only after its dependents.
+  std::exception_ptr refusal;
+  const auto configure = [&](const Object* set) -> DWORD {
+    try {
+      set_all(*set, set->name);
+    } catch (const Failure& failed) {
+      if (failed.code != ERROR_INVALID_PARAMETER) throw;
+      refusal = std::current_exception();
+      return ERROR_INVALID_PARAMETER;
+    }
+    at(*set, "groups");
+    const Opened opened(cluster_, Sort::Set, set->name);
+    for (const std::string& name : new_members(*set))
+      check(CLUS_FIND_FUNCTION(ClusterAddGroupToGroupSet)(opened.set(), open_group(cluster_, name).group()));
+    return ERROR_SUCCESS;
+  };
+  if (clus::client::in_any_order(sets, ERROR_INVALID_PARAMETER, configure) != ERROR_SUCCESS)
+    std::rethrow_exception(refusal);
   for (const Object& rule : wanted_.rules) {
     at(rule);
     const Wide name = wide(rule.name);
@@ -152,10 +155,9 @@ void Applier::set_order() {
     std::ranges::copy(released_[&rule], std::back_inserter(added));
     for (const std::string& group : added) add_to_rule(rule, group);
   }
-  const bool renews_all = changes_global_sets(wanted_);
   for (const Objects* all : {&wanted_.sets, &wanted_.groups})
     for (const Object& each : *all) {
-      if (!needs_new_providers(each, renews_all)) continue;
+      if (!has_other_providers(each)) continue;
       at(each, each.needed_groups.empty() ? "needsSets" : "needs");
       set_providers(cluster_, each, each);
     }

@@ -57,6 +57,14 @@ class Placement(Updates):
             self.warnings()
             self.assertEqual([["B"], []], [each["needsSets"] for each in self.ctl.shown("groupset", "list")])
 
+    def test_a_global_set_is_pruned_although_its_groups_depend_on_each_other(self):
+        self.web["needs"] = ["Db"]
+        self.file["groupSets"] = {"Base": {"groups": ["Db", "Web"], "properties": {"IsGlobal": 1}}}
+        self.warnings()
+        del self.file["groupSets"]
+        self.warnings("--prune")
+        self.assertEqual([], self.ctl.shown("groupset", "list"))
+
     def test_a_timeout_leaves_rules_locks_and_pauses_in_force(self):
         self.file["nodes"]["N1"] = {"state": "Paused"}
         self.web["properties"] = {"LockedFromMoving": 1}
