@@ -28,7 +28,7 @@ Describe 'The fixture' {
         $cluster = New-VirtualClusterFixture -Instant -ComputerName N1
         $cluster.AddGroup('Web', 'N1')
         $none = 'N1' | Where-Object { $_ -eq 'N9' }
-        { Add-VirtualClusterFault Web -Node $none -ErrorAction Stop } | Should -Throw '*needs the name of a node*'
+        "$(Add-VirtualClusterFault Web -Node $none 3>&1)$($cluster.Warnings)" | Should -BeLike '*-Node has no effect*'
         "$(Test-Cluster -Include @() -ReportName $TestDrive/report 3>&1)$($cluster.Warnings)" | Should -BeLike '*-Include has no effect*'
     }
 

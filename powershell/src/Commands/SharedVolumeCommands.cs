@@ -211,7 +211,8 @@ public abstract class MaintenanceCommand : ResourceCommand
     }
 
     internal static bool IsNamed(ClusterSharedVolumeInfo volume, string name) =>
-        new[] { volume.VolumeName, volume.FriendlyVolumeName, volume.FriendlyVolumeName.Split('\\').Last() }.Contains(name, StringComparer.OrdinalIgnoreCase);
+        new[] { volume.VolumeName, volume.FriendlyVolumeName, volume.FriendlyVolumeName.Split('\\').Last() }
+            .Any(each => string.Equals(each.TrimEnd('\\'), name.TrimEnd('\\'), StringComparison.OrdinalIgnoreCase));
 }
 
 [Cmdlet(VerbsLifecycle.Suspend, "ClusterResource", SupportsShouldProcess = true)]

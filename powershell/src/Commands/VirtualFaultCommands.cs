@@ -121,7 +121,8 @@ public sealed class AddVirtualClusterFaultCommand : VirtualFaultCommand
         }.FirstOrDefault(item => item.Name != null);
         if (name is null) throw Errors.Argument($"'{InputObject}' cannot have a fault. A resource, a type, an interface or a network can.");
         var nodes = Node?.SelectMany(each => each.Split(',')).Select(each => each.Trim()).Where(each => each.Length > 0).ToArray();
-        if (IsGiven(nameof(Node)) && nodes is not { Length: > 0 }) throw Errors.Argument("-Node needs the name of a node.");
+        if (nodes?.Length == 0) throw Errors.Argument("-Node needs the name of a node.");
+        if (IsGiven(nameof(Node)) && Node is null) this.WriteAdvisory("-Node has no effect, because it is null. The fault applies to all nodes.");
         var cluster = TestInterface.Resolve(Cluster);
         var number = TestInterface.Request(
             cluster,
