@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <set>
 #include <string>
 #include <utility>
@@ -208,10 +209,14 @@ class MembersRun {
     }
     if (witness_fault_ == 0) switch_witness();
     force(survivor);
-    if (random_.chance(50)) {  // another node joins, and one of the two fails
-      const std::uint32_t other = seen_.nodes[random_.below(seen_.nodes.size())].number;
-      set_service("start", model::bring_nodes_up, other, Service::Started);
-      set_service("lose", model::take_nodes_down, random_.chance(50) ? other : survivor, Service::Off);
+    if (random_.chance(50)) {  // each other node joins in turn, and one of the two fails: this tries every order of IDs
+      std::uint32_t left = survivor;
+      for (const auto& [other, treated] : std::map(rules_.nodes)) {
+        if (other == left) continue;
+        set_service("start", model::bring_nodes_up, other, Service::Started);
+        const std::uint32_t lost = random_.chance(50) ? other : std::exchange(left, other);
+        set_service("lose", model::take_nodes_down, lost, Service::Off);
+      }
     }
     pass(random_.between(1, 90'000));
   }
