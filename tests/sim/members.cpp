@@ -214,8 +214,8 @@ class MembersRun {
       for (const auto& [other, treated] : std::map(rules_.nodes)) {
         if (other == left) continue;
         set_service("start", model::bring_nodes_up, other, Service::Started);
-        const std::uint32_t lost = random_.chance(50) ? other : std::exchange(left, other);
-        set_service("lose", model::take_nodes_down, lost, Service::Off);
+        const std::uint32_t failing = random_.chance(50) ? other : std::exchange(left, other);
+        set_service("lose", model::take_nodes_down, failing, Service::Off);
       }
     }
     pass(random_.between(1, 90'000));
