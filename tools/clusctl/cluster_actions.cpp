@@ -61,6 +61,8 @@ int create_cluster(const Call& call) {
 }
 
 int destroy_cluster(const Call& call) {
+  // An empty name, as from an unset variable, would open this computer's cluster.
+  if (call.word(0).empty()) throw WrongUsage{"NAME is empty", call.command->words};
   if (call.has("--force")) {
     try {
       Session().request("cluster discard", call.word(0));

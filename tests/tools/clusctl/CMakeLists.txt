@@ -177,6 +177,7 @@ clusctl_tests(typing_test.sh
     option_that_is_set_to_false_is_off
     id_may_have_its_braces
     id_replaces_the_name_of_a_node_and_of_listed_groups
+    empty_name_destroys_no_cluster
     empty_list_is_neither_all_nor_dropped
     option_without_effect_is_told
     owners_are_set_and_added_at_once

@@ -130,6 +130,15 @@ validation_ignores_a_lost_path_of_a_node_that_it_does_not_test() {
   ! grep -q 'no path' "$out" "$err" || fail 'it names a lost path'
 }
 
+empty_name_destroys_no_cluster() {
+  does cluster create C1 --node N1
+  ctl cluster destroy ''
+  expect_code 64
+  ctl cluster destroy '' --force
+  expect_code 64
+  does cluster destroy C1
+}
+
 empty_list_is_neither_all_nor_dropped() {
   does cluster create C1 --node N1,N2
   local command
