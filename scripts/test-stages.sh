@@ -49,6 +49,8 @@ etcd_update='^site\.etcd_update$'  # this test needs two etcd versions, so only 
 build_module() { ((${has_module-0})) || { prepare powershell/test --build && has_module=1; }; }
 
 last_release=322e2fc1
+# Oldest first. tests/released/run leaves out the tests of each one that the next release repeats.
+earlier_releases=(3dfd5bd 8d835bab adbdb89c bd1b24e8)
 
 # test_release COMMIT [--api]: runs the tests of the release at COMMIT against the current build, to check backward
 # compatibility. With --api, runs that release's tests of the C API instead.
@@ -111,7 +113,8 @@ stage_packages() { prepare scripts/package && run_tests packages -E "$package_do
 stage_package-docs() { prepare scripts/package && run_tests packages -R "$package_docs"; }
 
 stage_earlier-release() {
-  test_release 3dfd5bd && test_release 8d835bab && test_release adbdb89c && test_release bd1b24e8
+  local commit
+  for commit in "${earlier_releases[@]}"; do test_release "$commit" || return; done
 }
 
 stage_long-site() {

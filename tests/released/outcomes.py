@@ -72,6 +72,12 @@ def judge(failures: list[Failure], allowed: set[Failure]) -> tuple[list[Failure]
             [line for line in sorted(allowed) if not any(excuses(line, each) for each in failures)])
 
 
+def expected(allowed: set[Failure], not_run: set[str], repeated: set[str]) -> set[Failure]:
+    """Returns the lines that must excuse a failure in this run. A line for a program that the next release repeats is
+    among them, and so counts as stale: no run would ever use it."""
+    return {each for each in allowed if each.case.split(": ")[0] not in not_run - repeated}
+
+
 def allowed_failures(commit: str, file: Path = Path(__file__).with_name("allowed-failures.tsv")) -> set[Failure]:
     allowed = set()
     for number, line in enumerate(file.read_text(encoding="utf-8").splitlines(), 1):

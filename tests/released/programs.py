@@ -4,6 +4,7 @@ import concurrent.futures
 import json
 import os
 import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -12,6 +13,7 @@ from pathlib import Path
 from typing import Iterator, NamedTuple
 
 import outcomes
+import repeats
 
 ROOT = Path(__file__).resolve().parents[2]
 PREFIX, LIBRARIES = Path(os.environ["CLUS_PREFIX"]), Path(os.environ["CLUS_LIBRARIES"])
@@ -19,6 +21,8 @@ PREFIX, LIBRARIES = Path(os.environ["CLUS_PREFIX"]), Path(os.environ["CLUS_LIBRA
 FRONT_ENDS = r"^(python_test|clusctl\.|programs\.|preload\.(agents|node|power|resolver)$|sandbox$)"
 API = r"^((api|create_contract|real_cluster|resutils|state_folder)_tests|c_caller_test)$"
 HELPER_FOLDERS = "tests/preload/programs", "tests/tools/clusctl/file/microsoft_names"
+REPLACED_FOLDERS = {"python": "share/clusapi/python", "include": "include"}
+PESTER_TESTS = "powershell/tests"
 LINK = '-I"$CLUS_PREFIX/include" -L"$CLUS_LIBRARIES" -Wl,-rpath,"$CLUS_LIBRARIES" -lclusapi'
 # The tests observe these programs, so they are compiled from the release's source.
 CALLERS = {"bin/explored_agent": "tests/tools/clusctl/explored_agent.c",
@@ -45,7 +49,7 @@ def link_missing(source: Path, folder: Path) -> None:
 
 def replace_product(tree: Path) -> None:
     """Leaves a link wherever the tests expect a part of the product, or a helper of its build."""
-    for name, installed in ("python", "share/clusapi/python"), ("include", "include"):
+    for name, installed in REPLACED_FOLDERS.items():
         shutil.rmtree(tree / name)
         (tree / name).symlink_to(PREFIX / installed)
     build = tree / "build/linux"
@@ -101,9 +105,9 @@ def compiled_programs() -> Iterator[Program]:
     yield script("examples.pytest", "cd examples/pytest && pytest-3")
 
 
-def dotnet_programs(pwsh: str, pester: str) -> Iterator[Program]:
-    yield script("pester", '"$1" -NoProfile -NonInteractive -File powershell/tests/Invoke-Tests.ps1 -Pester "$2" '
-                           '-Module "$PSModulePath/FailoverClusters"', pwsh, pester)
+def dotnet_programs(pwsh: str, pester: str, folder: str) -> Iterator[Program]:
+    yield script("pester", '"$1" -NoProfile -NonInteractive -File "$3/Invoke-Tests.ps1" -Pester "$2" '
+                           '-Module "$PSModulePath/FailoverClusters"', pwsh, pester, folder)
     # Our package never enters the cache, because each build has the same version.
     yield script("xunit", """
         PYTHONPATH=$1/packaging python3 -B -c "$2" "$PWD/build/packages" "$CLUS_PREFIX"
@@ -116,6 +120,35 @@ def dotnet_programs(pwsh: str, pester: str) -> Iterator[Program]:
         dotnet out/Web.dll -noColor""", ROOT,
                  "import sys, pathlib, nuget_package as n; to, prefix = map(pathlib.Path, sys.argv[1:]); "
                  "n.write_nuget_package(to, [n.Installation(prefix)])")
+
+
+def front_end_programs(tree: Path) -> list[Program]:
+    return [*compiled_programs(), *listed_programs(tree, FRONT_ENDS)]
+
+
+def pester_files(tree: Path) -> list[str]:
+    return sorted(str(file.relative_to(tree)) for file in (tree / PESTER_TESTS).rglob("*.Tests.ps1"))
+
+
+def describe(commit: str, tree: Path) -> tuple[repeats.Release, dict[str, str]]:
+    """Returns the release's files, and the command of each test. Pester's tests are named by their files."""
+    commands = {file: file for file in pester_files(tree)}
+    for program in front_end_programs(tree):
+        text = shlex.join([*map("=".join, program.variables.items()), *program.command])
+        commands[program.name] = re.sub(r"\.so\.\d+\.\d+\.\d+", ".so", text.replace(f"{tree}/", ""))
+    sources = {Path(program).name: source for program, source in CALLERS.items()}
+    return repeats.Release(tree, repeats.blobs_of(commit), REPLACED_FOLDERS, sources), commands
+
+
+def pester_folder_without(tree: Path, files: set[str]) -> str:
+    """Returns the folder for Pester to run. The original stays whole, because other tests read its files."""
+    if not files:
+        return PESTER_TESTS
+    folder = PESTER_TESTS + "-to-run"
+    shutil.copytree(tree / PESTER_TESTS, tree / folder)
+    for file in files:
+        (tree / folder / Path(file).relative_to(PESTER_TESTS)).unlink()
+    return folder
 
 
 def run(program: Program, tree: Path, logs: Path) -> outcomes.Outcome:
@@ -150,24 +183,37 @@ def main() -> int:
     for option in "--only", "--pwsh", "--pester":
         parser.add_argument(option, default="")
     parser.add_argument("--api", action="store_true")
+    parser.add_argument("--next", nargs=2, metavar=("COMMIT", "TREE"), help="leave out what this release repeats")
     options = parser.parse_args()
     logs = ROOT / f"build/logs/released-{options.commit}"
     logs.mkdir(parents=True, exist_ok=True)
     of_api = list(listed_programs(options.tree, API))
+    repeated: set[str] = set()
+    if options.next:
+        repeated = repeats.repeated(*describe(options.commit, options.tree),
+                                    *describe(options.next[0], Path(options.next[1])))
     if options.api:
         build_against_own_headers(options.tree, of_api)
     else:
         replace_product(options.tree)
-    of_dotnet = list(dotnet_programs(options.pwsh, options.pester))
-    others = [*compiled_programs(), *listed_programs(options.tree, FRONT_ENDS)]
+    of_pester = set(pester_files(options.tree))
+    folder = pester_folder_without(options.tree, of_pester & repeated)
+    of_dotnet = list(dotnet_programs(options.pwsh, options.pester, folder))
+    others = front_end_programs(options.tree)
+    if options.next:
+        (logs / "left-out.txt").write_text("".join(each + "\n" for each in sorted(repeated)))
+        print(f"{options.commit}: left out {len(repeated - of_pester)} of {len(of_dotnet + others)} programs and "
+              f"{len(repeated & of_pester)} of {len(of_pester)} Pester files, which {options.next[0]} repeats.")
+        if of_pester <= repeated:
+            repeated.add("pester")
     programs = of_api if options.api else of_dotnet + others if options.pwsh else others
-    programs = [each for each in programs if re.search(options.only, each.name)]
+    programs = [each for each in programs if re.search(options.only, each.name) and each.name not in repeated]
     with concurrent.futures.ThreadPoolExecutor(4) as pool:
         results = {program.name: outcome for program, outcome in
                    zip(programs, pool.map(lambda each: run(each, options.tree, logs), programs))}
     not_run = {each.name for each in of_api + of_dotnet + others
                if results.get(each.name, outcomes.SKIPPED) is outcomes.SKIPPED}
-    allowed = {each for each in outcomes.allowed_failures(options.commit) if each.case.split(": ")[0] not in not_run}
+    allowed = outcomes.expected(outcomes.allowed_failures(options.commit), not_run, repeated)
     print(f"The output of each program is in {logs}.")
     return report(results, allowed)
 

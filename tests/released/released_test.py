@@ -8,6 +8,7 @@ from pathlib import Path
 
 import names
 import outcomes
+import repeats
 
 ROOT = names.HERE.parents[1]
 
@@ -111,6 +112,65 @@ class Outcomes(unittest.TestCase):
             for line in "a\tone\twording\t\tsaid", "a\tone\tflaky\twhy\tsaid", "a\tone\twording\twhy":
                 file.write_text(line)
                 self.assertRaises(ValueError, outcomes.allowed_failures, "a", file)
+
+    def test_a_line_for_a_program_that_the_next_release_repeats_is_stale(self):
+        ran, unselected, repeated = (outcomes.Failure(case, "said") for case in ("a: one", "b: one", "c: one"))
+        self.assertEqual(outcomes.expected({ran, unselected, repeated}, {"b", "c"}, {"c"}), {ran, repeated})
+
+    def test_each_line_is_for_recorded_releases_because_no_stage_runs_others(self):
+        lines = (names.HERE / "allowed-failures.tsv").read_text(encoding="utf-8").splitlines()
+        commits = {each for line in lines if not line.startswith("#") for each in line.split("\t")[0].split()}
+        self.assertLessEqual(commits, {file.parent.name for file in names.DATA.glob("*/names.txt")})
+
+
+class Repeats(unittest.TestCase):
+    FILES = {"t/a/helper.sh": '. "$here/../common.sh"', "t/common.sh": "", "t/lab.py": "", "t/a/rows.txt": "",
+             "t/a/agent.c": "", "t/data/one.tsv": "", "samples/one.json": "", "docs/other.md": "", "python/api.py": ""}
+    PYTHON = "ROOT = pathlib.Path(__file__).parents[2]\n"
+
+    def release(self, files):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        tree = Path(folder.name)
+        for name, text in files.items():
+            (tree / name).parent.mkdir(parents=True, exist_ok=True)
+            (tree / name).write_text(text)
+        blobs = {name: str(hash(text)) for name, text in files.items()}
+        return repeats.Release(tree, blobs, ("python",), {"built_agent": "t/a/agent.c"})
+
+    def is_repeat(self, text, changed, later_commands={"one": "t/a/test one"}):
+        files = {**self.FILES, "t/a/test": text}
+        later = self.release({**files, changed: files.get(changed, "") + "\nmore"})
+        return repeats.repeated(self.release(files), {"one": "t/a/test one"}, later, later_commands) == {"one"}
+
+    def test_a_test_is_a_repeat_until_a_file_that_it_names_changes(self):
+        for text, changed in (("", "t/a/test"),
+                              ('here=$(cd "$(dirname "$0")" && pwd)\n. "$here/helper.sh"', "t/common.sh"),
+                              ("Get-Content $PSScriptRoot/rows.txt", "t/a/rows.txt"),
+                              ("Get-ChildItem $PSScriptRoot/../../samples/*.json", "samples/new.json"),
+                              ("Get-ChildItem $PSScriptRoot/../data", "t/data/one.tsv"),
+                              ('cat "$here/ro$rest.txt"', "t/a/rows.txt"),
+                              ("from lab import start", "t/lab.py"),
+                              (self.PYTHON + 'open(ROOT / "t" / "data" / name)', "t/data/new.tsv"),
+                              (self.PYTHON + '(ROOT / "samples").iterdir()', "samples/one.json"),
+                              ('"$bin/built_agent"', "t/a/agent.c")):
+            with self.subTest(text):
+                self.assertTrue(self.is_repeat(text, "docs/other.md"))
+                self.assertFalse(self.is_repeat(text, changed))
+
+    def test_a_test_that_may_reach_unnamed_files_is_no_repeat(self):
+        for text in ("Get-Content $PSScriptRoot/$name", "Join-Path $PSScriptRoot $name", 'cd "$here/../.."',
+                     'cd "$(dirname "$0")"', "Path(__file__).parent", self.PYTHON + "open(ROOT / name)",
+                     'os.environ["CLUS_PREFIX"]'):
+            with self.subTest(text):
+                self.assertFalse(self.is_repeat(text, "docs/other.md"))
+
+    def test_the_later_release_must_run_the_same_command(self):
+        for commands in {}, {"one": "t/a/test one --quick"}:
+            self.assertFalse(self.is_repeat("", "docs/other.md", commands))
+
+    def test_a_folder_that_the_product_replaces_does_not_count(self):
+        self.assertTrue(self.is_repeat("import api", "python/api.py"))
 
 
 if __name__ == "__main__":
