@@ -1,0 +1,93 @@
+"""The environment, the agents and the trace of the programs that a test starts."""
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+import sys
+import unittest
+from unittest import mock
+
+from clusapi import errors
+from interface_lab import INVALID, Requests
+
+PRELOAD = "libclusapi-preload.so"
+
+
+def run_python(code, *words, **variables):
+    done = subprocess.run([sys.executable, "-c", code, *map(str, words)], env={**os.environ, **variables}, check=False,
+                          capture_output=True, text=True)
+    assert done.returncode == 0, done.stderr
+    return done
+
+
+@unittest.skipUnless(sys.platform == "linux", "needs the loader and the shell of Linux")
+class Programs(Requests):
+    def setUp(self):
+        self.begin()
+
+    def test_agents_are_numbered_and_are_dead_when_the_test_ends(self):
+        self.refuses(INVALID, "command", "agent start", computer="N1", command=[])
+        files = [self.lab.folder / each for each in ("one", "two")]
+        for number, file in enumerate(files, 1):
+            os.mkfifo(file)
+            reply = self.ask("agent start", computer="N1",
+                             command=["sh", "-c", 'echo $$ >"$0"; exec sleep 600', str(file)])
+            self.assertEqual({"number": number}, reply)
+        first, second = (pathlib.Path("/proc", file.read_text("ascii").strip()) for file in files)
+        for number in 0, 3:
+            self.refuses(INVALID, f"no agent {number}", "agent status", number=number)
+        self.ask("agent stop", number=1)
+        self.assertEqual([137, None], [self.ask("agent status", number=each)["exitCode"] for each in (1, 2)])
+        self.assertEqual([False, True], [first.exists(), second.exists()])
+        self.assertEqual([], self.ask("test end"))
+        self.assertFalse(second.exists())
+        self.refuses(errors.ERROR_INVALID_STATE, "test environment", "agent status", number=1)
+
+    def test_hooks_are_preloaded_from_a_folder_of_any_name(self):
+        code = """import ctypes, json, sys
+library, session, reply = ctypes.CDLL(sys.argv[1]), ctypes.c_void_p(), ctypes.c_char_p()
+library.ClusapiTestOpen(7, None, None, ctypes.byref(session))
+library.ClusapiTestRequest(session, b"C1", b"test environment", b'{"clusctl": "clusctl"}', ctypes.byref(reply))
+told = json.loads(reply.value)
+import os, subprocess
+os.environ.update({each["name"]: each["value"] for each in told["variables"]})
+maps = subprocess.run(["cat", "/proc/self/maps"], capture_output=True, text=True)
+print(json.dumps([told["warnings"], maps.stdout, maps.stderr]))
+library.ClusapiTestRequest(session, b"C1", b"test end", None, None)"""
+        with open("/proc/self/maps", encoding="utf-8") as maps:
+            library = pathlib.Path(next(line.split(None, 5)[5].strip() for line in maps if "/libclusapi.so" in line))
+        folder = self.lab.folder / "copy"
+        folder.mkdir()
+        shutil.copy(library, folder / "libclusapi.so")
+        for name in None, "plain", "a b", "a:b", "a$b":
+            if name:
+                shutil.copy(library.with_name(PRELOAD), folder)
+                folder = folder.rename(folder.with_name(name))
+            warnings, maps, complaints = json.loads(run_python(code, folder / "libclusapi.so", LD_PRELOAD="").stdout)
+            self.assertEqual((bool(name), ""), (str(folder / PRELOAD) in maps, complaints), name)
+            self.assertEqual([] if name else [True], [PRELOAD + " is missing" in each for each in warnings])
+
+    def test_children_get_the_names_of_their_computer_and_each_entry_once(self):
+        self.ask("computer set", name="A-Computer-With-A-Long-Name.corp.example")
+        with mock.patch.dict(os.environ, CLUSAPI_COMPUTER_NAME="A-Computer-With-A-Long-Name", ASAN_OPTIONS="a=1"):
+            told = self.ask("test environment", clusctl="no-such-program")
+        self.has({each["name"]: each["value"] for each in told["variables"]}, COMPUTERNAME="A-COMPUTER-WITH",
+                 HOSTNAME="A-Computer-With-A-Long-Name", USERDNSDOMAIN="corp.example", CLUSAPI_WMI="1", LD_PRELOAD=None,
+                 ASAN_OPTIONS="verify_asan_link_order=0:a=1")
+        self.refuses(INVALID, "clusctl was not found", "agent start", computer="N1", command=["true"])
+
+    def test_no_trace_is_written_to_a_refused_state_folder_whatever_the_configuration(self):
+        folder = self.lab.folder / "other"
+        folder.mkdir()
+        trace = folder / "trace.log"
+        for mode, release in (0o777, "2019"), (0o777, "wrong"), (0o700, "wrong"):
+            folder.chmod(mode)
+            done = run_python("import clusapi; clusapi.load().OpenCluster(None)", CLUSAPI_STATE_DIR=str(folder),
+                              CLUSAPI_TRACE=str(trace), CLUSAPI_RELEASE=release, HOME=str(self.lab.folder),
+                              XDG_STATE_HOME=str(self.lab.folder))
+            self.assertEqual((mode == 0o700, mode != 0o700), (trace.exists(), "cannot write to" in done.stderr))
+
+
+if __name__ == "__main__":
+    unittest.main()
