@@ -93,13 +93,14 @@ try {
 }
 finally { Set-Content $PSScriptRoot/$Name '' }
 while (-not (Test-Path $PSScriptRoot/$Other)) { Start-Sleep -Milliseconds 50 }
-Get-Content $log -First 1
+Get-Content $log -First 1 | Set-Content $PSScriptRoot/$Name.txt
 Remove-VirtualClusterFixture
 '@
         # The calling PowerShell keeps its own caches in the XDG folders.
         $variables = "HOME=$($folders[0])", "TMPDIR=$($folders[1])", "XDG_CACHE_HOME=$TestDrive", "XDG_DATA_HOME=$TestDrive", "XDG_CONFIG_HOME=$TestDrive"
-        env @variables sh -c '"$@" ONE TWO & "$@" TWO ONE; wait' sh $pwsh -NoProfile -File $TestDrive/files.ps1 | Sort-Object |
-            Should -Be '[=== Cluster ONE ===]', '[=== Cluster TWO ===]'
+        # Each process writes its result to a file, because the lines of two processes in one pipe can mix.
+        env @variables sh -c '"$@" ONE TWO & "$@" TWO ONE; wait' sh $pwsh -NoProfile -File $TestDrive/files.ps1 | Should -BeNullOrEmpty
+        Get-Content $TestDrive/ONE.txt, $TestDrive/TWO.txt | Should -Be '[=== Cluster ONE ===]', '[=== Cluster TWO ===]'
         (Get-ChildItem $folders -Force).Name | Should -BeNullOrEmpty
     }
 }
