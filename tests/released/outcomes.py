@@ -3,12 +3,16 @@ import re
 from pathlib import Path
 from typing import Callable, Iterator, NamedTuple
 
-KINDS = "corrected", "wording", "option"
+KINDS = "corrected", "wording", "option", "race"
 
 
 class Failure(NamedTuple):
     case: str
     message: str
+
+
+class Race(Failure):
+    """An allowed failure that need not occur, because a race in the test itself causes it."""
 
 
 class Outcome(NamedTuple):
@@ -69,7 +73,8 @@ def excuses(allowed: Failure, failure: Failure) -> bool:
 def judge(failures: list[Failure], allowed: set[Failure]) -> tuple[list[Failure], list[Failure]]:
     """Returns the failures that no line excuses, and the lines that excuse no failure."""
     return ([each for each in failures if not any(excuses(line, each) for line in allowed)],
-            [line for line in sorted(allowed) if not any(excuses(line, each) for each in failures)])
+            [line for line in sorted(allowed)
+             if not isinstance(line, Race) and not any(excuses(line, each) for each in failures)])
 
 
 def expected(allowed: set[Failure], not_run: set[str], repeated: set[str]) -> set[Failure]:
@@ -79,7 +84,7 @@ def expected(allowed: set[Failure], not_run: set[str], repeated: set[str]) -> se
 
 
 def allowed_failures(commit: str, file: Path = Path(__file__).with_name("allowed-failures.tsv")) -> set[Failure]:
-    allowed = set()
+    allowed: set[Failure] = set()
     for number, line in enumerate(file.read_text(encoding="utf-8").splitlines(), 1):
         if not line or line.startswith("#"):
             continue
@@ -87,5 +92,5 @@ def allowed_failures(commit: str, file: Path = Path(__file__).with_name("allowed
         if len(row) != 5 or not all(map(str.strip, row)) or row[2] not in KINDS:
             raise ValueError(f"{file}:{number}: expected commits, a case, {' or '.join(KINDS)}, a reason and a message")
         if commit[:7] in (each[:7] for each in row[0].split()):
-            allowed.add(Failure(row[1], row[4]))
+            allowed.add((Race if row[2] == "race" else Failure)(row[1], row[4]))
     return allowed

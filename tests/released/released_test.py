@@ -113,6 +113,15 @@ class Outcomes(unittest.TestCase):
                 file.write_text(line)
                 self.assertRaises(ValueError, outcomes.allowed_failures, "a", file)
 
+    def test_a_line_for_a_race_excuses_its_message_and_is_never_stale(self):
+        with tempfile.TemporaryDirectory() as folder:
+            file = Path(folder, "allowed")
+            file.write_text("a\tone\trace\twhy\tmixed\n")
+            allowed = outcomes.allowed_failures("a", file)
+        mixed, other = outcomes.Failure("one", "mixed lines"), outcomes.Failure("one", "other")
+        self.assertEqual(outcomes.judge([], allowed), ([], []))
+        self.assertEqual(outcomes.judge([mixed, other], allowed), ([other], []))
+
     def test_a_line_for_a_program_that_the_next_release_repeats_is_stale(self):
         ran, unselected, repeated = (outcomes.Failure(case, "said") for case in ("a: one", "b: one", "c: one"))
         self.assertEqual(outcomes.expected({ran, unselected, repeated}, {"b", "c"}, {"c"}), {ran, repeated})
