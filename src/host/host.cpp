@@ -275,14 +275,6 @@ void Host::type_control(const std::string& type, const Control& control, Done do
   parts_->ask({.verb = Verb::TypeControl, .id = type, .control = control}, std::move(done));
 }
 
-void Host::arbitrate(const std::string& id, Done done) {
-  parts_->ask({.verb = Verb::Arbitrate, .id = id}, std::move(done));
-}
-
-void Host::release(const std::string& id, Done done) {
-  parts_->ask({.verb = Verb::Release, .id = id}, std::move(done));
-}
-
 void Host::kill() {
   parts_->is_end_wanted = true;
   parts_->kill();

@@ -61,7 +61,7 @@ struct Launch {
 
 // Callbacks for the events of a resource host. Each callback is optional.
 struct Listener {
-  // Called when an online resource fails: by a health check, its event handle, SignalFailure, LostQuorumResource or a
+  // Called when an online resource fails: by a health check, its event handle, SignalFailure or a
   // status report.
   std::function<void(const std::string& id, const Answer&)> failed;
   // Called when the DLL logs a line with LogEvent, or when the host warns that the DLL broke a rule. The text names the
@@ -109,11 +109,6 @@ class Host {
   void control(const std::string& id, const Control& control, Done done);
   // Sends a control code to a resource type, calling the DLL's Startup first if necessary.
   void type_control(const std::string& type, const Control& control, Done done);
-
-  // Call the Arbitrate and Release entry points of a quorum resource, or fail with Error::NotQuorumCapable if the DLL
-  // lacks them. If the DLL later reports the loss of the quorum resource, the resource fails.
-  void arbitrate(const std::string& id, Done done);
-  void release(const std::string& id, Done done);
 
   // Kills the host process, as if its node had died, and waits until the process is gone. Outstanding requests fail
   // with kHostEnded. Any thread may call this, including from a listener callback.

@@ -31,9 +31,7 @@ enum class Verb {
   IsAlive,
   Control,
   TypeControl,
-  Arbitrate,
-  Release,
-  Quit
+  Quit = 12  // as in the released hosts, which have the same kWireVersion
 };
 
 struct Request {

@@ -78,8 +78,6 @@ class Hosting {
     if (entry == "Terminate") host->terminate("r", done);
     if (entry == "LooksAlive") host->check("r", Check::LooksAlive, done);
     if (entry == "IsAlive") host->check("r", Check::IsAlive, done);
-    if (entry == "Arbitrate") host->arbitrate("r", done);
-    if (entry == "Release") host->release("r", done);
     if (entry == "ResourceControl") host->control("r", control, done);
     if (entry == "ResourceTypeControl") host->type_control("Unruly", control, done);
     return promise->get_future();
@@ -187,13 +185,12 @@ TEST_P(EachEntry, ThatReturnsLateSucceedsAndIsTold) {
 
 INSTANTIATE_TEST_SUITE_P(Host, EachEntry,
                          testing::Values("Load", "Startup", "Open", "Close", "Online", "Offline", "Terminate",
-                                         "LooksAlive", "IsAlive", "Arbitrate", "Release", "ResourceControl",
-                                         "ResourceTypeControl"),
+                                         "LooksAlive", "IsAlive", "ResourceControl", "ResourceTypeControl"),
                          [](const auto& row) { return row.param; });
 
 TEST(Host, TellsOfAReportFromAnEntryPointThatIsNotPending) {
-  for (const std::string entry : {"Startup", "Open", "Close", "LooksAlive", "IsAlive", "Arbitrate", "Release",
-                                  "ResourceControl", "ResourceTypeControl"}) {
+  for (const std::string entry :
+       {"Startup", "Open", "Close", "LooksAlive", "IsAlive", "ResourceControl", "ResourceTypeControl"}) {
     Hosting hosting(entry + "=report");
     hosting.prepare_for(entry);
     hosting.call(entry);
@@ -223,7 +220,7 @@ TEST(Host, CallsTablesOfEveryVersion) {
     Hosting hosting("Version=" + version);
     EXPECT_TRUE(hosting.call("Open").can_arbitrate);
     EXPECT_EQ(hosting.begin("Online", {}, {2, "", "list"}).get().status, Error::None);
-    hosting.succeed({"LooksAlive", "IsAlive", "Arbitrate", "Release"});
+    hosting.succeed({"LooksAlive", "IsAlive"});
     EXPECT_EQ(hosting.call("ResourceControl", {kEcho, "abc", 9}).output, "abc");
     EXPECT_EQ(hosting.call("ResourceTypeControl", {kEcho, "def", 3}).output, "def");
     EXPECT_EQ(hosting.begin("Offline", {}, {4, "N2"}).get().status, Error::None);
@@ -231,9 +228,8 @@ TEST(Host, CallsTablesOfEveryVersion) {
     const bool is_old = version == "1";
     EXPECT_EQ(hosting.heard(),
               "Startup\n" + (is_old ? lines_of_r({"Open"}) : lines_of_r({"Open", "flags 2, 4 bytes"})) +
-                  lines_of_r({"Online", "LooksAlive", "IsAlive", "Arbitrate", "Release", "ResourceControl"}) +
-                  "ResourceTypeControl\n" + (is_old ? "" : lines_of_r({"flags 4, to N2"})) +
-                  lines_of_r({"Offline", "Close"}));
+                  lines_of_r({"Online", "LooksAlive", "IsAlive", "ResourceControl"}) + "ResourceTypeControl\n" +
+                  (is_old ? "" : lines_of_r({"flags 4, to N2"})) + lines_of_r({"Offline", "Close"}));
   }
 }
 
@@ -297,7 +293,6 @@ TEST(Host, DoesWithoutEntriesThatItCanSpare) {
   EXPECT_TRUE(has(unchecked.heard(), "has no IsAlive. Rule missing-entry"));
   Hosting plain("Startup=no_quorum");
   EXPECT_FALSE(plain.call("Open").can_arbitrate);
-  EXPECT_EQ(plain.call("Arbitrate").status, Error::NotQuorumCapable);
 }
 
 TEST(Host, FollowsAWorker) {
@@ -342,12 +337,11 @@ TEST(Host, HearsOfAFailureInEveryWay) {
       {"", 10, {"sick"}, "IsAlive of \"R\" returned FALSE."},
       {"Online=event", 0, {"sick", "raise"}, "IsAlive of \"R\" returned FALSE."},
       {"", 0, {"signal"}, "The DLL of \"R\" called SignalFailure with error 77."},
-      {"", 0, {"lose"}, "The DLL of \"R\" has lost the quorum resource."},
   };
   for (const auto& row : rows) {
     Hosting hosting(row.setting);
     hosting.resource.looks_alive_ms = row.looks_alive_ms;
-    hosting.succeed({"Open", "Arbitrate", "Online"});
+    hosting.succeed({"Open", "Online"});
     for (const std::string& deed : row.deeds) hosting.perform(deed);
     EXPECT_TRUE(hosting.hears("Terminate\nr failed: " + std::string(row.why)));
   }

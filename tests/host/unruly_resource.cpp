@@ -11,7 +11,7 @@
 //   report [STATE CHECKPOINT] calls SetResourceStatusEx, and returns its result + 2000
 //   event, raise              Online gives an event; it is signalled
 //   sick                      both checks are false until the next Online
-//   signal, lose, lock        call SignalFailure, LostQuorumResource and SetResourceLockedMode
+//   signal, lock              call SignalFailure and SetResourceLockedMode
 //   move, write, ask          call MoveClusterGroup, ClusterRegSetValue and ClusterResourceControl
 //   log, printf               call LogEvent with arguments of all kinds, and with a wrong format
 //   later, never, overrun     a control ends on a thread, does not end, or writes behind its buffer
@@ -40,7 +40,6 @@ struct Unruly {
   RESOURCE_HANDLE handle = nullptr;
   HKEY key = nullptr;
   HANDLE event = nullptr;
-  PQUORUM_RESOURCE_LOST lose = nullptr;
   std::atomic<bool> is_sick = false;
 };
 
@@ -105,7 +104,6 @@ DWORD perform(const std::string& deed, Unruly& self) {
   }
   if (deed == "sick") self.is_sick = true;
   if (deed == "signal") host.SignalFailure(self.handle, FAILURE_TYPE_GENERAL, 77);
-  if (deed == "lose") self.lose(self.handle);
   if (deed == "lock") return host.SetResourceLockedMode(self.handle, TRUE, 0);
   if (deed == "move") MoveClusterGroup(nullptr, nullptr);
   if (deed == "write") ClusterRegSetValue(self.key, CLUSAPI_TEXT("Unruly"), REG_BINARY, nullptr, 0);
@@ -167,10 +165,7 @@ BOOL WINAPI OldLooksAlive(RESID id) { return enter("LooksAlive", id) != kFailure
 BOOL WINAPI OldIsAlive(RESID id) { return enter("IsAlive", id) != kFailure && !self_of(id).is_sick; }
 DWORD WINAPI Release(RESID id) { return enter("Release", id); }
 
-DWORD WINAPI Arbitrate(RESID id, PQUORUM_RESOURCE_LOST lose) {
-  self_of(id).lose = lose;
-  return enter("Arbitrate", id);
-}
+DWORD WINAPI Arbitrate(RESID id, PQUORUM_RESOURCE_LOST) { return enter("Arbitrate", id); }
 
 RESID WINAPI NewOpen(LPCWSTR name, HKEY key, RESOURCE_HANDLE handle, DWORD) { return OldOpen(name, key, handle); }
 

@@ -19,7 +19,7 @@ void expect_to_arrive_byte_by_byte(const Message& message) {
 TEST(Wire, CarriesEveryField) {
   expect_to_arrive_byte_by_byte(Greeting{7, "file", "cluster", {"A=1", ""}, -1});
   expect_to_arrive_byte_by_byte(Request{
-      Verb::Release, 1ull << 40, "id", {"name", "type", 1, 2, 3, 4}, {5, {"\0\xFF", 2}, 6}, {7, "node", "list"}});
+      Verb::TypeControl, 1ull << 40, "id", {"name", "type", 1, 2, 3, 4}, {5, {"\0\xFF", 2}, 6}, {7, "node", "list"}});
   expect_to_arrive_byte_by_byte(Notice{
       News::Left, 1, "text", {Error::CoNotInitialized, "why", "out", 2, true}, {log::Level::Error, "line", "rule"}});
 }

@@ -22,17 +22,22 @@ enum class Entry {
   Terminate,
   LooksAlive,
   IsAlive,
-  Arbitrate,
-  Release,
   ResourceControl,
   ResourceTypeControl,
 };
 
 inline std::string name_of(Entry entry) {
-  constexpr const char* kNames[] = {
-      "the loading",        "Startup",    "Open",    "Close",     "Online",  "Offline",
-      "Terminate",          "LooksAlive", "IsAlive", "Arbitrate", "Release", "ResourceControl",
-      "ResourceTypeControl"};
+  constexpr const char* kNames[] = {"the loading",
+                                    "Startup",
+                                    "Open",
+                                    "Close",
+                                    "Online",
+                                    "Offline",
+                                    "Terminate",
+                                    "LooksAlive",
+                                    "IsAlive",
+                                    "ResourceControl",
+                                    "ResourceTypeControl"};
   return kNames[static_cast<int>(entry)];
 }
 

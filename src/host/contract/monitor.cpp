@@ -180,7 +180,7 @@ bool Monitor::report(Handle handle, const Report& report) {
 }
 
 void Monitor::signal_failure(Handle handle, const std::string& why) {
-  ResourceMachine* const machine = machine_of(handle, "SignalFailure or LostQuorumResource");
+  ResourceMachine* const machine = machine_of(handle, "SignalFailure");
   if (!machine) return;
   machine->signal_failure(why);
   advance_life(handle);

@@ -138,10 +138,6 @@ void ResourceMachine::serve(Request request) {
       return call({request.verb == Verb::LooksAlive ? Entry::LooksAlive : Entry::IsAlive});
     case Verb::Control:
       return call({Entry::ResourceControl, request.number, std::move(request.control)});
-    case Verb::Arbitrate:
-      return call({Entry::Arbitrate, request.number});
-    case Verb::Release:
-      return call({Entry::Release, request.number});
     case Verb::TypeControl:
     case Verb::Quit:
       return;  // Monitor::ask() handles TypeControl and Quit

@@ -160,10 +160,6 @@ DWORD WINAPI set_resource_status(RESOURCE_HANDLE handle, PRESOURCE_STATUS status
   return take_report(handle, status, 0);
 }
 
-void WINAPI lose_quorum(RESOURCE_HANDLE handle) {
-  with_monitor([&](Monitor& monitor) { monitor.signal_failure(handle_of(handle), "has lost the quorum resource"); });
-}
-
 void warn(Handle handle, Rule rule, const std::string& deed) {
   with_monitor([&](Monitor& monitor) { monitor.warn(handle, rule, deed); });
 }

@@ -11,7 +11,6 @@ void lead_to(Server& server);
 
 PCLRES_CALLBACK_FUNCTION_TABLE table();
 DWORD WINAPI set_resource_status(RESOURCE_HANDLE handle, PRESOURCE_STATUS status);
-void WINAPI lose_quorum(RESOURCE_HANDLE handle);
 
 // Marks the current thread as inside a DLL entry point while this object lives, and measures the call's duration.
 // Preserves the thread's last error.

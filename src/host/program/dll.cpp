@@ -171,16 +171,6 @@ Answer call_check(const Call& call, PIS_ALIVE_ROUTINE check, RESID id) {
   return {!check || check(id) ? Error::None : Error::ResourceFailed};
 }
 
-Answer call_quorum(const Call& call, const CLRES_V1_FUNCTIONS& all, RESID id) {
-  if (!all.Arbitrate || !all.Release)
-    return {Error::NotQuorumCapable, "The DLL of " + in_quotes(call.name) + " has no Arbitrate and Release."};
-  const Within within(call);
-  const DWORD status = call.entry == Entry::Arbitrate ? all.Arbitrate(id, callbacks::lose_quorum) : all.Release(id);
-  if (status == ERROR_SUCCESS) return {};
-  return {from_win32(status), name_of(call.entry) + " of " + in_quotes(call.name) + " returned " +
-                                  error_in_words(from_win32(status)) + "."};
-}
-
 // Calls the DLL's ResourceControl or ResourceTypeControl. Uses the entry point `plain` before Resource API version 3,
 // and its asynchronous form `begin` from version 3. `subject` is the resource ID or the type name.
 Answer call_control(const Call& call, DWORD version, auto plain, auto begin, auto subject) {
@@ -234,9 +224,6 @@ Outcome Dll::call(const Call& call) {
       return {call_check(call, all.LooksAlive, resource.id)};
     case Entry::IsAlive:
       return {call_check(call, all.IsAlive, resource.id)};
-    case Entry::Arbitrate:
-    case Entry::Release:
-      return {call_quorum(call, all, resource.id)};
     case Entry::ResourceControl:
       return {
           call_control(call, table.Version, all.ResourceControl, table.V3Functions.BeginResourceControl, resource.id)};
