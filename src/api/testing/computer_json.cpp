@@ -60,10 +60,9 @@ Status read_seen_disks(const Json& json, model::Computer& computer) {
 }
 
 Status read_domain(const Json& json, model::Computer& computer) {
-  auto domain = json.get<std::string>();
+  const auto domain = json.get<std::string>();
   if (std::string why; !model::check_name(domain, why))
     return refuse_argument("The domain " + quoted_name(domain) + " is not a DNS name: " + why + ".");
-  if (domain.ends_with('.')) domain.pop_back();
   computer.domain = same_folded(domain, model::kWorkgroup) ? std::string() : domain;
   return {};
 }

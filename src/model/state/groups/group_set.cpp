@@ -1,11 +1,8 @@
 #include "model/state/groups/group_set.hpp"
 
-#include "base/contains.hpp"
 #include "model/state/objects/common_properties.hpp"
 
 namespace clus::model {
-
-bool GroupSet::contains(const std::string& group_id) const { return clus::contains(groups, group_id); }
 
 GroupSet group_set(const Record& key) {
   GroupSet set;

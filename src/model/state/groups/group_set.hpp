@@ -31,8 +31,6 @@ struct GroupSet {
   bool is_global = false;                           // all groups outside global sets wait for this set
   std::optional<AvailabilityDomains> availability;  // present only for an availability set
   std::vector<SetElsewhere> elsewhere;
-
-  bool contains(const std::string& group_id) const;
 };
 GroupSet group_set(const Record& key);  // parses the set's registry key
 

@@ -29,14 +29,6 @@ std::optional<Value> KeyValues::find(const std::string& name) const {
   return record_.apart ? tx_.read_value(rows_ + fold_case(name)) : std::nullopt;
 }
 
-std::vector<Value> KeyValues::all() const {
-  std::vector<Value> values = record_.values;
-  if (!record_.apart) return values;
-  for (auto& [key, row] : tx_.list(rows_))
-    for (Value& value : row.values) values.push_back(std::move(value));
-  return values;
-}
-
 void KeyValues::set(const Value& value, bool whole) {
   touch();
   if (record_.find(value.name)) {

@@ -17,7 +17,6 @@ class KeyValues {
   KeyValues(Transaction& tx, const std::string& cluster_id, const std::string& path);
 
   std::optional<Value> find(const std::string& name) const;
-  std::vector<Value> all() const;   // those of the record first
   const std::vector<Value>& in_record() const { return record_.values; }
   bool empty() const { return record_.values.empty() && !record_.apart; }
   bool has_values_apart() const { return record_.apart; }

@@ -47,10 +47,9 @@ TEST_F(Values, are_found_wherever_they_stand) {
     });
     with([&](KeyValues& values) {
       EXPECT_FALSE(values.empty());
-      EXPECT_EQ(values.all().size(), std::size_t{kMany});
       for (int i = 0; i < kMany; ++i) EXPECT_EQ(values.find("VALUE " + std::to_string(i)), number(i, i % 2 ? 1 : 2));
       for (int i = 0; i < kMany; ++i) EXPECT_TRUE(values.remove("Value " + std::to_string(i)));
-      EXPECT_EQ(values.all().size(), 0u);
+      for (int i = 0; i < kMany; ++i) EXPECT_FALSE(values.find("value " + std::to_string(i)));
     });
   }
 }
