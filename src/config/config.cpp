@@ -221,6 +221,7 @@ std::variant<std::string, Problem> read_file(const std::string& name) {
 #endif
   if (!file) {
     if (errno == ENOENT || errno == ENOTDIR) return refused("does not exist, but CLUSAPI_CONFIG names it");
+    if (errno == ENOMEM) throw std::bad_alloc();
     if (errno == EMFILE || errno == ENFILE) return refused("cannot be opened, because too many files are open");
     return refused("cannot be opened (error " + std::to_string(errno) + ")");
   }

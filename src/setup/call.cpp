@@ -106,6 +106,8 @@ void Call::report(const membership::Report& line) {
 void Call::tell(const ProgressLine& line) {
   try {
     progress_(line);
+  } catch (const std::bad_alloc&) {  // the line could not be converted for the callback
+    if (!std::exchange(caller_failed_, true)) queue_.push_front(membership::CallerFailed{Error::NotEnoughMemory});
   } catch (...) {
     if (caller_failed_) return;
     caller_failed_ = true;

@@ -67,6 +67,7 @@ class ShortMemory : public testing::Test {
       t_left = 0;
       if (!made) {
         ++refused;
+        EXPECT_EQ(GetLastError(), DWORD{ERROR_NOT_ENOUGH_MEMORY}) << "allocation " << nth;
         made = open();
         EXPECT_EQ(made, nullptr) << "allocation " << nth;
       }
@@ -79,6 +80,25 @@ class ShortMemory : public testing::Test {
   test::Folder folder_;
   HCLUSTER cluster_ = nullptr;
 };
+
+TEST(ShortMemoryAtFirstCall, is_not_taken_for_a_bad_configuration) {
+  const test::Folder folder;
+  set_variable("CLUSAPI_STATE_DIR", test::utf8(folder / "state").c_str());
+  set_variable("CLUSAPI_CONFIG", folder.write("config.json", R"({"disks": [{"signature": 4096}]})").c_str());
+  int refused = 0;
+  for (long nth = 1; nth == 1 || t_failed; ++nth) {
+    t_failed = false;
+    t_left = nth;
+    const HCLUSTER opened = OpenCluster(CLUSAPI_TEXT("C1"));
+    t_left = 0;
+    const DWORD error = GetLastError();
+    ASSERT_EQ(opened, nullptr);
+    EXPECT_NE(error, DWORD{ERROR_BAD_CONFIGURATION}) << "allocation " << nth;
+    refused += error == ERROR_NOT_ENOUGH_MEMORY ? 1 : 0;
+  }
+  EXPECT_GT(refused, 10);
+  unsetenv("CLUSAPI_CONFIG");
+}
 
 TEST_F(ShortMemory, leaves_no_cluster_behind) {
   for (const auto callback : {PCLUSTER_SETUP_PROGRESS_CALLBACK{}, &ignore_progress})

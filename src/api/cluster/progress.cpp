@@ -18,11 +18,15 @@ setup::Progress progress_to(PCLUSTER_SETUP_PROGRESS_CALLBACK callback, PVOID arg
   return [callback, argument](const setup::ProgressLine& line) {
     const std::u16string object = to_utf16(line.object);
     const cause::Interlude interlude;
-    run_callback([&] {
-      callback(argument, static_cast<CLUSTER_SETUP_PHASE>(line.phase), static_cast<CLUSTER_SETUP_PHASE_TYPE>(line.mark),
-               static_cast<CLUSTER_SETUP_PHASE_SEVERITY>(line.severity), line.percent,
-               reinterpret_cast<PCWSTR>(object.c_str()), to_win32(line.status));
-    });
+    try {
+      run_callback([&] {
+        callback(argument, static_cast<CLUSTER_SETUP_PHASE>(line.phase), static_cast<CLUSTER_SETUP_PHASE_TYPE>(line.mark),
+                 static_cast<CLUSTER_SETUP_PHASE_SEVERITY>(line.severity), line.percent,
+                 reinterpret_cast<PCWSTR>(object.c_str()), to_win32(line.status));
+      });
+    } catch (const std::bad_alloc&) {
+      throw std::exception();  // the callback's own exception must not count as the library's lack of memory
+    }
   };
 }
 

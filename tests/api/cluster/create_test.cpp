@@ -321,6 +321,13 @@ TEST_F(CreateCallback, that_throws_every_time_changes_nothing_more) {
   expect_nothing_left("C1", {"N1", "N2"});
 }
 
+TEST_F(CreateCallback, that_lacks_memory_fails_the_call_like_any_that_throws) {
+  Recorder recorder;
+  recorder.then = [](const Line&) -> BOOL { throw std::bad_alloc(); };
+  EXPECT_EQ(create("C1", {"N1"}, &recorder), nullptr);
+  EXPECT_EQ(GetLastError(), DWORD{ERROR_INTERNAL_ERROR});
+}
+
 TEST_F(CreateCallback, that_throws_in_the_clean_up_of_a_failure_ends_it_all_the_same) {
   configure(R"({"scenario": {"nodes": {"N1": {"phase": 105, "status": 1066}}}})");
   Recorder recorder;
