@@ -9,6 +9,7 @@
 #include "model/state/objects/objects.hpp"
 #include "model/state/objects/status.hpp"
 #include "model/state/refusals.hpp"
+#include "model/state/resources/resource_rows.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {
@@ -80,7 +81,11 @@ Result<std::int64_t> state_since(Context context, const std::string& cluster_id,
   return look<std::int64_t>(context, cluster_id, [&](Transaction& tx) -> Result<std::int64_t> {
     const auto row = tx.read(keys::run_resource(cluster_id, resource_id)), key = tx.read(keys::reg_resource(cluster_id, resource_id));
     if (!row || !key) return refusal::kResourceGone;
-    return since(*row, value::kStateSince, *key);
+    const std::int64_t since_ms = since(*row, value::kStateSince, *key);
+    if (resource_state(*row) != ResourceState::Online) return since_ms;
+    // An instant move stops and starts the resource without rewriting its row.
+    const Record group = tx.read(keys::run_group(cluster_id, row->text(value::kGroup))).value_or(Record{});
+    return std::max(since_ms, time_in(group, value::kOwnerSince));
   });
 }
 

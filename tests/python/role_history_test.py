@@ -159,6 +159,9 @@ class Counters(RolesLab):
         self.resource("New", "H")
         self.advance(HOUR)
         self.assertEqual([1, 1], [age("New"), age("H", GROUP_GET_STATE_CHANGE_TIME)])
+        self.do("MoveClusterGroup", "H", "N2")
+        self.do("MoveClusterGroup", "G", "N2")
+        self.assertEqual([0, 2], [age("C"), age("B")], "a move changes the state of an online resource only")
 
     def test_a_group_is_stable_when_it_is_at_least_partly_online(self):
         def verdict():
