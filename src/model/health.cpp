@@ -18,6 +18,7 @@
 #include "model/hosting/prospects.hpp"
 #include "model/hosting/track_record.hpp"
 #include "model/look.hpp"
+#include "model/state/addresses/address_resources.hpp"
 #include "model/state/nodes/agent_probes.hpp"
 #include "model/state/nodes/connectivity.hpp"
 #include "model/state/nodes/fences.hpp"
@@ -62,7 +63,12 @@ bool has_working_alternative(const failover::Group& group, std::size_t resource)
 class RoleExaminer {
  public:
   RoleExaminer(Transaction& tx, Context context, const ClusterView& view, Health& health)
-      : tx_(tx), view_(view), health_(health), hosting_(tx, context, view.id), prospects_(tx, view.id, hosting_) {
+      : tx_(tx),
+        view_(view),
+        health_(health),
+        hosting_(tx, context, view.id),
+        prospects_(tx, view.id, hosting_),
+        addresses_(tx, view.id) {
     for (const NodeView& node : view.nodes)
       if (auto found = view.is_real && node.runs() ? readiness_of(tx, node.name) : std::nullopt)
         readiness_[node.number] = *std::move(found);
@@ -176,6 +182,13 @@ class RoleExaminer {
     return why.empty() ? "Resource " + in_quotes(it.name) + " is not online yet." : why;
   }
 
+  // Returns whether a node lacks the network of an address resource. Resource::off_network is set only in a group with
+  // alternative addresses. For other groups of a real cluster, the node's runner reports the missing network.
+  bool is_off_network(const failover::Resource& resource, failover::NodeNumber node) {
+    if (view_.is_real || !is_address_type(resource.type)) return contains(resource.off_network, node);
+    return contains(addresses_.nodes_off_network(resource.id), node);
+  }
+
   // Returns why the group could not run on a failover candidate: the node lacks a needed network, or the allowlist that
   // permits real resources. Returns an empty string if it could run.
   std::string hidden_obstacle(const failover::Group& group, const failover::Node& node) {
@@ -183,7 +196,7 @@ class RoleExaminer {
     const std::vector<bool> standby = failover::on_standby(group, node.number);
     for (std::size_t i = 0; i < standby.size(); ++i) {
       const failover::Resource& each = group.resources[i];
-      if (each.wanted && !standby[i] && contains(each.off_network, node.number))
+      if (each.wanted && !standby[i] && is_off_network(each, node.number))
         return " " + node.name + " is not on the network of resource " + in_quotes(each.name) + ".";
     }
     return {};
@@ -297,6 +310,7 @@ class RoleExaminer {
   Health& health_;
   Hosting hosting_;
   Prospects prospects_;
+  AddressResources addresses_;
   std::optional<std::vector<ProbingAddress>> probing_;
   std::map<failover::NodeNumber, Readiness> readiness_;  // by node; only running nodes report readiness
   std::vector<AgentProbes> probes_;

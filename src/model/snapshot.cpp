@@ -78,8 +78,8 @@ class SnapshotReader {
       std::replace(path.begin(), path.end(), '\x01', '\\');
       if (has_keys) facts_.push_back({Kind::Hash, "registry key " + path, "0"});
       for (const Value& each : record.values)
-        facts_.push_back(
-            {Kind::Hash, "registry value " + path + (has_keys ? '\\' + each.name : ""), hash_of(record, each)});
+        facts_.push_back({Kind::Hash, "registry value " + path + (has_keys ? '\\' + with_names(each.name) : ""),
+                          hash_of(record, each)});
     }
   }
 

@@ -100,6 +100,15 @@ class Findings(RolesLab):
         self.do("RemoveClusterResourceNode", "A", "N2")
         self.finds(("WARNING standby G", 'N2 is not a possible owner of resource "A"', "N3 is not a possible owner"))
 
+    def test_a_standby_needs_to_be_on_the_network_of_a_single_address(self):
+        self.networks(Near=("10.0.1.0/24", "N1 N3"))
+        self.group("G", "A")
+        self.address("IP", "G", "10.0.1.5", "Near")
+        self.do("OnlineClusterGroup", "G", None)
+        self.finds()
+        self.do("RemoveClusterResourceNode", "A", "N3")
+        self.finds(("WARNING standby G", '"G" has no other node', 'N2 is not on the network of resource "IP"'))
+
     def test_the_address_of_another_subnet_is_not_missed(self):
         self.networks(East=("10.0.1.0/24", "N1"), West=("10.0.2.0/24", "N2 N3"))
         self.group("G")
@@ -147,6 +156,7 @@ class Snapshots(RolesLab):
     def test_snapshots_differ_by_values_and_not_by_ids(self):
         def build(**values):
             self.group("G", "A", online=False)
+            self.resource("B", "G", needs="[A]")
             self.set("G", **values)
             facts = self.facts()
             self.do("DestroyClusterGroup", "G")
