@@ -1,3 +1,13 @@
+# The fixture of all tests that call the library's exports.
+add_library(cluster_fixture OBJECT after_test.cpp cluster_fixture.cpp)
+target_link_libraries(cluster_fixture
+  PUBLIC clusapi clus_engine clus_base clus_property_list $<$<BOOL:${WIN32}>:ole32>
+  PRIVATE clus_options deps::gtest_main deps::json)
+# Compiled like an executable, as the precompiled header is.
+set_target_properties(cluster_fixture PROPERTIES POSITION_INDEPENDENT_CODE OFF)
+target_compile_options(cluster_fixture PRIVATE ${test_options} ${CMAKE_CXX_COMPILE_OPTIONS_PIE})
+target_precompile_headers(cluster_fixture REUSE_FROM tests_pch)
+
 # Conformance of the exported functions, against the shared library that a program gets.
 clus_test(api_tests
   SOURCES
@@ -6,7 +16,7 @@ clus_test(api_tests
     cluster/create_test.cpp cluster/destroy_test.cpp cluster/member_test.cpp cluster/node_loss_test.cpp
     cluster/node_test.cpp cluster/open_test.cpp cluster/quorum_test.cpp cluster/reason_test.cpp
     cluster/log_test.cpp cluster/release_test.cpp
-    cluster/surroundings_test.cpp cluster_fixture.cpp control/control_test.cpp control/history_test.cpp
+    cluster/surroundings_test.cpp control/control_test.cpp control/history_test.cpp
     control/names_test.cpp control/properties_test.cpp control/storage_test.cpp edge/error_cause_test.cpp
     edge/handles_test.cpp edge/object_handle_test.cpp edge/threads_test.cpp groups/affinity_rule_test.cpp
     groups/group_set_test.cpp groups/group_test.cpp groups/outcome_test.cpp groups/owners_test.cpp
@@ -16,20 +26,19 @@ clus_test(api_tests
     registry/key_value_test.cpp registry/read_batch_test.cpp registry_fixture.cpp resources/address_test.cpp
     resources/resource_test.cpp resources/resource_type_test.cpp resources/shared_volume_test.cpp
     security/account_test.cpp testing/time_test.cpp
-  USES clusapi clus_engine clus_base ${CMAKE_DL_LIBS} $<$<BOOL:${WIN32}>:ole32>)
+  USES cluster_fixture ${CMAKE_DL_LIBS})
 set_tests_properties(api_tests PROPERTIES COST 100)
 clus_test_in_memory(api_tests)
 
 # Setup with described computers and an advancing clock, which a site does not have.
 clus_test(setup_outcome_tests
   SOURCES cluster/late_node_test.cpp cluster/setup_names_test.cpp cluster/setup_outcome_test.cpp
-    cluster/setup_random_test.cpp cluster_fixture.cpp
-  USES clusapi clus_engine clus_base deps::json $<$<BOOL:${WIN32}>:ole32>)
+    cluster/setup_random_test.cpp
+  USES cluster_fixture deps::json)
 clus_test_in_memory(setup_outcome_tests)
 
 # What only the embedded engine has: a database in the state folder. The tests below it run on a site, too.
-clus_test(state_folder_tests SOURCES cluster_fixture.cpp state_folder_test.cpp
-  USES clusapi clus_engine clus_base $<$<BOOL:${WIN32}>:ole32>)
+clus_test(state_folder_tests SOURCES state_folder_test.cpp USES cluster_fixture)
 
 # Microsoft's page of CreateCluster. The program loads the library when it runs.
 clus_test(create_contract_tests SOURCES cluster/create_contract_test.cpp
@@ -87,7 +96,6 @@ clus_rows(properties control/properties.awk)
 clus_test(real_cluster_tests
   SOURCES
     cluster/progress_test.cpp
-    cluster_fixture.cpp
     codes/access.cpp
     codes/clusters.cpp
     codes/codes_test.cpp
@@ -142,7 +150,7 @@ clus_test(real_cluster_tests
     statements/statement.cpp
     statements/witness.cpp
     world.cpp
-  USES clusapi clus_engine clus_base ${CMAKE_DL_LIBS} $<$<BOOL:${WIN32}>:ole32>)
+  USES cluster_fixture ${CMAKE_DL_LIBS})
 target_include_directories(real_cluster_tests PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
 set_tests_properties(real_cluster_tests PROPERTIES COST 150)
 clus_test_in_memory(real_cluster_tests)

@@ -6,6 +6,7 @@
 #include <map>
 #include <utility>
 
+#include "after_test.hpp"
 #include "base/text.hpp"
 #include "engine/site.hpp"
 #include "config/config.hpp"
@@ -262,8 +263,9 @@ ClusterTest::ClusterTest() {
 
 ClusterTest::~ClusterTest() {
   EXPECT_FALSE(on_site() && std::filesystem::exists(folder_ / "cluster.db")) << "it has used the embedded engine";
-  set_variable("CLUSAPI_STATE_DIR", nullptr);
   set_variable("CLUSAPI_CONFIG", nullptr);
+  if (std::filesystem::exists(folder_ / "cluster.db")) check_after_test();
+  set_variable("CLUSAPI_STATE_DIR", nullptr);
 }
 
 void ClusterTest::configure(std::string_view json) {

@@ -5,9 +5,10 @@ else()
   set(services services_posix_test.cpp)
 endif()
 clus_test(resutils_tests
-  SOURCES ../api/cluster_fixture.cpp encryption_test.cpp lists_test.cpp objects_test.cpp shared_volumes_test.cpp
-          tables_test.cpp texts_test.cpp undocumented_test.cpp values_test.cpp workers_test.cpp ${services}
-  USES resutils clus_engine clus_property_list ${CMAKE_DL_LIBS} $<$<BOOL:${WIN32}>:ole32>)
+  SOURCES encryption_test.cpp formats_test.cpp lists_test.cpp objects_test.cpp roles_test.cpp
+          shared_volumes_test.cpp tables_test.cpp texts_test.cpp undocumented_test.cpp values_test.cpp workers_test.cpp
+          ${services}
+  USES resutils cluster_fixture ${CMAKE_DL_LIBS})
 
 file(STRINGS ${PROJECT_SOURCE_DIR}/tests/data/resutils-exports.tsv unknown REGEX "\tunknown\t")
 if(CMAKE_SIZEOF_VOID_P EQUAL 4)  # tests/abi/msvc calls the others, with arguments of the right size

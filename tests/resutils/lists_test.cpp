@@ -41,18 +41,19 @@ struct Finder {
 #define FINDER(how, function) \
   [](void* l, DWORD cb, LPCWSTR n, std::string& found) { return how(function, l, cb, n, found); }
 
+const Finder kFinders[] = {
+    {CLUSPROP_FORMAT_SZ, text_bytes("t"), FINDER(find_text, ResUtilFindSzProperty)},
+    {CLUSPROP_FORMAT_EXPAND_SZ, text_bytes("%PATH%"), FINDER(find_text, ResUtilFindExpandSzProperty)},
+    {CLUSPROP_FORMAT_EXPANDED_SZ, text_bytes("%PATH%"), FINDER(find_text, ResUtilFindExpandedSzProperty)},
+    {CLUSPROP_FORMAT_MULTI_SZ, kTwoTexts, FINDER(find_sized<WCHAR>, ResUtilFindMultiSzProperty)},
+    {CLUSPROP_FORMAT_BINARY, "odd", FINDER(find_sized<BYTE>, ResUtilFindBinaryProperty)},
+    {CLUSPROP_FORMAT_DWORD, "1234", FINDER(find_number<DWORD>, ResUtilFindDwordProperty)},
+    {CLUSPROP_FORMAT_LONG, "123\xFF", FINDER(find_number<LONG>, ResUtilFindLongProperty)},
+    {CLUSPROP_FORMAT_ULARGE_INTEGER, "12345678", FINDER(find_number<ULONGLONG>, ResUtilFindULargeIntegerProperty)},
+    {CLUSPROP_FORMAT_FILETIME, "12345678", FINDER(find_number<FILETIME>, ResUtilFindFileTimeProperty)}};
+
 TEST(ResutilsLists, each_finder_tells_a_value_an_absent_name_and_a_bad_list_apart) {
-  const Finder finders[] = {
-      {CLUSPROP_FORMAT_SZ, text_bytes("t"), FINDER(find_text, ResUtilFindSzProperty)},
-      {CLUSPROP_FORMAT_EXPAND_SZ, text_bytes("%PATH%"), FINDER(find_text, ResUtilFindExpandSzProperty)},
-      {CLUSPROP_FORMAT_EXPANDED_SZ, text_bytes("%PATH%"), FINDER(find_text, ResUtilFindExpandedSzProperty)},
-      {CLUSPROP_FORMAT_MULTI_SZ, kTwoTexts, FINDER(find_sized<WCHAR>, ResUtilFindMultiSzProperty)},
-      {CLUSPROP_FORMAT_BINARY, "odd", FINDER(find_sized<BYTE>, ResUtilFindBinaryProperty)},
-      {CLUSPROP_FORMAT_DWORD, "1234", FINDER(find_number<DWORD>, ResUtilFindDwordProperty)},
-      {CLUSPROP_FORMAT_LONG, "123\xFF", FINDER(find_number<LONG>, ResUtilFindLongProperty)},
-      {CLUSPROP_FORMAT_ULARGE_INTEGER, "12345678", FINDER(find_number<ULONGLONG>, ResUtilFindULargeIntegerProperty)},
-      {CLUSPROP_FORMAT_FILETIME, "12345678", FINDER(find_number<FILETIME>, ResUtilFindFileTimeProperty)}};
-  for (const Finder& finder : finders) {
+  for (const Finder& finder : kFinders) {
     SCOPED_TRACE(finder.format);
     List list({property("Other", CLUSPROP_FORMAT_WORD, "12"), property("Wanted", finder.format, finder.data)});
     std::string found;
@@ -65,6 +66,28 @@ TEST(ResutilsLists, each_finder_tells_a_value_an_absent_name_and_a_bad_list_apar
     EXPECT_CODE(finder.find(list.data(), list.size(), W("Other"), found), 13);
     EXPECT_CODE(finder.find(nullptr, 0, W("Wanted"), found), 13);
     EXPECT_CODE(finder.find(list.data(), list.size(), nullptr, found), 87);
+  }
+}
+
+TEST(ResutilsLists, each_finder_reads_lists_as_other_programs_build_them) {
+  const std::string padded_name("Wanted\0old", 10);  // the size of a buffer, not of the name in it
+  for (const Finder& finder : kFinders) {
+    const ListedProperty wanted = property("Wanted", finder.format, finder.data);
+    const std::pair<const char*, Properties> rows[] = {
+        {"a padded name", {{padded_name, wanted.values}}},
+        {"a repeated name, of which the first counts", {wanted, property("WANTED", CLUSPROP_FORMAT_WORD, "12")}},
+        {"another name that is repeated", {number("Other", 1), number("Other", 2), wanted}},
+        {"another value of the wrong size", {property("Other", CLUSPROP_FORMAT_DWORD, "12"), wanted}},
+        {"another string without a terminator", {property("Other", CLUSPROP_FORMAT_SZ, "abcd"), wanted}}};
+    for (const auto& [oddity, properties] : rows) {
+      SCOPED_TRACE(testing::Message() << "format " << finder.format << ", " << oddity);
+      List list(properties);
+      for (const DWORD cb : {list.size(), list.size() - 4}) {  // with and without the second end mark
+        std::string found;
+        EXPECT_CODE(finder.find(list.data(), cb, W("Wanted"), found), 0);
+        EXPECT_EQ(found, finder.data);
+      }
+    }
   }
 }
 

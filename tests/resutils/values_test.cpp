@@ -82,7 +82,7 @@ TEST_F(ResutilsValues, health_faults_are_kept_by_their_ids) {
   ASSERT_OK(ClusGetClusterHealthFaults(cluster(), &all, 0));
   EXPECT_EQ(all.numFaults, 0U);
   EXPECT_CODE(ClusAddClusterHealthFault(cluster(), &fault, 0), 87);
-  fault = {ResUtilDupString(W("disk")), 1, 2, ResUtilDupString(W("full, \"very\"")), nullptr, 3, 0};
+  fault = {ResUtilDupString(W("disk")), 1, 2, ResUtilDupString(W("full, \"very\"")), ResUtilDupString(W("me")), 3, 4};
   ASSERT_OK(ClusAddClusterHealthFault(cluster(), &fault, 0));
   fault.ErrorCode = 112;
   ASSERT_OK(ClusAddClusterHealthFault(cluster(), &fault, 0));
@@ -91,7 +91,9 @@ TEST_F(ResutilsValues, health_faults_are_kept_by_their_ids) {
   ASSERT_OK(ClusGetClusterHealthFaults(open("C1").get(), &all, 0));
   ASSERT_EQ(all.numFaults, 1U);
   EXPECT_EQ(narrow(all.faults->Id) + narrow(all.faults->Description), "diskfull, \"very\"");
-  EXPECT_EQ(all.faults->ErrorCode, 112U);
+  EXPECT_EQ(narrow(all.faults->Provider), "me");
+  EXPECT_EQ((std::vector{all.faults->ErrorType, all.faults->ErrorCode, all.faults->Flags, all.faults->Reserved}),
+            (std::vector<DWORD>{1, 112, 3, 4}));
   ASSERT_OK(FreeClusterHealthFaultArray(&all));
   EXPECT_CODE(ClusRemoveClusterHealthFault(cluster(), W("disk"), 0), 0);
   EXPECT_CODE(ClusRemoveClusterHealthFault(cluster(), W("disk"), 0), 1168);

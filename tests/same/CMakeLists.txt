@@ -5,8 +5,7 @@ add_executable(same_reader reader.cpp)
 target_link_libraries(same_reader PRIVATE clusapi clus_options Threads::Threads)
 target_compile_options(same_reader PRIVATE ${test_options})
 
-clus_test(same_tests SOURCES ../api/cluster_fixture.cpp ../child.cpp script_test.cpp
-  USES clusapi clus_engine clus_base $<$<BOOL:${WIN32}>:ole32>)
+clus_test(same_tests SOURCES ../child.cpp script_test.cpp USES cluster_fixture)
 set_target_properties(same_tests PROPERTIES UNITY_BUILD OFF)
 add_dependencies(same_tests same_reader)
 if(WIN32)  # it lies beside the program

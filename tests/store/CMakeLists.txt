@@ -19,9 +19,9 @@ if(NOT WIN32)
 endif()
 if(WIN32)  # through clusapi.dll, to cover every file that the library opens
   clus_test(windows_access_tests
-    SOURCES ../api/cluster_fixture.cpp windows/access_fixture.cpp windows/import_hook.cpp
+    SOURCES windows/access_fixture.cpp windows/import_hook.cpp
             windows/impersonation_test.cpp windows/scanner_test.cpp windows/shared_folder_test.cpp
-    USES clusapi clus_engine clus_base ole32)
+    USES cluster_fixture)
 endif()
 if(TARGET clus_store_copy AND CLUSAPI_TLS)
   add_subdirectory(copy)

@@ -35,6 +35,21 @@ TEST_F(AddressInUse, is_reported_although_instant_mode_has_failed_the_group_over
   EXPECT_EQ(create_account("C1"), DWORD{ERROR_OBJECT_ALREADY_EXISTS}) << "nothing is left to repair";
 }
 
+// The fixture then checks that no ID of a missing resource is left in the registry.
+using PartialSuccess = SetupLab;
+
+TEST_F(PartialSuccess, leaves_the_core_resources_that_were_created) {
+  const std::pair<int, Names> rows[] = {{ClusterSetupPhaseCreateNetworkName, {"Cluster IP Address"}},
+                                        {ClusterSetupPhaseCreateIPAddressResources, {}}};
+  for (int number = 1; const auto& [phase, created] : rows) {
+    const std::string name = "C" + std::to_string(number);
+    request("fault add", {{"call", "create"}, {"phase", phase}, {"at", "create"}}, name.c_str());
+    ASSERT_EQ(form(name, {"N" + std::to_string(number)}, {host(number, 10)}), kSuccess);
+    EXPECT_EQ(listed(cluster_, CLUSTER_ENUM_RESOURCE), created) << phase;
+    ++number;
+  }
+}
+
 using SetupReports = SetupLab;
 
 TEST_F(SetupReports, have_the_outcome_of_a_start_that_is_still_pending) {
