@@ -6,6 +6,8 @@
 #include "config/ignored_settings.hpp"
 #if defined(_WIN32)
 #include "base/windows_path.hpp"
+#else
+#include "../few_descriptors.hpp"
 #endif
 
 namespace clus::config {
@@ -154,6 +156,27 @@ TEST_F(AsTyped, a_parameter_of_a_batch_file_or_a_variable_within_a_name_is_not_t
   loaded(R"({"state_dir": "state-%Build.BuildId%.d"})");
   EXPECT_NE(problem_.find("has the variable %Build.BuildId%"), std::string::npos) << problem_;
 }
+
+TEST_F(AsTyped, a_word_that_switches_the_trace_names_no_file_in_any_case) {
+  const std::pair<const char*, bool> rows[] = {{"0", false},   {"off", false},  {"OFF", false}, {"False", false},
+                                               {"No", false},  {"None", false}, {"1", true},    {"ON", true},
+                                               {"True", true}, {"yes\r", true}};
+  for (const auto& [word, is_on] : rows) {
+    set_variable("CLUSAPI_TRACE", word);
+    const TraceSetting trace = trace_setting();
+    EXPECT_EQ(std::pair(trace.is_on, trace.file), std::pair(is_on, std::string())) << word;
+  }
+  set_variable("CLUSAPI_TRACE", "");
+}
+
+#if !defined(_WIN32)
+TEST_F(AsTyped, a_file_that_cannot_be_opened_has_the_reason_in_words) {
+  environment_.config_file = folder_.write("c.json", "{}");
+  const test::FewDescriptors none(0);
+  loaded();
+  EXPECT_NE(problem_.find("too many files are open"), std::string::npos) << problem_;
+}
+#endif
 
 TEST_F(AsTyped, a_log_or_trace_that_cannot_be_expanded_gives_way_to_the_default) {
   const Config config = loaded(R"({"log": {"file": ")" + kForeign + R"(/a.log"}, "trace": ")" + kNotSet + "/b.log\"}");

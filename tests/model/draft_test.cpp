@@ -71,6 +71,15 @@ TEST_F(Drafting, so_does_one_that_is_created_just_before_the_last_commit) {
   EXPECT_TRUE(attempts(context_)->empty());
 }
 
+TEST_F(Drafting, a_change_of_the_set_of_clusters_just_before_the_last_commit_is_not_overlooked) {
+  store_.before_commit = [&] {
+    if (store_.commits != kCommits) return;
+    EXPECT_TRUE(inner().txn({.then = {store::Put{std::string(keys::kSeq), encode(Record{})}}}));
+  };
+  EXPECT_EQ(publish(), Error::Busy);
+  EXPECT_FALSE(view_of(new_).exists);
+}
+
 TEST_F(Drafting, an_address_that_was_taken_meanwhile_is_not_overlooked) {
   ASSERT_TRUE(inner().txn({.then = {store::Put{keys::addresses("block", "other"), encode(Record{})}}}));
   EXPECT_EQ(publish(), Error::Busy);

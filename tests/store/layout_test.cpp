@@ -2,6 +2,7 @@
 #include <optional>
 
 #include "faulty_vfs.hpp"
+#include "store/sqlite/layout.hpp"
 #include "store/sqlite/snapshot.hpp"
 #include "stores.hpp"
 
@@ -121,6 +122,12 @@ TEST_F(Layout, stays_and_fails_no_call_when_the_disk_gets_full_while_it_changes)
   }
   EXPECT_GT(failures, 3);
   EXPECT_TRUE(is_indexed());
+}
+
+TEST_F(Layout, counts_as_changed_if_another_program_has_changed_it_first) {
+  put(*open().store, "large", large());
+  Database late(database(), Database::Missing::Fail, platform_vfs(), 60'000);
+  EXPECT_TRUE(make_indexed(late));
 }
 
 TEST_F(Layout, is_read_by_who_may_not_write) {

@@ -41,6 +41,24 @@ class FaultyDisk : public testing::Test {
   int keys_ = 0;
 };
 
+TEST_F(FaultyDisk, that_stalls_in_a_commit_keeps_no_reader_of_the_same_process_waiting) {
+  static std::atomic<bool> is_stalled, has_read;
+  is_stalled = has_read = false;
+  const Opened opened = open();
+  add(*opened.store);
+  vfs_.before_sync = [] {
+    is_stalled = true;
+    for (int waited_ms = 0; !has_read && waited_ms < 30'000; ++waited_ms)
+      std::this_thread::sleep_for(std::chrono::milliseconds(1));
+    EXPECT_TRUE(has_read);
+  };
+  std::thread writer([&] { add(*opened.store); });
+  while (!is_stalled) std::this_thread::yield();
+  EXPECT_EQ(read(*opened.store, everything()).count, 1U);
+  has_read = true;
+  writer.join();
+}
+
 TEST_F(FaultyDisk, full_at_any_write_of_a_transaction_leaves_the_state_as_it_was) {
   const Opened opened = open();
   Store& store = *opened.store;
