@@ -16,6 +16,11 @@ function(python_test name file)
   set_tests_properties(${name} PROPERTIES LABELS "native-only;no-sanitizer")
 endfunction()
 
+# Modules that test nothing but the library's own rules.
+set(rules account_access cluster_reports codes_by_type computer_replies declared_layout disturbances explore_findings
+  fault_rules hosted_dll ignored_settings interface_arguments interface_replies launch node_outages obstacles
+  property_rules role_history traced_calls)
+
 python_test(python_test clusapi_test.py)
 python_test(python_test.constants constants_test.py)
 if(TARGET clusctl)
@@ -31,11 +36,15 @@ if(TARGET clusctl)
   python_test(python_test.time_and_calls time_and_calls_test.py)
   python_test(python_test.boundaries boundaries_test.py)
   python_test(python_test.deleted_objects deleted_objects_test.py)
+  foreach(module IN LISTS rules)
+    python_test(python_test.${module} ${module}_test.py)
+  endforeach()
   python_test(python_test.abilities ../fixtures/abilities_test.py)
   python_test(fixtures.list ../fixtures/list_test.py)
   python_test(docs.computers ../docs/computers_test.py)
 endif()
-# The first is the package's smoke test. The others test the library's own rules.
-clus_front_end_tests(python_test.testing
-  python_test.aged_folder python_test.boundaries python_test.computers python_test.creation python_test.deleted_objects
-  python_test.past_results python_test.refusals python_test.setup)
+# Ring 1 has the package's smoke test, and the tests of the library's own rules.
+list(APPEND rules accidents aged_folder boundaries children computers creation deleted_objects faults past_results power
+  refusals setup strict time_and_calls)
+list(TRANSFORM rules PREPEND python_test.)
+clus_front_end_tests(python_test.testing ${rules})

@@ -28,12 +28,17 @@ endforeach()
 add_test(NAME clusctl.links_neither_the_model_nor_sqlite COMMAND ${CMAKE_COMMAND} -DNM=${CMAKE_NM}
   -DPROGRAM=$<TARGET_FILE:clusctl> -DLIBRARY=$<TARGET_FILE:clusapi> -P ${CMAKE_CURRENT_SOURCE_DIR}/one_model_test.cmake)
 
-# clusctl_tests(<script> CASES <cases> [NATIVE_CASES <cases>]): the second are about what only Linux has.
+# clusctl_tests(<script> [QUICK] CASES <cases> [NATIVE_CASES <cases>]): the second are about what only Linux has.
+# QUICK puts the cases into ring 1, for a script that tests the library's rules more than clusctl.
+set(quick_cases "")
 function(clusctl_tests script)
-  cmake_parse_arguments(TEST "" "" "CASES;NATIVE_CASES" ${ARGN})
+  cmake_parse_arguments(TEST "QUICK" "" "CASES;NATIVE_CASES" ${ARGN})
   set(chosen ${TEST_CASES})
   if(NOT CMAKE_CROSSCOMPILING)
     list(APPEND chosen ${TEST_NATIVE_CASES})
+  endif()
+  if(TEST_QUICK)
+    set(quick_cases ${quick_cases} ${chosen} PARENT_SCOPE)
   endif()
   foreach(case IN LISTS chosen)
     add_test(NAME clusctl.${case} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${case} $<TARGET_FILE:clusctl>
@@ -80,7 +85,7 @@ clusctl_tests(words_test.sh
     command_of_a_hint_works_in_a_shell
     bash_completes_words_with_quotes_and_backslashes)
 
-clusctl_tests(wait_test.sh
+clusctl_tests(wait_test.sh QUICK
   CASES
     wait_names_the_resource_that_has_failed
     wait_for_what_cannot_come_ends
@@ -88,7 +93,7 @@ clusctl_tests(wait_test.sh
     wait_that_runs_out_says_for_what
     wait_tells_of_a_move_that_is_given_up)
 
-clusctl_tests(health_test.sh
+clusctl_tests(health_test.sh QUICK
   CASES
     health_is_critical_only_while_a_role_is_down
     health_warns_of_lost_redundancy
@@ -103,14 +108,14 @@ clusctl_tests(role_test.sh
     role_warns_of_options_without_effect
     role_that_cannot_be_created_leaves_nothing)
 
-clusctl_tests(scenario_test.sh
+clusctl_tests(scenario_test.sh QUICK
   CASES
     wrong_names_of_a_scenario_are_told
     node_that_a_scenario_refuses_has_matched
   NATIVE_CASES
     resource_that_comes_and_goes_in_a_run_has_matched)
 
-clusctl_tests(faults_test.sh
+clusctl_tests(faults_test.sh QUICK
   CASES
     faults_of_every_kind_are_added_listed_and_cleared
     senseless_faults_are_refused_and_not_stored
@@ -157,7 +162,7 @@ if(CMAKE_CROSSCOMPILING)
   clusctl_tests(run_test.sh CASES cleanup_spares_what_is_not_its_own)
 endif()
 
-clusctl_tests(states_test.sh
+clusctl_tests(states_test.sh QUICK
   CASES
     wait_says_what_is_not_yet_so
     wait_ends_when_another_process_has_acted
@@ -248,5 +253,7 @@ if(NOT CMAKE_CROSSCOMPILING)
 else()
   clusctl_tests(explore_test.sh CASES crash_is_found_although_its_parent_succeeds)
 endif()
-clus_front_end_tests(clusctl.clusters_are_made_listed_and_destroyed clusctl.command_sees_a_cluster_of_its_own
+list(TRANSFORM quick_cases PREPEND clusctl.)
+clus_front_end_tests(${quick_cases}
+  clusctl.clusters_are_made_listed_and_destroyed clusctl.command_sees_a_cluster_of_its_own
   clusctl.nodes_are_added_and_evicted clusctl.state_of_6cacc0e_opens_whole clusctl.witness_and_majority_are_set)
