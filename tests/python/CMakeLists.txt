@@ -39,6 +39,8 @@ if(TARGET clusctl)
   foreach(module IN LISTS rules)
     python_test(python_test.${module} ${module}_test.py)
   endforeach()
+  # These mostly wait, so they start early.
+  set_tests_properties(python_test.disturbances python_test.power python_test.strict PROPERTIES COST 50)
   python_test(python_test.abilities ../fixtures/abilities_test.py)
   python_test(fixtures.list ../fixtures/list_test.py)
   python_test(docs.computers ../docs/computers_test.py)
