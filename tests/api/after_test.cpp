@@ -141,9 +141,20 @@ void check_registry(HCLUSTEST session, const std::string& name) {
   check.every_name_opens_its_object();
 }
 
+// The log stays open until the next state folder is used.
+void expect_no_open_file_in([[maybe_unused]] const std::filesystem::path& folder) {
+#if !defined(_WIN32)
+  std::error_code unknown;  // as for the descriptor of this listing
+  for (const auto& descriptor : std::filesystem::directory_iterator("/proc/self/fd", unknown)) {
+    const std::string file = utf8(std::filesystem::read_symlink(descriptor, unknown));
+    EXPECT_FALSE(file.starts_with(utf8(folder / "")) && file.find(".log") == std::string::npos) << file << " is open";
+  }
+#endif
+}
+
 }  // namespace
 
-void check_after_test() {
+void check_after_test(const std::filesystem::path& state_folder) {
   HCLUSTEST session = nullptr;
   if (ClusapiTestOpen(CLUSAPI_TEST_VERSION, nullptr, nullptr, &session) != kSuccess) return;
   ClusapiTestRequest(nullptr, nullptr, "fault bypass", R"({"calls": "all"})", nullptr);
@@ -152,6 +163,7 @@ void check_after_test() {
   for (const nlohmann::json& warning : reply_to(session, "test end"))
     EXPECT_FALSE(warning.get<std::string>().starts_with("The test left handles open")) << warning;
   ClusapiTestClose(session);
+  expect_no_open_file_in(state_folder);
 }
 
 }  // namespace clus::test

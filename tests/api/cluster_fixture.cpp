@@ -264,7 +264,7 @@ ClusterTest::ClusterTest() {
 ClusterTest::~ClusterTest() {
   EXPECT_FALSE(on_site() && std::filesystem::exists(folder_ / "cluster.db")) << "it has used the embedded engine";
   set_variable("CLUSAPI_CONFIG", nullptr);
-  if (std::filesystem::exists(folder_ / "cluster.db")) check_after_test();
+  if (std::filesystem::exists(folder_ / "cluster.db")) check_after_test(folder_.path());
   set_variable("CLUSAPI_STATE_DIR", nullptr);
 }
 

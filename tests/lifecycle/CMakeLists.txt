@@ -49,7 +49,7 @@ set_tests_properties(unload_test PROPERTIES LABELS "long;no-sanitizer")  # whose
 set_tests_properties(left_open_test PROPERTIES LABELS no-sanitizer)
 
 if(NOT WIN32)  # whose library has an allocator of its own
-  clus_test(short_memory_tests SOURCES short_memory_test.cpp USES clusapi lifecycle_measure)
+  clus_test(short_memory_tests SOURCES short_memory_test.cpp USES clusapi clus_store lifecycle_measure)
   set_tests_properties(short_memory_tests PROPERTIES LABELS no-sanitizer)
 endif()
 

@@ -8,6 +8,7 @@
 #include "../files.hpp"
 #include "api.hpp"
 #include "measure.h"
+#include "store/open.hpp"
 
 extern "C" {
 void* __libc_malloc(size_t size);
@@ -98,6 +99,26 @@ TEST(ShortMemoryAtFirstCall, is_not_taken_for_a_bad_configuration) {
   }
   EXPECT_GT(refused, 10);
   unsetenv("CLUSAPI_CONFIG");
+}
+
+TEST(ShortMemoryOfBufferedState, leaves_no_part_of_a_commit_behind) {
+  const store::Bytes value(100, 'v');
+  const store::Txn change{.then = {store::Put{"row/new", value}, store::Put{"row/changed", value},
+                                   store::Delete{"row/erased"}, store::Put{"row/last", value}}};
+  int refused = 0;
+  for (long nth = 1; nth == 1 || t_failed; ++nth) {
+    const store::Opened opened = store::open_memory();
+    const auto rows = [&] { return opened.store->range(store::below("row/"))->kvs; };
+    ASSERT_TRUE(opened.store->txn({.then = {store::Put{"row/changed", "old"}, store::Put{"row/erased", "old"}}}));
+    const auto before = rows();
+    t_failed = false;
+    t_left = nth;
+    const Error error = opened.store->txn(change).error();
+    t_left = 0;
+    refused += error == Error::NotEnoughMemory ? 1 : 0;
+    EXPECT_TRUE(error == Error::None ? rows().size() == 3 : rows() == before) << "allocation " << nth;
+  }
+  EXPECT_GT(refused, 10);
 }
 
 TEST_F(ShortMemory, leaves_no_cluster_behind) {

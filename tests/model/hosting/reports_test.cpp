@@ -22,6 +22,22 @@ TEST_F(Reports, one_after_the_deadline_is_late_though_nobody_has_looked) {
   EXPECT_EQ(app().status, Error::Timeout);
 }
 
+TEST_F(Reports, one_after_the_first_deadline_counts_if_the_host_has_seen_progress) {
+  pass(180'000 + kHostLead_ms / 2);
+  ASSERT_TRUE(prolong_order(context_, cluster_, app_, 1));
+  pass(2 * kHostLead_ms - 1);
+  EXPECT_EQ(say(1), Error::None);
+  EXPECT_EQ(app().state, S::Online);
+}
+
+TEST_F(Reports, progress_of_another_order_moves_no_deadline) {
+  pass(180'000 + kHostLead_ms / 2);
+  ASSERT_TRUE(prolong_order(context_, cluster_, app_, 7));
+  clock_.now_ms += kHostLead_ms;
+  EXPECT_EQ(say(1), Error::None);
+  EXPECT_EQ(app().status, Error::Timeout);
+}
+
 TEST_F(Reports, a_late_one_writes_nothing) {
   ASSERT_EQ(say(1), Error::None);
   const auto changes = store_.change_count();
