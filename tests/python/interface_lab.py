@@ -29,6 +29,30 @@ class Requests(unittest.TestCase):
         self.lab = Cluster(*nodes, **{**usual, **options})
         self.api = self.lab.api
 
+    def create(self, nodes=("N1", "N2", "N3"), name="C1", addresses=None, **members):
+        """Calls CreateCluster, by default with 10.0.0.10/24, and returns its error. `lab.handle` gets the handle."""
+        config = clusapi.CREATE_CLUSTER_CONFIG.of(name, nodes, {"10.0.0.10": 24} if addresses is None else addresses)
+        for member, value in members.items():
+            setattr(config, member, value)
+        handle = self.api.CreateCluster(config, None, None)
+        if not handle:
+            return self.api.last_error()
+        self.lab.handle = handle
+        return 0
+
+    def told(self, *patterns, kind="advisories"):
+        """Checks that exactly one advisory matches each pattern, in order, and clears all advisories and warnings."""
+        texts = self.warned(kind)
+        self.assertEqual(len(patterns), len(texts), texts)
+        for pattern, text in zip(patterns, texts):
+            self.assertRegex(text, pattern)
+
+    @contextlib.contextmanager
+    def playing(self, computer):
+        with self.session() as session:
+            self.send(session, "connect as", json.dumps({"computer": computer}))
+            yield
+
     @contextlib.contextmanager
     def session(self, version=7):
         session = clusapi.HANDLE()
