@@ -142,7 +142,8 @@ class Descriptions(Requests):
         self.has(self.ask("computer account", all=True), mayCreate=False,
                  accounts=[{"name": "A", "state": "Enabled", **free}, {"name": "B", "state": "Disabled", **free}])
         self.refuses(INVALID, "Either", "computer account", name="A", delete=True, disabled=True)
-        self.refuses(INVALID, "not a computer name", "computer account", delete=True)
+        for change in "delete", "disabled":
+            self.refuses(INVALID, "not a computer name", "computer account", **{change: True})
         self.assertEqual([], self.ask("computer account", name="A", delete=True))
         self.has(self.ask("computer account", name="B", delete=True, mayCreate=True, all=True), mayCreate=True,
                  accounts=[])
