@@ -56,6 +56,7 @@ class Plan(Explored):
              "ClusterGroupControl:1:Db", READ | {"moved"}),
             ("OpenClusterGroup(cluster(), stored('groups', 'id')['Db'])", "OpenClusterGroup:1", READ),
             (f"ClusterRegCreateBatch({ROOT}, slot())", "ClusterRegCreateBatch:1", set()),
+            ("ClusterRegCreateReadBatch(root, slot())", "ClusterRegCreateReadBatch:1", set()),
             ("ClusterRegCloseKey(root)", "ClusterRegCloseKey:1", set()),
             ("GetClusterNotify(CreateClusterNotifyPort(-1, cluster(), 1, 0), slot(), dword(), room, dword(99), 0)",
              "GetClusterNotify:1", READ - CONNECTION),
