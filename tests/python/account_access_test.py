@@ -69,6 +69,26 @@ class Access(Requests):
         self.assertRegex(self.api.error(code).cause, r"OTHER\\ann.*domain corp.example")
         self.assertEqual({}, self.listed())
 
+    def test_each_spelling_of_an_account_names_the_same_one(self):
+        self.set("ann", READ)
+        self.assertEqual({ANN: "read"}, self.listed())
+        for account, level in [("ANN", "read"), ("ann@corp.example", "read"), (r"corp.example\ann", "read"),
+                               ("ann@CORP", "read"), ("ann@other.example", "none"), (r"OTHER\Administrator", "none"),
+                               (r"CORP\Administrator", "full"), ("bob,Domain Admins", "full"), ("SYSTEM", "full"),
+                               (r"\Administrators", "full"), ("s-1-5-32-544", "full"), ("NETWORK SERVICE", "read"),
+                               ("LOCAL SERVICE", "none")]:
+            self.assertEqual(level, self.level(account), account)
+        for name in [". .", "S-1-x", "a\u200bb", *(f"a{each}b" for each in '"/[]:;|=,+*?<>')]:
+            self.assertEqual(errors.ERROR_NONE_MAPPED, self.set(name, READ), name)
+
+    def test_everybody_is_in_the_general_groups_and_only_a_domain_account_in_domain_users(self):
+        for group, sid, of_service in [("Authenticated Users", "S-1-5-11", "read"), ("Users", "S-1-5-32-545", "read"),
+                                       ("Domain Users", "S-1-5-21-", "none")]:
+            self.ask("access set", read=[group])
+            added, = (each for each in self.ask("access list") if not each["default"])
+            self.assertTrue(added["sid"].startswith(sid) and added["account"].endswith(group), added)
+            self.assertEqual(["read", of_service], [self.level(ANN), self.level("LOCAL SERVICE")], group)
+
 
 if __name__ == "__main__":
     unittest.main()

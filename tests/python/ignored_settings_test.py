@@ -71,6 +71,45 @@ class Settings(unittest.TestCase):
                 ({}, {"CLUSAPI_TRACE": "stdout"}, "CLUSAPI_TRACE: cannot write to stdout")]:
             self.assertRegex(self.said({"lib/clusapi.json": config}, **variables), words)
 
+    def test_the_first_line_names_each_setting_that_changes_results(self):
+        phrases = "strict mode", "instant mode", "setup calls take 7 ms", "scenario has faults", "; trace t.log"
+        faults = [{"nodes": {"*": {"status": 5}}}, {"resources": {"*": {"status": 5}}},
+                  {"phases": {"phase": 200, "status": 5}}]
+        for config, phrase in [({}, None), ({"strict": True}, 0), ({"instant": True}, 1),
+                               ({"scenario": {"pace_ms": 7}}, 2), *(({"scenario": each}, 3) for each in faults),
+                               ({"trace": "../t.log"}, 4)]:
+            line = self.said({"lib/clusapi.json": config}, CLUSAPI_LOG="stderr").splitlines()[0]
+            self.assertRegex(line, "INFO clusapi .* from lib/ in program .*configuration lib/clusapi.json.*folder")
+            self.assertEqual(phrase, next((i for i, each in enumerate(phrases) if each in line), None), line)
+
+    def test_a_log_or_a_trace_that_cannot_be_written_is_named(self):
+        self.assertRegex(self.said({"lib/clusapi.json": {"log": {"file": "none/a.log"}}}),
+                         "none/a.log cannot be written")
+        self.assertRegex(self.said({"lib/clusapi.json": {"trace": "none/a.log"}}), "trace .*a.log cannot be written")
+        self.assertNotIn("cannot be written", self.said({"lib/clusapi.json": {"trace": True}}))
+
+
+class Warnings(Requests):
+    def test_a_rule_warns_once_whatever_its_object(self):
+        self.begin([])
+        first = {"code": 5, "call": "A", "reason": "First.", "remedy": "Do."}
+        for change in {}, {"reason": "Second."}, {"code": 6}, {"call": "B"}, {"remedy": "Undo."}:
+            self.ask("warning add", **{**first, **change})
+        self.assertEqual((4, 0), (self.lab.log().count("First."), self.lab.log().count("Second.")))
+        self.told(r"would fail A with ERROR_ACCESS_DENIED \(5\): First. Do.", r"\(6\)", "fail B", "Undo",
+                  kind="warnings")
+        self.ask("warning add", **first, advisory=True)
+        self.told("^Windows may fail A: First. Do.$")
+
+    def test_a_refusal_of_strict_mode_is_logged_once_and_is_no_warning(self):
+        self.begin([], strict=True)
+        self.create()
+        self.ask("clock advance", ms=30_000)
+        self.add_resource("R")
+        for _ in range(2):
+            self.assertNotEqual(0, self.api.DestroyCluster(self.lab.handle, None, None, False))
+        self.assertEqual((1, []), (self.lab.log().count("Strict mode fails DestroyCluster"), self.warned()))
+
 
 class Gaps(Requests):
     def test_each_kind_is_one_advisory_with_its_names_until_it_is_cleared(self):

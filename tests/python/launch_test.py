@@ -88,6 +88,47 @@ library.ClusapiTestRequest(session, b"C1", b"test end", None, None)"""
                               XDG_STATE_HOME=str(self.lab.folder))
             self.assertEqual((mode == 0o700, mode != 0o700), (trace.exists(), "cannot write to" in done.stderr))
 
+    def test_the_end_of_a_test_names_the_agents_that_failed_unnoticed(self):
+        scripts = ["exit 0", "exit 3", "printf 'x%0500d\\n' 7; exit 4", "exit 5"]
+        for script in scripts:
+            self.ask("agent start", computer="N2", command=["sh", "-c", script])
+        self.wait_for_children()
+        self.has(self.ask("agent status", number=4), exitCode=5)
+        self.assertEqual(['The agent "sh" on N2 exited with status 3.',
+                          f'The agent "sh" on N2 exited with status 4. Its output ends with: {7:0500}'],
+                         self.ask("test end"))
+
+    def wait_for_children(self):
+        """Waits until all child processes have ended, and leaves their exit codes to the library."""
+        listing = pathlib.Path(f"/proc/self/task/{os.getpid()}/children")
+        if not listing.exists():
+            self.skipTest("the kernel does not list children")
+        for each in listing.read_text("ascii").split():
+            os.waitid(os.P_PID, int(each), os.WEXITED | os.WNOWAIT)
+
+    def environment(self, clusctl="clusctl", **variables):
+        with mock.patch.dict(os.environ, variables):
+            return {each["name"]: each["value"] for each in self.ask("test environment", clusctl=clusctl)["variables"]}
+
+    def test_children_find_the_libraries_in_each_spelling_until_the_test_ends(self):
+        self.assertEqual({}, self.environment(CLUSAPI_PRELOAD="0"))
+        folder, rest = self.environment(LD_LIBRARY_PATH="/own")["LD_LIBRARY_PATH"].split(":")
+        names = "clusapi.so.1", "ClusApi.so", "CLUSAPI.DLL.so", "clusapi.dll.so", "resutils.so", "ResUtils.Dll.so"
+        self.assertEqual(("/own", [True] * 6), (rest, [os.path.exists(f"{folder}/lib{each}") for each in names]))
+        self.ask("test end")
+        self.assertFalse(os.path.exists(folder))
+
+    def test_powershell_gets_the_hook_of_the_newest_module_unless_it_has_one(self):
+        hook, root = "FailoverClusters.Startup.dll", self.lab.folder
+        for version in "0.9.0", "0.10.0", "11", "1.0-beta":
+            (root / "FailoverClusters" / version).mkdir(parents=True)
+            (root / "FailoverClusters" / version / hook).touch()
+        (root / "FailoverClusters" / "2.0.0").mkdir()
+        newest = root / "FailoverClusters" / "0.10.0" / hook
+        for before, after in ("", str(newest)), ("/a.dll", f"{newest}:/a.dll"), ("/own/" + hook, None):
+            variables = self.environment("no-such-program", PSModulePath=f":{root}", DOTNET_STARTUP_HOOKS=before)
+            self.assertEqual(after, variables.get("DOTNET_STARTUP_HOOKS"))
+
 
 if __name__ == "__main__":
     unittest.main()
