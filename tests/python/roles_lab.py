@@ -16,12 +16,13 @@ class RolesLab(unittest.TestCase):
     """C1 with three nodes and the network 10.0.0.0/24. `self.at` has the handle of each object by its name."""
     strict = False
     has_delays = False  # RestartDelay and StartupDelay count, which instant mode ignores
+    config = {}
 
     def setUp(self):
         self.enter(warnings.catch_warnings())
         warnings.simplefilter("ignore")  # of the handles and faults that end with the cluster
         self.lab = self.enter(Cluster(addresses="10.0.0.10/24", instant=not self.has_delays, strict=self.strict,
-                                      config={"timeouts": {"online_ms": 0, "offline_ms": 0}}))
+                                      config={"timeouts": {"online_ms": 0, "offline_ms": 0}, **self.config}))
         self.api, self.request = self.lab.api, self.lab.request
         self.at = {"C1": self.lab.handle}
         for kind, name in (("Node", "N1"), ("Node", "N2"), ("Node", "N3"), ("Group", "Cluster Group"),
@@ -69,6 +70,22 @@ class RolesLab(unittest.TestCase):
         if services and online:
             self.do("OnlineClusterGroup", name, None)
 
+    def group_set(self, name, *groups, **values):
+        self.keep(name, self.api.CreateClusterGroupSet(self.lab.handle, name))
+        for each in groups:
+            self.do("ClusterAddGroupToGroupSet", name, each)
+        if values:
+            self.set(name, **values)
+
+    def rule(self, name, kind, *groups):
+        self.do("ClusterCreateAffinityRule", "C1", name, getattr(constants, "CLUS_AFFINITY_RULE_" + kind))
+        for each in groups:
+            self.do("ClusterAddGroupToAffinityRule", "C1", name, each)
+
+    def prefer(self, group, *nodes):
+        handles = (clusapi.HNODE * len(nodes))(*(self.at[each] for each in nodes))
+        self.assertEqual(0, self.api.SetClusterGroupNodeList(self.at[group], len(nodes), handles))
+
     def networks(self, **more):
         """Adds networks: each keyword is a name, with a subnet and the nodes that have an interface on it."""
         own = properties.control(self.api, self.at[NETWORK], constants.CLCTL_GET_ID).decode("utf-16-le")[:-1]
@@ -105,6 +122,18 @@ class RolesLab(unittest.TestCase):
     def state(self, resource):
         state = self.api.GetClusterResourceState(self.at[resource], None, None, None, None)
         return constants.CLUSTER_RESOURCE_STATE(state).name[len("ClusterResource"):]
+
+    def online(self, *resources):
+        """Returns those of the resources that are online, separated by spaces."""
+        return " ".join(each for each in resources if self.state(each) == "Online")
+
+    def owner(self, group):
+        name = clusapi.TextBuffer()
+        self.api.GetClusterGroupState(self.at[group], name, clusapi.DWORD(len(name)))
+        return name.value
+
+    def advisories(self):
+        return [each["text"] for each in self.request("warning list", {"clear": True})["advisories"]]
 
     def outcome(self, name, goal="ONLINE"):
         return self.call("ClusapiGetOutcome", name, getattr(constants, "CLUSAPI_GOAL_" + goal))
