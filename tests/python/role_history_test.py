@@ -1,8 +1,10 @@
 """What a cluster remembers of its roles: history, log lines, last failures and moves, times and remaining attempts."""
+import ctypes
 import datetime
 import struct
 import unittest
 
+import clusapi
 from clusapi import ClusterError, constants, errors, properties
 from roles_lab import HOUR, MINUTE, RolesLab
 
@@ -102,6 +104,43 @@ class History(RolesLab):
         self.assertEqual([[1], [1, 1], [1, 1, 1], [1, 1, 2], [1, 1, 3]], [counts_after("A", 14) for _ in range(5)])
         self.assertEqual([1], counts_after("B", 0))
         self.assertEqual([1, 1, 3, 1], counts_after("A", 16))
+
+    def test_a_failure_recurs_only_with_its_resource_its_node_and_its_error(self):
+        def fails(resource, error):
+            self.fault(resource=resource, error=error, times=1)
+            self.call("OnlineClusterResource", resource)
+            self.do("OfflineClusterResource", resource)
+            return self.history()[-1]["count"]
+        self.group("G", "A", "B", online=False)
+        self.assertEqual([1, 1, 1, 2], [fails("A", 5) for _ in range(4)])
+        self.assertEqual([1, 1, 3], [fails("A", 1067), fails("B", 5), fails("A", 5)])
+        self.do("MoveClusterGroup", "G", "N2")
+        self.assertEqual(1, fails("A", 5))
+
+    def test_an_explanation_has_the_time_of_its_event(self):
+        def hours_ago(topic):
+            time, text = ctypes.create_string_buffer(8), clusapi.TextBuffer(2000)
+            self.assertEqual(0, self.api.ClusapiGetExplanation(self.at["G"], topic, time, text, clusapi.DWORD(2000)))
+            ms = struct.unpack("<Q", time)[0] // 10_000 - 11_644_473_600_000
+            return round((self.request("clock show")["time"] - ms) / HOUR)
+        self.group("G", "A", "B", "C")
+        for call in ("MoveClusterGroup", "G", "N2"), ("FailClusterResource", "C"), ("FailClusterResource", "B"):
+            self.do(*call)
+            self.advance(HOUR)
+        self.assertEqual([0, 1, 3], [hours_ago(getattr(constants, "CLUSAPI_EXPLAIN_" + topic))
+                                     for topic in ("WAIT", "LAST_FAILURE", "LAST_MOVE")])
+
+    def test_a_group_that_leaves_for_a_start_or_stays_in_a_drain_says_why(self):
+        self.group("G", "A", on="N2", online=False)
+        self.do("RemoveClusterResourceNode", "A", "N2")
+        self.do("RemoveClusterResourceNode", "A", "N1")
+        self.do("OnlineClusterResource", "A")
+        self.moved("move", "N2 to N3", "could not start on N2")
+        for is_locked, reason in (0, "no other node can host it"), (1, "it is locked"):
+            self.set("G", LockedFromMoving=is_locked)
+            self.do("PauseClusterNodeEx", "N3", True, constants.CLUSAPI_NODE_PAUSE_REMAIN_ON_PAUSED_NODE_ON_MOVE_ERROR,
+                    None)
+            self.ends_with("move", '"G" stays on N3', reason)
 
     def test_the_last_64_entries_are_kept_until_the_group_is_deleted(self):
         self.group("G")
