@@ -57,6 +57,22 @@ class Forms(RolesLab):
                 self.do("DeleteClusterResource", "R")
                 self.answers(answer, *((errors.ERROR_RESOURCE_FAILED, "lacks", lacking) if lacking else (0,)))
 
+    def test_an_ipv4_address_needs_its_mask_unless_it_is_leased(self):
+        self.group("G")
+        self.resource("IP", "G", "IP Address")
+        for values, code in (({"Address": "10.0.0.20"}, INVALID), ({"Address": "10.0.0.20", "EnableDhcp": 1}, 0),
+                             ({"Network": NETWORK}, 0), ({"Address": "10.0.9.1", "OverrideAddressMatch": 1}, INVALID)):
+            self.answers(self.send("IP", VALIDATE, values), code, *["without a mask"] * bool(code))
+
+    def test_a_change_of_each_value_that_places_an_address_is_checked(self):
+        self.group("G")
+        outside = errors.ERROR_CLUSTER_NETWORK_NOT_FOUND_FOR_IP
+        for key in "OverrideAddressMatch", "EnableDhcp":
+            self.resource(key, "G", "IP Address", Address="10.0.9.1", Network=NETWORK, **MASK, **{key: 1})
+            self.answers(self.send(key, SET, {key: 0}), outside)
+            self.answers(self.send(key, SET, {"ProbePort": 5}), 0)
+        self.answers(self.send("OverrideAddressMatch", SET, {"SubnetMask": ""}), INVALID, "without a mask")
+
     def test_an_address_must_suit_a_network_for_clients(self):
         self.networks(Inner=("10.0.1.0/24", "N1 N2 N3"), Six=("fd00:1::/64", "N1 N2 N3"),
                       Far=("fd00:2::/64", "N1 N2 N3"))
@@ -232,6 +248,27 @@ class Addresses(RolesLab):
         self.answers(self.send("Lan", SET_COMMON, {"Role": 1}), errors.ERROR_CLUSTER_NETWORK_HAS_DEPENDENTS)
         self.do("SetClusterNetworkName", "Lan", "  Front ")
         self.assertEqual([NETWORK, "Front"], [self.get(each, "Network", private=True) for each in ("Stays", "IP")])
+
+    def test_an_address_keeps_a_network_that_contains_it_or_else_takes_the_smallest(self):
+        self.networks(Wide=("10.1.0.0/16", "N1 N2 N3"), Narrow=("10.1.5.0/24", "N1 N2 N3"))
+        self.group("G")
+        self.resource("IP", "G", "IP Address")
+        for values, network in (({"Address": "10.1.5.1"}, "Narrow"), ({"Address": "10.1.6.1"}, "Wide"),
+                                ({"Address": "10.1.5.2"}, "Wide"), ({"Address": "10.0.0.5", "EnableDhcp": 1}, "Wide")):
+            self.set("IP", private=True, **values)
+            self.assertEqual(network, self.get("IP", "Network", private=True), values)
+
+    def test_a_running_address_fails_with_the_network_of_its_start_also_after_a_rename(self):
+        self.networks(Old=("10.0.1.0/24", "N1 N2 N3"), New=("10.0.2.0/24", "N1 N2 N3"))
+        self.group("G")
+        self.address("IP", "G", "10.0.1.5", "Old")
+        self.set("IP", RestartAction=0)
+        self.do("OnlineClusterResource", "IP")
+        self.set("IP", private=True, Address="10.0.2.5")
+        self.do("SetClusterNetworkName", "Old", "Renamed")
+        for network, state in ("New", "Online"), ("Renamed", "Failed"):
+            self.fault(network=network)
+            self.assertEqual(state, self.state("IP"))
 
     def test_each_lease_is_a_free_address_that_its_resource_keeps(self):
         def leases():
