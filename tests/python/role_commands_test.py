@@ -55,6 +55,12 @@ class Flags(RolesLab):
             self.assertEqual(owner, self.owner("G"))
         self.assertEqual("Free", self.online("Free", "Held"))
 
+    def test_a_refusal_for_locked_from_moving_names_that_property(self):
+        self.group("G", "A", online=False)
+        self.set("G", LockedFromMoving=1)
+        for function in "MoveClusterGroup", "OnlineClusterGroup":
+            self.answers(self.call(function, "G", "N2"), LOCKED, '"G"', "LockedFromMoving")
+
     def test_locked_from_moving_refuses_only_a_start_on_another_node(self):
         self.group("G", "A", online=False)
         self.set("G", LockedFromMoving=1)

@@ -96,7 +96,7 @@ std::string cause_of_answer(Error answer, const failover::Group& group, Part par
     case Error::ResourceLocked:
       for (const failover::Resource& each : all)
         if (each.is_locked) return why_locked(each);
-      return {};
+      return group.locked ? "Group " + in_quotes(group.name) + " is locked. Set its LockedFromMoving to 0." : "";
     case Error::SharingPaused:
       return why_not_on(group, world, node != 0 ? node : group.place.owner());
     case Error::NodeCannotHost:
