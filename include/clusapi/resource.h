@@ -684,7 +684,7 @@ typedef DWORD(WINAPI *PCLUSAPI_REMOVE_RESOURCE_FROM_CLUSTER_SHARED_VOLUMES)(HRES
 
 /* Whether a path lies on a shared volume of the local cluster: at or below C:\ClusterStorage\Volume<n>, or
  * \\?\Volume{...}. Whether there is a file is not looked at, as simulated disks have none. Without a local cluster nothing does.
- * Returns ERROR_SUCCESS, ERROR_INVALID_PARAMETER or ERROR_INVALID_NAME.
+ * Returns ERROR_SUCCESS, ERROR_INVALID_PARAMETER, ERROR_INVALID_NAME, or an error of the state folder as OpenCluster does.
  * Microsoft Learn: "IsFileOnClusterSharedVolume function (clusapi.h)". */
 DWORD WINAPI IsFileOnClusterSharedVolume(LPCWSTR lpszPathName, PBOOL pbFileIsOnSharedVolume);
 typedef DWORD(WINAPI *PCLUSAPI_IS_FILE_ON_CLUSTER_SHARED_VOLUME)(LPCWSTR lpszPathName, PBOOL pbFileIsOnSharedVolume);
