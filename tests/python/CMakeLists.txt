@@ -17,9 +17,10 @@ function(python_test name file)
 endfunction()
 
 # Modules that test nothing but the library's own rules.
-set(rules account_access cluster_reports codes_by_type computer_replies declared_layout disturbances explore_findings
-  fault_rules hosted_dll ignored_settings interface_arguments interface_replies launch node_outages obstacles
-  property_rules role_history traced_calls)
+set(rules account_access cluster_reports codes_by_type computed_values computer_addresses computer_replies connections
+  declared_layout disturbances explore_findings fault_rules forms_with_reasons hosted_dll ignored_settings
+  interface_arguments interface_replies launch name_accounts narrow_ports node_conditions node_outages obstacles
+  property_rules role_commands role_history role_placement storage_rules trace_contents traced_calls)
 
 python_test(python_test clusapi_test.py)
 python_test(python_test.constants constants_test.py)

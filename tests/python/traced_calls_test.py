@@ -59,12 +59,13 @@ class TracedCalls(unittest.TestCase):
         batch = output_of(api.ClusterRegCreateBatch, key)
         api.ClusterRegBatchAddCommand(batch, constants.CLUSREG_CREATE_KEY, "Mine", 0, None, 0)
         api.ClusterRegCloseBatch(batch, True, None)
+        read_batch = output_of(api.ClusterRegCreateReadBatch, key)
         return {
             "HCHANGE": api.CreateClusterNotifyPort(clusapi.HCHANGE(-1), cluster, constants.CLUSTER_CHANGE_ALL, 1),
             "HREGBATCHPORT": port, "HREGBATCHNOTIFICATION": output_of(api.ClusterRegGetBatchNotification, port),
             "HREGBATCH": output_of(api.ClusterRegCreateBatch, key),
             "HREGREADBATCH": output_of(api.ClusterRegCreateReadBatch, key),
-            "HREGREADBATCHREPLY": output_of(api.ClusterRegCloseReadBatch, output_of(api.ClusterRegCreateReadBatch, key)),
+            "HREGREADBATCHREPLY": output_of(api.ClusterRegCloseReadBatch, read_batch),
             "HCLUSENUM": api.ClusterOpenEnum(cluster, 1), "HCLUSENUMEX": api.ClusterOpenEnumEx(cluster, 1, None),
             "HNODEENUM": api.ClusterNodeOpenEnum(own["HNODE"], 1),
             "HNODEENUMEX": api.ClusterNodeOpenEnumEx(own["HNODE"], 1, None),
