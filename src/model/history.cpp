@@ -83,9 +83,11 @@ Result<std::int64_t> state_since(Context context, const std::string& cluster_id,
     if (!row || !key) return refusal::kResourceGone;
     const std::int64_t since_ms = since(*row, value::kStateSince, *key);
     if (resource_state(*row) != ResourceState::Online) return since_ms;
-    // An instant move stops and starts the resource without rewriting its row.
+    // An instant move stops and starts the resource without rewriting its row. A row that is newer than the move may
+    // have come from another group since.
     const Record group = tx.read(keys::run_group(cluster_id, row->text(value::kGroup))).value_or(Record{});
-    return std::max(since_ms, time_in(group, value::kOwnerSince));
+    const std::int64_t moved_ms = time_in(group, value::kOwnerSince);
+    return row->written_ms <= moved_ms ? std::max(since_ms, moved_ms) : since_ms;
   });
 }
 

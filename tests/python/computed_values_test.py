@@ -6,7 +6,7 @@ import unittest
 import clusapi
 from clusapi import ClusterError, constants, errors, properties
 from interface_lab import Requests
-from roles_lab import HOUR, MINUTE, NETWORK, RolesLab
+from roles_lab import HOUR, MINUTE, NETWORK, RolesLab, unix_ms
 
 NONE = 0xFFFFFFFF
 SET, VALIDATE = constants.CLCTL_SET_COMMON_PROPERTIES, constants.CLCTL_VALIDATE_COMMON_PROPERTIES
@@ -101,7 +101,7 @@ class Values(RolesLab):
 
     def test_recent_events_count_from_the_creation_until_they_are_reset(self):
         self.advance(3 * HOUR)
-        created_ms = self.get("C1", "RecentEventsResetTime") // 10_000 - 11_644_473_600_000
+        created_ms = unix_ms(self.get("C1", "RecentEventsResetTime"))
         self.assertEqual(3, round((self.request("clock show")["time"] - created_ms) / HOUR))
         self.set("C1", RecentEventsResetTime=5)
         self.assertEqual(5, self.get("C1", "RecentEventsResetTime"))

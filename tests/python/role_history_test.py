@@ -6,7 +6,7 @@ import unittest
 
 import clusapi
 from clusapi import ClusterError, constants, errors, properties
-from roles_lab import HOUR, MINUTE, RolesLab
+from roles_lab import HOUR, MINUTE, RolesLab, unix_ms
 
 GROUP_GET_STATE_CHANGE_TIME, GROUP_CHECK_FOR_STABLE_ONLINE = 0x03002D5D, 0x0300228D
 
@@ -121,7 +121,7 @@ class History(RolesLab):
         def hours_ago(topic):
             time, text = ctypes.create_string_buffer(8), clusapi.TextBuffer(2000)
             self.assertEqual(0, self.api.ClusapiGetExplanation(self.at["G"], topic, time, text, clusapi.DWORD(2000)))
-            ms = struct.unpack("<Q", time)[0] // 10_000 - 11_644_473_600_000
+            ms = unix_ms(*struct.unpack("<Q", time))
             return round((self.request("clock show")["time"] - ms) / HOUR)
         self.group("G", "A", "B", "C")
         for call in ("MoveClusterGroup", "G", "N2"), ("FailClusterResource", "C"), ("FailClusterResource", "B"):
@@ -181,7 +181,7 @@ class Counters(RolesLab):
             return round((self.request("clock show")["time"] - ms) / HOUR)
 
         def age(name, code=constants.CLUSCTL_RESOURCE_GET_STATE_CHANGE_TIME):
-            return hours_ago(self.read(name, code, "<Q")[0] // 10_000 - 11_644_473_600_000)
+            return hours_ago(unix_ms(*self.read(name, code, "<Q")))
 
         def last_move(name):
             year, month, _, *rest, ms, node = self.read(name, constants.CLUSCTL_GROUP_GET_LAST_MOVE_TIME, "<8x8HI")
@@ -201,6 +201,13 @@ class Counters(RolesLab):
         self.do("MoveClusterGroup", "H", "N2")
         self.do("MoveClusterGroup", "G", "N2")
         self.assertEqual([0, 2], [age("C"), age("B")], "a move changes the state of an online resource only")
+        self.group("Moved", "D")
+        self.group("Stays", "E", on="N2")
+        self.advance(HOUR)
+        self.do("MoveClusterGroup", "Moved", "N2")
+        self.advance(HOUR)
+        self.do("ChangeClusterResourceGroup", "E", "Moved")
+        self.assertEqual([1, 2], [age("D"), age("E")], "a move of its later group has not stopped E")
 
     def test_a_group_is_stable_when_it_is_at_least_partly_online(self):
         def verdict():

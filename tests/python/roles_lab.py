@@ -12,6 +12,10 @@ MINUTE = 60_000
 HOUR = 60 * MINUTE
 
 
+def unix_ms(filetime):
+    return filetime // 10_000 - 11_644_473_600_000
+
+
 class RolesLab(unittest.TestCase):
     """C1 with three nodes and the network 10.0.0.0/24. `self.at` has the handle of each object by its name."""
     strict = False
