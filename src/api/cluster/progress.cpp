@@ -25,7 +25,7 @@ setup::Progress progress_to(PCLUSTER_SETUP_PROGRESS_CALLBACK callback, PVOID arg
                  reinterpret_cast<PCWSTR>(object.c_str()), to_win32(line.status));
       });
     } catch (const std::bad_alloc&) {
-      throw std::exception();  // the callback's own exception must not count as the library's lack of memory
+      throw CallbackException();  // the callback's own exception must not count as the library's lack of memory
     }
   };
 }
