@@ -38,7 +38,7 @@ clus_test(setup_outcome_tests
 clus_test_in_memory(setup_outcome_tests)
 
 # What only the embedded engine has: a database in the state folder. The tests below it run on a site, too.
-clus_test(state_folder_tests SOURCES state_folder_test.cpp USES cluster_fixture)
+clus_test(state_folder_tests SOURCES after_test_test.cpp state_folder_test.cpp USES cluster_fixture)
 
 # Microsoft's page of CreateCluster. The program loads the library when it runs.
 clus_test(create_contract_tests SOURCES cluster/create_contract_test.cpp

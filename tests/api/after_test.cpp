@@ -144,10 +144,12 @@ void check_registry(HCLUSTEST session, const std::string& name) {
 // The log stays open until the next state folder is used.
 void expect_no_open_file_in([[maybe_unused]] const std::filesystem::path& folder) {
 #if !defined(_WIN32)
+  const std::string inside = std::filesystem::canonical(folder).string() + '/';
   std::error_code unknown;  // as for the descriptor of this listing
   for (const auto& descriptor : std::filesystem::directory_iterator("/proc/self/fd", unknown)) {
-    const std::string file = utf8(std::filesystem::read_symlink(descriptor, unknown));
-    EXPECT_FALSE(file.starts_with(utf8(folder / "")) && file.find(".log") == std::string::npos) << file << " is open";
+    const std::filesystem::path file = std::filesystem::read_symlink(descriptor, unknown);
+    const bool is_inside = file.string().starts_with(inside);
+    EXPECT_FALSE(is_inside && file.filename().string().find(".log") == std::string::npos) << file << " is open";
   }
 #endif
 }
