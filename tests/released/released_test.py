@@ -159,6 +159,8 @@ class Repeats(unittest.TestCase):
                               ("Get-ChildItem $PSScriptRoot/../../samples/*.json", "samples/new.json"),
                               ("Get-ChildItem $PSScriptRoot/../data", "t/data/one.tsv"),
                               ('cat "$here/ro$rest.txt"', "t/a/rows.txt"),
+                              ('cat "${1:-$here/rows.txt}"', "t/a/rows.txt"),
+                              (self.PYTHON + """f"{ROOT / 't/lab.py'}" """, "t/lab.py"),
                               ("from lab import start", "t/lab.py"),
                               (self.PYTHON + 'open(ROOT / "t" / "data" / name)', "t/data/new.tsv"),
                               (self.PYTHON + '(ROOT / "samples").iterdir()', "samples/one.json"),

@@ -71,6 +71,8 @@ class Release:
         imports = re.findall(r"(?m)^\s*(?:import|from) .*", text)
         words = {name + ".py" for line in imports for name in re.findall(r"\w+", line)}
         words.update(re.findall(r"[\w.*/-]+", re.sub(r"\$\w+|\$?\{[^{}\s]*\}", "*", as_paths(text))))
+        for inside in re.findall(r"\{([^{}\s]*/[^{}\s]*)\}", as_paths(text)):  # a path in an f-string or a default
+            words.update(re.findall(r"[\w.*/-]+", inside))
         named = {source for program, source in self.sources.items() if program in text and source in self.blobs}
         return named.union(*(next(filter(None, self.meanings(each, folder)), set()) for each in words))
 
