@@ -13,7 +13,10 @@ if(clus_sqlite_is_hidden AND NOT WIN32)  # where a library finds its functions b
   add_executable(own_sqlite_test own_sqlite_test.c)
   target_link_libraries(own_sqlite_test PRIVATE clusapi clus_options)
   add_test(NAME own_sqlite_test COMMAND own_sqlite_test)
-  set_tests_properties(own_sqlite_test PROPERTIES ENVIRONMENT CLUSAPI_STATE_DIR=${CMAKE_CURRENT_BINARY_DIR}/own_sqlite_state)
+  set_tests_properties(own_sqlite_test PROPERTIES ENVIRONMENT CLUSAPI_STATE_DIR=${CMAKE_CURRENT_BINARY_DIR}/own_sqlite_state
+    FIXTURES_REQUIRED own_sqlite_state)
+  add_test(NAME own_sqlite_begins_anew COMMAND ${CMAKE_COMMAND} -E rm -rf own_sqlite_state)  # of a run that has failed
+  set_tests_properties(own_sqlite_begins_anew PROPERTIES FIXTURES_SETUP own_sqlite_state)
 elseif(NOT WIN32)
   add_test(NAME own_sqlite_test COMMAND ${CMAKE_COMMAND} -E echo "skipped: the library shares the system's SQLite")
   set_tests_properties(own_sqlite_test PROPERTIES SKIP_REGULAR_EXPRESSION "^skipped")

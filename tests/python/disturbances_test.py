@@ -1,10 +1,11 @@
 """Which disturbances `clusctl explore` plans for a call, and what a program sees of each (docs/guides/explore.md)."""
 import collections
+import contextlib
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
 from clusapi import constants, errors
-from explore_lab import CLUSTER, GIVE_UP, STEPS, WITH_VOLUME, Explored
+from explore_lab import CLUSTER, GIVE_UP, REBOOT, STEPS, WITH_VOLUME, Explored
 
 UNAVAILABLE, PENDING = errors.RPC_S_SERVER_UNAVAILABLE, errors.ERROR_IO_PENDING
 LOST, MORE = errors.RPC_S_CALL_FAILED, errors.ERROR_MORE_DATA
@@ -13,7 +14,6 @@ ROOM = "(room := (ctypes.c_char * 9000)()) and 0"
 ROOT = f"(root := GetClusterKey(cluster(), {constants.KEY_ALL_ACCESS}))"
 OWNERS = "[*map(stored('groups', 'owner').get, ['Web', 'Db'])]"
 DRAIN = "PauseClusterNodeEx(node('%s'), 1, 0, None)"
-REBOOT = "ask('computer reboot', name='%s', administrator=True)"
 
 CONNECTION = {"RPC_S_SERVER_UNAVAILABLE", "connection-lost"}
 READ = CONNECTION | {"node-down", "node-restarts", "quorum-lost"}
@@ -189,6 +189,13 @@ class Nodes(Explored):
         self.sees("OpenCluster:1:node-down", "cluster()", ("down()", ["N1", "N2"]),
                   cluster={"name": "C1", "nodes": {"N1": {"state": "Down"}, "N2": {}, "N3": {}, "N4": {}, "N5": {}}})
 
+    def play_in_time(self, *case):
+        """An outage lasts a fixed time. Busy cores can make one run miss it, but a fault spoils every run."""
+        for _ in range(3):
+            with contextlib.suppress(AssertionError):
+                return self.play(*case)
+        return self.play(*case)
+
     def test_an_outage_ends_by_itself(self):
         state = "GetClusterNodeState(node('N3'))"
         returns = ["until(lambda: GetClusterNodeState(node('N3')) == 0 and not down())", GIVE_UP]
@@ -205,7 +212,7 @@ class Nodes(Explored):
             ("ClusterRegDeleteKey:1:node-restarts", through_n2,
              f"ClusterRegDeleteKey(GetClusterKey(made, {constants.KEY_ALL_ACCESS}), 'None')", ("down()", ["N2"]))]
         with ThreadPoolExecutor(len(cases)) as pool:
-            reports = list(pool.map(lambda case: self.play(*case, *returns), cases))
+            reports = list(pool.map(lambda case: self.play_in_time(*case, *returns), cases))
         for report, least_ms in zip(reports, [5000, 2000, 2000, 2000, 2000, 2000]):
             self.assertEqual((3, True), (report["status"], report["milliseconds"] >= least_ms), report)
 

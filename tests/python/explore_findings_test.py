@@ -6,10 +6,9 @@ import sys
 import unittest
 
 from clusapi import constants
-from explore_lab import CLUSTER, STEPS, WITH_VOLUME, Explored, service
+from explore_lab import CLUSTER, REBOOT, STEPS, WITH_VOLUME, Explored, service
 
 OFF = "ask('computer off', name='%s', graceful=True, administrator=True)"
-REBOOT = "ask('computer reboot', name='%s', administrator=True)"
 STOP = "ask('computer service', name='%s', running=False)"
 RAISE = "ctypes.CDLL(None)['raise'](%d)"
 HANDLE = "set_handler(%d, %s)"
@@ -56,7 +55,8 @@ class Handles(Explored):
 class Crashes(Explored):
     def crashes(self, *steps, options=()):
         """Returns the findings and the output of a program whose parent ignores how it ends."""
-        report = self.explore("none", "sh", "-c", '"$@"; echo $?', "sh", *STEPS, *steps, cluster=None, options=options)
+        report = self.explore("none", "sh", "-c", 'ulimit -c 0; "$@"; echo $?', "sh", *STEPS, *steps, cluster=None,
+                              options=options)
         return [each["text"] for each in report["findings"]], report["output"][-1]
 
     def test_each_fatal_signal_of_a_child_is_a_crash(self):

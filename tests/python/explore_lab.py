@@ -14,6 +14,7 @@ LIBRARY = clusapi.load()._name
 STEPS = [sys.executable, "-ISB", pathlib.Path(__file__).with_name("explored_steps.py"), LIBRARY]
 # explore compares a run that fails with no other run, so this last step saves time.
 GIVE_UP = "os._exit(3)"
+REBOOT = "ask('computer reboot', name='%s', administrator=True)"
 
 
 def service(*needs):

@@ -1,15 +1,18 @@
-"""Every operation in the manual of the test interface refuses unknown, missing and mistyped arguments."""
+"""Every operation of the test interface refuses unknown, missing and mistyped arguments."""
 import ctypes
 import json
 import pathlib
 import re
+import subprocess
+import sys
 import unittest
 
 import clusapi
 from clusapi import errors
 from interface_lab import INVALID, Requests
 
-MANUAL = pathlib.Path(__file__).resolve().parents[2] / "docs/reference/test-interface.md"
+GENERATOR = pathlib.Path(__file__).resolve().parents[2] / "tools/write-test-interface"
+REFERENCE = subprocess.check_output([sys.executable, "-X", "utf8", GENERATOR, "--print"], encoding="utf-8")
 KEYS_OF_COMPUTER = "`domain` `release` `feature` `power` `adapters` `disks` `processors` `memoryMb` `features`"
 
 # By the phrase of the refusal: a value of that type, and values of other types.
@@ -46,8 +49,8 @@ def type_of(operation, name):
 
 
 def operations():
-    """Yields each operation of the manual, its arguments, and values for the required ones."""
-    for operation, cell in re.findall(r"^\| `([a-z]+ [a-z]+)` \|(.*?)\|", MANUAL.read_text("utf-8"), re.M):
+    """Yields each operation of the reference, its arguments, and values for the required ones."""
+    for operation, cell in re.findall(r"^\| `([a-z]+ [a-z]+)` \|(.*?)\|", REFERENCE, re.M):
         names = re.findall(r"`(\w+)`", cell + (KEYS_OF_COMPUTER if "[keys]" in cell else ""))
         required = re.findall(r"\*\*`(\w+)`", cell)
         yield operation, names, {name: VALUES[type_of(operation, name)][0] for name in required}
