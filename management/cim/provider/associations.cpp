@@ -66,7 +66,7 @@ std::array<Step, 2> steps_of(const Class& association) {
   if (name == "ClusterToQuorumResource") return {to_witness, nullptr};
   if (name.starts_with("ClusterTo")) return {to_all, to_all};
   throw std::logic_error("Nothing follows " + association.name);
-}
+}  // NOLINT(clang-analyzer-cplusplus.NewDeleteLeaks): the returned array owns its functions
 
 }  // namespace
 
