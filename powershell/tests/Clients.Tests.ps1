@@ -67,4 +67,9 @@ Describe 'an inventory' {
         $null = $role | Move-ClusterGroup -Node N3
         (Get-WmiObject MSCluster_Cluster -Namespace root/MSCluster -ComputerName Web).__SERVER | Should -Be N3
     }
+
+    It 'learns which node answers for the address of <_>' -ForEach 'N1', 'N3' {
+        $address = (Get-ClusterNetworkInterface -Node $_).Address
+        (Get-WmiObject MSCluster_Cluster -Namespace root/MSCluster -ComputerName $address).__SERVER | Should -Be $_
+    }
 }

@@ -66,9 +66,12 @@ const std::string& Connection::server() try {
   if (!server_.empty()) return server_;
   if (const auto node = try_open(CLUS_OBJECT_NODE, std::string(first_label(host()))))
     return server_ = node->ask_text(CLCTL_GET_NAME);
-  if (!host_.empty())
-    if (nlohmann::json status = test_request({}, "computer status", {{"name", host_}}); status["kind"] == "Role")
-      return server_ = status.at("name").get<std::string>();
+  if (!host_.empty()) {
+    const nlohmann::json status = test_request({}, "computer status", {{"name", host_}});
+    const auto computer = status.at("name").get<std::string>();
+    const bool is_node_address = status.at("kind") == "Computer" && try_open(CLUS_OBJECT_NODE, computer);
+    if (is_node_address || status.at("kind") == "Role") return server_ = computer;
+  }
   const auto core = try_open(CLUS_OBJECT_GROUP, "Cluster Group");
   return server_ = core ? group_state(*core).second : list(CLUSTER_ENUM_NODE).at(0).name;
 } catch (const Failure&) {
