@@ -242,7 +242,7 @@ class Library(_Loader):
         return ClusterError(self.last_error() if code is None else code, self._cause())
 
     def _cause(self) -> str:
-        """Why the last call failed, as far as the library says; the real clusapi.dll does not."""
+        """Returns why the last call failed. Empty with Microsoft's clusapi.dll, which gives no cause."""
         try:
             explain = self.ClusapiGetErrorCause
         except AttributeError:

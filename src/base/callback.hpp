@@ -2,7 +2,8 @@
 // Calls the application's callbacks safely. On Windows, Visual C++ and .NET throw structured exceptions, which the g++
 // runtime does not catch and for which it runs no destructors. These functions catch such exceptions, so that the
 // library can clean up. A crash of native code is not caught: it must reach the debugger or crash handler with its
-// stack intact.
+// stack intact. In a process that has loaded .NET, access violations and integer faults are caught too, because .NET
+// throws exceptions with the same codes.
 #include <exception>
 
 namespace clus {

@@ -8,7 +8,7 @@ namespace clus::config {
 // Returns CLUSAPI_ACCOUNT: a user and the user's groups, separated by commas. If it is empty, access is not checked.
 std::string caller_account();
 
-// Returns CLUSAPI_DOMAIN, the DNS domain of the computer, or else an empty string.
+// Returns the environment variable CLUSAPI_DOMAIN, which names the computer's DNS domain. Empty if it is not set.
 std::string caller_domain();
 
 // Returns the value of an environment variable, or an empty string if it is not set. The name must be ASCII.

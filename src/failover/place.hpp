@@ -33,7 +33,7 @@ enum class MoveKind : std::uint32_t {
   Queued = 1,           // the move waits until no resource is pending or locked
   Drain = 2,            // unforced drain: locks, rules and possible owners can keep the group on its node
   ForcedDrain = 3,      // the group leaves despite locks and rules, and may stay offline on its new owner
-  QueuedPastLocks = 4,  // the move waits until no resource is pending
+  QueuedPastLocks = 4,  // the move waits until no resource is pending, but ignores locked resources
 };
 
 // Why a group moves to another node. The numeric values are stored, so they must not change.
@@ -122,7 +122,7 @@ class Place {
   void activate();  // makes the owner the DefaultOwner, when a resource starts
   void hold();
   void release();  // lets a Priority 0 group start again after a node loss
-  void exempt();   // exempts the group from affinity rules on its target, or else its owner
+  void exempt();   // exempts the group from affinity rules on the target of its move, or without one on its owner
 
   bool operator==(const Place&) const = default;
 

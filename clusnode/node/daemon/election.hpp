@@ -41,7 +41,7 @@ class Election {
   const Clock& clock_;
   SystemRandom random_;
   config::Config config_;  // the last valid configuration
-  std::string problem_;    // the last logged error in the configuration file
+  std::string problem_;    // the configuration file's current error, kept so that it is logged only once
   std::string term_;
   std::unique_ptr<store::etcd::Lease> lease_;
   std::optional<keeper::Keeper> keeper_;

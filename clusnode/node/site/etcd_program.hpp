@@ -21,8 +21,8 @@ EtcdProgram find_etcd(const std::string& name);
 void check_etcd_fits(const EtcdProgram& program, const Settings& settings, const Tls& tls,
                      const std::optional<EtcdVersion>& before = {});
 
-// Stores etcd's full path in `settings.etcd`, so that a service with another PATH runs the same program. Call it when a
-// machine joins a site or becomes a voter. For a voter, throws unless its etcd is compatible.
+// If etcd is found, stores its full path in `settings.etcd`, so that a service with another PATH runs the same program.
+// Call this when a machine joins a site or becomes a voter. For a voter, throws unless its etcd is compatible.
 void settle_etcd(Settings& settings, const Tls& tls);
 
 // Returns the command that runs etcd in `folder`, without flags. The command inherits only a few environment variables,

@@ -18,8 +18,8 @@ class ExploredCall {
   ExploredCall(ExploredProcess& explored, std::string_view prototype, std::span<const Word> words,
                const Json& arguments);
 
-  // Returns the injected error result to use instead of running the API call, and sets the last error. Returns nothing
-  // if the call must run.
+  // Returns the injected error result to use instead of running the API call. Sets the last error, unless the function
+  // returns its error code. Returns nothing if the call must run.
   std::optional<Word> answer() const noexcept;
 
   // Returns the result that the program sees: `result`, or an error if a lost reply is being simulated.

@@ -11,7 +11,7 @@ enum class Echo { Off, On };
 // file `input`, if it exists, becomes the program's standard input.
 Trial run_trial(const Call& call, const std::string& input, Echo echo);
 
-// Performs the run inside the sandbox of --sandbox, and passes the result to the clusctl outside.
+// Runs the explored program once inside the sandbox of --sandbox, and passes the Trial to the clusctl outside.
 int run_trial_for_outside(const Call& call);
 
 }  // namespace clusctl::explore

@@ -1,7 +1,7 @@
 #pragma once
 // The simulated disks behind resources of type Physical Disk. A disk is identified by its signature or GUID, and has
-// one partition and no content. Its settings are in the resource's registry key, and its modes in the resource's
-// run-time row.
+// one partition and no content. Its settings are in the resource's registry key, and the modes of a shared volume in
+// the resource's run-time row.
 #include <cstdint>
 #include <map>
 #include <memory>
