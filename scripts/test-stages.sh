@@ -48,9 +48,9 @@ etcd_update='^site\.etcd_update$'  # this test needs two etcd versions, so only 
 # Builds the PowerShell module for the `linux` preset, unless this run of scripts/test has already done so.
 build_module() { ((${has_module-0})) || { prepare powershell/test --build && has_module=1; }; }
 
-last_release=322e2fc1
+last_release=8f665cd8
 # Oldest first. tests/released/run leaves out the tests of each one that the next release repeats.
-earlier_releases=(3dfd5bd 8d835bab adbdb89c bd1b24e8)
+earlier_releases=(3dfd5bd 8d835bab adbdb89c bd1b24e8 322e2fc1)
 
 # test_release COMMIT [--api]: runs the tests of the release at COMMIT against the current build, to check backward
 # compatibility. With --api, runs that release's tests of the C API instead.
