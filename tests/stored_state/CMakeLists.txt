@@ -3,10 +3,14 @@ add_executable(load_site load_site.cpp)
 target_link_libraries(load_site PRIVATE clus_store clus_options)
 target_compile_options(load_site PRIVATE ${test_options})
 
-foreach(kind Folder Site)
+foreach(kind Folder Site Lenient Files Unfinished)
+  set(script frozen_test.py)
+  if(kind MATCHES "Folder|Site")
+    set(script clusters_test.py)
+  endif()
   string(TOLOWER stored_state.${kind} name)
   if(Python3_Interpreter_FOUND)
-    add_test(NAME ${name} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/clusters_test.py
+    add_test(NAME ${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${script}
       $<TARGET_FILE:clusctl> $<TARGET_FILE:load_site> ${kind})
   else()
     add_test(NAME ${name} COMMAND ${CMAKE_COMMAND} -E echo "skipped: there is no Python 3.9 or newer")

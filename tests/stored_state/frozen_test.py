@@ -1,0 +1,122 @@
+#!/usr/bin/env python3
+"""The states and files that freeze.py has stored show what they showed then, and their unfinished work completes.
+
+  frozen_test.py CLUSCTL LOAD_SITE [CLASS]
+"""
+import contextlib
+import json
+import pathlib
+import shlex
+import sqlite3
+import subprocess
+import sys
+import tempfile
+import unittest
+
+import answers
+from answers import DATA
+
+CLUSCTL, LOAD_SITE = sys.argv[1:3]
+LENIENT = DATA / "8f665cd8"
+
+
+class Case(unittest.TestCase):
+    maxDiff = None
+
+    def new_folder(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.state = pathlib.Path(folder.name)
+        self.ask = answers.clusctl_in(CLUSCTL, self.state)
+
+    def install(self, packed):
+        self.new_folder()
+        answers.unpack(packed, self.state / "cluster.db")
+
+    def answer(self, line):
+        return answers.answer_to(self.ask, line)
+
+    def expect_answers(self, recorded, change=lambda answer: answer):
+        self.assertTrue(recorded)
+        for line, then in recorded.items():
+            then = change(answers.corrected(line, then))
+            self.assertEqual(answers.known_part(change(self.answer(line)), then), then, "clusctl " + line)
+
+    def stores(self, name):
+        """Returns whether a row has a value of this name."""
+        with contextlib.closing(sqlite3.connect(self.state / "cluster.db")) as database:
+            return any(name.encode() in value for value, in database.execute("SELECT value FROM kv"))
+
+
+class Lenient(Case):
+    def test_opens_whole(self):
+        self.install(LENIENT / "lenient.db.xz")
+        self.expect_answers(answers.read(LENIENT / "lenient.answers.xz"))
+
+
+class Files(Case):
+    def test_each_gives_the_cluster_that_it_gave_then(self):
+        recorded = answers.read(LENIENT / "files.answers.xz")
+        self.assertCountEqual(recorded, (each.name for each in LENIENT.glob("files/*")))
+        for name, then in recorded.items():
+            with self.subTest(name):
+                self.new_folder()
+                self.ask(shlex.join(["apply", str(LENIENT / "files" / name)]))
+                self.expect_answers(then, answers.without_ids)
+
+    def test_properties_that_the_release_does_not_list_are_applied_and_exported(self):
+        self.new_folder()
+        group = {"offline": True, "resources": {"R": {"type": "File Server", "properties": {"DumpServices": ["a"]}}}}
+        file = {"name": "C1", "properties": {"DynamicQuorum": 0, "UseNetftForSharedVolumes": 0}, "nodes": {"N1": {}},
+                "groups": {"G": group}}
+        (self.state / "file.json").write_text(json.dumps(file))
+        self.ask(shlex.join(["apply", str(self.state / "file.json")]))
+        exported = json.loads(self.ask("export"))
+        self.assertEqual(exported["properties"], {"DynamicQuorumEnabled": 0, "UseNetftForSharedVolumes": 0})
+        self.assertEqual(exported["groups"]["G"]["resources"]["R"]["properties"], {"DumpServices": ["a"]})
+        self.assertEqual(self.answer("cluster get DynamicQuorum"), {"DynamicQuorum": 0})
+
+
+class Unfinished(Case):
+    def test_a_pending_start_and_rename_complete(self):
+        for release in "e3a016d", "8f665cd8":
+            with self.subTest(release):
+                self.install(DATA / release / "unfinished.db.xz")
+                self.assertEqual(self.stores("NewName"), release != "e3a016d")
+                self.expect_answers(answers.read(DATA / release / "unfinished.answers.xz"))
+                self.ask("resource offline 'Cluster Name' --wait")
+                self.ask("resource online 'Cluster Name' --wait")
+                self.assertEqual([each["name"] for each in self.answer("cluster list")], ["AFTER"])
+                self.ask("cluster create BEFORE --node M1")
+
+    def test_a_backlog_completes_in_a_cluster_with_a_false_stage(self):
+        self.install(LENIENT / "backlog.db.xz")
+        self.assertTrue(self.stores("Backlog") and self.stores("Hidden"))
+        self.ask("wait settled")
+        self.assertFalse(self.stores("Backlog"))
+        self.expect_answers(answers.read(LENIENT / "backlog.answers.xz"))
+        self.ask("node up N2 --wait")
+        self.ask("cluster destroy C1 --force")
+        self.assertEqual(self.answer("cluster list"), [])
+
+
+class Real(Case):
+    def expect_whole(self, name):
+        files = sorted(DATA.glob(f"*/{name}.xz"))
+        self.assertGreaterEqual(len(files), 3)
+        for packed in files:
+            with self.subTest(packed.parent.name):
+                self.new_folder()
+                answers.unpack(packed, self.state / name)
+                subprocess.run([LOAD_SITE, self.state / name, self.state], check=True)
+                self.assertTrue(self.answer("show")["cluster"]["real"])
+                self.expect_answers(answers.read(packed.with_name("real.answers.xz")))
+
+    def test_keys_open_whole(self):
+        self.expect_whole("real-keys.txt")
+
+    def test_backups_open_whole(self):
+        self.expect_whole("real.backup")
+
+
+unittest.main(argv=[sys.argv[0], *sys.argv[3:]])
