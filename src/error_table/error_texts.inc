@@ -200,7 +200,7 @@ KNOWN(ERROR_NODE_CANT_HOST_RESOURCE, "A resource may not run on this node."),
   /* Affinity rules, possible owners or a lost link forbid starting on this node. */
 KNOWN(ERROR_CLUSTER_JOIN_ABORTED, "The node was evicted, or the cluster destroyed, while it joined."),
 KNOWN(ERROR_CLUSTER_INCOMPATIBLE_VERSIONS, "The node runs an incompatible version of the cluster software."),
-  /* A node, daemon, library or database has an [incompatible version](upgrading.md#mixed-versions), or a node has an
+  /* A node, daemon, library or database has an [incompatible version](upgrading.md#older-releases), or a node has an
      unsupported [release](clusters.md#windows-server-releases). */
 KNOWN(ERROR_CLUSTER_RESOURCE_TYPE_NOT_FOUND, "The cluster has no such resource type."),
 KNOWN(ERROR_CLUSTER_RESTYPE_NOT_SUPPORTED, "The resource type does not support the operation."),
