@@ -9,6 +9,7 @@ find_readers() {
   case $1 in
     docs/operations/deploy.md | docs/operations/postgresql.md) readers='docs site-docs' ;;
     README.md) readers='docs package-docs wine install' ;;
+    docs/reference/upgrading.md) readers='docs front-ends released released-api' ;;
     docs/@(start|guides)/*) readers='docs package-docs wine' ;;
     docs/* | CONTRIBUTING.md | tests/*README.md) readers=docs ;;
     */CMakeLists.txt) readers=all ;;
@@ -30,13 +31,13 @@ find_readers_of_code() {
     tests/fixtures/*.cs) readers='quick front-ends packages' ;;
     powershell/tests/*.Tests.ps1) readers='powershell wine-pwsh compare' ;;
     powershell/* | dotnet/src/* | examples/@(suite|installer)/*) readers='quick front-ends install powershell wine-pwsh packages package-docs long-site explore compare'
-      readers+=' released earlier-release' ;;
-    dotnet/* | packaging/* | pyproject.toml) readers='quick front-ends packages package-docs released earlier-release' ;;
-    tests/released/*) readers='quick front-ends powershell released released-api earlier-release' ;;
+      readers+=' released' ;;
+    dotnet/* | packaging/* | pyproject.toml) readers='quick front-ends packages package-docs released' ;;
+    tests/released/*) readers='quick front-ends powershell released released-api' ;;
     tests/packages/*) readers='packages package-docs' ;;
     tests/consumers/*) readers='install consumers newest-tools' ;;
     tests/sim/*) readers='sim simulators more-asan more-wine' ;;
-    tests/node/*.py) readers='quick front-ends site site-docs long-site newer-etcd old-library more-asan mixed' ;;
+    tests/node/*.py) readers='quick front-ends site site-docs long-site newer-etcd site-upgrade more-asan mixed' ;;
     *) return 1 ;;
   esac
 }
@@ -44,9 +45,9 @@ find_readers_of_code() {
 # The slow (third ring) test stages that `scripts/test changed` adds for a change in one of these top-level folders.
 # Each folder is listed as a whole, so that a new subfolder or dependency in it needs no change here.
 declare -A stages_of_folder=(
-  [clusnode]='more-asan old-library site-docs long-site newer-etcd'
-  [management]='asan more-asan more-wine newer-wine wine-pwsh compare wmi x86 mixed processes explore earlier-release site-docs long-site'
-  [tools]='more-asan more-wine compare mixed processes explore more-browser earlier-release site-docs long-site'
+  [clusnode]='more-asan site-upgrade site-docs long-site newer-etcd'
+  [management]='asan more-asan more-wine newer-wine wine-pwsh compare wmi x86 mixed processes explore site-docs long-site'
+  [tools]='more-asan more-wine compare mixed processes explore more-browser site-docs long-site'
 )
 on_windows='@(src|tools|tests)/*@(windows|mingw)* scripts/@(wine|find-wine.sh)'
 # Maps slow (third ring) test stages to patterns of the files for which `scripts/test changed` selects them.
@@ -59,9 +60,8 @@ declare -A subjects=(
     tests/@(lifecycle|model/large|same|supervisor|tools/clusctl)/*'
   [explore]='src/@(api/trace|faults|launch)/* tests/tools/explore/*'
   [compare]='src/base/leniencies.inc'
-  [old-library]='src/@(model|store)/* tests/@(old_version|campaign)/*'
+  [site-upgrade]='src/@(model|store)/* tests/site_upgrade/*'
   [released-api]='src/@(api|engine|failover|membership|model|notify|resutils|setup)/* *exports.def'
-  [earlier-release]='src/@(engine|faults|launch|setup|api/testing)/* include/* python/*'
   [more-browser]='tests/tools/ui/*'
   [asan]='src/* fuzz/* tests/@(api|store|stress)/*'
   [more-asan]='src/@(host|net|property_list|resutils|supervisor)/*

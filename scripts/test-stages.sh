@@ -8,7 +8,7 @@ second_ring=(lint wine-build docs front-ends sim install powershell released win
 # The slowest test stages. Keep stages that share a CMake preset together, so that a resumed run needs few builds.
 third_ring=(simulators consumers analyzer workflows release asan more-asan tsan system-sqlite newest-tools more-wine newer-wine
   wine-pwsh compare wmi msvc-abi x86 packages package-docs mixed processes explore more-browser released-api
-  earlier-release old-library site-docs long-site newer-etcd)
+  site-upgrade site-docs long-site newer-etcd)
 # CPU-bound stages whose results do not depend on timing. They can run at the lowest priority beside the other stages.
 background_stages=(wine-build simulators consumers analyzer)
 # Timing-sensitive stages, which start only after the background stages have finished.
@@ -17,7 +17,7 @@ undisturbed_stages=(site long-site newer-etcd)
 # Prints the package groups that the test stage $1 needs, as arguments for scripts/install-dependencies.
 needs_of() {
   case $1 in
-    old-library) echo fencing ;;
+    site-upgrade) echo fencing ;;
     site | more-asan) echo resources ;;
     long-site | site-docs | newer-etcd) echo systemd fencing ;;
     wine | wine-build | more-wine) echo native windows ;;
@@ -38,7 +38,7 @@ wine_first='^(.*exports_test|function_test_.*|not_implemented_test|(api|resutils
 wine_first+='|trace_test|lifecycle_tests|path_forms_tests|create_contract_tests|docs\.(c_programs|demo_folder|first_steps))$'
 asan_first='^(api_tests|state_folder_tests|store_tests|fuzz\..*|stress\..*)$'
 site_first='^(site\..*|runner_(core|processes)_tests)$'
-simulators='^sim\.' long_site='^(site\.|store_etcd_|net_etcd_)' old_library='^old_version' consumers='^consumers\.'
+simulators='^sim\.' long_site='^(site\.|store_etcd_|net_etcd_)' site_upgrade='^site_upgrade\.' consumers='^consumers\.'
 # Matches the CTest names of the tests that read the manual. Name any new test of this kind docs.*, so that it matches.
 docs='^(docs\..*|every_function_is_tested_and_on_its_page|clusctl\.(pages_are_.*|file\.schema)|host\.page_.*'
 docs+='|python_test(\.constants)?)$'
@@ -49,8 +49,6 @@ etcd_update='^site\.etcd_update$'  # this test needs two etcd versions, so only 
 build_module() { ((${has_module-0})) || { prepare powershell/test --build && has_module=1; }; }
 
 last_release=8f665cd8
-# Oldest first. tests/released/run leaves out the tests of each one that the next release repeats.
-earlier_releases=(3dfd5bd 8d835bab adbdb89c bd1b24e8 322e2fc1)
 
 # test_release COMMIT [--api]: runs the tests of the release at COMMIT against the current build, to check backward
 # compatibility. With --api, runs that release's tests of the C API instead.
@@ -97,11 +95,11 @@ stage_lint() { check scripts/lint; }
 # ---- Third ring: the slow stages, which `scripts/test all` runs before a release -------------------------------------
 
 stage_release() { build release api_tests unload_test && run_tests release -R '^(api_tests|unload_test)$'; }
-stage_processes() { build linux && run_tests long -E "$simulators|$long_site|$old_library|$consumers|^browser\."; }
+stage_processes() { build linux && run_tests long -E "$simulators|$long_site|$site_upgrade|$consumers|^browser\."; }
 stage_simulators() { build release cluster_sim && run_tests release -L long -R "$simulators"; }
 stage_site-docs() { build linux && run_tests long -R "$site_docs"; }
 stage_released-api() { test_release $last_release --api; }
-stage_old-library() { build linux && run_tests long -R "$old_library"; }
+stage_site-upgrade() { build linux installed site_program && run_tests long -R "$site_upgrade"; }
 stage_consumers() { build linux quick_tests && run_tests long -R "$consumers"; }
 stage_more-browser() { build linux clusctl && run_tests long -R '^browser\.'; }
 stage_analyzer() { check scripts/lint --analyze; }
@@ -111,11 +109,6 @@ stage_more-wine() { build mingw64 && run_tests mingw64 -E '^(wmi|docs)\.'; }
 stage_mixed() { build linux && build mingw64 && run_tests mixed; }
 stage_packages() { prepare scripts/package && run_tests packages -E "$package_docs"; }
 stage_package-docs() { prepare scripts/package && run_tests packages -R "$package_docs"; }
-
-stage_earlier-release() {
-  local commit
-  for commit in "${earlier_releases[@]}"; do test_release "$commit" || return; done
-}
 
 stage_long-site() {
   build linux && run_tests site -E "$site_first" && run_tests long -R "$long_site" -E "$etcd_update|$site_docs"

@@ -1,7 +1,5 @@
-"""A released real cluster with fencing is upgraded machine by machine while a role serves, and its backup is restored.
-CLUS_RELEASE_RECORDS_STARTS is set if the release remembers failed starts."""
+"""A released real cluster with fencing is upgraded machine by machine while it serves, and its backup is restored."""
 import json
-import os
 import shutil
 
 from agent import Agent
@@ -11,7 +9,6 @@ from real_cluster import CORE
 from released_cluster import RELEASE, ReleasedCluster
 
 BACKUP = "/var/tmp/release.backup"
-RECORDS_STARTS = "CLUS_RELEASE_RECORDS_STARTS" in os.environ
 
 
 class Update(ReleasedCluster):
@@ -54,8 +51,7 @@ class Update(ReleasedCluster):
         self.switches.configure({machine: self.switches.entry(machine) for machine in self.NODES})
         Agent(self, "Disk", "n2")
         self.ctl("role online Disk --wait")
-        if RECORDS_STARTS:
-            self.fail_a_start()
+        self.fail_a_start()
         self.serve_on("n2")
         self.on("n1", "clusnode backup " + BACKUP)
         before = self.failures()
@@ -64,8 +60,7 @@ class Update(ReleasedCluster):
         self.fail_over("n1", "n2")
         self.upgrade("n2")
         self.upgrade("n3")
-        if RECORDS_STARTS:
-            self.expect_record_of_failed_start()
+        self.expect_record_of_failed_start()
         self.fail_over("n2", "n3")
 
         for machine in self.NODES:
@@ -79,8 +74,7 @@ class Update(ReleasedCluster):
         soon(self.is_at_rest)
         self.await_finding("CLUSTER OK")
         self.assertEqual(self.failures(), before)
-        if RECORDS_STARTS:
-            self.expect_record_of_failed_start()
+        self.expect_record_of_failed_start()
 
 
 if not (RELEASE / "clusctl").exists() or not shutil.which("ipmi_sim"):

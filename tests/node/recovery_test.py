@@ -2,7 +2,6 @@
 import concurrent.futures
 import itertools
 import json
-import os
 import re
 import shutil
 import threading
@@ -14,8 +13,6 @@ SETTINGS = "/var/lib/clusapi/machine.json"
 LOG = "/var/log/clusapi/clusnode.log"
 NOT_FOUND, NO_EVENT, KEY_DELETED = 2, 258, 1018
 DISMISSED = 3
-# The folder of a released library, which the programs then use.
-LIBRARY = "LD_PRELOAD=%s/libclusapi.so" % os.environ["CLUS_OLD_LIBRARY"] if "CLUS_OLD_LIBRARY" in os.environ else ""
 
 
 class Recovery(MachinesTest):
@@ -42,7 +39,7 @@ class Recovery(MachinesTest):
 
     def watcher(self, machine):
         """Returns a program that has handles and a port open, and has read all events."""
-        program = self.program(machine, "C1", LIBRARY)
+        program = self.program(machine, "C1")
         self.expect(program.call("event", "-"), 0)
         self.expect(program.call("event", "-"), NO_EVENT)
         return program

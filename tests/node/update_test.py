@@ -1,4 +1,4 @@
-"""A site that a release has made is updated machine by machine while programs write, with its library and today's.
+"""A site of the last release is upgraded machine by machine while programs write, with its library and today's.
 CLUS_RELEASE names the folder with the clusnode and the library of that release."""
 import concurrent.futures
 import os
@@ -70,7 +70,6 @@ class Update(MachinesTest):
         for key in sum(written.values(), []):
             self.assertEqual(self.expect(reader.call("version", key), 0).number, 1, key)
         self.await_nodes("n1", n1="Up", n2="Up", n3="Up")
-        self.assertEqual(self.users_of("n1"), {"clusnode": "clusapi", "etcd": "clusapi"})
         while watcher.call("event", "-").status == 0:
             pass
         self.on("n1", "clusctl group create Afterwards")

@@ -2,7 +2,7 @@
 if(Python3_Interpreter_FOUND AND clus_installed)
   add_test(NAME released.records
     COMMAND ${clus_installed} ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/released_test.py
-            Names Files Outcomes Repeats)
+            Names Files Outcomes Excuses)
   set_tests_properties(released.records PROPERTIES LABELS no-sanitizer)
 endif()
 clus_front_end_tests()

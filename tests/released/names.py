@@ -21,16 +21,16 @@ from typing import Any, Iterable, Iterator
 Name = tuple[str, str]
 Names = Iterator[Name]
 HERE = Path(__file__).resolve().parent
-DATA = HERE.parent / "data"
+DATA, LIST = HERE.parent / "data", HERE / "names.txt"
 OBJECTS = {"NODE": "N1", "NAME": "N1", "GROUP": "Web", "RESOURCE": "App", "TYPE": "Generic Service",
            "NETWORK": "Cluster Network 1", "INTERFACE": "N1 - Ethernet"}
 MORE_COMMANDS = {"cluster validate": ["--node", "V1,V2"], "apply": ["--dry-run", "-"],
                  "explore": ["--node", "N1", "--keep", "never", "--check", "false", "--", "sh", "-c",
                              "cluster_info >/dev/null"]}
-# Scopes of quoted strings: the folders, also those of earlier releases, and the pattern.
+# Scopes of quoted strings: the folders, and the pattern.
 LITERALS = {"configuration keys": ("src/config", r'\{"([a-z_]+)",'),
-            "clusnode": ("clusnode src/node src/runner", r'"((?:--|/v1/)?[a-z][\w/-]*)"'),
-            "JSON members": ("tools/clusctl management src/api src/faults src/tasks", r'(?:\{|\[)"([a-z]\w*)"[,\]]'),
+            "clusnode": ("clusnode", r'"((?:--|/v1/)?[a-z][\w/-]*)"'),
+            "JSON members": ("tools/clusctl management src/api src/faults", r'(?:\{|\[)"([a-z]\w*)"[,\]]'),
             "test interface": ("src/api/testing", r'\{"([a-z]+ [a-z]+)",'),
             "variables": ("src management tools clusnode powershell/src", r'"(CLUS(?:API|CTL|NODE)_[A-Z_]+)"')}
 
@@ -54,7 +54,7 @@ def stored_cluster(release: Path) -> Iterator[dict[str, str]]:
 
 
 def exports(libraries: Path) -> Names:
-    for file in filter(Path.exists, (libraries / "libclusapi.so", libraries / "libresutils.so")):
+    for file in libraries / "libclusapi.so", libraries / "libresutils.so":
         for name in re.findall(r" [TW] (\w+)", output_of("nm", "--dynamic", file)):
             yield f"exports of {file.stem}", name
 
@@ -116,8 +116,7 @@ def python_members(scope: str, owner: Any) -> Names:
 
 def python() -> Names:
     for module in "clusapi", "clusapi.constants", "clusapi.errors", "clusapi.properties", "clusapi.testing":
-        with contextlib.suppress(ModuleNotFoundError):
-            yield from python_members("Python " + module, importlib.import_module(module))
+        yield from python_members("Python " + module, importlib.import_module(module))
 
 
 def gtest(source: Path, with_private: bool = False) -> Names:
@@ -160,4 +159,4 @@ def write_list(file: Path, found: set[Name]) -> None:
 
 
 def released() -> set[Name]:
-    return {name for file in DATA.glob("*/names.txt") for name in read_list(file)}
+    return read_list(LIST)

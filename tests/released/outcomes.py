@@ -1,18 +1,11 @@
-"""Reads which cases of a test program failed with which message, and which of them may."""
+"""Reads which cases of a test program failed with which message."""
 import re
-from pathlib import Path
 from typing import Callable, Iterator, NamedTuple
-
-KINDS = "corrected", "wording", "option", "race"
 
 
 class Failure(NamedTuple):
     case: str
     message: str
-
-
-class Race(Failure):
-    """An allowed failure that need not occur, because a race in the test itself causes it."""
 
 
 class Outcome(NamedTuple):
@@ -63,34 +56,3 @@ def read(program: str, status: int, output: str) -> Outcome:
             is_explained = status == 0 or (status == 1 and failures)
             return Outcome(max(passed, 0), failures if is_explained else [*failures, Failure(program, output)], skipped)
     return Outcome(0, [Failure(program, output)]) if status else Outcome(1, [])
-
-
-def excuses(allowed: Failure, failure: Failure) -> bool:
-    return (allowed.case in (failure.case, failure.case.split(" [")[0])
-            and allowed.message in " ".join(failure.message.split()))
-
-
-def judge(failures: list[Failure], allowed: set[Failure]) -> tuple[list[Failure], list[Failure]]:
-    """Returns the failures that no line excuses, and the lines that excuse no failure."""
-    return ([each for each in failures if not any(excuses(line, each) for line in allowed)],
-            [line for line in sorted(allowed)
-             if not isinstance(line, Race) and not any(excuses(line, each) for each in failures)])
-
-
-def expected(allowed: set[Failure], not_run: set[str], repeated: set[str]) -> set[Failure]:
-    """Returns the lines that must excuse a failure in this run. A line for a program that the next release repeats is
-    among them, and so counts as stale: no run would ever use it."""
-    return {each for each in allowed if each.case.split(": ")[0] not in not_run - repeated}
-
-
-def allowed_failures(commit: str, file: Path = Path(__file__).with_name("allowed-failures.tsv")) -> set[Failure]:
-    allowed: set[Failure] = set()
-    for number, line in enumerate(file.read_text(encoding="utf-8").splitlines(), 1):
-        if not line or line.startswith("#"):
-            continue
-        row = line.split("\t")
-        if len(row) != 5 or not all(map(str.strip, row)) or row[2] not in KINDS:
-            raise ValueError(f"{file}:{number}: expected commits, a case, {' or '.join(KINDS)}, a reason and a message")
-        if commit[:7] in (each[:7] for each in row[0].split()):
-            allowed.add((Race if row[2] == "race" else Failure)(row[1], row[4]))
-    return allowed

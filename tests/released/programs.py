@@ -4,7 +4,6 @@ import concurrent.futures
 import json
 import os
 import re
-import shlex
 import shutil
 import subprocess
 import sys
@@ -12,17 +11,17 @@ import time
 from pathlib import Path
 from typing import Iterator, NamedTuple
 
+import excuses
 import outcomes
-import repeats
 
 ROOT = Path(__file__).resolve().parents[2]
 PREFIX, LIBRARIES = Path(os.environ["CLUS_PREFIX"]), Path(os.environ["CLUS_LIBRARIES"])
 # preload.posix needs a clusctl that was installed without the PowerShell module.
-FRONT_ENDS = r"^(python_test|clusctl\.|programs\.|preload\.(agents|node|power|resolver)$|sandbox$)"
+FRONT_ENDS = (r"^(python_test|clusctl\.|programs\.|preload\.(agents|node|power|resolver)$|sandbox$"
+              r"|docs\.(commands|c_programs)$)")
 API = r"^((api|create_contract|real_cluster|resutils|state_folder)_tests|c_caller_test)$"
 HELPER_FOLDERS = "tests/preload/programs", "tests/tools/clusctl/file/microsoft_names"
 REPLACED_FOLDERS = {"python": "share/clusapi/python", "include": "include"}
-PESTER_TESTS = "powershell/tests"
 LINK = '-I"$CLUS_PREFIX/include" -L"$CLUS_LIBRARIES" -Wl,-rpath,"$CLUS_LIBRARIES" -lclusapi'
 # The tests observe these programs, so they are compiled from the release's source.
 CALLERS = {"bin/explored_agent": "tests/tools/clusctl/explored_agent.c",
@@ -105,9 +104,9 @@ def compiled_programs() -> Iterator[Program]:
     yield script("examples.pytest", "cd examples/pytest && pytest-3")
 
 
-def dotnet_programs(pwsh: str, pester: str, folder: str) -> Iterator[Program]:
-    yield script("pester", '"$1" -NoProfile -NonInteractive -File "$3/Invoke-Tests.ps1" -Pester "$2" '
-                           '-Module "$PSModulePath/FailoverClusters"', pwsh, pester, folder)
+def dotnet_programs(pwsh: str, pester: str) -> Iterator[Program]:
+    yield script("pester", '"$1" -NoProfile -NonInteractive -File powershell/tests/Invoke-Tests.ps1 -Pester "$2" '
+                           '-Module "$PSModulePath/FailoverClusters"', pwsh, pester)
     # Our package never enters the cache, because each build has the same version.
     yield script("xunit", """
         PYTHONPATH=$1/packaging python3 -B -c "$2" "$PWD/build/packages" "$CLUS_PREFIX"
@@ -122,35 +121,6 @@ def dotnet_programs(pwsh: str, pester: str, folder: str) -> Iterator[Program]:
                  "n.write_nuget_package(to, [n.Installation(prefix)])")
 
 
-def front_end_programs(tree: Path) -> list[Program]:
-    return [*compiled_programs(), *listed_programs(tree, FRONT_ENDS)]
-
-
-def pester_files(tree: Path) -> list[str]:
-    return sorted(str(file.relative_to(tree)) for file in (tree / PESTER_TESTS).rglob("*.Tests.ps1"))
-
-
-def describe(commit: str, tree: Path) -> tuple[repeats.Release, dict[str, str]]:
-    """Returns the release's files, and the command of each test. Pester's tests are named by their files."""
-    commands = {file: file for file in pester_files(tree)}
-    for program in front_end_programs(tree):
-        text = shlex.join([*map("=".join, program.variables.items()), *program.command])
-        commands[program.name] = re.sub(r"\.so\.\d+\.\d+\.\d+", ".so", text.replace(f"{tree}/", ""))
-    sources = {Path(program).name: source for program, source in CALLERS.items()}
-    return repeats.Release(tree, repeats.blobs_of(commit), REPLACED_FOLDERS, sources), commands
-
-
-def pester_folder_without(tree: Path, files: set[str]) -> str:
-    """Returns the folder for Pester to run. The original stays whole, because other tests read its files."""
-    if not files:
-        return PESTER_TESTS
-    folder = PESTER_TESTS + "-to-run"
-    shutil.copytree(tree / PESTER_TESTS, tree / folder)
-    for file in files:
-        (tree / folder / Path(file).relative_to(PESTER_TESTS)).unlink()
-    return folder
-
-
 def run(program: Program, tree: Path, logs: Path) -> outcomes.Outcome:
     log, start = logs / f"{program.name}.log", time.monotonic()
     with log.open("w") as output:
@@ -161,21 +131,6 @@ def run(program: Program, tree: Path, logs: Path) -> outcomes.Outcome:
     return outcomes.read(program.name, status, log.read_text(errors="replace"))
 
 
-def report(results: dict[str, outcomes.Outcome], allowed: set[outcomes.Failure]) -> int:
-    failures = [failure for each in results.values() for failure in each.failures]
-    breaks, unused = outcomes.judge(failures, allowed)
-    for name, outcome in results.items():
-        if outcome.skipped:
-            print(f"skipped: {name} ({outcome.skipped})")
-    for each in failures:
-        print(f"FAILED: {each.case}\n{each.message[-4000:]}" if each in breaks else f"allowed: {each.case}")
-    for each in unused:
-        print(f"FAILED: allowed-failures.tsv lists a failure that did not occur: {each.case}: {each.message}")
-    passed, failed = sum(each.passed for each in results.values()), len({each.case for each in breaks + unused})
-    print(f"{passed} passed, {failed} failed, {sum(each.skipped for each in results.values())} skipped")
-    return int(failed > 0 or passed == 0)
-
-
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("commit")
@@ -183,39 +138,26 @@ def main() -> int:
     for option in "--only", "--pwsh", "--pester":
         parser.add_argument(option, default="")
     parser.add_argument("--api", action="store_true")
-    parser.add_argument("--next", nargs=2, metavar=("COMMIT", "TREE"), help="leave out what this release repeats")
     options = parser.parse_args()
+    allowed = excuses.read()
     logs = ROOT / f"build/logs/released-{options.commit}"
     logs.mkdir(parents=True, exist_ok=True)
     of_api = list(listed_programs(options.tree, API))
-    repeated: set[str] = set()
-    if options.next:
-        repeated = repeats.repeated(*describe(options.commit, options.tree),
-                                    *describe(options.next[0], Path(options.next[1])))
     if options.api:
         build_against_own_headers(options.tree, of_api)
     else:
         replace_product(options.tree)
-    of_pester = set(pester_files(options.tree))
-    folder = pester_folder_without(options.tree, of_pester & repeated)
-    of_dotnet = list(dotnet_programs(options.pwsh, options.pester, folder))
-    others = front_end_programs(options.tree)
-    if options.next:
-        (logs / "left-out.txt").write_text("".join(each + "\n" for each in sorted(repeated)))
-        print(f"{options.commit}: left out {len(repeated - of_pester)} of {len(of_dotnet + others)} programs and "
-              f"{len(repeated & of_pester)} of {len(of_pester)} Pester files, which {options.next[0]} repeats.")
-        if of_pester <= repeated:
-            repeated.add("pester")
+    of_dotnet = list(dotnet_programs(options.pwsh, options.pester))
+    others = [*compiled_programs(), *listed_programs(options.tree, FRONT_ENDS)]
     programs = of_api if options.api else of_dotnet + others if options.pwsh else others
-    programs = [each for each in programs if re.search(options.only, each.name) and each.name not in repeated]
+    programs = [each for each in programs if re.search(options.only, each.name)]
     with concurrent.futures.ThreadPoolExecutor(4) as pool:
         results = {program.name: outcome for program, outcome in
                    zip(programs, pool.map(lambda each: run(each, options.tree, logs), programs))}
     not_run = {each.name for each in of_api + of_dotnet + others
                if results.get(each.name, outcomes.SKIPPED) is outcomes.SKIPPED}
-    allowed = outcomes.expected(outcomes.allowed_failures(options.commit), not_run, repeated)
     print(f"The output of each program is in {logs}.")
-    return report(results, allowed)
+    return excuses.report(results, allowed, not_run)
 
 
 if __name__ == "__main__":

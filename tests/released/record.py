@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes what later versions are compared with, to tests/data/COMMIT. See README.md."""
+"""Writes what later versions are compared with, to tests/data/COMMIT and names.txt. See README.md."""
 import argparse
 import contextlib
 import lzma
@@ -34,23 +34,20 @@ node down N4 --wait
 fault add --resource App --at stop --times 2
 fault add --function ClusterGroupControl --program agent --object Web --nth 2 --code CLUSCTL_GROUP_GET_ID
 wait settled"""
-WRONG_USAGE = 64
 
 
 def store_cluster(release: Path, pwsh: str, state: Path) -> None:
     (state / "disks.json").write_text('{"disks": [{"signature": 11}, {"signature": 22}]}')
     environment = {**os.environ, "CLUSAPI_STATE_DIR": str(state), "CLUSAPI_CONFIG": str(state / "disks.json")}
 
-    def change(line: str) -> None:  # an earlier release lacks some of the commands
-        if subprocess.call(["clusctl", *shlex.split(line)], env=environment) not in (0, WRONG_USAGE):
-            sys.exit(f"clusctl {line} failed.")
+    def change(line: str) -> None:
+        subprocess.run(["clusctl", *shlex.split(line)], env=environment, check=True)
 
     change(COMPUTERS)
     subprocess.run([pwsh, "-NoProfile", "-Command", CLUSTER], env=environment, check=True)
     for line in CONTENTS.splitlines():
         change(line)
-    if "export" in (each[0] for each in names.commands()):
-        (release / "exported.json").write_bytes(subprocess.check_output(["clusctl", "export"], env=environment))
+    (release / "exported.json").write_bytes(subprocess.check_output(["clusctl", "export"], env=environment))
     with contextlib.closing(sqlite3.connect(state / "cluster.db")) as database:
         database.execute("PRAGMA wal_checkpoint(TRUNCATE)")
     (release / "exported.db.xz").write_bytes(lzma.compress((state / "cluster.db").read_bytes()))
@@ -63,7 +60,7 @@ def main() -> None:
     parser.add_argument("pwsh")
     options = parser.parse_args()
     tree, release = options.tree.resolve(), names.DATA / options.commit
-    if (release / "names.txt").exists():
+    if (release / "exported.json").exists():
         sys.exit(f"{release} is already recorded.")
     release.mkdir(exist_ok=True)
     binaries = tree / "build/linux/bin"
@@ -74,11 +71,10 @@ def main() -> None:
                   *re.findall(r"--[\w-]+|/v1/[\w/]+|CLUS\w+", manual)}
     found = {*names.exports(binaries), *names.python(), *names.gtest(tree),
              *(each for each in names.literals(tree) if each[1] in documented or each[0] == "configuration keys")}
-    if (tree / "powershell").exists():  # the first release has neither the module nor JSON
-        with tempfile.TemporaryDirectory() as state:
-            store_cluster(release, options.pwsh, Path(state))
-        found |= {*names.clusctl(), *names.json_members(release), *names.powershell(options.pwsh)}
-    names.write_list(release / "names.txt", found - names.released())
+    with tempfile.TemporaryDirectory() as state:
+        store_cluster(release, options.pwsh, Path(state))
+    found |= {*names.clusctl(), *names.json_members(release), *names.powershell(options.pwsh)}
+    names.write_list(names.LIST, found)
 
 
 if __name__ == "__main__":

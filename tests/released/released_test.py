@@ -1,4 +1,4 @@
-"""Today's installation has all released names, and leaves released clusters alone. It runs under tests/installed."""
+"""Today's installation has the last release's names, and leaves stored clusters alone. Runs under tests/installed."""
 import json
 import os
 import subprocess
@@ -6,9 +6,9 @@ import tempfile
 import unittest
 from pathlib import Path
 
+import excuses
 import names
 import outcomes
-import repeats
 
 ROOT = names.HERE.parents[1]
 
@@ -90,98 +90,51 @@ class Outcomes(unittest.TestCase):
                        " Web Total: 5, Errors: 0, Failed: 0, Skipped: 1, Not Run: 1, Time: 1s\n"):
             self.assertEqual(outcomes.read("p", 0, output), (3, [], 2), output)
 
-    def test_a_line_excuses_only_its_message_in_its_case_and_must_be_needed(self):
-        failures = outcomes.read("p", 1, "[-] a\n got\n 108\n[-] b\n got 5\n0 passed, 2 failed\n").failures
-        right, wrong = outcomes.Failure("p: a", "got 108"), outcomes.Failure("p: a", "got 5")
-        self.assertEqual(outcomes.judge(failures, {right}), (failures[1:], []))
-        self.assertEqual(outcomes.judge(failures, {wrong}), (failures, [wrong]))
+
+class Excuses(unittest.TestCase):
+    FAILURES = outcomes.read("p", 1, "[-] a one\n got\n 108\n[-] a two\n so got 108\n[-] a three\n got 5\n"
+                                     "[-] b\n got 108\n0 passed, 4 failed\n").failures
+
+    def judge(self, most, cases, message, not_run=()):
+        """Returns the cases that still fail, and whether the line itself is refused."""
+        breaks, complaints = excuses.judge(self.FAILURES, [excuses.Excuse("row", most, cases, message)], set(not_run))
+        return [each.case.removeprefix("p: ") for each in breaks], bool(complaints)
+
+    def test_a_line_excuses_only_its_message_in_its_cases(self):
+        self.assertEqual(self.judge(1, "p: a one", "got 108"), (["a two", "a three", "b"], False))
+        self.assertEqual(self.judge(2, "p: a *", "got 108"), (["a three", "b"], False))
+        self.assertEqual(self.judge(1, "*", "so ... 108"), (["a one", "a three", "b"], False))
+
+    def test_a_line_excuses_no_more_cases_than_it_says(self):
+        self.assertTrue(self.judge(2, "p: *", "got 108")[1])
+
+    def test_a_line_must_be_needed_unless_its_program_has_not_run(self):
+        self.assertTrue(self.judge(1, "p: *", "108 ... so")[1])
+        self.assertTrue(self.judge(1, "q.*: *", "got 108", ["r"])[1])
+        self.assertFalse(self.judge(1, "q.*: *", "got 108", ["q.one"])[1])
 
     def test_an_allowed_expectation_does_not_hide_the_next_of_its_case(self):
         output = ("[ RUN      ] A.ok\n[       OK ] A.ok\n[ RUN      ] All/A.b/1\na.cpp:1: Failure\none\n"
                   "a.cpp:2: Failure\ntwo\n[  FAILED  ] All/A.b/1, where\n[ RUN      ] A.last\n[       OK ] A.last\n"
                   "[====] 3 tests from 1 test suite ran.\n[  FAILED  ] 1 test, listed\n[  FAILED  ] All/A.b/1\n")
         passed, failures, _ = outcomes.read("p", 1, output)
-        self.assertEqual((passed, *outcomes.judge(failures, {outcomes.Failure("p: All/A.b/1", "one")})),
+        self.assertEqual((passed, *excuses.judge(failures, [excuses.Excuse("row", 1, "p: All/*", "one")], set())),
                          (2, [("p: All/A.b/1", "\ntwo\n")], []))
 
-    def test_a_failure_is_allowed_for_its_releases_and_needs_a_reason_and_a_message(self):
+    def test_a_line_needs_a_row_of_the_upgrade_page_and_a_telling_message(self):
         with tempfile.TemporaryDirectory() as folder:
-            file = Path(folder, "allowed")
-            file.write_text("a b\tone\twording\twhy\tsaid\na\ttwo\tcorrected\twhy\tsaid\n")
-            self.assertEqual(outcomes.allowed_failures("b", file), {("one", "said")})
-            for line in "a\tone\twording\t\tsaid", "a\tone\tflaky\twhy\tsaid", "a\tone\twording\twhy":
+            file, page = Path(folder, "allowed"), Path(folder, "page")
+            page.write_text("| Step | Change |\n| --- | --- |\n| `first` | `second` | is gone |\n")
+            file.write_text("# Comment\n\nfirst\t2\tp: *\twhat it printed\n")
+            self.assertEqual(excuses.read(file, page), [("first", 2, "p: *", "what it printed")])
+            for line in ("second\t2\tp\twhat it printed", "first\tsome\tp\twhat it printed", "first\t2\tp",
+                         "first\t2\tp\tis ... not"):
                 file.write_text(line)
-                self.assertRaises(ValueError, outcomes.allowed_failures, "a", file)
+                self.assertRaises(ValueError, excuses.read, file, page)
 
-    def test_a_line_for_a_race_excuses_its_message_and_is_never_stale(self):
-        with tempfile.TemporaryDirectory() as folder:
-            file = Path(folder, "allowed")
-            file.write_text("a\tone\trace\twhy\tmixed\n")
-            allowed = outcomes.allowed_failures("a", file)
-        mixed, other = outcomes.Failure("one", "mixed lines"), outcomes.Failure("one", "other")
-        self.assertEqual(outcomes.judge([], allowed), ([], []))
-        self.assertEqual(outcomes.judge([mixed, other], allowed), ([other], []))
-
-    def test_a_line_for_a_program_that_the_next_release_repeats_is_stale(self):
-        ran, unselected, repeated = (outcomes.Failure(case, "said") for case in ("a: one", "b: one", "c: one"))
-        self.assertEqual(outcomes.expected({ran, unselected, repeated}, {"b", "c"}, {"c"}), {ran, repeated})
-
-    def test_each_line_is_for_recorded_releases_because_no_stage_runs_others(self):
-        lines = (names.HERE / "allowed-failures.tsv").read_text(encoding="utf-8").splitlines()
-        commits = {each for line in lines if not line.startswith("#") for each in line.split("\t")[0].split()}
-        self.assertLessEqual(commits, {file.parent.name for file in names.DATA.glob("*/names.txt")})
-
-
-class Repeats(unittest.TestCase):
-    FILES = {"t/a/helper.sh": '. "$here/../common.sh"', "t/common.sh": "", "t/lab.py": "", "t/a/rows.txt": "",
-             "t/a/agent.c": "", "t/data/one.tsv": "", "samples/one.json": "", "docs/other.md": "", "python/api.py": ""}
-    PYTHON = "ROOT = pathlib.Path(__file__).parents[2]\n"
-
-    def release(self, files):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        tree = Path(folder.name)
-        for name, text in files.items():
-            (tree / name).parent.mkdir(parents=True, exist_ok=True)
-            (tree / name).write_text(text)
-        blobs = {name: str(hash(text)) for name, text in files.items()}
-        return repeats.Release(tree, blobs, ("python",), {"built_agent": "t/a/agent.c"})
-
-    def is_repeat(self, text, changed, later_commands={"one": "t/a/test one"}):
-        files = {**self.FILES, "t/a/test": text}
-        later = self.release({**files, changed: files.get(changed, "") + "\nmore"})
-        return repeats.repeated(self.release(files), {"one": "t/a/test one"}, later, later_commands) == {"one"}
-
-    def test_a_test_is_a_repeat_until_a_file_that_it_names_changes(self):
-        for text, changed in (("", "t/a/test"),
-                              ('here=$(cd "$(dirname "$0")" && pwd)\n. "$here/helper.sh"', "t/common.sh"),
-                              ("Get-Content $PSScriptRoot/rows.txt", "t/a/rows.txt"),
-                              ("Get-ChildItem $PSScriptRoot/../../samples/*.json", "samples/new.json"),
-                              ("Get-ChildItem $PSScriptRoot/../data", "t/data/one.tsv"),
-                              ('cat "$here/ro$rest.txt"', "t/a/rows.txt"),
-                              ('cat "${1:-$here/rows.txt}"', "t/a/rows.txt"),
-                              (self.PYTHON + """f"{ROOT / 't/lab.py'}" """, "t/lab.py"),
-                              ("from lab import start", "t/lab.py"),
-                              (self.PYTHON + 'open(ROOT / "t" / "data" / name)', "t/data/new.tsv"),
-                              (self.PYTHON + '(ROOT / "samples").iterdir()', "samples/one.json"),
-                              ('"$bin/built_agent"', "t/a/agent.c")):
-            with self.subTest(text):
-                self.assertTrue(self.is_repeat(text, "docs/other.md"))
-                self.assertFalse(self.is_repeat(text, changed))
-
-    def test_a_test_that_may_reach_unnamed_files_is_no_repeat(self):
-        for text in ("Get-Content $PSScriptRoot/$name", "Join-Path $PSScriptRoot $name", 'cd "$here/../.."',
-                     'cd "$(dirname "$0")"', "Path(__file__).parent", self.PYTHON + "open(ROOT / name)",
-                     'os.environ["CLUS_PREFIX"]'):
-            with self.subTest(text):
-                self.assertFalse(self.is_repeat(text, "docs/other.md"))
-
-    def test_the_later_release_must_run_the_same_command(self):
-        for commands in {}, {"one": "t/a/test one --quick"}:
-            self.assertFalse(self.is_repeat("", "docs/other.md", commands))
-
-    def test_a_folder_that_the_product_replaces_does_not_count(self):
-        self.assertTrue(self.is_repeat("import api", "python/api.py"))
+    def test_each_line_of_the_list_has_its_row(self):
+        self.assertTrue(excuses.rows_of(excuses.UPGRADE_PAGE))
+        excuses.read()
 
 
 if __name__ == "__main__":
