@@ -4,7 +4,6 @@
 #ifndef CLUSAPI_RESOURCE_DLL_H
 #define CLUSAPI_RESOURCE_DLL_H
 
-#include "old_tags.h"
 #include "resource.h"
 
 #if defined(__cplusplus)

@@ -4,7 +4,6 @@
 
 #include "platform.h"
 #include "errors.h"
-#include "old_tags.h"
 
 #if defined(__cplusplus)
 extern "C" {

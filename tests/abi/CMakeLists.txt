@@ -121,16 +121,12 @@ foreach(language c cpp)
   add_test(NAME ${name} COMMAND ${name})
 endforeach()
 
-# ---- tags, with and without the spellings of 0.6.0 ------------------------------------------------------------------
+# ---- tags ------------------------------------------------------------------------------------------------------------
 resapi_checks(tag_checks tag_checks.awk ${data}/abi-tags.tsv)
-set_source_files_properties(own_names_test.c PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-foreach(name tag_test sdk_tag_test)
-  add_library(${name} OBJECT own_names_test.c tag_test.c tag_test.cpp)
-  target_include_directories(${name} PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
-  target_link_libraries(${name} PRIVATE clus_public)
-  target_compile_options(${name} PRIVATE ${strict})
-endforeach()
-target_compile_definitions(sdk_tag_test PRIVATE CLUSAPI_NO_OLD_TAGS)
+add_library(tag_test OBJECT tag_test.c tag_test.cpp)
+target_include_directories(tag_test PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
+target_link_libraries(tag_test PRIVATE clus_public)
+target_compile_options(tag_test PRIVATE ${strict})
 
 add_executable(not_implemented_test not_implemented_test.c)
 target_link_libraries(not_implemented_test PRIVATE clusapi)

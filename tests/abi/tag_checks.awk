@@ -2,5 +2,5 @@
 BEGIN { FS = "\t" }
 NR > 1 {
   print "SDK_TAG(" $1 ", " $2 " " $3 ");"
-  if ($4 != "-") print "OLD_TAG(" $1 ", " $2 " " $4 ");"
+  print "NO_MACRO(" $1 ");"
 }

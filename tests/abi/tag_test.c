@@ -1,5 +1,5 @@
-/* Structures, unions and enumerations have the SDK's tags, which C++ puts into the names that the linker sees. The tags
- * of 0.6.0 name the same types. Compiled as C and, by tag_test.cpp, as C++; there is nothing to run. */
+/* Structures, unions and enumerations have the SDK's tags, which C++ puts into the names that the linker sees. No macro
+ * hides the name of such a type. Compiled as C and, by tag_test.cpp, as C++; there is nothing to run. */
 #include <assert.h>
 
 #include "resapi.h"
@@ -12,11 +12,7 @@
 #endif
 
 #define SDK_TAG(type, tagged) static_assert(IS_SAME(type, tagged), #type " is " #tagged)
-#if defined(CLUSAPI_NO_OLD_TAGS)
 #define EXPANDED(name) #name
-#define OLD_TAG(type, tagged) static_assert(sizeof #type == sizeof EXPANDED(type), #type " is not a macro")
-#else
-#define OLD_TAG SDK_TAG
-#endif
+#define NO_MACRO(type) static_assert(sizeof #type == sizeof EXPANDED(type), #type " is not a macro")
 
 #include "tag_checks.inc"
