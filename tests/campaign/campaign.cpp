@@ -3,8 +3,6 @@
 // Goes in rounds. In each, some processes change the state (see writer.hpp), and all of them end or are killed. Then a new
 // process compares the state with what the writers have recorded, and SQLite examines the database. The first fault ends
 // the campaign and leaves the folder as it is. Another seed makes other decisions; their moments depend on the machine.
-//
-// If CLUS_OLD_LIBRARY names a folder, one of the writers, and a second check, use the library in it.
 #include <fcntl.h>
 #include <poll.h>
 #include <spawn.h>
@@ -209,22 +207,17 @@ class Campaign {
     if (filler.joinable()) filler.join();
   }
 
-  enum class Version { Today, Old };
-
-  pid_t start_own(Version version, const std::vector<std::string>& arguments) const {
+  pid_t start_own(const std::vector<std::string>& arguments) const {
     std::vector<std::string> words = {fs::read_symlink("/proc/self/exe"), place_.folder,
                                       place_.small ? "small" : "disk"};
-    if (version == Version::Old) words.insert(words.begin(), {"env", std::string("LD_LIBRARY_PATH=") + old_library_});
     words.insert(words.end(), arguments.begin(), arguments.end());
     return start(words);
   }
 
   // One process after the other. Most are killed.
   void keep_writing(const std::string& name, Clock::time_point end, Random random) {
-    const bool old = old_library_ != nullptr && name == "w0";
     while (Clock::now() < end && !is_over()) {
-      const pid_t process = start_own(old ? Version::Old : Version::Today,
-                                      {old ? "write-simply" : "write", std::to_string(random()), name});
+      const pid_t process = start_own({"write", std::to_string(random()), name});
       ++processes_;
       if (random() % 4 != 0 && !ends_within(process, std::chrono::milliseconds(random() % 700))) {
         ::kill(process, SIGKILL);
@@ -236,8 +229,7 @@ class Campaign {
 
   void look_at_what_is_left() {
     if (!fault_.empty()) return;
-    note(wait_for(start_own(Version::Today, {"check"})));
-    if (old_library_ != nullptr) note(wait_for(start_own(Version::Old, {"check"})));
+    note(wait_for(start_own({"check"})));
     if (const std::string answer = integrity_of(place_.state() + "/cluster.db"); answer != "ok")
       note("the database is damaged: " + answer);
     if (longest_log_ > kLongestLog) note("the log of the database is too long");
@@ -265,7 +257,6 @@ class Campaign {
   }
 
   const Place place_;
-  const char* const old_library_ = std::getenv("CLUS_OLD_LIBRARY");
   Random random_;
   std::mutex mutex_;
   std::string fault_;  // the first one, under mutex_
@@ -276,10 +267,6 @@ class Campaign {
 };
 
 int run(const Place& place, int seconds, std::uint64_t seed) {
-  if (const char* const old = std::getenv("CLUS_OLD_LIBRARY"); old != nullptr && !fs::exists(old)) {
-    std::printf("there is no %s\n", old);
-    return 77;
-  }
   ::prctl(PR_SET_CHILD_SUBREAPER, 1);
   std::printf("seed %llu, in %s\n", static_cast<unsigned long long>(seed), place.folder.c_str());
   std::fflush(stdout);
@@ -295,9 +282,7 @@ int main(int count, char** words) {
   const Place place{std::filesystem::absolute(words[1]), words[2] == std::string("small")};
   const std::string what = words[3];
   ::setenv("CLUSAPI_STATE_DIR", place.state().c_str(), 1);
-  if (what.starts_with("write") && count == 6)
-    return write_at_random(place, words[5], std::strtoull(words[4], nullptr, 10),
-                           what == "write" ? Habits::All : Habits::Simple);
+  if (what == "write" && count == 6) return write_at_random(place, words[5], std::strtoull(words[4], nullptr, 10));
   if (what == "check") return check(place);
   return run(place, std::atoi(words[3]),
              count > 4 ? std::strtoull(words[4], nullptr, 10) : clus::lifecycle::seed_of_run());

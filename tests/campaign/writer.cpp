@@ -89,13 +89,8 @@ void read_files(const std::string& folder) {
 // One thread, with items of its own.
 class Owner {
  public:
-  Owner(const Place& place, const Record& record, std::string name, std::uint64_t seed, Habits habits)
-      : place_(place),
-        record_(record),
-        name_(std::move(name)),
-        items_(items_of(name_)),
-        random_(seed),
-        habits_(habits) {}
+  Owner(const Place& place, const Record& record, std::string name, std::uint64_t seed)
+      : place_(place), record_(record), name_(std::move(name)), items_(items_of(name_)), random_(seed) {}
 
   void work(unsigned steps) {
     reopen();
@@ -103,7 +98,7 @@ class Owner {
     for (; steps > 0; --steps) {
       const unsigned what = below(300);
       if (what < 6) reopen();
-      if (what == 6 && habits_ == Habits::All) read_files(place_.state());
+      if (what == 6) read_files(place_.state());
       if (what >= 7 && what < 10 && may_fork()) fork_child();
       const std::string& item = items_[below(static_cast<unsigned>(items_.size()))];
       if (what < 260)
@@ -116,7 +111,7 @@ class Owner {
 
  private:
   unsigned below(unsigned bound) { return static_cast<unsigned>(random_() % bound); }
-  bool may_fork() const { return name_.back() == 'a' && habits_ == Habits::All; }
+  bool may_fork() const { return name_.back() == 'a'; }
 
   void reopen() {
     session_.reset();
@@ -169,7 +164,7 @@ class Owner {
     if (child_ != 0) return;
     const itimerval timer{{0, 0}, {0, static_cast<suseconds_t>(life_us)}};
     ::setitimer(ITIMER_REAL, &timer, nullptr);
-    Owner child(place_, record_, name_.substr(0, name_.size() - 1) + "c", seed, habits_);
+    Owner child(place_, record_, name_.substr(0, name_.size() - 1) + "c", seed);
     ::_exit(report("forked child of " + name_, [&] { child.work(30); }));
   }
 
@@ -188,7 +183,6 @@ class Owner {
   const std::string name_;
   const std::vector<std::string> items_;
   Random random_;
-  const Habits habits_;
   std::optional<Session> session_;
   std::map<std::string, Known> known_;
   pid_t child_ = 0;
@@ -202,7 +196,7 @@ void expect_no_other_groups(const Session& session, const std::set<std::string>&
 
 }  // namespace
 
-int write_at_random(const Place& place, const std::string& name, std::uint64_t seed, Habits habits) {
+int write_at_random(const Place& place, const std::string& name, std::uint64_t seed) {
   return report(name, [&] {
     Random random(seed);
     const Record record(place.records() + "/" + name);
@@ -211,11 +205,10 @@ int write_at_random(const Place& place, const std::string& name, std::uint64_t s
     std::thread second;
     int result = 0;
     if (!test::kSlow && random() % 2 == 0) {
-      second = std::thread([&, seed = random()] {
-        result = report(name, [&] { Owner(place, record, name + "b", seed, habits).work(steps); });
-      });
+      second = std::thread(
+          [&, seed = random()] { result = report(name, [&] { Owner(place, record, name + "b", seed).work(steps); }); });
     }
-    const int first = report(name, [&] { Owner(place, record, name + "a", random(), habits).work(steps); });
+    const int first = report(name, [&] { Owner(place, record, name + "a", random()).work(steps); });
     if (second.joinable()) second.join();
     if (first != 0 || result != 0) throw Wrong{"it ends"};
   });

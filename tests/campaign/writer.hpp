@@ -7,12 +7,9 @@
 
 namespace clus::campaign {
 
-// Simple ones neither fork nor read the files of the state folder, as an old version of the library loses its locks by that.
-enum class Habits { All, Simple };
-
 // Changes items, forks, reads the files of the state folder, closes and opens the cluster, all at random. It also looks
 // whether its items are as its record says, which somebody who was killed may have left to it.
-int write_at_random(const Place& place, const std::string& name, std::uint64_t seed, Habits habits);
+int write_at_random(const Place& place, const std::string& name, std::uint64_t seed);
 
 // Compares the state with all records. Nobody else uses it.
 int check(const Place& place);
