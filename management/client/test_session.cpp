@@ -6,11 +6,7 @@ bool has_test_interface() { return CLUS_FIND_FUNCTION(ClusapiTestOpen) != nullpt
 
 TestSession::TestSession(PCLUSAPI_TEST_NOTICE notice) : handle_(nullptr, CLUS_NEWER_FUNCTION(ClusapiTestClose)) {
   HCLUSTEST opened = nullptr;
-  DWORD result = ERROR_NOT_SUPPORTED;
-  // Try lower interface versions too, so that an older library rejects only the operations that it lacks.
-  for (DWORD version = CLUSAPI_TEST_VERSION; version > 0 && result == ERROR_NOT_SUPPORTED; --version)
-    result = CLUS_NEWER_FUNCTION(ClusapiTestOpen)(version, notice, nullptr, &opened);
-  check(result);
+  check(CLUS_NEWER_FUNCTION(ClusapiTestOpen)(CLUSAPI_TEST_VERSION, notice, nullptr, &opened));
   handle_.reset(opened);
 }
 

@@ -99,6 +99,7 @@ Describe 'among two clusters' {
         { Get-Cluster -ErrorAction Stop } | Should -Throw -ErrorId 'ClusterEndpointNotRegistered,*'
         (Get-Cluster -Domain example.com | Get-ClusterNode).Count | Should -Be 6
         Get-Cluster -Name 'OT*' -Domain example.com | Should -Be 'OTHER'
+        Get-Cluster -Name NODE1 -Domain example.com | Should -BeNullOrEmpty
     }
 }
 

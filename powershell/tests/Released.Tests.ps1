@@ -36,17 +36,6 @@ Describe 'the names of 0.3.0' {
         ("$namespace.$Old" -as [type]).Name | Should -Be $New
     }
 
-    It 'include the value <Old>, which is printed as <New>' -ForEach @(
-        @{ Type = 'GroupType'; Old = 'VMReplicaCoordinator'; New = 'VirtualMachineReplicationCoordinator' }
-        @{ Type = 'ClusterResourceStatusInformation'; Old = 'InsufficientGenericResources'; New = 'InsufficientResources' }
-        @{ Type = 'ClusterCharacteristics'; Old = 'CoexistInSharedVolumeGroup'; New = 'SharedVolumeCompatible' }
-        @{ Type = 'ClusterCharacteristics'; Old = 'PlacementData, VetoDrain'; New = 'PlacementAware, CheckDrainVeto' }
-    ) {
-        $value = $New -as "$namespace.$Type"
-        $value -eq $Old | Should -BeTrue
-        "$value" | Should -Be $New
-    }
-
     It 'include no type in strict mode' -Skip:$IsWindows -Tag 'needs Linux: it starts PowerShell by its Linux name' {
         Invoke-UnderRun '--strict' {
             Import-Module FailoverClusters

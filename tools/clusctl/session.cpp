@@ -30,7 +30,6 @@ std::string text_of_arguments(const Json& arguments) {
 void bypass_faults(const char* calls) {
   if (!has_test_interface()) return;
   const std::string arguments = Json::object({{"calls", calls}}).dump();
-  // Ask the library to bypass injected faults. Ignore the result, because an older library lacks this operation.
   CLUS_FIND_FUNCTION(ClusapiTestRequest)(nullptr, nullptr, "fault bypass", arguments.c_str(), nullptr);
 }
 
@@ -51,12 +50,7 @@ Json Session::request(const char* operation, const std::string& cluster, const J
 
 FromAnywhere::FromAnywhere() {
   if (!has_test_interface()) return;
-  session_.emplace();
-  try {
-    session_->request("connect as");
-  } catch (const Refusal&) {
-    session_.reset();  // an older library lacks this operation, and does not need it
-  }
+  session_.emplace().request("connect as");
 }
 
 }  // namespace clusctl

@@ -22,7 +22,12 @@ public sealed class GetClusterCommand : ClusterCommand
     {
         if (ClusterSet != null) throw Errors.NotSupported("Get-Cluster -ClusterSet");
         var pattern = Kinds.Pattern(Name ?? string.Empty);
-        if (Domain != null && ListDomain(pattern)) return;
+        if (Domain != null)
+        {
+            ListDomain(pattern);
+            return;
+        }
+
         if (pattern is null && (Name != null || !IsGiven(nameof(Domain))))
         {
             WriteObject(Connect(Name).Cluster);
@@ -34,13 +39,11 @@ public sealed class GetClusterCommand : ClusterCommand
         foreach (var name in names.Where(name => pattern?.IsMatch(name) != false)) WriteObject(new Cluster(name));
     }
 
-    // Writes the clusters of -Domain by their computer account names, which are cut to 15 characters. Returns false without writing if
-    // -Name is a node and no cluster has a domain, because older scripts then expect that node's cluster.
-    private bool ListDomain(WildcardPattern? pattern)
+    // Writes the clusters of -Domain by their computer account names, which are cut to 15 characters.
+    private void ListDomain(WildcardPattern? pattern)
     {
         const int longest = 15;
         var all = TestInterface.Request(null, "cluster list").Elements().Select(item => (Name: item.Member("name")!, Domain: item.Member("domain"))).ToList();
-        if (all.TrueForAll(each => each.Domain is null) && pattern is null && !Computer.IsMeantBy(Name) && Computer.IsNode(Name!)) return false;
         var listsDestroyed = StrictMode.Selects("destroyed-clusters");
         all.AddRange(TestInterface.Send(string.Empty, "computer account", ("all", true)).Element("accounts")!.Elements()
             .Where(left => left.Member("state") == "Enabled" ? left.Member("cluster") is null : listsDestroyed && left.Member("retired") == "true")
@@ -52,8 +55,6 @@ public sealed class GetClusterCommand : ClusterCommand
             var account = domain is null || name.Length <= longest ? name : name.Substring(0, longest);
             if (pattern?.IsMatch(account) ?? (asked is null || Same(account, asked))) WriteObject(new Cluster(account));
         }
-
-        return true;
 
         static bool Same(string one, string? other) => string.Equals(one, other, StringComparison.OrdinalIgnoreCase);
     }

@@ -46,19 +46,8 @@ public sealed class GetClusterSharedVolumeStateCommand : ClusterObjectCommand
         }
     }
 
-    private static System.Xml.Linq.XElement[] LostPaths(Connection connection)
-    {
-        // ERROR_INVALID_FUNCTION, which library version 0.4.0 returns because it lacks the request "volume paths".
-        const uint UnknownOperation = 1;
-        try
-        {
-            return [.. TestInterface.Send(connection.Cluster.Address, "volume paths").Elements().SelectMany(each => each.Element("lostOn")!.Elements())];
-        }
-        catch (ClusterCmdletException failure) when (failure.Code == UnknownOperation)
-        {
-            return [];
-        }
-    }
+    private static System.Xml.Linq.XElement[] LostPaths(Connection connection) =>
+        [.. TestInterface.Send(connection.Cluster.Address, "volume paths").Elements().SelectMany(each => each.Element("lostOn")!.Elements())];
 }
 
 [Cmdlet(VerbsCommon.Add, "ClusterSharedVolume")]

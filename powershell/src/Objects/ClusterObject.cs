@@ -45,7 +45,7 @@ public abstract class ClusterObject
     public override int GetHashCode() => StringComparer.OrdinalIgnoreCase.GetHashCode(Label);
 
     /// <summary>
-    /// Refreshes the object from the cluster. Older scripts call this after assigning a property, although assignments are stored at once.
+    /// Refreshes the object from the cluster. An assignment needs no such call, because it is stored at once.
     /// </summary>
     public virtual void Update() => properties = null;
 

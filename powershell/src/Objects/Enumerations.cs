@@ -54,7 +54,6 @@ public enum GroupType
     ClusterAwareUpdating = 117,
     ScaleoutCluster = 118,
     StorageReplica = 119,
-    VMReplicaCoordinator = VirtualMachineReplicationCoordinator, // alias kept for scripts of version 0.3.0
     VirtualMachineReplicationCoordinator = 120,
     CrossClusterOrchestrator = 121,
     InfrastructureFileServer = 122,
@@ -106,7 +105,6 @@ public enum ClusterResourceStatusInformation : ulong
     EmbeddedFailure = 2,
     InsufficientCpu = 4,
     InsufficientMemory = 8,
-    InsufficientGenericResources = InsufficientResources, // alias kept for scripts of version 0.3.0
     InsufficientResources = 16,
     NetworkFailure = 32,
     Unmonitored = 64,
@@ -127,9 +125,7 @@ public enum ClusterResourceAndResourceTypeCharacteristics
     BroadcastDelete = 0x20,
     SingleClusterInstance = 0x40,
     SingleGroupInstance = 0x80,
-    CoexistInSharedVolumeGroup = SharedVolumeCompatible, // alias kept for scripts of version 0.3.0
     SharedVolumeCompatible = 0x100,
-    PlacementData = PlacementAware, // alias kept for scripts of version 0.3.0
     PlacementAware = 0x200,
     MonitorDetach = 0x400,
     MonitorReattach = 0x800,
@@ -139,7 +135,6 @@ public enum ClusterResourceAndResourceTypeCharacteristics
     NotifyNewOwner = 0x8000,
     SupportsUnmonitoredState = 0x10000,
     Infrastructure = 0x20000,
-    VetoDrain = CheckDrainVeto, // alias kept for scripts of version 0.3.0
     CheckDrainVeto = 0x40000,
     DrainLocalOffline = 0x80000,
 }

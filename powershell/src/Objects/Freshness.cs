@@ -28,7 +28,7 @@ internal readonly struct Freshness
 
     private static string ChosenStore => Environment.GetEnvironmentVariable("CLUSAPI_STATE_DIR") ?? $"{Environment.GetEnvironmentVariable("CLUSAPI_CONFIG")}";
 
-    // Whether the user has turned off the automatic refreshing of cluster objects, for scripts that rely on the snapshots of version 0.3.0.
+    // Whether the user has turned off the automatic refreshing of cluster objects, for scripts that rely on snapshots.
     private static bool KeepsSnapshots => Environment.GetEnvironmentVariable("CLUSAPI_SNAPSHOT_OBJECTS") == "1";
 
     /// <summary>

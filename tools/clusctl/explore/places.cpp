@@ -143,32 +143,29 @@ std::string id_of(const Finding& finding, const std::string& called, const Sourc
 
 }  // namespace
 
-SourcePlace Places::source_of(const Json& place, bool reads_mingw) {
+SourcePlace Places::source_of(const Json& place) {
   if (place.is_null()) return {};
   if (!place.contains("module")) return {place.value("caller", ""), place.value("file", ""), place.value("line", 0UL)};
   const std::string file = place.at("module");
   const std::uint64_t offset = place.at("offset");
-  const auto [own, is_first] = known_of_mingw_.try_emplace(place.dump());
-  if (is_first) own->second = symbolize_mingw(file, offset);
-  const bool is_of_mingw = own->second.line != 0;
-  if (is_of_mingw && reads_mingw) return own->second;
   const auto [known, is_new] = known_.try_emplace(place.dump());
   if (!is_new) return known->second;
+  if (SourcePlace of_mingw = symbolize_mingw(file, offset); of_mingw.line != 0)
+    return known->second = std::move(of_mingw);
   const auto found = symbolize(file, offset);
-  if (!found && !is_of_mingw && !std::exchange(has_warned_, true)) warn(kNoSymbolizer);
+  if (!found && !std::exchange(has_warned_, true)) warn(kNoSymbolizer);
   return known->second =
              found && !found->caller.empty() ? *found : SourcePlace{name_of_file(file) + '+' + offset_text(offset)};
 }
 
 void Places::locate(Finding& finding) {
-  SourcePlace source = source_of(finding.site.place, true);
+  SourcePlace source = source_of(finding.site.place);
   // For a WMI request without a source file, omit the location: it would point into the script host, not the script.
   if (finding.site.place.contains("operation") && source.file.empty()) source = {};
   const std::string line = line_of(source);
   finding.place = source.caller + (source.caller.empty() || line.empty() ? "" : ", ") + source.file + line;
   finding.short_place = line.empty() ? source.caller : name_of_file(source.file) + line;
   finding.id = id_of(finding, called_name(finding.site), source);
-  finding.earlier_id = id_of(finding, finding.site.function, source_of(finding.site.place, false));
 }
 
 }  // namespace clusctl::explore

@@ -12,9 +12,9 @@ class Places {
   void locate(Finding& finding);
 
  private:
-  SourcePlace source_of(const Json& place, bool reads_mingw);
+  SourcePlace source_of(const Json& place);
 
-  std::map<std::string, SourcePlace> known_, known_of_mingw_;
+  std::map<std::string, SourcePlace> known_;
   bool has_warned_ = false;
 };
 

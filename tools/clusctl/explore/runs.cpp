@@ -87,7 +87,7 @@ const Trial& Runs::add_undisturbed(bool shows_warnings) {
 bool Runs::is_turned_off(const Finding& finding) {
   bool is_off = clus::contains(call_.list("--ignore"), finding.kind);
   for (const std::string& id : call_.texts("--suppress")) {
-    if (!(finding.id + ':').starts_with(id + ':') && !(finding.earlier_id + ':').starts_with(id + ':')) continue;
+    if (!(finding.id + ':').starts_with(id + ':')) continue;
     used_suppressions_.insert(id);
     is_off = true;
   }

@@ -36,7 +36,6 @@ struct Finding {
 
   std::string id{};  // identifies the finding across runs; set by Places::locate()
   std::string place{}, short_place{};
-  std::string earlier_id{};  // the ID in the format of release 0.3.0, which --suppress still accepts
 };
 
 std::vector<std::string> finding_kinds();

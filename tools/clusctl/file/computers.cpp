@@ -22,12 +22,8 @@ using clus::model::name_key;
 std::map<std::string, Json> described_computers() {
   std::map<std::string, Json> all;
   if (!has_test_interface()) return all;
-  try {
-    for (const Json& each : Session().request("computer list", {}, {{"described", true}}))
-      all.emplace(name_key(each.at("name").get<std::string>()), each);
-  } catch (const Refusal& refused) {
-    if (refused.code != ERROR_INVALID_FUNCTION) throw;  // library version 0.2.0 lacks this operation
-  }
+  for (const Json& each : Session().request("computer list", {}, {{"described", true}}))
+    all.emplace(name_key(each.at("name").get<std::string>()), each);
   return all;
 }
 
@@ -142,8 +138,7 @@ std::map<std::string, Object> descriptions_for(const Object& file) {
   return all;
 }
 
-// Keeps a computer's stored processors, memoryMb and features if the file omits them, because files written for version
-// 0.3.0 lack these keys.
+// Keeps a computer's stored processors, memoryMb and features if the file omits them.
 void keep_later_keys(Object& file) {
   if (file.computers.empty()) return;
   const auto described = described_computers();
@@ -296,13 +291,12 @@ void describe_computers(const Object& file) {
     request_at(session, file.place_of(each.key), "computer account", each.arguments);
 }
 
-bool is_prestaged(const std::string& name) try {
+bool is_prestaged(const std::string& name) {
+  if (!has_test_interface()) return false;
   const Json directory = Session().request("computer account", {}, {{"all", true}});
   for (const Json& each : directory.at("accounts"))
     if (each.at("name").get<std::string>() == clus::model::netbios_name(name)) return each.at("state") == "Disabled";
   return false;
-} catch (const Refusal&) {
-  return false;  // older library versions have no prestaged accounts
 }
 
 void prestage_own_account(const Object& file) {

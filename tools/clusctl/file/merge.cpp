@@ -144,7 +144,7 @@ class Merge {
   void keep_settings(Object& object, const Object& present) const {
     keep_values(object.common, present.common, false);
     keep_values(object.own, present.own, false);
-    // Keep a node's FaultDomain, because files written for version 0.3.0 lack it.
+    // Keep a node's FaultDomain if the file omits it.
     if (const Setting* site = setting_in(present.common, "FaultDomain"))
       object.common.emplace(clus::fold_case(site->name), *site);
     for (const auto& [folded, usual] : release_defaults(object))
