@@ -53,24 +53,6 @@ void omit_resources(model::Plan& plan, std::map<std::size_t, Error>& omitted) {
   plan.declines_name = true;
 }
 
-// Makes configured faults that name a cluster IP address resource as older versions did apply under its current name.
-faults::Simulation with_present_names(faults::Simulation simulation, const model::Plan& plan) {
-  const std::vector<faults::Fault> scenario = simulation.scenario;
-  const auto is_named = [&](const std::string& name) {
-    return std::any_of(scenario.begin(), scenario.end(),
-                       [&](const auto& fault) { return same_folded(fault.name, name); });
-  };
-  for (std::size_t i = 0; i < plan.addresses.size() && !scenario.empty(); ++i) {
-    const std::string name = model::address_resource_name(plan, i);
-    const auto formers = model::former_address_resource_names(plan, i);
-    const auto former = std::find_if(formers.begin(), formers.end(), is_named);
-    if (is_named(name) || former == formers.end()) continue;
-    for (const faults::Fault& fault : scenario)
-      if (same_folded(fault.name, *former)) simulation.scenario.emplace_back(fault).name = name;
-  }
-  return simulation;
-}
-
 }  // namespace
 
 Result<std::vector<Error>> complete_with_core_resources(const Environment& environment, PhaseFaults& injected,
@@ -83,7 +65,7 @@ Result<std::vector<Error>> complete_with_core_resources(const Environment& envir
   if (!core) return core.error();
   omit_resources(plan, core->omitted);
 
-  const faults::Simulation simulation = with_present_names(simulation_of(environment.config), plan);
+  const faults::Simulation simulation = simulation_of(environment.config);
   context.simulation = &simulation;
   auto statuses = model::complete(context, plan, members, core->of_starts, &consumed);
   if (!statuses) return statuses;

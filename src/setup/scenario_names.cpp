@@ -33,7 +33,7 @@ class SeenNames {
     const auto cluster = model::decode(row.value);
     has_cluster_ = has_cluster_ || (cluster && model::stage_of(*cluster) == model::Stage::Complete);
     const std::string id = row.key.substr(model::keys::kClusters.size());
-    return clusters_.try_emplace(model::keys::reg_objects(id, model::ObjectKind::Resource)).first->first;
+    return *clusters_.insert(model::keys::reg_objects(id, model::ObjectKind::Resource)).first;
   }
 
   // Records the name in the row of a node, or of a resource whose cluster see_cluster() has recorded. Ignores other
@@ -44,14 +44,14 @@ class SeenNames {
       return;
     }
     const auto next = clusters_.upper_bound(row.key);
-    if (next == clusters_.begin() || !row.key.starts_with(std::prev(next)->first)) return;
-    if (const auto resource = model::decode(row.value)) see_resource(*resource, std::prev(next)->second);
+    if (next == clusters_.begin() || !row.key.starts_with(*std::prev(next))) return;
+    if (const auto resource = model::decode(row.value))
+      resources_.emplace(fold_case(resource->text("Name")), resource->text("Name"));
   }
 
   bool has(const config::Mention& mention) const {
     if (mention.is_of_node) return nodes_.contains(model::name_key(mention.name));
-    const std::string key = fold_case(mention.name);
-    return resources_.contains(key) || former_names_.contains(key);
+    return resources_.contains(fold_case(mention.name));
   }
 
   bool can_judge(const config::Mention& mention) const { return mention.is_of_node ? !nodes_.empty() : has_cluster_; }
@@ -63,25 +63,8 @@ class SeenNames {
   }
 
  private:
-  // A cluster's core IP address resources, collected to derive the names that older versions gave them.
-  struct CoreAddresses {
-    std::set<std::string> ids;
-    model::Plan plan;
-  };
-
-  void see_resource(const model::Record& resource, CoreAddresses& core) {
-    const std::string name = resource.text("Name");
-    resources_.emplace(fold_case(name), name);
-    if (!name.starts_with(model::kAddressResource) || !core.ids.insert(resource.name).second) return;
-    core.plan.addresses.emplace_back().v6 = model::same_name(resource.text("Type"), "IPv6 Address");
-    for (const std::string& former : model::names_in_scenario(resource)) former_names_.insert(fold_case(former));
-    for (const std::string& former : model::former_address_resource_names(core.plan, core.plan.addresses.size() - 1))
-      former_names_.insert(fold_case(former));
-  }
-
-  std::map<std::string, CoreAddresses> clusters_;  // core IP addresses of each cluster, by its resources' key prefix
+  std::set<std::string> clusters_;                        // the key prefix of each cluster's resources
   std::map<std::string, std::string> nodes_, resources_;  // case-folded name -> original spelling
-  std::set<std::string> former_names_;
   bool has_cluster_ = false;
 };
 

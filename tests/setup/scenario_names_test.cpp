@@ -41,14 +41,12 @@ TEST_F(NamesOfScenario, are_not_judged_without_anything_to_compare) {
   EXPECT_EQ(unmatched(), Lines{"f:1: key: \"Gamma\" has matched no node so far."});
 }
 
-TEST_F(NamesOfScenario, may_be_former_names_of_core_addresses) {
-  create_with({{"10.0.0.9", 24}, {"10.0.1.9", 24}, {"fd00::9", 64}, {"fd01::9", 64}});
-  for (const char* former :
-       {"Cluster IP Address 2", "Cluster IPv6 Address", "Cluster IPv6 Address 2", "Cluster IPv6 Address fd01::9"})
-    name_resource(former);
+TEST_F(NamesOfScenario, match_a_core_address_only_by_the_name_of_its_resource) {
+  create_with({{"10.0.0.9", 24}, {"10.0.1.9", 24}, {"fd00::9", 64}});
+  for (const char* name : {"Cluster IP Address 10.0.1.9", "Cluster IP Address fd00::9"}) name_resource(name);
   EXPECT_EQ(unmatched(), Lines{});
-  name_resource("Cluster IP Address 3");
-  EXPECT_EQ(unmatched().size(), 1u);
+  for (const char* name : {"Cluster IP Address 2", "Cluster IPv6 Address"}) name_resource(name);
+  EXPECT_EQ(unmatched().size(), 2u);
 }
 
 TEST_F(NamesOfScenario, match_what_has_gone_meanwhile_but_not_what_had_gone_before) {

@@ -246,7 +246,7 @@ TEST_F(CreateFaults, of_an_address_are_a_warning) {
 }
 
 TEST_F(CreateFaults, of_several_resources_are_told_apart) {
-  scenario("{}", R"({"Cluster IP Address": {"status": 5057}, "Cluster IP Address 3": {"status": 5942}, "Cluster Name": {"status": 31}})");
+  scenario("{}", R"({"Cluster IP Address": {"status": 5057}, "Cluster IP Address 10.2.0.10": {"status": 5942}, "Cluster Name": {"status": 31}})");
   Request request("C1", {"N1"}, {{"10.0.0.10", 24}, {"10.1.0.10", 24}, {"10.2.0.10", 24}});
   Recorder recorder;
   ASSERT_NE(create(request, &recorder), nullptr) << GetLastError();
@@ -255,7 +255,7 @@ TEST_F(CreateFaults, of_several_resources_are_told_apart) {
   EXPECT_EQ(end("Cluster IP Address").status, 5057U);
   EXPECT_EQ(end("Cluster IP Address").severity, kWarning);
   EXPECT_EQ(end("Cluster IP Address 10.1.0.10").status, DWORD{ERROR_SUCCESS});
-  EXPECT_EQ(end("Cluster IP Address 10.2.0.10").status, 5942U) << "also by the name that 6cacc0e gave it";
+  EXPECT_EQ(end("Cluster IP Address 10.2.0.10").status, 5942U);
   EXPECT_EQ(recorder.end_of(ClusterSetupPhaseCreateNetworkName).status, 31U);
   EXPECT_EQ(recorder.end_of(ClusterSetupPhaseClusterGroupOnline).status, 5057U) << "of the first";
 }

@@ -175,9 +175,9 @@ constexpr Statement kAccessPoints[] = {
        EXPECT_EQ(name_of(open("SQLFAILOVERCLUS")), kLongName);
        EXPECT_EQ(open("SQLFAILOVERCLU"), nullptr);
      }},
-    {"page CreateCluster", "the call succeeds though an address fails; a scenario may use its former name",
+    {"page CreateCluster", "the call succeeds though an address fails",
      [](World& world) {
-       configure_with(world, R"("scenario": {"resources": {"Cluster IPv6 Address": {"status": 5057}}})");
+       configure_with(world, R"("scenario": {"resources": {"Cluster IP Address fd00::9": {"status": 5057}}})");
        const Cluster cluster = second({{"fd00::9", 64}, {"10.0.1.9", 24}});
        EXPECT_EQ(core_of(cluster), (Texts{"Cluster IP Address fd00::9: IPv6 Address!", "Cluster IP Address: IP Address",
                                           "Cluster Name: Network Name"}));

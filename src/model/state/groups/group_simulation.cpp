@@ -19,14 +19,6 @@ constexpr int kHalf_bits = 32;
 
 }  // namespace
 
-std::vector<std::string> names_in_scenario(const Record& resource) {
-  const std::string name = resource.text("Name");
-  if (!name.starts_with(kAddressResource) || !same_name(resource.text("Type"), "IPv6 Address")) return {name};
-  // Also accept the names that older versions gave to the IPv6 address resources of a new cluster.
-  const std::string former(kFormerIpv6Resource);
-  return {name, former + name.substr(kAddressResource.size()), former};
-}
-
 bool has_simulation(const Record& group_row) { return group_row.find(kPace) != nullptr; }
 
 std::optional<faults::Simulation> simulation_in(const Record& group_row) {
@@ -51,12 +43,9 @@ faults::Simulation simulation_for(Transaction& tx, const std::string& cluster_id
   for (const faults::Fault& fault : configured.scenario) by_name[fold_case(fault.name)].push_back(fault);
   for (const std::string& id : group->list("Contains")) {
     const Record resource = tx.read(keys::reg_resource(cluster_id, id)).value_or(Record{});
-    for (const std::string& name : names_in_scenario(resource)) {
-      const auto own = by_name.find(fold_case(name));
-      if (own == by_name.end()) continue;
-      for (const faults::Fault& fault : own->second) simulation.scenario.emplace_back(fault).id = id;
-      break;
-    }
+    const auto own = by_name.find(fold_case(resource.text("Name")));
+    if (own == by_name.end()) continue;
+    for (const faults::Fault& fault : own->second) simulation.scenario.emplace_back(fault).id = id;
   }
   for (const faults::Fault& fault : by_name[std::string(faults::kEvery)]) simulation.scenario.push_back(fault);
   return simulation;

@@ -11,13 +11,9 @@
 
 namespace clus::model {
 
-// Returns the names under which a fault scenario can refer to a resource, in order of preference.
-std::vector<std::string> names_in_scenario(const Record& resource);
-
 bool has_simulation(const Record& group_row);
 
-// Returns the simulation settings in a group's row. Returns nothing if it has none, as when only older library versions
-// have given the group commands.
+// Returns the simulation settings in a group's row. Returns nothing if the row has none.
 std::optional<faults::Simulation> simulation_in(const Record& group_row);
 
 // Returns the simulation settings `configured`, keeping only the injected faults that apply to the group's resources.

@@ -74,13 +74,6 @@ std::size_t main_address(const Plan& plan) {
   return v4 == plan.addresses.end() ? 0 : static_cast<std::size_t>(v4 - plan.addresses.begin());
 }
 
-// Of the same kind.
-std::size_t addresses_before(const Plan& plan, std::size_t address) {
-  std::size_t before = 0;
-  for (std::size_t i = 0; i < address; ++i) before += plan.addresses[i].v6 == plan.addresses[address].v6 ? 1 : 0;
-  return before;
-}
-
 // The store lists objects by their ids. So it lists those of a create in the same order every time.
 void give_ascending_ids(const std::vector<std::string*>& ids, const Clock& clock, Random& source) {
   DrawnRandom random(source);
@@ -95,13 +88,6 @@ void give_ascending_ids(const std::vector<std::string*>& ids, const Clock& clock
 std::string address_resource_name(const Plan& plan, std::size_t address) {
   const std::string name(kAddressResource);
   return address == main_address(plan) ? name : name + ' ' + plan.addresses[address].text;
-}
-
-std::vector<std::string> former_address_resource_names(const Plan& plan, std::size_t address) {
-  const std::string name(plan.addresses[address].v6 ? kFormerIpv6Resource : kAddressResource);
-  const std::size_t before = addresses_before(plan, address);
-  if (before == 0) return {name};
-  return {name + ' ' + plan.addresses[address].text, numbered(name, before)};
 }
 
 void complete_plan(Plan& plan, const Clock& clock, Random& source) {

@@ -43,7 +43,7 @@ struct PlannedAdapter {
 
 enum class NameResource { None, NetworkName, DistributedNetworkName };
 
-// In the row of a cluster whose creator has asked for no access point, or could not create it. Releases 1 to 4 neither write nor read it.
+// In the row of a cluster whose creator has asked for no access point, or could not create it.
 inline constexpr char kDeclinedName[] = "DeclinedName";
 
 // In the row of a cluster whose plan is_refused.
@@ -88,11 +88,7 @@ inline constexpr char kCoreGroup[] = "Cluster Group";
 inline constexpr char kStorageGroup[] = "Available Storage";
 inline constexpr char kNameResource[] = "Cluster Name";
 std::string address_resource_name(const Plan& plan, std::size_t address);   // "Cluster IP Address", "Cluster IP Address 10.0.2.9"
-
-// What released versions called it: "Cluster IP Address 2", "Cluster IPv6 Address". Configurations that were written for them
-// name faults so.
-std::vector<std::string> former_address_resource_names(const Plan& plan, std::size_t address);
-inline constexpr std::string_view kAddressResource = "Cluster IP Address", kFormerIpv6Resource = "Cluster IPv6 Address";
+inline constexpr std::string_view kAddressResource = "Cluster IP Address";
 
 // Fills in the ids and networks of a plan whose other members are set. A distributed name keeps only the networks of its addresses.
 void complete_plan(Plan& plan, const Clock& clock, Random& random);
