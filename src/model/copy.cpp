@@ -58,7 +58,6 @@ Result<std::string> mark_as_simulated(store::Kv& row) {
     return cause::keep(Error::InvalidState, "The cluster is being created or destroyed, so it cannot be copied.");
   for (const char* name : {value::kOfMachines, kRealValue, kSiteVotesValue, kDllTypes, kUnclaimedTypes, kSupervisor})
     cluster->remove(name);
-  open_to_released_libraries(*cluster);
   row.value = encode(*cluster);
   return cluster->text(value::kName);
 }

@@ -81,13 +81,12 @@ TEST_F(RealCreate, one_runner_makes_the_cluster_real_from_its_first_write) {
   EXPECT_EQ(failovers_of_core_group(), 0U);
 }
 
-TEST_F(RealCreate, the_cluster_has_its_hold_time_and_is_closed_to_released_libraries) {
+TEST_F(RealCreate, the_cluster_has_its_hold_time_and_is_stored_as_complete) {
   ASSERT_EQ(create_with({}), Error::None);
   const model::Record root = read(model::keys::reg(id_, "")).value();
   EXPECT_EQ(root.number("SameSubnetDelay"), 500U);
   EXPECT_EQ(root.number("SameSubnetThreshold"), 10U);
-  EXPECT_EQ(model::stage_of(cluster_row()), model::Stage::Complete);
-  EXPECT_EQ(cluster_row().number(model::value::kStage), static_cast<std::uint32_t>(model::Stage::Formed));
+  EXPECT_EQ(cluster_row().number(model::value::kStage), static_cast<std::uint32_t>(model::Stage::Complete));
 }
 
 TEST_F(RealCreate, the_last_phase_names_the_witness_and_warns_of_a_voter_that_is_down) {

@@ -38,7 +38,6 @@ void set_complete(Transaction& tx, const Plan& plan, const std::vector<Error>& s
   if (plan.declines_name) row->set_number(kDeclinedName, 1);
   if (plan.is_refused) row->set_number(kRefusedCreation, 1);
   note_partial_success(plan, statuses, *row);
-  if (is_real(*row)) (void)close_to_released_libraries(*row);
   tx.write(keys::cluster(cluster_id), *row);
 }
 

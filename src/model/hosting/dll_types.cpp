@@ -47,10 +47,7 @@ bool put_on_list(Record& cluster, const char* list, const std::string& type) {
 void unmark_type(Transaction& tx, const std::string& cluster_id, Record cluster, const std::string& type) {
   if (!take_off_list(cluster, kDllTypes, type)) return;
   take_off_list(cluster, kUnclaimedTypes, type);
-  if (cluster.find(kDllTypes) == nullptr) {
-    cluster.remove(kSupervisor);
-    if (!is_real(cluster)) open_to_released_libraries(cluster);
-  }
+  if (cluster.find(kDllTypes) == nullptr) cluster.remove(kSupervisor);
   tx.write(keys::cluster(cluster_id), cluster);
 }
 
@@ -158,7 +155,6 @@ Status hand_to_dlls(Context context, const std::string& cluster_id, const DllOff
       handed = cluster.list(kDllTypes);
     }
     if (cluster == *before) return {};
-    close_to_released_libraries(cluster);
     tx.write(keys::cluster(cluster_id), cluster);
     change_runner(tx, looking, cluster_id, handed, is_real(cluster) ? kMachineRunner : kDllRunner);
     return {};
@@ -234,7 +230,6 @@ void type_is_made(Transaction& tx, const std::string& cluster_id, const std::str
   if (!offer || !is_among(offer->list(kDllTypes), type)) return;
   if (cluster.find(kDllTypes) == nullptr) cluster.set_text(kSupervisor, offer->text(kSupervisor));
   put_on_list(cluster, kDllTypes, type);
-  close_to_released_libraries(cluster);
   tx.write(keys::cluster(cluster_id), cluster);
 }
 

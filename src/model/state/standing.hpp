@@ -11,17 +11,8 @@ namespace clus::model {
 // The lifecycle stage of a cluster, stored as the value `Stage`. Condemned means marked for deletion.
 enum class Stage : std::uint32_t { Reserved = 1, Formed = 2, Complete = 3, Condemned = 4 };
 
+// Returns the stage of a cluster, given its row. The stored value alone can be misleading.
 Stage stage_of(const Record& cluster);
-
-// Makes a cluster read-only for older library versions, which would wrongly simulate resources that really run. They
-// see the cluster as still being created, while stage_of() keeps returning Complete. Returns whether `cluster` changed.
-bool close_to_released_libraries(Record& cluster);
-// Lets older library versions change the cluster again. Call it once all resources of the cluster are simulated.
-void open_to_released_libraries(Record& cluster);
-
-// Hides a cluster from older library versions, or reveals it again. They see a hidden cluster as merely reserved, while
-// stage_of() keeps returning Complete. Returns whether `cluster` changed.
-bool hide_from_older_versions(Record& cluster, bool hides);
 
 // The kind of setup call in progress, stored as the value `Kind` of a row in attempts/.
 enum class AttemptKind : std::uint32_t { Create = 1, Add = 2, Destroy = 3 };

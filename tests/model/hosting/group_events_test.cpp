@@ -61,7 +61,6 @@ class GroupEvents : public ManyGroups {
   }
 
   bool has_backlog() { return !backlog_in(read(keys::run_quorum(cluster_)).value_or(Record{})).empty(); }
-  Stage released_stage() { return static_cast<Stage>(read(keys::cluster(cluster_))->number(value::kStage)); }
 
   failover::Place place_of(const std::string& id) {
     failover::Place place;
@@ -163,24 +162,15 @@ TEST_F(GroupEvents, a_drain_is_in_progress_while_it_waits_behind_another_event) 
   EXPECT_EQ(pause_node(context_, cluster_, 1, {.wanted = true}).error(), Error::DrainInProgress);
 }
 
-TEST_F(GroupEvents, released_libraries_see_no_cluster_until_every_group_has_its_loss) {
+TEST_F(GroupEvents, a_backlog_leaves_the_cluster_complete_and_a_loss_that_fits_needs_none) {
   add_groups(12);
   kill_in([&](Context by) { return take_nodes_down(by, cluster_, {1}); });
-  EXPECT_EQ(released_stage(), Stage::Reserved);
-  EXPECT_TRUE(read_view(context_, cluster_)->complete);
-  pass(0);
-  EXPECT_EQ(released_stage(), Stage::Complete);
-}
-
-TEST_F(GroupEvents, released_libraries_go_on_beside_a_drain_and_a_loss_that_fits) {
-  add_groups(12);
-  kill_in([&](Context by) { return drain(by); });
   ASSERT_TRUE(has_backlog());
-  EXPECT_EQ(released_stage(), Stage::Complete);
+  EXPECT_EQ(read(keys::cluster(cluster_))->number(value::kStage), static_cast<std::uint32_t>(Stage::Complete));
+  ASSERT_TRUE(bring_nodes_up(context_, cluster_, {1}));
   pass(1'000);
   kill_in([&](Context) { return take_nodes_down(program(), cluster_, {2}); });
   EXPECT_FALSE(has_backlog());
-  EXPECT_EQ(released_stage(), Stage::Complete);
 }
 
 TEST_F(GroupEvents, a_supervisor_has_no_node_for_a_group_whose_loss_is_in_the_backlog) {
@@ -190,8 +180,6 @@ TEST_F(GroupEvents, a_supervisor_has_no_node_for_a_group_whose_loss_is_in_the_ba
   const DllResources found = *read_dll_resources(context_, cluster_, Reach::AllClusters);
   ASSERT_EQ(found.dll_resources.size(), groups_.size());
   for (const auto& [id, dll_resource] : found.dll_resources) EXPECT_EQ(dll_resource->node, 0U);
-  pass(0);
-  EXPECT_EQ(released_stage(), Stage::Formed) << "as it was before";
 }
 
 TEST_F(GroupEvents, an_event_of_the_backlog_is_not_applied_to_a_group_again) {
@@ -245,8 +233,6 @@ TEST_F(RealGroupEvents, a_runner_has_no_assignment_in_a_group_whose_loss_is_in_t
   store_.before_commit = {};
   ASSERT_EQ(stored(app_).state, S::Online);
   EXPECT_TRUE(assignments(n1_).assignments.empty());
-  EXPECT_EQ(read(keys::cluster(cluster_))->number(value::kStage), static_cast<std::uint32_t>(Stage::Formed))
-      << "released runners on other machines go on";
   pass(0);
   EXPECT_EQ(assignment(n1_, app_).task, Task::Start);
   EXPECT_GT(assignment(n1_, app_).order, before.order);

@@ -5,20 +5,11 @@
 
 #include "model/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
-#include "model/state/nodes/quorum.hpp"
-#include "model/state/nodes/shifts.hpp"
-#include "model/state/standing.hpp"
 
 namespace clus::model {
 namespace {
 
 constexpr char kBacklog[] = "Backlog";
-
-bool ends_what_runs(const GroupEvent& event) {
-  using Kind = GroupEvent::Kind;
-  return event.kind == Kind::NodesLost || event.kind == Kind::RunnerLeft || event.kind == Kind::SupervisorLeft ||
-         event.kind == Kind::RunnerChanged;
-}
 
 }  // namespace
 
@@ -89,12 +80,6 @@ void Backlog::write() {
   else
     row.set(kBacklog, ValueType::Binary, encode(all));
   tx_.write(keys::run_quorum(cluster_id_), row);
-
-  auto cluster = tx_.read(keys::cluster(cluster_id_));
-  if (!cluster) return;
-  const bool has_to_run = is_real(*cluster) && has_quorum(tx_, cluster_id_);
-  const bool hides = !has_to_run && std::any_of(events_.begin(), events_.end(), ends_what_runs);
-  if (hide_from_older_versions(*cluster, hides)) tx_.write(keys::cluster(cluster_id_), *cluster);
 }
 
 bool is_full(const Transaction& tx) { return tx.has_written(1); }

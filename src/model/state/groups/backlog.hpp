@@ -4,10 +4,6 @@
 // The transaction that causes an event applies it to as many groups as fit, and stores the event in the backlog for the
 // rest. The event is thus committed with its cause, however large the cluster is. settle_groups() processes the backlog
 // in order, before any group timer. Until then, Backlog::place_of() computes a group's up-to-date placement.
-//
-// Older library versions do not know the backlog, so the cluster is hidden from them while a queued event stops running
-// resources. A real cluster with quorum stays visible, because machines on an older version would stop all its
-// services.
 #include <string>
 #include <vector>
 
