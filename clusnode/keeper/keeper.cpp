@@ -118,9 +118,8 @@ Status Keeper::keep(const std::string& cluster_id) {
   const config::Config config = inputs_.configuration();
   const faults::Simulation simulation = setup::simulation_of(config);
   context.simulation = &simulation;
-  const model::Rejoin rejoin = [&](const std::string& node) { return setup::rejoin(config.scenario, node); };
   const Status settled =
-      is_due || !view->is_real ? model::settle(context, cluster_id, config.timeouts.rejoin_ms, rejoin) : Status();
+      is_due || !view->is_real ? model::settle(context, cluster_id, config.timeouts.rejoin_ms) : Status();
   if (expected->empty() || concerns_the_site(settled.error())) return settled;
   const auto changes = model::follow_machines(context, *view, is_lost);
   const bool more_may_follow = changes ? !changes->empty() : concerns_the_site(changes.error());

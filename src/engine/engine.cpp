@@ -132,8 +132,7 @@ void Engine::recover() {
 }
 
 Status Engine::settle(const std::string& cluster_id) {
-  return model::settle(model(), cluster_id, config_.timeouts.rejoin_ms,
-                       [this](const std::string& node) { return setup::rejoin(config_.scenario, node); });
+  return model::settle(model(), cluster_id, config_.timeouts.rejoin_ms);
 }
 
 Status Engine::advance_clock(Millis by_ms) {

@@ -10,6 +10,7 @@
 #include "model/state/computers/directory.hpp"
 #include "setup/core_resources.hpp"
 #include "setup/late_nodes.hpp"
+#include "setup/scenario.hpp"
 
 namespace clus::setup {
 namespace {
@@ -154,7 +155,9 @@ std::vector<model::PlannedMember> CreateCall::planned(const membership::Commit& 
       due_ms = now_ms + faults_.time_to_join(plan_.nodes[node], machine_.step_of(node), now_ms, rejoin_ms);
     else if (state == NodeState::Down)
       due_ms = now_ms + rejoin_ms;
-    members.push_back({node, state, due_ms, rejoin_ms});
+    const bool fails_to_join =
+        state != NodeState::Up && rejoin(environment_.config.scenario, plan_.nodes[node]) != Error::None;
+    members.push_back({node, state, due_ms, rejoin_ms, 0, fails_to_join});
   }
   return members;
 }

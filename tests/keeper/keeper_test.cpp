@@ -125,12 +125,14 @@ TEST_F(KeeperTest, a_majority_that_goes_at_once_takes_the_quorum_until_it_is_for
   EXPECT_EQ(model::discard_cluster(context_, id_).error(), Error::InvalidState);
 }
 
-TEST_F(KeeperTest, a_node_that_a_scenario_holds_back_joins_when_that_ends) {
+TEST_F(KeeperTest, a_node_that_a_scenario_holds_back_joins_only_when_it_is_started) {
   ASSERT_TRUE(setup::take_back(site(), id_));
   config_.scenario.nodes["A"] = {{.hangs = true}};
   ASSERT_EQ(form(), Error::None);
   EXPECT_EQ(keep(kLong_ms), kWithoutA);
   config_.scenario.nodes.clear();
+  EXPECT_EQ(keep(kLong_ms), kWithoutA);
+  ASSERT_TRUE(model::bring_nodes_up(context_, id_, {1}));
   EXPECT_EQ(keep(kLong_ms), kAllUp);
 }
 

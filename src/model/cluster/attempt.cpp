@@ -234,6 +234,7 @@ Result<std::vector<Error>> complete(Context context, const Plan& plan, const std
       if (plan.of_machines) go_by_machine(tx, plan.nodes[member.node], plan.is_real, row->second);
       const bool tries_again = member.state != NodeState::Up && member.again_ms != 0;
       if (tries_again) put_rejoin_interval(row->second, member.again_ms);
+      if (tries_again && member.fails_to_join) row->second.set_number(power::kFailsToJoin, 1);
       if (has_changed || tries_again || plan.of_machines) tx.write(row->first, row->second);
       nodes.push_back({number, plan.nodes[member.node], state_of(row->second) == NodeState::Up});
       if (nodes.back().up && up++ == 0) owner = number;

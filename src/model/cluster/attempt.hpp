@@ -35,6 +35,7 @@ struct PlannedMember {
   std::int64_t due_ms = 0;
   std::int64_t again_ms = 0;     // between the tries that follow the one at `due_ms`
   std::int64_t joins_for_ms = 0; // not 0: it is Down until `due_ms`, and then Joining for so long
+  bool fails_to_join = false;    // every retry fails, until a program starts the node
 };
 Status form(Context context, const Plan& plan, const std::vector<PlannedMember>& members);
 

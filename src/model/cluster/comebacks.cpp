@@ -109,8 +109,11 @@ void Comebacks::try_node(MembershipRows& members, std::uint32_t number, const Re
     return;
   }
   const auto record = members.tx().read(keys::reg(cluster_id_, node_path(number)));
-  if (row.find(power::kStarting) || (record && rejoin_(record->text("NodeName")) == Error::None &&
-                                     !is_kept_from_joining(members.tx(), cluster_id_, record->text("NodeName")))) {
+  const auto may_join = [&](const std::string& name) {
+    return !row.find(power::kFailsToJoin) && (!rejoin_ || rejoin_(name) == Error::None) &&
+           !is_kept_from_joining(members.tx(), cluster_id_, name);
+  };
+  if (row.find(power::kStarting) || (record && may_join(record->text("NodeName")))) {
     if (!members.start(*node)) members.lose_machine(*node);
     return;
   }

@@ -9,13 +9,13 @@
 
 namespace clus::model {
 
-// What happens when a member that is down or late tries to join by itself: None, or why it cannot. Pure.
+// Lets a simulator fail a node's attempt to join, by returning an error. Without it, only the stored state decides.
 using Rejoin = std::function<Error(const std::string& node)>;
 
 // Applies every transition that is due, each as of its time and in their order. Members whose time has come are up, or try again
 // as their create has said, or else every `again_ms`. A witness that is missing for the quorum is tried.
 // Groups and resources go on.
-Status settle(Context context, const std::string& cluster_id, std::int64_t again_ms, const Rejoin& rejoin);
+Status settle(Context context, const std::string& cluster_id, std::int64_t again_ms, const Rejoin& rejoin = {});
 
 // The nodes are off until they are brought up, all in one moment: what ran there runs elsewhere, unless they take the quorum
 // with them. NodeNotFound; NodeAlreadyDown.

@@ -125,6 +125,7 @@ clusctl_tests(faults_test.sh QUICK
     faults_need_no_quorum_and_go_with_their_cluster
     words_of_faults_are_completed
     stored_fault_and_scenario_hold_beside_a_watcher
+    only_the_scenario_of_the_creator_keeps_a_node_down
     counted_fault_is_used_up
     fault_on_one_node_moves_the_group
     start_that_hangs_keeps_hanging_when_its_fault_is_cleared

@@ -201,6 +201,23 @@ stored_fault_and_scenario_hold_beside_a_watcher() {
   if grep -q ' App: Online$' "$out"; then fail 'App has come online'; fi
 }
 
+only_the_scenario_of_the_creator_keeps_a_node_down() {
+  local timeouts='"timeouts": {"grace_ms": 100, "rejoin_ms": 600000}' failure='{"phase": 104, "status": 1068}'
+  ctl fault add --cluster C1 --call create --phase 104 --node N5 --error 1068
+  expect_code 0
+  configure "{$timeouts, \"scenario\": {\"nodes\": {\"N4\": $failure}}}"
+  ctl cluster create C1 --node N1,N2,N3,N4,N5
+  expect_code 0
+  configure "{$timeouts, \"scenario\": {\"nodes\": {\"N5\": $failure}}}"
+  ctl fault clear --all
+  ctl clock advance 1h
+  ctl node list
+  expect_line '^  N4 +4 +Down '
+  expect_line '^  N5 +5 +Up '
+  ctl node up N4 --wait
+  expect_code 0
+}
+
 counted_fault_is_used_up() {
   begin
   prints 1 fault add --resource App --times 2

@@ -48,7 +48,7 @@ membership::NodeFacts facts_in(const Record& row, std::uint32_t number) {
                              .losses_ms = decimals_in<std::vector<Millis>>(row, kLosses),
                              .vote = vote_in(row),
                              .due_ms = time_in(row, value::kDue)};
-  // For a node that is up, ignore the values that describe a down node: older library versions do not clear them.
+  // The row of a node that is up may still have stale values that describe a down node.
   if (state_of(row) == NodeState::Up) return node;
   node.is_member = false;
   node.service = service_in(row);
@@ -71,6 +71,7 @@ void put_facts(Record& row, const membership::NodeFacts& node) {
   if (node.service != Service::Joining && node.service != Service::Retrying) {
     row.remove(power::kStarting);
     row.remove(power::kOffUntil);
+    row.remove(power::kFailsToJoin);
   }
   if (node.service != Service::Retrying) row.remove(power::kJoinsFor);
   set_vote(row, node.vote);

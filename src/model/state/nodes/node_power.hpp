@@ -1,6 +1,6 @@
 #pragma once
 // Values in a simulated node's row that track the shutdown and boot of its computer. cluster/shutdown.hpp has the
-// transitions. Older library versions ignore these values, and treat a rebooting node as one that is retrying to join.
+// transitions.
 #include "base/clock.hpp"
 #include "model/record.hpp"
 #include "model/state/nodes/node_facts.hpp"
@@ -18,6 +18,10 @@ inline constexpr char kStarting[] = "Starting";
 
 // Value in the row of a simulated node that joins a new cluster late: how long its Joining state lasts, in ms.
 inline constexpr char kJoinsFor[] = "JoinsFor";
+
+// Flag in the row of a node that is Joining or retrying: the scenario of the cluster's creator fails every retry. The
+// verdict is stored so that it does not depend on the configuration of the program that applies the retry.
+inline constexpr char kFailsToJoin[] = "FailsToJoin";
 
 // The time until which a rebooting computer is off, and the time of its boot. The rows of simulated computers have
 // these values, too.
