@@ -8,6 +8,7 @@
 #include "model/names.hpp"
 #include "model/properties/present_values.hpp"
 #include "model/state/nodes/node_rows.hpp"
+#include "model/state/nodes/releases.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/objects/status.hpp"
 #include "model/state/refusals.hpp"
@@ -28,7 +29,11 @@ bool means_all(const std::vector<std::string>& names) { return names.size() == 1
 
 // A name counts in either list. Only "*" tells writable and read-only properties apart.
 std::vector<const Property*> properties_called(ObjectKind kind, const std::vector<std::string>& names, bool read_only) {
-  if (means_all(names)) return properties_in_list(kind, read_only);
+  if (means_all(names)) {
+    auto all = properties_in_list(kind, read_only);
+    std::erase_if(all, [](const Property* each) { return !is_listed(*each, Record{}); });
+    return all;
+  }
   std::vector<const Property*> found;
   for (const std::string& name : names)
     if (const Property* property = find_property(common_properties(kind), name)) found.push_back(property);

@@ -76,7 +76,7 @@ void tell_common(Transition& transition, const Id& id, model::ObjectKind kind, c
     if (has_own_flag(id, change) || change.name.empty()) continue;
     bool is_known = false;
     for (const model::Property& property : model::common_properties(kind)) {
-      if (!model::same_name(model::value_name(property), change.name)) continue;
+      if (property.is_alias || !model::same_name(model::value_name(property), change.name)) continue;
       if (!contains(names, property.name)) names.emplace_back(property.name);
       is_known = true;
     }

@@ -98,7 +98,7 @@ int get_properties(const Call& call) {
       read_properties(Target(cluster.cluster(), call.command->kind, object_name(call)), which(call));
   const std::vector<std::string> names = behind_name(call);
   std::vector<Property> wanted;
-  for (const auto& name : names) wanted.push_back(find(all, name));
+  for (const auto& name : names) wanted.push_back(find(with_alias(all), name));
   if (call.has("--json")) {
     print_json(as_json(names.empty() ? all : wanted, call.has("--types")));
   } else if (names.empty() || call.has("--types")) {

@@ -178,9 +178,15 @@ std::string warning_of_near_miss(const std::string& resource_type, const std::st
   return {};
 }
 
+std::vector<Property> with_alias(std::vector<Property> properties) {
+  const auto found = std::ranges::find(properties, "DynamicQuorumEnabled", &Property::name);
+  if (found != properties.end()) properties.emplace_back(Property(*found)).name = "DynamicQuorum";
+  return properties;
+}
+
 bool set_properties(const Target& target, Which which, const std::vector<std::string>& words,
                     std::optional<WORD> stated) {
-  const std::vector<Property> present = read_properties(target, which);
+  const std::vector<Property> present = with_alias(read_properties(target, which));
   std::vector<codec::ListedProperty> all;
   std::set<std::string> names;
   std::vector<std::string> warnings;

@@ -29,6 +29,9 @@ struct Property {
 // Returns an object's common or private properties: first the writable ones, then the read-only ones.
 std::vector<Property> read_properties(const Target& target, Which which);
 
+// Returns the properties, and also DynamicQuorumEnabled under its alias DynamicQuorum, which no property list has.
+std::vector<Property> with_alias(std::vector<Property> properties);
+
 // Parses a property list of `cb` bytes from the cluster API, and marks each property with `read_only`.
 std::vector<Property> decode_properties(const void* list, std::size_t cb, bool read_only);
 

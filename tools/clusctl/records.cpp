@@ -285,7 +285,7 @@ Json read_quorum(HCLUSTER cluster) {
     path.assign(cch_path + 1, 0);
   } while (true);
   check(result);
-  const auto properties = read_only_properties(CLUSCTL_CLUSTER_GET_COMMON_PROPERTIES, [&](DWORD code, auto... out) {
+  const auto properties = read_only_properties(CLUSCTL_CLUSTER_GET_RO_COMMON_PROPERTIES, [&](DWORD code, auto... out) {
     return ClusterControl(cluster, nullptr, code, nullptr, 0, out...);
   });
   const bool nodes_alone = witness.front() == 0;

@@ -43,6 +43,6 @@ DWORD read_node_number(HNODE node, const char* property, DWORD* number) {
 
 DWORD read_cluster_number(HCLUSTER cluster, const char* property, DWORD* number) {
   return read_number(property, number, [&](auto... out) {
-    return ClusterControl(cluster, nullptr, CLUSCTL_CLUSTER_GET_COMMON_PROPERTIES, nullptr, 0, out...);
+    return ClusterControl(cluster, nullptr, CLUSCTL_CLUSTER_GET_RO_COMMON_PROPERTIES, nullptr, 0, out...);
   });
 }

@@ -10,7 +10,7 @@ extern "C" {
 
 /* ERROR_SUCCESS; ERROR_NOT_FOUND: there is no such number; or what the library says. */
 DWORD read_node_number(HNODE node, const char *property, DWORD *number);       /* a read-only property */
-DWORD read_cluster_number(HCLUSTER cluster, const char *property, DWORD *number);   /* one that can be set */
+DWORD read_cluster_number(HCLUSTER cluster, const char *property, DWORD *number);   /* a read-only property */
 
 #if defined(__cplusplus)
 }

@@ -91,7 +91,7 @@ public sealed class Cluster : ClusterObject
 
     public ulong DumpPolicy { get => LargeNumber(); set => Set(value); }
 
-    public uint DynamicQuorum { get => Number(); set => Set(value); }
+    public uint DynamicQuorum { get => Number("DynamicQuorumEnabled"); set => Set(value, "DynamicQuorumEnabled"); }
 
     public ClusterSharedVolumesSetting EnableSharedVolumes => ClusterSharedVolumesSetting.Enabled;
 

@@ -5,6 +5,7 @@
 #include "api/control/answers.hpp"
 #include "api/security/security_descriptor.hpp"
 #include "model/properties/property_list.hpp"
+#include "model/state/nodes/releases.hpp"
 #include "model/state/objects/private_properties.hpp"
 
 namespace clus::api {
@@ -97,7 +98,11 @@ Bytes fixed_private_list(const Request& request) {
 
 Bytes common_formats_of_resources(const Request& request) {
   const auto key = request.key();
-  return key ? Bytes(list_formats(model::common_properties(model::ObjectKind::Resource))) : key.error();
+  if (!key) return key.error();
+  std::vector<model::Property> listed;
+  for (const model::Property& each : model::common_properties(model::ObjectKind::Resource))
+    if (model::is_listed(each, {})) listed.push_back(each);
+  return list_formats(listed);
 }
 Bytes private_formats_of_resources(const Request& request) {
   const auto key = request.key();

@@ -41,13 +41,12 @@ std::span<const Property> known(Transaction& tx, const std::string& cluster_id, 
   return common ? common_properties(target.kind) : PrivateValues(tx, cluster_id, target.kind, key).properties();
 }
 
-bool is_in_list(const Property& property, bool read_only) {
-  return property.writable != read_only || (!read_only && property.setting == Property::Setting::Fixed);
-}
+bool is_in_list(const Property& property, bool read_only) { return property.writable != read_only; }
 
 std::vector<const Property*> in_list_of_release(Transaction& tx, const std::string& cluster_id, const Target& target,
                                                 const Record& key, bool read_only) {
   auto properties = properties_in_list(target.kind, read_only);
+  std::erase_if(properties, [&](const Property* each) { return !is_listed(*each, key); });
   if (const ReleaseFilter filter(tx, cluster_id, target.kind, key); filter.release())
     std::erase_if(properties, [&](const Property* each) { return filter.lacks(each->name); });
   return properties;
@@ -285,18 +284,6 @@ Status take_name(Transaction& tx, const std::string& cluster_id, const std::stri
   return valid ? set_name_property(tx, cluster_id, *valid) : valid.error();
 }
 
-// An interface that 6cacc0e made has none yet. Where the store refuses to write, on a full disk, it is told without one.
-void make_sure_of_address(Context context, const std::string& cluster_id, const Target& interface) {
-  const auto key = look<std::optional<Record>>(context, cluster_id, [&](Transaction& tx) -> Result<std::optional<Record>> {
-    return key_of(tx, cluster_id, interface);
-  });
-  if (!key || !*key || was_given_addresses(**key)) return;
-  (void)run(context, {std::string(keys::kSeq), keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
-    give_addresses(tx, cluster_id);
-    return {};
-  });
-}
-
 }  // namespace
 
 std::string path_of(const Target& target) { return object_path(target.kind, target.id); }
@@ -319,15 +306,24 @@ Error missing(ObjectKind kind) {
 Result<std::vector<ListedProperty>> read_properties(Context context, const std::string& cluster_id, const Target& target,
                                                     const Selection& selection) {
   std::vector<ListedProperty> found;
-  if (target.kind == ObjectKind::Interface && selection.common && selection.read_only) make_sure_of_address(context, cluster_id, target);
-  const Status done = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+  bool lacks_addresses = false;
+  const auto read = [&](Transaction& tx) -> Status {
     const auto key = key_of(tx, cluster_id, target);
     if (!key) return missing(target.kind);
+    lacks_addresses = target.kind == ObjectKind::Interface && selection.common && selection.read_only && !was_given_addresses(*key);
     PresentValues present(tx, context, cluster_id);
     found = selection.common ? read_common(present, target, *key, in_list_of_release(tx, cluster_id, target, *key, selection.read_only))
                              : listed_private(tx, cluster_id, target, *key, selection.read_only);
     return {};
-  });
+  };
+  Status done = inspect(context, {keys::seq(cluster_id)}, read);
+  // A stored interface may lack its addresses. On a full disk, the interface is listed without them.
+  const auto give = [&](Transaction& tx) -> Status {
+    give_addresses(tx, cluster_id);
+    return {};
+  };
+  if (done && lacks_addresses && run(context, {std::string(keys::kSeq), keys::seq(cluster_id)}, give))
+    done = inspect(context, {keys::seq(cluster_id)}, read);
   if (!done) return done.error();
   return found;
 }
@@ -373,7 +369,7 @@ Result<std::vector<Property>> known_properties(Context context, const std::strin
     const auto all = known(tx, cluster_id, target, *key, common);
     const ReleaseFilter filter(tx, cluster_id, target.kind, *key);
     table.assign(all.begin(), all.end());
-    std::erase_if(table, [&](const Property& each) { return filter.lacks(each.name); });
+    std::erase_if(table, [&](const Property& each) { return !is_listed(each, *key) || filter.lacks(each.name); });
     return {};
   });
   if (!done) return done.error();

@@ -139,6 +139,16 @@ TEST_F(LiveProperties, are_told_with_their_formats_and_defaults) {
   }
 }
 
+TEST_F(LiveProperties, are_in_one_list_and_not_those_that_the_release_lacks) {
+  for (const std::string object : {"cluster", "resource"}) {
+    const Lists lists = lists_of(object);
+    for (const auto& property : lists[1]) EXPECT_EQ(find(lists[0], property.name), nullptr) << property.name;
+    for (const char* name : {"DynamicQuorum", "UseNetftForSharedVolumes", "ClusSvcRegroupOpeningTimeout",
+                             "ClusSvcRegroupPruningTimeout", "DumpServices"})
+      EXPECT_FALSE(find(lists[0], name) || find(lists[1], name)) << name;
+  }
+}
+
 TEST_F(LiveProperties, begin_their_lists_in_the_order_of_real_ones) {
   for (const std::string object : {"cluster", "resource"}) {
     std::vector<std::string> expected, told;

@@ -41,6 +41,11 @@ void set_release(Record& node, const WindowsRelease& release) {
   node.set_number(kNodeLowestVersion, release.lowest_version);
 }
 
+bool is_listed(const Property& property, const Record& key) {
+  if (property.last_level == Property{}.last_level) return !property.is_alias;
+  return key.find(property.name) != nullptr || functional_level_of(cluster_version_in(key)) <= property.last_level;
+}
+
 ReleaseFilter::ReleaseFilter(Transaction& tx, const std::string& cluster_id, ObjectKind kind, const Record& key)
     : key_(key) {
   if (kind == ObjectKind::Cluster && has_chosen_release(key))

@@ -7,6 +7,7 @@
 
 #include "base/windows_release.hpp"
 #include "model/object_kind.hpp"
+#include "model/state/objects/property.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
@@ -27,6 +28,10 @@ void set_cluster_version(Record& root, std::uint32_t version);
 OsVersion os_version_in(const Record& node);
 std::uint32_t highest_version_in(const Record& node);
 void set_release(Record& node, const WindowsRelease& release);
+
+// Returns false for an alias, and for a property that the cluster's release has dropped, unless the object's key stores
+// a value for that property.
+bool is_listed(const Property& property, const Record& key);
 
 // Hides the common properties of a cluster or node that were introduced after its chosen Windows Server release. A
 // property that is stored in the object's key, for example by a cluster file, is never hidden.

@@ -11,9 +11,10 @@ namespace {
 
 using namespace property;
 
-// Names, order and defaults are those that clusters of Windows Server 2022 tell. What follows them there is older: Windows
-// Server 2022 does not tell it, but programs may know it from earlier versions of this library. For their sake those that are read-only and
-// fixed are told among the writable ones, too.
+// Names, order and defaults are those that clusters of Windows Server 2022 list. Those of other releases follow.
+
+// The functional levels of the last releases whose published output of Get-Cluster shows a property.
+constexpr std::uint32_t kLevelOf2012 = 7, kLevelOf2012R2 = 8, kNoLevel = 0;
 
 constexpr Property kCluster[] = {
     number("AddEvictDelay", 60, 0, 600),
@@ -92,9 +93,9 @@ constexpr Property kCluster[] = {
     number("MaximumParallelMigrations", 1),
     number("WprSessionCount", 2),
     number("WprSessionCoolOffTime", 600),
-    decides_others(flag(kDynamicQuorum, 1)),
-    big("S2DCacheMetadataReserveBytes", 34'359'738'368, 4'398'046'511'104),
-    flag("UseNetftForSharedVolumes", 1),
+    alias(decides_others(flag(kDynamicQuorum, 1))),
+    big("S2DCacheMetadataReserveBytes", 34'359'738'368, 4'398'046'511'104),  // Get-Cluster shows it, up to 2025
+    up_to_level(kLevelOf2012, flag("UseNetftForSharedVolumes", 1)),
     // Of Windows Server 2025. No listing tells their defaults or ranges.
     number("AcceleratedNetworkingEnabled"),
     number("AcceleratedNetworkingNodeReserve"),
@@ -107,15 +108,15 @@ constexpr Property kCluster[] = {
 
     read_only(number("AdminAccessPoint", 1, 0, 3)),
     read_only(number("ClusterFunctionalLevel", functional_level_of(kDefaultRelease.highest_version))),
-    read_only(fixed(number("ClusterUpgradeVersion", upgrade_version_of(kDefaultRelease.highest_version)))),
+    read_only(number("ClusterUpgradeVersion", upgrade_version_of(kDefaultRelease.highest_version))),
     read_only(number("DetectedCloudPlatform")),
     read_only(flag("FixQuorum")),
     read_only(flag("PreventQuorum")),
-    read_only(fixed(flag("S2DEnabled"))),
-    read_only(fixed(flag("WitnessDynamicWeight"))),
+    read_only(flag("S2DEnabled")),
+    read_only(flag("WitnessDynamicWeight")),
     read_only(text("SharedVolumesRoot", "C:\\ClusterStorage")),
-    read_only(number("ClusSvcRegroupOpeningTimeout", 5, 1, 20)),
-    read_only(number("ClusSvcRegroupPruningTimeout", 5, 1, 30)),
+    up_to_level(kLevelOf2012R2, read_only(number("ClusSvcRegroupOpeningTimeout", 5, 1, 20))),
+    up_to_level(kLevelOf2012R2, read_only(number("ClusSvcRegroupPruningTimeout", 5, 1, 30))),
 };
 
 constexpr Property kNode[] = {
@@ -186,7 +187,7 @@ constexpr Property kResourceProperties[] = {
     flag("SeparateMonitor"),
     fixed(text("Type")),  // since the resource was made
     text("ResourceSpecificStatus"),
-    text_list("DumpServices"),  // older, as above
+    up_to_level(kNoLevel, text_list("DumpServices")),  // Windows lists it only for resource types
 
     read_only(text("Name")),
     read_only(number("MonitorProcessId")),

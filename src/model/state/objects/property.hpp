@@ -27,6 +27,9 @@ struct Property {
   // Programs write back whole lists that they have read. Of a property that decides others, only a new value counts.
   enum class Setting { Plain, DecidesOthers, Fixed } setting = Setting::Plain;  // Fixed: it can be set to what it is
   const char* kept_as = nullptr;  // the value of the key, where its name is not that of the property
+  // The functional level of the last Windows release that lists the property. Any cluster accepts a value for it.
+  std::uint32_t last_level = 0xFFFF'FFFF;
+  bool is_alias = false;  // a second name of another property, which no list has
 };
 
 inline const char* value_name(const Property& property) { return property.kept_as ? property.kept_as : property.name; }
@@ -66,6 +69,14 @@ constexpr Property decides_others(Property property) {
 }
 constexpr Property kept_as(const char* value, Property property) {
   property.kept_as = value;
+  return property;
+}
+constexpr Property up_to_level(std::uint32_t level, Property property) {
+  property.last_level = level;
+  return property;
+}
+constexpr Property alias(Property property) {
+  property.is_alias = true;
   return property;
 }
 constexpr Property read_only(Property property) {
