@@ -38,7 +38,7 @@ const Resource* resource_that_bars(const Group& group, NodeNumber node) {
   for (std::size_t i = 0; i < group.resources.size(); ++i) {
     if (can_run_on(group.resources[i], node)) continue;
     if (standby.empty()) standby = on_standby(group, node);
-    if (group.is_real || !standby[i]) return &group.resources[i];
+    if (!standby[i]) return &group.resources[i];
   }
   return nullptr;
 }

@@ -127,7 +127,6 @@ struct Group {
   std::uint32_t failovers_allowed = kUnlimited;     // FailoverThreshold; unlimited: one less than there are nodes
   std::uint32_t failover_period_h = 6;
   bool keeps_trying = false;                        // see rounds.hpp
-  bool is_real = false;                             // it runs on machines; set only if it has alternatives: see subnets.hpp
   bool goes_back = false;                           // AutoFailbackType
   std::uint32_t back_from_h = kUnlimited, back_to_h = kUnlimited;   // the window, hours of the day
   std::uint32_t priority = kDefaultPriority;                   // those with more start first; 0: not by itself after its node is lost

@@ -14,7 +14,7 @@ std::vector<bool> on_standby(const Group& group, NodeNumber node) {
   for (std::size_t i = 0; i < all.size(); ++i) standby[i] = contains(all[i].other_sites, node);
   if (contains(standby, true)) return standby;  // Available Storage has only disks, so the rules below do not apply
   const auto is_barred = [&](const Resource& each) {
-    return contains(each.off_network, node) || (!group.is_real && !can_run_on(each, node));
+    return contains(each.off_network, node) || !can_run_on(each, node);
   };
   if (std::none_of(all.begin(), all.end(), is_barred)) return standby;
 
@@ -36,7 +36,7 @@ std::vector<bool> on_standby(const Group& group, NodeNumber node) {
 }
 
 bool awaits_other_owner(const Group& group, std::size_t resource, NodeNumber node) {
-  if (group.is_real || !on_standby(group, node)[resource]) return false;
+  if (!on_standby(group, node)[resource]) return false;
   return std::ranges::any_of(with_needs(group, resource),
                              [&](std::size_t each) { return !can_run_on(group.resources[each], node); });
 }
@@ -44,7 +44,7 @@ bool awaits_other_owner(const Group& group, std::size_t resource, NodeNumber nod
 void want_substitutes(Group& group) {
   std::vector<Resource>& all = group.resources;
   const std::vector<bool> standby = on_standby(group);
-  if (group.is_real || !contains(standby, true)) return;
+  if (!contains(standby, true)) return;
   const auto is_replaced = [&](std::size_t each) {
     return all[each].wanted && standby[each] && awaits_other_owner(group, each, group.place.owner());
   };

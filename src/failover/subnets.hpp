@@ -3,9 +3,7 @@
 // desired state is online, but they stay offline. An address without an alternative is started anyway, and fails.
 //
 // An alternative of an "or" dependency is also on standby where the node is not its possible owner. Source: AWS, "Best
-// practices and recommendations for SQL Server clustering on EC2", which gives each address one possible owner. Real
-// clusters are excluded: before an agent's first start, runners up to 0.5.0 await probes only from possible owners of
-// the whole group, so they could miss a copy that runs on another node.
+// practices and recommendations for SQL Server clustering on EC2", which gives each address one possible owner.
 //
 // Available Storage has the disks of another site on standby. Source: Microsoft, "Stretch cluster replication using
 // shared storage", which moves that group to each site in turn.
@@ -19,8 +17,8 @@ inline constexpr Error kNetworkNotAvailable = from_win32(5035);  // ERROR_NETWOR
 inline constexpr Error kDiskNotConnected = from_win32(5963);     // ERROR_CLUSTER_DISK_NOT_CONNECTED
 
 // Returns for each resource whether it is "on standby" on `node`: it stays offline there without failing. That applies
-// if its subnet or (in simulated clusters) possible owners, or a provider's, exclude the node, and it has dependents
-// that each have an alternative or are also on standby. A disk is on standby on the nodes in its `other_sites`.
+// if its subnet or possible owners, or a provider's, exclude the node, and it has dependents that each have an
+// alternative or are also on standby. A disk is on standby on the nodes in its `other_sites`.
 std::vector<bool> on_standby(const Group& group, NodeNumber node);
 inline std::vector<bool> on_standby(const Group& group) { return on_standby(group, group.place.owner()); }
 
@@ -29,8 +27,7 @@ inline std::vector<bool> on_standby(const Group& group) { return on_standby(grou
 bool awaits_other_owner(const Group& group, std::size_t resource, NodeNumber node);
 
 // Requests the other alternatives of an "or" dependency online, if none of the requested ones can run on this node, and
-// at least one needs another owner. MS-CMRP 3.1.4.2.18 requires one alternative to come online. Does nothing in a real
-// cluster, which never starts what its operator has left offline.
+// at least one needs another owner. MS-CMRP 3.1.4.2.18 requires one alternative to come online.
 void want_substitutes(Group& group);
 
 }  // namespace clus::failover

@@ -87,11 +87,5 @@ TEST_F(Alternatives, take_only_an_offline_group_to_their_node) {
   EXPECT_EQ(states(), (std::vector{S::Offline, S::Online, S::Offline}));
 }
 
-TEST_F(Alternatives, of_a_real_cluster_all_need_the_node) {
-  group_.is_real = true;
-  group_.resources[0].off_network = {2};
-  EXPECT_EQ(move(group_, world_, {2}), Error::HostNodeNotGroupOwner);
-}
-
 }  // namespace
 }  // namespace clus::failover::test

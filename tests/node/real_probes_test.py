@@ -3,7 +3,7 @@ import time
 
 from agent import PATH, Agent
 from machines import main, soon
-from real_cluster import PERMISSIONS, SCRIPT, RealCluster
+from real_cluster import APPLICATION, PERMISSIONS, SCRIPT, RealCluster
 
 DUMMY = "/usr/lib/ocf/resource.d/heartbeat/Dummy"  # advises 20 seconds for everything
 
@@ -27,6 +27,47 @@ class Probes(RealCluster):
         agent.flag("n2", "monitor-fails").unlink()
         self.await_state("Left", "Online n1")
         self.await_finding("CLUSTER WARNING")  # of the missing fence agents
+
+    def test_alternatives_with_one_owner_each_are_probed_everywhere_and_take_turns(self):
+        self.add_group("Web", "n1")
+        self.add("App", APPLICATION, "Web", CommandLine="/bin/sleep 1000", CurrentDirectory="/")
+        self.allow("App")
+        Agent.install(self)
+        for name, owner in ("First", "n1"), ("Second", "n2"):
+            self.add(name, SCRIPT, "Web", ScriptFilepath=PATH, name=name)
+            self.ctl(f"resource owners {name} --set {owner}")
+        self.ctl("resource dependencies App --set '[First] or [Second]'")
+        self.allow("First", machines=("n1", "n3"))  # n2 may own the group, but need not allow this agent
+        self.allow("Second", machines=("n2",))
+        self.on("n3", "touch /run/agent-First")
+        self.ctl("role online Web")
+        self.await_wait("First", "is running on n3")
+        self.assertNotIn("agent-First", self.on("n1", "ls /run"))
+        self.on("n3", "rm /run/agent-First")
+        self.await_state("App", "Online n1")
+        self.move("Web", "n2")
+        self.await_state("App", "Online n2")
+        self.assertEqual({(machine, name) for machine in self.NODES for name in self.on(machine, "ls /run").split()
+                          if name in ("agent-First", "agent-Second")}, {("n2", "agent-Second")})
+
+    def test_each_node_can_have_its_own_address(self):
+        self.add_group("Web", "n1")
+        self.add("App", APPLICATION, "Web", CommandLine="/bin/sleep 1000", CurrentDirectory="/")
+        self.allow("App")
+        addresses = {"n1": "10.33.43.211", "n2": "10.33.43.212"}
+        for machine, address in addresses.items():
+            self.add_address("Of-" + machine, "Web", address)
+            self.ctl(f"resource owners Of-{machine} --set {machine}")
+        self.ctl("resource dependencies App --set '[Of-n1] or [Of-n2]'")
+
+        def held():
+            return {machine: address for machine in set(self.NODES) - self.hurt
+                    for address in self.addresses_of(machine) if address in addresses.values()}
+        self.ctl("role online Web --wait")
+        self.assertEqual(held(), {"n1": addresses["n1"]})
+        self.harm("n1", "kill")
+        self.await_state("App", "Online n2")
+        self.assertEqual(held(), {"n2": addresses["n2"]})
 
     def test_what_a_joining_node_brings_is_critical_and_can_be_taken_over_there(self):
         Agent(self, "Booted", "n1")

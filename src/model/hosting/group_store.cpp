@@ -158,7 +158,6 @@ void GroupStore::find_subnets(Group& group) {
     return std::any_of(each.needs.begin(), each.needs.end(), [](const auto& any_of) { return any_of.size() > 1; });
   };
   if (std::none_of(group.resources.begin(), group.resources.end(), has_alternative)) return;
-  group.is_real = is_real(tx_, cluster_id_);
   if (!addresses_) addresses_.emplace(tx_, cluster_id_);
   for (Resource& each : group.resources)
     if (is_address_type(each.type)) each.off_network = addresses_->nodes_off_network(each.id);

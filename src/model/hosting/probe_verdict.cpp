@@ -48,9 +48,12 @@ std::string objection_to_first_start(Transaction& tx, const Assignment& assignme
                                      const std::vector<std::string>& refusers) {
   if (run_row_of_agent(tx, assignment).number(kNeverStarted) == 0) return {};
   Hosting hosting(tx, tx.context(), assignment.cluster_id);
-  const auto group = hosting.load(assignment.group_id);
+  const auto hosted = hosting.load_resource_with_group(assignment.resource_id);
+  if (!hosted) return {};
+  const failover::Resource& agent = hosted->group.resources[hosted->at];
   for (const failover::Node& node : hosting.world().nodes) {
-    if (!group || !node.up || !failover::can_host(*group, node.number)) continue;
+    if (!node.up || !failover::can_run_on(agent, node.number) || !failover::can_host(hosted->group, node.number))
+      continue;
     const auto is_it = [&](const std::string& machine) { return same_folded(machine, node.name); };
     if (!shift_of(tx, node.name) || std::ranges::any_of(refusers, is_it))
       return "Its first start needs a probe on every possible owner, and " + node.name +
