@@ -254,9 +254,7 @@ class RoleExaminer {
     const auto is_owner = [&](const std::string& machine) { return same_folded(machine, owner.machine); };
     if (std::ranges::any_of(readiness_[standby.number].fences, is_owner)) return;
     for (const auto& [number, third] : readiness_)
-      if (third.shares_fencing && readiness_[standby.number].shares_fencing &&
-          std::ranges::any_of(third.fences, is_owner))
-        return;
+      if (!readiness_[standby.number].machine.empty() && std::ranges::any_of(third.fences, is_owner)) return;
     for (const failover::Resource& each : group.resources)
       if (each.state == ResourceState::Online && std::ranges::binary_search(owner.lingering, each.id))
         return add_warning(health_, "fence", group.name,

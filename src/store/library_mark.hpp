@@ -1,25 +1,24 @@
 #pragma once
-// Marks a transaction with the capabilities of the library that sends it, so that a daemon can keep older libraries
-// from changing a real cluster. They would simulate its resources, or miscount its votes.
+// Marks a transaction as that of a library that supports real clusters. A daemon lets no other transaction change a
+// real cluster, because its sender would simulate the resources, or miscount the votes.
 //
 // Each write of a model::Transaction has a guard on a revision. That guard's `value` is unused but still transmitted,
-// so it carries the mark, and all stores and the daemons of 0.1.0 (e3a016d) ignore it. The mark grants no permission.
+// so it carries the mark, and all stores ignore it. The mark grants no permission.
 #include <string_view>
 
 #include "store/store.hpp"
 
 namespace clus::store {
 
-// The capability marks, oldest first. Each extends the previous one, so a prefix test also accepts newer libraries.
-inline constexpr std::string_view kKnowsRealClusters = "R", kKnowsSiteVotes = "RV";
+inline constexpr std::string_view kLibraryMark = "RV";
 
-inline void add_library_mark(Txn& txn, std::string_view mark = kKnowsSiteVotes) {
-  if (!txn.guards.empty()) txn.guards.front().value.append(mark);
+inline void add_library_mark(Txn& txn) {
+  if (!txn.guards.empty()) txn.guards.front().value.append(kLibraryMark);
 }
 
-inline bool has_library_mark(const Txn& txn, std::string_view mark) {
+inline bool has_library_mark(const Txn& txn) {
   return !txn.guards.empty() && txn.guards.front().target == Guard::Target::ModRev &&
-         txn.guards.front().value.starts_with(mark);
+         txn.guards.front().value.starts_with(kLibraryMark);
 }
 
 }  // namespace clus::store

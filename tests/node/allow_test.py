@@ -123,18 +123,6 @@ class Allow(MachinesTest):
         users = {each["command_line"]: each["user"] for each in self.rules()["applications"]}
         self.assertEqual((users["sleep 11"], users["sleep 12"]), ("nobody", "root"))
 
-    def test_an_older_runner_gets_no_key_that_it_rejects(self):
-        self.keep_file()
-        lock = "/run/clusapi-runner/allowlist-keys-2.lock"  # which such a runner does not hold
-        self.on("n1", f"mv {lock} {lock}.away")
-        self.addCleanup(self.on, "n1", f"mv {lock}.away {lock}")
-        self.resource("Early", "Generic Application", CommandLine="sleep 8", CurrentDirectory="/")
-        self.on("n1", "clusnode allow Early --yes")
-        before = self.rules()
-        self.change("Early", HealthCheckUrl="tcp://localhost:1")
-        self.assertIn("older runner", self.on("n1", "clusnode allow Early --yes", 1))
-        self.assertEqual(self.rules(), before)
-
     def test_a_backup_only_adds_and_a_restore_fails_if_it_cannot(self):
         def allowlist(user, zone, seconds, **more):
             file.write_text(json.dumps({

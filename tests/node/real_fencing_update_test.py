@@ -9,11 +9,12 @@ from real_cluster import CORE
 from released_cluster import RELEASE, ReleasedCluster
 
 BACKUP = "/var/tmp/release.backup"
+LONGEST_GAP_S = 4  # less than a lease timeout: the address was moved, and never lost
 
 
 class Update(ReleasedCluster):
     def upgrade(self, machine):
-        self.replace_programs(machine)
+        self.assertLess(self.replace_programs(machine), LONGEST_GAP_S)
         self.await_finding("CLUSTER OK")
         self.assertEqual(self.switches.off(), [])
 

@@ -24,11 +24,12 @@ class ReleasedCluster(RealCluster):
         cls.old.update(cls.NODES)
         cls.on("n1", f"clusctl cluster create C1 --node n1,n2,n3 --ip {ADDRESS}/24")
 
-    def replace_programs(self, machine, status_of_stop=0):
+    def replace_programs(self, machine):
+        """Returns for how many seconds the cluster's address did not answer meanwhile."""
         began = time.monotonic()
         self.old.remove(machine)
-        self.on(machine, "clusnode stop", status_of_stop)
+        self.on(machine, "clusnode stop")
         self.client.await_owner(lambda owner: owner != machine)
         self.on(machine, "clusnode start")
         self.await_rest()
-        print(f"\n{machine} is upgraded; the address paused for {self.client.since(began).gap('ping'):.1f} s")
+        return self.client.since(began).gap("ping")

@@ -2,7 +2,6 @@
 #include "model/groups/groups.hpp"
 #include "model/hosting/network_changes.hpp"
 #include "model/hosting/settle.hpp"
-#include "model/state/nodes/daemon_mark.hpp"
 #include "model/state/nodes/site_voters.hpp"
 #include "real_fixture.hpp"
 
@@ -47,11 +46,7 @@ class RealCreate : public RealTest {
     };
   }
 
-  void run_released_daemon(const std::string& machine) {
-    model::Record alive = model::decode(model::encode_alive(machine, {.boot = "first"})).value();
-    alive.remove(model::kKnowsRealValue);
-    for (const auto& key : {model::keys::alive(machine), model::keys::arrived(machine)}) put(key, model::encode(alive));
-  }
+  void run_outdated_daemon(const std::string& machine) { arrive(machine, {.boot = "first", .version = "0.7.0"}); }
 
   // The runner of a machine frees its lock so much later, or never.
   void hold_lock(const std::string& machine, std::optional<Millis> for_ms) {
@@ -100,7 +95,7 @@ TEST_F(RealCreate, the_last_phase_names_the_witness_and_warns_of_a_voter_that_is
 
 TEST_F(RealCreate, runners_of_other_machines_leave_it_simulated_and_one_commit) {
   arrive("D");
-  run_released_daemon("B");
+  run_outdated_daemon("B");
   ASSERT_EQ(create_with(address_, {}, {"D"}), Error::None);
   EXPECT_FALSE(model::is_real(cluster_row()));
   EXPECT_EQ(store_.commits, 1U);
@@ -114,11 +109,12 @@ TEST_F(RealCreate, the_configuration_may_ask_for_simulated_resources) {
 }
 
 TEST_F(RealCreate, older_daemons_anywhere_in_the_site_are_named_and_nothing_is_written) {
-  run_released_daemon("B");
-  run_released_daemon("X");
+  run_outdated_daemon("B");
+  run_outdated_daemon("X");
   vanish("X");
   EXPECT_EQ(create_with(address_), Error::IncompatibleVersions);
-  EXPECT_NE(cause::kept_for(Error::IncompatibleVersions).find("on B, X."), std::string::npos);
+  for (const char* words : {"of B has version 0.7.0", "of X has version 0.7.0", "Upgrade"})
+    EXPECT_NE(cause::kept_for(Error::IncompatibleVersions).find(words), std::string::npos) << words;
   EXPECT_EQ(store_.commits, 0U);
 }
 
@@ -143,7 +139,7 @@ TEST_F(RealCreate, an_add_refuses_a_closed_shift_and_an_older_daemon) {
   put(model::keys::shift("B"), model::encode_shift(shift("B", false)));
   EXPECT_EQ(add("B").error(), Error::NodeUnreachable);
   EXPECT_TRUE(cause::kept_for(Error::NodeUnreachable).starts_with("The runner of B"));
-  run_released_daemon("C");
+  run_outdated_daemon("C");
   EXPECT_EQ(add("C").error(), Error::IncompatibleVersions);
   EXPECT_TRUE(is_free("B") && is_free("C"));
 }

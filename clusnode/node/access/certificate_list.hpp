@@ -5,8 +5,8 @@
 //   site/revoked/<SERIAL>        revoked
 //   site/revoked-names/<NAME>    certificates with this name are valid only if listed in site/issued/
 //
-// Certificates carry no issue date, and older versions kept no list. The last key therefore revokes a name's unlisted
-// certificates, while a new certificate can still reuse the name.
+// Certificates carry no issue date, and a valid one need not be listed. The last key therefore revokes a name's
+// unlisted certificates, while a new certificate can still reuse the name.
 #include <nlohmann/json.hpp>
 #include <string>
 #include <vector>

@@ -9,7 +9,6 @@
 #include "base/cause.hpp"
 #include "model/keys.hpp"
 #include "model/state/nodes/shifts.hpp"
-#include "model/state/nodes/site_voters.hpp"
 #include "model/state/objects/objects.hpp"
 #include "store/library_mark.hpp"
 #include "store/rules.hpp"
@@ -59,10 +58,8 @@ bool deletes_key(const std::vector<store::Op>& branch, const std::string& key) {
 
 class Judgement {
  public:
-  // Starts the permission check of one transaction. `is_manager`: the caller is an administrator. `knows_real`: it is,
-  // and its client library supports real clusters, though perhaps not those whose quorum follows etcd's voters.
-  Judgement(bool is_manager, bool knows_real, store::Store& copy)
-      : is_manager_(is_manager), knows_real_(knows_real), copy_(copy) {}
+  // Starts the permission check of one transaction. `is_manager`: the caller is an administrator.
+  Judgement(bool is_manager, store::Store& copy) : is_manager_(is_manager), copy_(copy) {}
 
   // Throws a Verdict if `txn` touches a real cluster that the caller may not change. Otherwise returns guards that fail
   // if a touched row has since become part of a real cluster.
@@ -103,20 +100,13 @@ class Judgement {
     deny("A cluster cannot change between real and simulated. Destroy it, and create another one.");
   }
 
-  bool is_out_of_reach(std::string_view cluster_row) const {
-    const model::Record cluster = model::decode(cluster_row).value_or(model::Record{});
-    return knows_real_ ? model::has_site_votes(cluster) : model::is_real(cluster);
-  }
-
   [[noreturn]] void refuse(std::string_view cluster_row) const {
     const std::string name = model::decode(cluster_row).value_or(model::Record{}).text(model::value::kName);
     if (!is_manager_) deny("The cluster " + name + " runs real resources, so " + kWhoMayChange);
-    throw Verdict{
-        cause::keep(Error::IncompatibleVersions,
-                    "The cluster " + name +
-                        (knows_real_ ? " has the votes of its site, which the library of this program would miscount."
-                                     : " runs real resources, which the library of this program would only simulate.") +
-                        " It can read the cluster. To change it, use the library that came with clusnode.")};
+    throw Verdict{cause::keep(Error::IncompatibleVersions,
+                              "The cluster " + name +
+                                  " runs real resources, and the library of this program is too old to change it. "
+                                  "Use the library that came with clusnode.")};
   }
 
   std::vector<store::Kv> read(const store::Range& query) {
@@ -155,7 +145,7 @@ class Judgement {
     if (!touched_.insert(id).second) return;
     const std::vector<store::Kv> row = read({keys::cluster(id)});
     if (row.empty()) return rely_on(keys::kClusters, keys::cluster(id));
-    if (is_out_of_reach(row.front().value)) refuse(row.front().value);
+    if (is_real_row(row.front().value)) refuse(row.front().value);
   }
 
   void touch_cluster_in(std::string_view row) {
@@ -191,8 +181,7 @@ class Judgement {
     if (std::ranges::none_of(std::array{kInClusters, keys::kClusters, keys::kAddresses, keys::kCreateFaults}, meets) &&
         std::ranges::none_of(kNamingACluster, meets))
       return;
-    for (const store::Kv& row : real_clusters())
-      if (is_out_of_reach(row.value)) refuse(row.value);
+    if (!real_clusters().empty()) refuse(real_clusters().front().value);
     rely_on(keys::kClusters, std::string(keys::kClusters));
     rely_on(keys::kClusters, store::prefix_end(std::string(keys::kClusters)));
   }
@@ -201,7 +190,7 @@ class Judgement {
     const auto is_below = [&](std::string_view prefix) { return put.key.starts_with(prefix); };
     const bool names_cluster = std::ranges::any_of(kNamingACluster, is_below);
     if (names_cluster) touch_cluster_in(put.value);
-    if (is_below(keys::kClusters) && is_out_of_reach(put.value)) {
+    if (is_below(keys::kClusters) && is_real_row(put.value)) {
       if (is_manager_) refuse(put.value);
       deny(std::string("The new cluster would run real resources, so ") + kWhoMayChange +
            R"( For a simulated cluster, put "clusnode": {"resources": "simulated"} into the configuration.)");
@@ -230,7 +219,7 @@ class Judgement {
     }
   }
 
-  const bool is_manager_, knows_real_;
+  const bool is_manager_;
   store::Store& copy_;
   store::Revision as_of_ = 0;  // the replica's revision at the first read; the guards fail on later changes
   std::set<std::string> touched_;
@@ -244,9 +233,9 @@ class Judgement {
 Result<std::vector<store::Guard>> check_real_clusters(Role role, const store::Txn& txn, store::Store& copy) {
   const bool is_manager = role == Role::Administrator;
   try {
-    Judgement judgement(is_manager, is_manager && store::has_library_mark(txn, store::kKnowsRealClusters), copy);
+    Judgement judgement(is_manager, copy);
     std::vector<store::Guard> guards;
-    if (!is_manager || !store::has_library_mark(txn, store::kKnowsSiteVotes)) guards = judgement.keep_out(txn);
+    if (!is_manager || !store::has_library_mark(txn)) guards = judgement.keep_out(txn);
     judgement.keep_kinds(txn.then);
     judgement.keep_kinds(txn.otherwise);
     return guards;

@@ -16,7 +16,6 @@
 #include "node/commands/listed_units.hpp"
 #include "node/commands/site_state.hpp"
 #include "node/commands/steps.hpp"
-#include "node/host/allowlist_version.hpp"
 #include "node/host/process.hpp"
 #include "node/site/reserved.hpp"
 #include "node/site/shift_rows.hpp"
@@ -42,23 +41,6 @@ LoadedRules load_rules(const Files& files) {
   return {must(text), must(runner::parse_rules(*text, files.permissions()))};
 }
 
-bool has_newer_keys(const Rules& rules) {
-  return std::ranges::any_of(rules.entries, [](const runner::Entry& entry) {
-    if (const auto* unit = std::get_if<runner::UnitEntry>(&entry))
-      return !unit->health_check.empty() || unit->ends_with_processes.has_value();
-    const auto* application = std::get_if<runner::ApplicationEntry>(&entry);
-    return application != nullptr && !application->health_check.empty();
-  });
-}
-
-void require_newer_runner(const Files& files) {
-  if (ProcessLock::holder(files.runner_lock()) && !ProcessLock::holder(newer_keys_lock(files)))
-    throw Refusal(
-        "The allowlist is unchanged. This machine runs an older runner, and would reject an allowlist with a health "
-        "check, or with --ends-with-processes for a unit. Restart it first, which moves its roles: \"clusnode stop\", "
-        "then \"clusnode start\".");
-}
-
 // Applies `change` to the allowlist, and saves the file if `change` returns true. A lock keeps concurrent commands from
 // overwriting each other's edits.
 void change_rules(const Files& files, const std::function<bool(Rules&)>& change) {
@@ -69,9 +51,7 @@ void change_rules(const Files& files, const std::function<bool(Rules&)>& change)
   insist("no other command changes " + files.permissions().string(), std::chrono::seconds(30),
          [&] { lock.emplace(files.permissions_lock(), "Another one does."); });
   auto [text, rules] = load_rules(files);
-  const bool had_newer_keys = has_newer_keys(rules);
   if (!change(rules)) return;
-  if (!had_newer_keys && has_newer_keys(rules)) require_newer_runner(files);
   const Path file = weakly_canonical(files.permissions());
   if (!exists(file.parent_path())) make_folder(file.parent_path(), 0755);
   struct stat before = {};

@@ -9,7 +9,6 @@
 #include "net/http_connection.hpp"
 #include "net/tls/certificate_reader.hpp"
 #include "node/access/certificate_list.hpp"
-#include "node/daemon/front.hpp"
 #include "node/host/programs.hpp"
 #include "node/refusal.hpp"
 #include "store/etcd/etcd_store.hpp"
@@ -90,17 +89,6 @@ void say_revoked(const ListedCertificate& certificate) {
             << " is revoked.\n";
 }
 
-void warn_of_older_daemons(const SiteAccess& site) {
-  const auto roster = read_roster(*site.store);
-  for (const Machine& machine : (roster ? *roster : site.settings.roster).machines) {
-    const auto answer = net::ask_once(site.settings.address_of(machine, machine.port, site.tls), kAccessTarget, "{}",
-                                      net::Clock::now() + std::chrono::seconds(2));
-    if (answer && answer->status == 404)
-      std::cerr << "clusnode: The daemon of " << printable(machine.name)
-                << " is older, and still accepts revoked certificates. Upgrade clusnode there, and restart it.\n";
-  }
-}
-
 }  // namespace
 
 void write_certificate(const Files& files, const CertificateOptions& options) {
@@ -163,8 +151,6 @@ void revoke_certificates(const Files& files, const RevokeOptions& options) {
     if (listed.empty()) std::cout << "The site has listed no certificate of " << printable(options.name) << ".\n";
     std::cout << "Certificates of " << printable(options.name) << " that are not listed are no longer valid.\n";
   }
-  std::cout << std::flush;
-  warn_of_older_daemons(site);
 }
 
 }  // namespace clus::node

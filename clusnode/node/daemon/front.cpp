@@ -49,8 +49,8 @@ class PermitByRole final : public store::remote::Permit {
   ChangeLog& changes_;
 };
 
-// Returns whether the peer uses the certificate for local programs. Compares the subject name, not the issuer, because
-// older daemons signed that certificate like a remote client's.
+// Returns whether the peer uses the certificate for local programs. Only the subject name counts, so that a copy with
+// the issuer of remote clients is recognized, too.
 bool has_local_certificate(const net::Peer& peer) { return peer.certificate.name == kLocalPrograms; }
 
 std::string json_text(const nlohmann::json& answer) {
@@ -110,8 +110,8 @@ void Front::serve(const net::Request& request, net::Reply reply) {
   service_.serve(request, std::move(reply), permit);
 }
 
-// Rejects a request. Status 403 is final for every library version, while 401 makes the library reconnect and reread
-// its certificate.
+// Rejects a request. Status 403 is final for the library, while 401 makes the library reconnect and reread its
+// certificate.
 void Front::turn_away(const net::Request& request, net::Reply& reply, Error error) {
   const net::Peer& peer = request.caller->peer();
   const std::string why = in_words(error), body = json_text({{"error", why}});

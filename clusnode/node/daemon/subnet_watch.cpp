@@ -59,7 +59,7 @@ void SubnetWatch::begin_round(const std::vector<PeerAddress>& peers, NetworkFact
     if (its.prefix != own_.prefix || !is_in_subnet(its.address)) continue;
     if (!adapters.emplace(peer.machine, its.adapter).second) continue;
     machines.insert(its.address);
-    // Send no TCP probes to an older daemon, which publishes no probe results and would log each connection.
+    // Send no TCP probes to an address without published probe results: its daemon would log each connection.
     targets_[its.address] = {.port = peer.port, .takes_tcp = its.probes.has_value()};
     if (its.probes) probers_[its.address].machine = peer.machine;
   }

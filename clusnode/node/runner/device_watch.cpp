@@ -74,7 +74,6 @@ void DeviceWatch::check_again(const std::string& machine) {
 void DeviceWatch::describe(model::Readiness& readiness) {
   const std::string& self = site_.self().name;
   const std::lock_guard lock(mutex_);
-  readiness.shares_fencing = true;
   if (!mistake_.empty()) readiness.warnings.push_back({"fence", self, mistake_});
   for (const auto& [machine, entry] : entries_) {
     if (same_folded(machine, self) || entry.devices.empty()) continue;
@@ -95,7 +94,7 @@ void DeviceWatch::describe(model::Readiness& readiness) {
 }
 
 // Returns the path of the file that marks a fence device as controlling the wrong machine. The hash uses the machine's
-// name as fencing.json spells it, to stay compatible with version 0.3.0.
+// name as fencing.json spells it. Another spelling would miss the stored marks.
 Path DeviceWatch::mark_of(const std::string& machine, const runner::FenceDevice& device) const {
   const auto entry = std::ranges::find_if(entries_, [&](const auto& each) { return same_folded(each.first, machine); });
   std::string all = (entry == entries_.end() ? machine : entry->first) + '\n' + device.agent;

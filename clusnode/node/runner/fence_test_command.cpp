@@ -47,8 +47,8 @@ model::Shift request_test(SiteLine& site, const std::string& machine, std::uint3
   const runner::FenceView view = must(runner::read_fence_view(site.origin()));
   model::Shift shift = view.shift_of(self);
   const auto readiness = must(model::read_readiness(site.origin(), self));
-  if (!shift.takes_orders() || !readiness || !readiness->shares_fencing)
-    throw Refusal(R"(This machine's runner is stopped or older. Run "clusnode stop", then "clusnode start".)");
+  if (!shift.takes_orders() || !readiness)
+    throw Refusal(R"(This machine's runner is not ready. Run "clusnode stop", then "clusnode start".)");
   if (!view.locks_of(machine).empty())
     throw Refusal(machine + " still runs resources. Drain it first: clusctl node pause " + machine + " --drain --wait");
   if (const auto* const last = view.find(machine); last != nullptr && last->fence.is_in_doubt)

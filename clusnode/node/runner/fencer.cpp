@@ -166,7 +166,7 @@ std::optional<model::Fence> Fencer::wanted_for_stops(const runner::FenceView& vi
 bool Fencer::is_offered(const runner::FenceView& view, const model::Fence& fence) {
   return std::ranges::any_of(view.shifts, [&](const model::Shift& shift) {
     const auto its = shift.takes_orders() ? must(model::read_readiness(site_.store(), shift.machine)) : std::nullopt;
-    if (!its || !its->shares_fencing) return false;
+    if (!its) return false;
     return std::ranges::any_of(fence.cause == model::Fence::Cause::FailedStop ? its->fences_after_stop : its->fences,
                                [&](const std::string& each) { return same_folded(each, fence.machine); });
   });

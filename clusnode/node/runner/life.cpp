@@ -9,7 +9,6 @@
 #include <thread>
 
 #include "base/log.hpp"
-#include "node/host/allowlist_version.hpp"
 #include "node/host/service_manager.hpp"
 #include "node/host/settings.hpp"
 #include "node/refusal.hpp"
@@ -98,8 +97,7 @@ void run_runner(const Files& files) {
     throw Refusal(files.permissions().string() + " is missing, so nothing may run here. \"clusnode allow\" writes it.");
   make_folder(files.runner_run(), 0755);
   make_folder(files.runner_logs(), 0750);
-  constexpr char kRunsAlready[] = "The runner is already running on this machine.";
-  const ProcessLock lock(files.runner_lock(), kRunsAlready), knows_keys(newer_keys_lock(files), kRunsAlready);
+  const ProcessLock lock(files.runner_lock(), "The runner is already running on this machine.");
   (void)log::open({.file = files.runner_log(), .console = log::Level::Info});
   const sigset_t signals = signals_of_runner();
   ::sigprocmask(SIG_BLOCK, &signals, nullptr);

@@ -15,8 +15,7 @@ namespace clus::node {
 namespace {
 
 // Returns whether a key belongs in a backup; keys that describe live machines and calls do not. kAddressesSeq is
-// omitted because its revision, which a restore changes, vouches for the address index; older libraries then rebuild
-// that.
+// omitted because its revision, which a restore changes, vouches for the address index.
 bool is_backed_up(std::string_view key) {
   static const std::string kAlive = model::keys::alive(""), kArrived = model::keys::arrived("");
   return key != kRosterKey && key != keeper::kKeeperKey && key != model::keys::kAddressesSeq &&

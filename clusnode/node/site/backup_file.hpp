@@ -19,7 +19,7 @@ namespace clus::node {
 
 struct SavedAllowlist {
   std::string machine{};  // the machine on which the backup was made
-  std::string text{};  // the allowlist's contents; empty if the machine had none, or an older version made the backup
+  std::string text{};     // the allowlist's contents; empty if the backup has no allowlist
 };
 
 struct BackupSource {

@@ -1,8 +1,11 @@
 #include "node/site/diagnosis.hpp"
 
+#include "model/state/nodes/machines.hpp"
+
 namespace clus::node {
 
 std::vector<std::string> diagnose(const MachineStatus& machine, bool site_has_majority) {
+  if (const std::string why = model::why_outdated(machine.name, machine.version); !why.empty()) return {why};
   if (!machine.troubles.empty()) return machine.troubles;
   const bool is_member_down = machine.member == "down", holds_alive_key = !machine.version.empty();
   if (machine.daemon == "down") {
@@ -35,8 +38,6 @@ std::string runner_state(const RunnerFacts& facts) {
 
 std::string runner_trouble(const RunnerFacts& facts) {
   if (!facts.report || !facts.report->serves) return {};
-  if (facts.report->runner.empty() && facts.site_has_real_cluster)
-    return "Its daemon is from an older release, and lets every user change real clusters. Upgrade clusapi there.";
   if (runner_state(facts) == "open" || facts.is_starting) return {};
   if (facts.report->runner == "wanted")
     return "Its runner holds no lease, so no real resource runs there. If this persists, run \"clusnode start\" there, "

@@ -9,8 +9,8 @@
 
 namespace clus::node {
 
-// Returns the problems that `machine` has reported, or else the problem that its status implies. Empty if the machine
-// is healthy.
+// Returns that `machine` is too old, or else the problems that it has reported, or else the problem that its status
+// implies. Empty if the machine is healthy.
 std::vector<std::string> diagnose(const MachineStatus& machine, bool site_has_majority);
 
 // What is known about a machine's runner, the process that runs its resources.
@@ -19,14 +19,13 @@ struct RunnerFacts {
   std::optional<Report> report{};  // absent if the machine's daemon does not answer
   bool is_starting = false;        // the daemon has just started, so the runner may not be up yet
   bool is_real_node = false;       // the machine is a node of a real cluster
-  bool site_has_real_cluster = false;
 };
 
 // Returns the state of the runner's lease: "open", "closed", or "none" if the machine has no runner.
 std::string runner_state(const RunnerFacts& facts);
 
-// Returns why a machine cannot run real resources, or a warning that its daemon is too old, with the remedy. Empty if
-// all is well, or if the daemon itself is not serving.
+// Returns why a machine cannot run real resources, with the remedy. Empty if all is well, or if the daemon itself is
+// not serving.
 std::string runner_trouble(const RunnerFacts& facts);
 
 }  // namespace clus::node

@@ -26,7 +26,7 @@ struct Report {
   Capacity demand{.bytes = 0};            // the size limit that this machine asks others to respect; 0 bytes if none
   std::vector<std::string> troubles{};    // the machine's problems, each with its remedy
 
-  // "wanted" if the machine has an allowlist and so should run resources, or else "none". Empty from an older daemon.
+  // "wanted" if the machine has an allowlist and so should run resources, or else "none".
   std::string runner{};
   bool awaits_voters = false;  // the elected daemon has yet to update the stored list of etcd voters
 };

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "model/keys.hpp"
-#include "model/state/nodes/daemon_mark.hpp"
+#include "model/state/nodes/machines.hpp"
 #include "node/refusal.hpp"
 
 namespace clus::node {
@@ -36,7 +36,8 @@ bool wants_stored_voters(store::Store& copy, const Roster& roster) {
   if (!stored_voters(copy).all.empty()) return true;
   if (must(copy.range(store::below(std::string(model::keys::kShifts)))).kvs.empty()) return false;
   return std::ranges::all_of(roster.machines, [&](const Machine& each) {
-    return model::knows_site_votes(record_at(copy, model::keys::arrived(each.name)));
+    const std::string version = model::alive_in(record_at(copy, model::keys::arrived(each.name))).version;
+    return !version.empty() && model::why_outdated(each.name, version).empty();
   });
 }
 

@@ -167,8 +167,6 @@ Result<RunnerFacts> Survey::runner_facts(const std::string& machine, const std::
     const auto host = tx.read(model::keys::host(machine));
     facts.is_real_node =
         host && host->number(model::value::kEvicted) == 0 && model::is_real(tx, host->text(model::value::kCluster));
-    facts.site_has_real_cluster = std::ranges::any_of(tx.list(std::string(model::keys::kClusters)),
-                                                      [](const auto& row) { return model::is_real(row.second); });
     return Status();
   };
   SystemRandom random;

@@ -23,8 +23,8 @@ struct Lock {
   bool lingers = false;
   Millis watchdog_ms = 0;        // timeout of the watchdog that resets the holder after its lease ends; 0: none
   store::Revision revision = 0;  // store revision of the lock's last write
-  std::string group_id{};        // empty if a runner up to release 0.6.0 took the lock
-  bool notes_stops = false;      // the holder keeps a local record of failed agent stops; false up to release 0.6.0
+  std::string group_id{};        // empty if the stored lock has no Group
+  bool notes_stops = false;      // the holder keeps a local record of failed agent stops
 
   bool is_of(const model::Shift& shift) const { return shift_id == shift.id; }
 };

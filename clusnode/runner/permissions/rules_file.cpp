@@ -225,7 +225,7 @@ std::string json_of(const Watchdog& watchdog) {
                       json_member("timeout_seconds", std::to_string(watchdog.timeout_ms / 1'000))});
 }
 
-// Formats an entry's members as a JSON object. Omits an empty "health_check", because older runners refuse that key.
+// Formats an entry's members as a JSON object. Omits an empty "health_check".
 std::string json_with_health_check(const std::string& url, Items members) {
   if (!url.empty()) members.push_back(json_member("health_check", json_text(url)));
   return json_object(members);
@@ -241,7 +241,7 @@ std::string json_of(const ApplicationEntry& entry) {
 
 std::string json_of(const UnitEntry& entry) {
   Items members{json_member("unit", json_text(entry.unit)), json_member("parameters", json_text(entry.parameters))};
-  if (entry.ends_with_processes)  // written only if set, because older runners refuse the key
+  if (entry.ends_with_processes)
     members.push_back(json_member("ends_with_processes", json_flag(*entry.ends_with_processes)));
   return json_with_health_check(entry.health_check, members);
 }

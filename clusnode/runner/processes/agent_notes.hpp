@@ -19,7 +19,7 @@ namespace clus::runner::processes {
 class AgentNotes {
  public:
   enum class State {
-    Starting,  // a start action has not finished; also assumed if no state is recorded, as by release 0.7.0
+    Starting,  // a start action has not finished; also assumed if no state is recorded
     Running,
     Stopped,  // the agent's last action was a stop whose success proves that the resource is gone
   };

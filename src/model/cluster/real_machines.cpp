@@ -5,7 +5,6 @@
 #include "base/cause.hpp"
 #include "model/keys.hpp"
 #include "model/look.hpp"
-#include "model/state/nodes/daemon_mark.hpp"
 #include "model/state/nodes/machine_interfaces.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/nodes/shifts.hpp"
@@ -28,26 +27,23 @@ Result<bool> is_real_cluster(Context context, const std::string& cluster_id) {
 }
 
 Status check_daemons(Context context) {
-  std::string older;
+  std::string reasons;
   const Status read = inspect(context, {}, [&](Transaction& tx) -> Status {
-    older.clear();
+    reasons.clear();
     for (const auto& [key, arrived] : tx.list(keys::arrived("")))
-      if (!knows_real_clusters(arrived)) older += (older.empty() ? "" : ", ") + arrived.name;
+      if (const std::string why = why_outdated(arrived.name, alive_in(arrived).version); !why.empty())
+        reasons += (reasons.empty() ? "" : " ") + why;
     return {};
   });
-  if (!read || older.empty()) return read;
-  return cause::tell(Error::IncompatibleVersions,
-                     "A real cluster needs a newer clusnode on " + older +
-                         ". Upgrade and restart it there, or create a simulated cluster: set clusnode.resources to "
-                         "\"simulated\" in the configuration of this program.");
+  return !read || reasons.empty() ? read : cause::tell(Error::IncompatibleVersions, reasons);
 }
 
 Rejection objection_to_joining(Context context, const std::string& machine) {
   Rejection objection;
   const auto judge = [&](Transaction& tx) -> Rejection {
-    if (const auto arrived = tx.read(keys::arrived(machine)); arrived && !knows_real_clusters(*arrived))
-      return {Error::IncompatibleVersions,
-              "The clusnode of " + machine + " is too old for a real cluster. Upgrade and restart it."};
+    const Record arrived = tx.read(keys::arrived(machine)).value_or(Record{});
+    if (const std::string why = why_outdated(machine, alive_in(arrived).version); !why.empty())
+      return {Error::IncompatibleVersions, why};
     if (const Presence presence = presence_of_node(tx, machine, true); !presence.is_there())
       return {Error::NodeUnreachable, why_absent(machine, presence)};
     if (interfaces_of_machine(tx, machine) || !tx.any(std::string(keys::kShifts))) return {};

@@ -13,8 +13,7 @@ Result<bool> any_has_runner(Context context, const std::vector<std::string>& mac
 
 Result<bool> is_real_cluster(Context context, const std::string& cluster_id);
 
-// Fails with IncompatibleVersions, and names the machines, if any machine of the site last ran a daemon too old for
-// real clusters. Such a daemon would let any user change a real cluster.
+// Fails with IncompatibleVersions, and names the machines, if any in the site last ran a daemon that is too old.
 Status check_daemons(Context context);
 
 // Returns why a running machine cannot join a real cluster: IncompatibleVersions if its daemon is too old, or

@@ -9,7 +9,6 @@
 #include "model/hosting/track_record.hpp"
 #include "model/look.hpp"
 #include "model/state/nodes/agent_probes.hpp"
-#include "model/state/nodes/readiness.hpp"
 #include "model/state/resources/real_rows.hpp"
 
 namespace clus::model {
@@ -19,12 +18,9 @@ Record run_row_of_agent(Transaction& tx, const Assignment& assignment) {
   return tx.read(keys::run_resource(assignment.cluster_id, assignment.resource_id)).value_or(Record{});
 }
 
-// Returns whether the machine is running and takes part in probing OCF agents. Stored probe results do not prove that,
-// because they survive a downgrade to 0.3.0.
+// Returns whether the machine's runner is running, and so will probe OCF agents.
 bool answers_probes(Transaction& tx, const std::string& machine) {
-  const Shift shift = shift_of(tx, machine).value_or(Shift{});
-  const Readiness readiness = readiness_of(tx, machine).value_or(Readiness{});
-  return shift.takes_orders() && (readiness.shares_fencing || readiness.shift != shift.id);
+  return shift_of(tx, machine).value_or(Shift{}).takes_orders();
 }
 
 // Returns whether the machine's lease has expired or is missing. A clean shutdown, as for a reboot, does not count.

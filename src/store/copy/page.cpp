@@ -173,7 +173,7 @@ bool CopyPageReader::await(Revision revision, std::int64_t limit_ms, const std::
     if (left_ms <= 0 || (given_up != nullptr && given_up->load())) return false;
     follow();
     if (!is_expected()) return false;
-    if (was_current && moves != 0)  // version 0.1.0 (e3a016d) of the daemon never signals `moves`
+    if (was_current)
       sleep_on(page_->moves, moves, std::min(left_ms, kLook_ms));
     else
       wait(ticket, std::min(left_ms, kLook_ms));

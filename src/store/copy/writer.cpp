@@ -62,12 +62,7 @@ Size size_after(Size size, const BatchWriter& batch, Revision revision) {
 
 class CopyWriter::Tables final : public Writer {
  public:
-  explicit Tables(const std::string& path) : Writer(path, CopyVfs::daemon(), kForeign_ms) {
-    leave_log_when_closed();
-    // Force a reload if an older daemon has left large values in a table without a key index. A reload needs less space
-    // than converting the table.
-    if (store::needs_index(database_)) throw Failure{Error::IncompatibleVersions};
-  }
+  explicit Tables(const std::string& path) : Writer(path, CopyVfs::daemon(), kForeign_ms) { leave_log_when_closed(); }
 
   // Begins a write transaction. The database stays locked until the returned object ends it.
   Transaction begin() {
@@ -86,12 +81,6 @@ class CopyWriter::Tables final : public Writer {
   void put(std::string_view key, std::string_view value, Revision revision, const KnownRow& known, BatchWriter& batch) {
     if (value.size() >= kLargeValue) make_indexed();
     Writer::put(key, value, revision, known, batch);
-  }
-
-  void drop(const Bytes& prefix) {
-    const Bytes end = prefix_end(prefix);
-    Statement rows(database_, "DELETE FROM kv WHERE key >= ?1 AND key < ?2");
-    Query(rows, prefix, end).run();
   }
 
   std::int64_t entries() {
@@ -176,7 +165,6 @@ void CopyWriter::open_files() {
   tables_ = std::make_unique<Tables>(path);
   tables_->compare_with_log();
   let_all_read(path + "-shm");
-  if (!left_out_.empty()) tables_->drop(left_out_);  // purge unreplicated keys that an older daemon stored
   entries_ = tables_->entries();
   update_share();
   const Usage found = tables_->usage();

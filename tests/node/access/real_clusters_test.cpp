@@ -77,24 +77,15 @@ TEST_F(RealClusterRights, each_of_its_rows_is_for_managers_with_a_library_of_tod
       EXPECT_EQ(judge(Role::LocalUser, marked(txn)), Error::AccessDenied);
       EXPECT_TRUE(is_told(Error::AccessDenied, "C1 runs real resources") && is_told(Error::AccessDenied, "sudo"));
       EXPECT_EQ(judge(Role::Administrator, txn), Error::IncompatibleVersions);
-      EXPECT_TRUE(is_told(Error::IncompatibleVersions, "would only simulate"));
+      EXPECT_TRUE(is_told(Error::IncompatibleVersions, "too old"));
       EXPECT_EQ(judge(Role::Administrator, marked(txn)), Error::None);
     }
   }
 }
 
-TEST_F(RealClusterRights, a_library_that_counts_votes_by_itself_is_refused_once_the_cluster_has_those_of_the_site) {
-  store::Txn txn{.guards = {{.key = "missing"}}, .then = {Put{"c/real/seq", ""}}};
-  const store::Txn of_today = marked({.then = txn.then});
-  store::add_library_mark(txn, store::kKnowsRealClusters);
-  EXPECT_EQ(judge(Role::Administrator, txn), Error::None);
-
-  model::Record row = *model::decode(cluster_row(true));
-  row.set_number(model::kSiteVotesValue, 1);
-  write({Put{"clusters/real", model::encode(row)}});
+TEST_F(RealClusterRights, a_part_of_the_mark_is_not_enough) {
+  const store::Txn txn{.guards = {{.key = "missing", .value = "R"}}, .then = {Put{"c/real/seq", ""}}};
   EXPECT_EQ(judge(Role::Administrator, txn), Error::IncompatibleVersions);
-  EXPECT_TRUE(is_told(Error::IncompatibleVersions, "would miscount"));
-  EXPECT_EQ(judge(Role::Administrator, of_today), Error::None);
 }
 
 TEST_F(RealClusterRights, everybody_changes_simulated_clusters_and_shared_rows_with_any_library) {

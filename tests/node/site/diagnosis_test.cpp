@@ -14,7 +14,7 @@ std::string said_of(const char* member, const char* daemon, const char* version,
 
 TEST(Diagnosis, tells_of_a_runner_only_where_one_is_missed) {
   const model::Shift open{"n3", "1", true}, closed{"n3", "1", false};
-  const Report wanted{.serves = true, .runner = "wanted"}, none{.serves = true, .runner = "none"}, old{.serves = true};
+  const Report wanted{.serves = true, .runner = "wanted"}, none{.serves = true, .runner = "none"};
   const struct {
     RunnerFacts facts;
     std::string state, remedy;
@@ -24,10 +24,8 @@ TEST(Diagnosis, tells_of_a_runner_only_where_one_is_missed) {
               {{.report = wanted, .is_starting = true}, "closed", ""},
               {{.shift = closed, .is_real_node = true}, "closed", ""},
               {{.shift = closed, .report = Report{.runner = "wanted"}}, "closed", ""},
-              {{.report = none, .site_has_real_cluster = true}, "none", ""},
-              {{.report = none, .is_real_node = true}, "none", "clusnode allow"},
-              {{.report = old}, "none", ""},
-              {{.report = old, .site_has_real_cluster = true}, "none", "Upgrade"}};
+              {{.report = none}, "none", ""},
+              {{.report = none, .is_real_node = true}, "none", "clusnode allow"}};
   for (const auto& row : rows) {
     const std::string trouble = runner_trouble(row.facts);
     EXPECT_EQ(runner_state(row.facts), row.state) << &row - rows;
@@ -54,6 +52,14 @@ TEST(Diagnosis, tells_a_broken_link_and_a_stopped_daemon_from_a_lost_machine) {
 
 TEST(Diagnosis, tells_a_daemon_that_alone_reaches_no_majority) {
   EXPECT_NE(said_of("none", "waiting", "").find("etcd ports"), std::string::npos);
+}
+
+TEST(Diagnosis, names_a_machine_of_a_release_before_the_last) {
+  for (const char* version : {"0.1.0", "0.7.9"}) {
+    EXPECT_NE(said_of("follower", "up", version).find(std::string("n3 has version ") + version), std::string::npos);
+    EXPECT_NE(said_of("follower", "up", version).find("Upgrade"), std::string::npos);
+  }
+  for (const char* version : {"0.8.0", "0.10.0", "1.0.0"}) EXPECT_EQ(said_of("follower", "up", version), "") << version;
 }
 
 TEST(Diagnosis, prefers_what_the_machine_says_of_itself) {

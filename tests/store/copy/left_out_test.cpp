@@ -109,17 +109,6 @@ TEST_F(LeftOut, a_watch_outlives_a_restart_when_the_origin_has_forgotten_the_las
   EXPECT_EQ(batch->revision, changed);
 }
 
-TEST_F(LeftOut, keys_that_an_older_daemon_has_copied_go_and_watches_stay) {
-  start({});
-  put("a");
-  renew(2);
-  const auto watch = watch_all();
-  start();
-  EXPECT_EQ(rows(), 1U);
-  put("b");
-  EXPECT_TRUE(watch->next(0));
-}
-
 TEST_F(LeftOut, keys_do_not_count_as_history) {
   constexpr int kChanges = 300;  // enough for the copy to trim its log
   start({.kept = {.revisions = kChanges + 10}, .left_out = "pulse/"});

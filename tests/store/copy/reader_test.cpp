@@ -46,24 +46,6 @@ TEST_F(CopyReaders, find_an_index_in_a_copy_that_was_fetched_with_a_large_value)
   EXPECT_EQ(keys_of(read(*open(), everything())), "a large z");
 }
 
-TEST_F(CopyReaders, find_an_index_after_an_older_daemon_has_left_a_large_value) {
-  follow(origin(), state_in(folder_));
-  const Revision newest = put(origin(), "large", large_);
-  {
-    Writer older(database(), CopyVfs::daemon(), 0);
-    ASSERT_TRUE(older.try_begin(false));
-    Transaction transaction = older.begun();
-    BatchWriter batch;
-    older.put("large", large_, newest, {}, batch);
-    older.append(older.last(), batch);
-    transaction.commit();
-  }
-  const auto replica = follow(origin(), state_in(folder_));
-  ASSERT_TRUE(replica->wait(newest, kLongEnough_ms));
-  EXPECT_TRUE(is_indexed());
-  EXPECT_TRUE(get(*open(), "large")->value == large_);
-}
-
 TEST_F(CopyReaders, that_wait_together_are_each_cancelled_or_told_of_a_change) {
   const auto replica = follow(origin(), state_in(folder_));
   const auto store = open();

@@ -1,8 +1,10 @@
 #include "model/state/nodes/machines.hpp"
 
+#include <cstdlib>
+#include <utility>
+
 #include "model/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
-#include "model/state/nodes/daemon_mark.hpp"
 #include "model/state/nodes/node_rows.hpp"
 
 namespace clus::model {
@@ -11,12 +13,23 @@ namespace {
 constexpr char kAliveMachine[] = "Machine", kAliveVersion[] = "Version", kAliveFormat[] = "Format";
 constexpr char kNodeShift[] = "Shift";
 
+// The oldest release, as major and minor version, whose machines can be part of a site beside this one.
+constexpr std::pair kOldestPeer{0L, 8L};
+
+}  // namespace
+
 Alive alive_in(const Record& record) {
   return {record.text(kAliveMachine), record.text(value::kBoot), record.text(kAliveVersion),
           record.number(kAliveFormat)};
 }
 
-}  // namespace
+std::string why_outdated(const std::string& machine, const std::string& version) {
+  char* rest = nullptr;
+  const long major = std::strtol(version.c_str(), &rest, 10);
+  if (*rest != '.' || std::pair(major, std::strtol(rest + 1, nullptr, 10)) >= kOldestPeer) return {};
+  return "The clusnode of " + machine + " has version " + version +
+         ", which is too old for this site. Upgrade clusapi there, and run \"clusnode stop\" and \"clusnode start\".";
+}
 
 std::string encode_alive(const std::string& machine, const Alive& alive) {
   Record record{machine, {}};
@@ -24,8 +37,9 @@ std::string encode_alive(const std::string& machine, const Alive& alive) {
   record.set_text(value::kBoot, alive.boot);
   record.set_text(kAliveVersion, alive.version);
   record.set_number(kAliveFormat, alive.format);
-  record.set_number(kKnowsRealValue, 1);
-  record.set_number(kKnowsSiteVotesValue, 1);
+  // Peers at kOldestPeer require these two flags.
+  record.set_number("KnowsReal", 1);
+  record.set_number("KnowsVotes", 1);
   return encode(record);
 }
 

@@ -26,6 +26,11 @@ struct Alive {
   std::string boot_mark() const { return machine_id + '/' + boot; }
 };
 std::string encode_alive(const std::string& machine, const Alive& alive);
+Alive alive_in(const Record& record);
+
+// Returns why a machine whose heartbeat key has this version is too old for the site, with the remedy. Returns an empty
+// string if the version is recent enough, or unknown.
+std::string why_outdated(const std::string& machine, const std::string& version);
 
 struct Presence {
   std::optional<Alive> alive{};

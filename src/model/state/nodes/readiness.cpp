@@ -18,7 +18,6 @@ std::optional<Readiness> readiness_in(const std::optional<Record>& row) {
                   .lingering = row->list(kLingeringList),
                   .fences = row->list(kFenceList),
                   .fences_after_stop = row->list(kFencesAfterStop),
-                  .shares_fencing = row->number(kSharesFencing) != 0,
                   .leases = row->number(kLeaseCount),
                   .late_renewals = row->number(kLateRenewals),
                   .lapsed_addresses = row->number(kLapsedAddresses)};
@@ -43,7 +42,7 @@ std::string encode_readiness(const Readiness& readiness) {
   row.set_list(kLingeringList, readiness.lingering);
   row.set_list(kFenceList, readiness.fences);
   row.set_list(kFencesAfterStop, readiness.fences_after_stop);
-  row.set_number(kSharesFencing, readiness.shares_fencing ? 1 : 0);
+  row.set_number(kSharesFencing, 1);  // without this flag, the oldest supported peers await no probes from the machine
   row.set_number(kLeaseCount, readiness.leases);
   row.set_number(kLateRenewals, readiness.late_renewals);
   row.set_number(kLapsedAddresses, readiness.lapsed_addresses);

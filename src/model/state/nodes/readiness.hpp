@@ -27,8 +27,6 @@ struct Readiness {
 
   // The machines that this machine is configured to fence after a failed stop, and for which it has a working device.
   std::vector<std::string> fences_after_stop{};
-  // Whether the machine creates and executes stored fence requests. Version 0.3.0 does not.
-  bool shares_fencing = false;
   std::uint32_t leases = 0, late_renewals = 0, lapsed_addresses = 0;  // cumulative counters for the metrics
 };
 
