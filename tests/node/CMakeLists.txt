@@ -51,6 +51,7 @@ site_test(costs loopback_site.py python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/costs_te
 site_test(allow allow_test.py)
 site_test(full_site full_site_test.py)
 site_test(recovery recovery_test.py)
+site_test(stored_backups stored_backups_test.py)
 site_test(status status_test.py)
 site_test(member_trouble member_trouble_test.py)
 site_test(etcd_update etcd_update_test.py)

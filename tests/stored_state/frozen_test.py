@@ -76,6 +76,14 @@ class Files(Case):
         self.assertEqual(exported["groups"]["G"]["resources"]["R"]["properties"], {"DumpServices": ["a"]})
         self.assertEqual(self.answer("cluster get DynamicQuorum"), {"DynamicQuorum": 0})
 
+    def test_only_early_releases_list_the_properties_that_windows_has_dropped(self):
+        dropped = ["ClusSvcRegroupOpeningTimeout", "ClusSvcRegroupPruningTimeout", "UseNetftForSharedVolumes"]
+        for version, count in ("6.2.9200", 3), ("6.3.9600", 2), ("10.0.14393", 0):
+            self.new_folder()
+            (self.state / "file.json").write_text(json.dumps({"name": "C1", "nodes": {"N1": {"version": version}}}))
+            self.ask(shlex.join(["apply", str(self.state / "file.json")]))
+            self.assertEqual([each for each in dropped if each in self.answer("cluster get")], dropped[:count])
+
 
 class Unfinished(Case):
     def test_a_pending_start_and_rename_complete(self):
@@ -109,8 +117,10 @@ class Real(Case):
                 self.new_folder()
                 answers.unpack(packed, self.state / name)
                 subprocess.run([LOAD_SITE, self.state / name, self.state], check=True)
-                self.assertTrue(self.answer("show")["cluster"]["real"])
-                self.expect_answers(answers.read(packed.with_name("real.answers.xz")))
+                self.assertTrue(self.answer("--cluster C1 show")["cluster"]["real"])
+                recorded = answers.read(packed.with_name("real.answers.xz"))
+                recorded["--cluster C1 show"]["quorum"].pop("site", None)  # clusctl shows the voters only on a site
+                self.expect_answers(recorded)
 
     def test_keys_open_whole(self):
         self.expect_whole("real-keys.txt")

@@ -1,4 +1,4 @@
-// What the daemon reads of a site that e3a016d has stored: the settings of a machine, the roster and the arrivals.
+// What clusnode reads of stored sites: the settings and allowlist of a machine, the roster and the arrivals.
 #include "model/state/nodes/machines.hpp"
 
 #include <gtest/gtest.h>
@@ -6,6 +6,7 @@
 #include "../files.hpp"
 #include "model/keys.hpp"
 #include "node/host/settings.hpp"
+#include "runner/permissions/rules_file.hpp"
 #include "site_keys.hpp"
 #include "store/open.hpp"
 
@@ -31,8 +32,8 @@ class SiteOfE3a016d : public testing::Test {
  protected:
   SiteOfE3a016d() {
     std::filesystem::create_directories(folder_ / "var/lib/clusapi");
-    std::filesystem::copy_file(CLUS_STORED_SITE "/machine.json", folder_ / "var/lib/clusapi/machine.json");
-    test::load_site_keys(CLUS_STORED_SITE "/site-keys.txt", store_);
+    std::filesystem::copy_file(CLUS_STORED "/e3a016d/machine.json", folder_ / "var/lib/clusapi/machine.json");
+    test::load_site_keys(CLUS_STORED "/e3a016d/site-keys.txt", store_);
   }
 
   const test::Folder folder_;
@@ -94,6 +95,42 @@ TEST_F(SiteOfE3a016d, machines_are_known_by_the_alive_keys_that_they_wrote) {
     EXPECT_TRUE(presence->alive->boot.starts_with("00000000-0000-4000-8000-000000000001/"));
     EXPECT_EQ(presence->alive->version, "0.1.0");
     EXPECT_EQ(presence->alive->format, model::kSiteFormat);
+    EXPECT_NE(model::why_outdated(machine.name, presence->alive->version), "");
+  }
+}
+
+// Returns the folders of the releases that have stored a real cluster.
+std::vector<Path> real_sites() {
+  std::vector<Path> all;
+  for (const auto& each : std::filesystem::directory_iterator(CLUS_STORED))
+    if (exists(each.path() / "resources.json")) all.push_back(each.path());
+  EXPECT_GE(all.size(), 3U);
+  return all;
+}
+
+TEST(RealSites, settings_of_a_machine_open_whole) {
+  for (const Path& site : real_sites()) {
+    SCOPED_TRACE(site);
+    const test::Folder folder;
+    const Files files{folder.path()};
+    std::filesystem::create_directories(files.settings().parent_path());
+    std::filesystem::copy_file(site / "machine.json", files.settings());
+    const Settings settings = load_settings(files);
+    EXPECT_EQ(settings.self.name, "n2");
+    save_settings(files, settings);
+    EXPECT_EQ(nlohmann::json::parse(read_file(files.settings()).value()),
+              nlohmann::json::parse(read_file(site / "machine.json").value()));
+  }
+}
+
+TEST(RealSites, allowlist_opens_whole) {
+  for (const Path& site : real_sites()) {
+    SCOPED_TRACE(site);
+    const std::string text = read_file(site / "resources.json").value();
+    const auto rules = runner::parse_rules(text, "resources.json");
+    ASSERT_EQ(rules.error(), Error::None);
+    EXPECT_EQ(rules->entries.size(), 2U);
+    EXPECT_EQ(nlohmann::json::parse(runner::text_of(*rules)), nlohmann::json::parse(text));
   }
 }
 
