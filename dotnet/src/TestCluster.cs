@@ -70,7 +70,7 @@ public partial class TestCluster : IDisposable
             }
             catch (Win32Exception)
             {
-                // Fall back to the configured name: library 0.4.0 lacks this request, and the next request reports any other error.
+                // Fall back to the configured name. The next request reports the error.
                 return givenName;
             }
         }
@@ -276,7 +276,7 @@ public partial class TestCluster : IDisposable
         }
         catch (Win32Exception error)
         {
-            // Tests written for version 0.2.0 expect this exception type for an invalid configuration.
+            // An invalid configuration gives the same exception as a failed clusctl command.
             throw new ClusctlException(1, error.Message);
         }
     }

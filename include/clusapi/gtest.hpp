@@ -420,7 +420,7 @@ struct FixtureAccess {
 
 }  // namespace detail
 
-// The members that ClusterTest had in 0.3.0. Use it if a later one, such as Log or Wait, hides a function of yours.
+// ClusterTest with only its basic members. Use it if another member, such as Log or Wait, hides a function of yours.
 // Set `options` in the constructor of a derived fixture. One that overrides SetUp() or TearDown() calls these, too.
 class BasicClusterTest : public ::testing::Test {
  public:

@@ -35,7 +35,8 @@ from ._turn import Turn
 Path = Union[str, "os.PathLike[str]"]
 Names = Union[str, Sequence[str]]
 
-# The version of the library's test interface to request. It is not the newest, so that releases from 0.4.0 accept it.
+# The version of the library's test interface to request. From version 3, a function fault also matches the function's
+# later forms.
 _TEST_VERSION = 3
 _DEFAULT_NODES = ("N1", "N2", "N3")
 # Name prefixes of the test interface operations after which the session (ClusapiTestOpen) must stay open until the

@@ -120,7 +120,7 @@ bool begins_with_home(const std::string& path) {
 }
 
 // Expands the environment variables in a path, but keeps the name of an existing folder such as C:\$Recycle.Bin. A
-// leading variable is expanded regardless, because older versions wrongly created folders named %ProgramData%.
+// leading variable is expanded regardless, because a folder named %ProgramData% is never meant.
 std::string with_variables_expanded(const std::string& path, const std::string& base) {
   std::string expanded;
   for (std::size_t at = 0; at < path.size();) {

@@ -28,8 +28,8 @@ std::string configured_path(const std::string& written, const Environment& envir
 // Makes a path absolute without expanding anything in it. Throws RefusedPath if the path is unusable.
 std::string resolved_path(const std::string& path, const std::string& base = {});
 
-// Returns the local folder where an older version left the database of a UNC state folder, if the share itself has
-// none. Versions up to 0.6.0 misread \\server\share as C:\server\share, on the drive of `base` or the current drive.
+// Returns the local folder that has the database of a UNC state folder, if the share itself has none. For
+// \\server\share, that folder is C:\server\share, on the drive of `base` or the current drive.
 std::optional<std::string> former_state_folder(const std::string& folder, const std::string& base);
 
 // Returns the first reference in the path, such as "$HOME", to a variable that is set. Empty if there is none.

@@ -9,8 +9,7 @@
 namespace clus::faults {
 namespace {
 
-// Suffix that encodes Conditions::is_exact in a stored fault. It is appended to the control code, because older library
-// versions ignore text after that number.
+// Suffix that encodes Conditions::is_exact in a stored fault. It is appended to the control code.
 constexpr std::string_view kExact = " exact";
 
 // Removes the first line from the text, and returns it.

@@ -1,8 +1,7 @@
 #pragma once
 // Conditions that restrict a fault injected into an API function to certain calls, such as those of one program.
 //
-// The conditions are encoded as text in Fault::id, which such faults do not otherwise use. A new field would be lost
-// when an older library version rewrites the stored faults.
+// The conditions are encoded as text in Fault::id, which such faults do not otherwise use.
 #include <cstdint>
 #include <optional>
 #include <string>

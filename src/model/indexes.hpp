@@ -64,8 +64,8 @@ inline constexpr char kGlobal[] = "global", kWaitsElsewhere[] = "elsewhere";
 // stored in separate rows are covered.
 extern const Index kResourcesByProvider, kGroupsByProvider;
 
-// Returns the indexes that must be rebuilt after an older library version has written, in rebuild order: all but the
-// name indexes. Changing the list requires a new kIndexVersion in signature.cpp.
+// Returns the indexes that must be rebuilt after a commit has invalidated them, in rebuild order: all but the name
+// indexes. Changing the list requires a new kIndexVersion in signature.cpp.
 std::span<const Index* const> rebuilt();
 
 // Returns the indexes of objects by case-folded name. Every library version maintains these, so they are always

@@ -10,7 +10,7 @@
 //   former/<NAME>                       a simulated computer that has been a node
 //   programs/<id>                       a program on a simulated computer, see engine/computer_programs.hpp
 //   clusters/<cluster>                  its name and stage
-//   addresses                           released libraries only: moves with seq while they find addresses/ complete
+//   addresses                           obsolete, but may be stored: a mark that addresses/ is complete
 //   addresses/<block>                   all of 256 neighbouring IP addresses are taken
 //   addresses/<block>/<cluster>         who in the cluster has which of them
 //   attempts/<attempt>                  a setup call under way, by the id its owner holds
@@ -37,7 +37,7 @@
 //                                       are written together
 //   c/<cluster>/seq/batch/replaced      the implied values that the last such batch has replaced, see registry/registry.hpp
 //   c/<cluster>/addresses               the blocks in which it has addresses
-//   c/<cluster>/members, needed         released libraries only: indexes that they validate themselves
+//   c/<cluster>/members, needed         obsolete, but may be stored: indexes that nothing reads
 //   c/<cluster>/index/<index>/<term>    0x00, the end of the key of a row that has the term; see indexes.hpp
 //   c/<cluster>/index/<index>#<term>    how many rows have it, in decimal digits
 //   c/<cluster>/reg/...                 the cluster registry: keys with their values

@@ -1,7 +1,7 @@
 #pragma once
 // The format of the value that each commit writes to its cluster's sequence key, or to the global one: eight random
-// bytes that identify the commit, followed by how far the indexes are built. Library version 0.1.0 writes only the
-// random bytes, which marks the indexes as invalid.
+// bytes that identify the commit, followed by how far the indexes are built. A value with only the random bytes marks
+// the indexes as invalid.
 #include <cstddef>
 #include <optional>
 #include <string>

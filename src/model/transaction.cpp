@@ -473,7 +473,7 @@ Status Transaction::repeat(Context context, const std::vector<std::string>& scop
   if (context.whole) return context.whole->run_part(scopes, body, foreseen);
   const bool replicated = context.store.is_replicated();
   bool caught_up = !replicated || purpose == Purpose::Read;   // a later run reads a state that was the newest during this call
-  bool has_room = true;   // for indexes: a full store, or a released daemon that counts them as data, may refuse them
+  bool has_room = true;   // for indexes: a full store may refuse them
   Turn turn(context.store, context.random, scopes);
   for (int runs = 0; runs < kMaxRuns; ++runs) {
     if (replicated && purpose == Purpose::Change) {

@@ -224,9 +224,8 @@ void Transaction::put_down(const IndexChange& change) {
   }
 }
 
-// Updates a cluster's indexes for this commit, and returns how far they are built. If an older library version has
-// invalidated them, the first commit only clears them, and each further commit rebuilds a part. This keeps commits
-// short, and wastes no work if old and new versions write in turn.
+// Updates a cluster's indexes for this commit, and returns how far they are built. If they are invalid, the first
+// commit only clears them, and each further commit rebuilds a part. This keeps commits short.
 Coverage Transaction::keep_rebuilt_indexes(const std::string& cluster_id) {
   auto coverage = stored_coverage(keys::seq(cluster_id));
   if (!coverage) {

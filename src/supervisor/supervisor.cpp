@@ -149,8 +149,8 @@ class Supervisor::Loop {
     if (call && clusters_.contains(cluster_id)) supervisor_of(cluster_id).take_call(kv.key, *call);
   }
 
-  // Takes over the cluster's resource types whose DLLs this supervisor runs. Needed because older library versions
-  // register a type without assigning it to a supervisor.
+  // Takes over the cluster's resource types whose DLLs this supervisor runs. A type that is created as a registry key
+  // is not assigned to a supervisor otherwise.
   void adopt(const std::string& cluster_id) {
     if (!dispatcher_.settings.plays_all_nodes()) return;
     dispatcher_.write([this, cluster_id] {

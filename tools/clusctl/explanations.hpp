@@ -1,6 +1,6 @@
 #pragma once
-// Reads the library's explanations of why a group or resource waits, failed or moved (ClusapiGetExplanation). Older
-// versions of the library and Microsoft's DLL provide none.
+// Reads the library's explanations of why a group or resource waits, failed or moved (ClusapiGetExplanation).
+// Microsoft's DLL provides none.
 #include <cstdint>
 #include <optional>
 #include <string>

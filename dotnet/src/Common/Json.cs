@@ -42,7 +42,7 @@ internal static class Json
         "{" + string.Join(",", members.Select(each => Write(each.Name) + ":" + Write(each.Value))) + "}";
 
     /// <summary>
-    /// Serializes a request's arguments as a JSON object. Omits null values, because an older library may reject their names.
+    /// Serializes a request's arguments as a JSON object. Omits null values.
     /// </summary>
     internal static string WriteArguments((string Name, object? Value)[] members) => WriteObject(Array.FindAll(members, each => each.Value != null));
 

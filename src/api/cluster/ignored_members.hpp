@@ -1,7 +1,6 @@
 #pragma once
 // Warns the user of members of a setup structure, such as CREATE_CLUSTER_CONFIG, that are set but have no effect. The
-// structure must be valid. String members are only tested for null, because older library versions accept any pointer
-// there.
+// structure must be valid. String members are only tested for null, because an ignored member may hold any pointer.
 #include "base/strict.hpp"
 #include "clusapi.h"
 #include "model/state/objects/plan.hpp"

@@ -34,8 +34,8 @@ void forget_value(Transaction& tx, const std::string& key, Record record, const 
   tx.write(key, record);
 }
 
-// Removes all references to an evicted node before its number is reused. The eviction may have left them behind if an
-// older library version performed it.
+// Removes all references to an evicted node before its number is reused. A stored cluster may still have such
+// references.
 void forget_former_node(Transaction& tx, Context context, const std::string& cluster_id, std::uint32_t number) {
   Hosting hosting(tx, context, cluster_id);
   hosting.raise({.kind = GroupEvent::Kind::OwnerGone, .nodes = {number}});
@@ -50,7 +50,7 @@ void forget_former_node(Transaction& tx, Context context, const std::string& clu
 
 NewNumber take_node_number(Transaction& tx, Context context, const std::string& cluster_id, Record cluster) {
   const NewNumber taken{lowest_free_number(tx, cluster_id), cluster.number(value::kNextNode, 1)};
-  // Keep NextNode above all node numbers, because older library versions give that number to the next new node.
+  // NextNode is the serial number of the next new node, and so stays above all node numbers.
   cluster.set_number(value::kNextNode, taken.serial + 1);
   tx.write(keys::cluster(cluster_id), cluster);
   if (taken.number != taken.serial) forget_former_node(tx, context, cluster_id, taken.number);

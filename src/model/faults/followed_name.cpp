@@ -12,7 +12,7 @@ namespace clus::model {
 namespace {
 
 // Returns the store key for the name of the cluster that a test fixture uses. It borrows the fault list key of the
-// impossible cluster name "*", where older library versions see only an empty list.
+// impossible cluster name "*", whose list is empty.
 std::string followed_name_key() { return keys::faults_of_create("*"); }
 
 Status replace_followed_name(Context context, const std::string& name) {

@@ -79,7 +79,7 @@ std::optional<failover::Report> Dispatch::receive(const failover::Group& group, 
     pledge = {};
   } else if (!resource.order.is_open()) {
     pledge = runner_of(runner_state).watch(job_of(group, resource, *node), pledge);
-  } else if (runner_state.is_adopted) {  // an older library version began the operation: keep its due time
+  } else if (runner_state.is_adopted) {  // the row has a pending state without an order: keep its due time
     pledge = runner_of(runner_state).take(job_of(group, resource, *node));
     if (pledge.report) pledge.at_ms = resource.order.deadline_ms;
   } else if (!pledge.report && pledge.at_ms <= world_.now_ms) {  // an injected delay has ended, so the DLL may run it

@@ -13,7 +13,7 @@ namespace clus::model {
 namespace {
 
 // The stored values of maintenance mode: a toggle count, and the number of the resource operation for which that count
-// is valid. Any stop changes that number and so ends the mode, even a stop by an older library version.
+// is valid. Any stop changes that number and so ends the mode.
 constexpr char kMaintenanceOrder[] = "MaintenanceOrder", kMaintenanceSwitches[] = "MaintenanceSwitches";
 
 Result<Record> row_for_maintenance(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {

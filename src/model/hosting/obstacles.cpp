@@ -122,7 +122,7 @@ std::string why_failed(const failover::Resource& resource, const failover::World
   const failover::Failure& failure = resource.last_failure;
   if (failure.in != failover::Failure::In::Nothing && failure.status == resource.status)
     return describe_failure(resource, failure, world) + next;
-  // An older library version recorded this failure, and stored only its error code.
+  // The row has only the error code of this failure.
   return "Resource " + in_quotes(resource.name) + " failed with " + error_in_words(resource.status) + "." + next;
 }
 

@@ -27,8 +27,7 @@ bool is_witness_behind(Transaction& tx, const std::string& cluster_id, const Sit
   return resource_state(*row) == (works ? ResourceState::Failed : ResourceState::Online);
 }
 
-// Returns whether the cluster's stored votes or quorum disagree with the etcd voters, as after a recount by an older
-// version.
+// Returns whether the cluster's stored votes or quorum disagree with the etcd voters.
 bool are_votes_behind(Transaction& tx, const std::string& cluster_id, const SiteVotes& votes) {
   const std::vector<Voter> nodes = read_voters(tx, cluster_id);
   const auto is_behind = [&](const Voter& node) {

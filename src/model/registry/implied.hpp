@@ -2,8 +2,8 @@
 // Implied registry keys and values: those that programs see although they are not stored.
 //
 // MS-CMRP 3.1.3.3 requires every private property to be a value in the object's Parameters key. Only properties that
-// were set are stored, and readers add the others. That keeps creation cheap, and also covers objects that an older
-// library stored. A resource type with private properties has an implied Parameters key as well.
+// were set are stored, and readers add the others. That keeps creation cheap, and gives stored objects the properties
+// that are added later. A resource type with private properties has an implied Parameters key as well.
 //
 // If a program deletes an implied value, a tombstone row keeps it from being implied again.
 #include <optional>

@@ -148,7 +148,8 @@ Result<std::vector<std::string>> evicted_among(Context context, const std::vecto
 
 namespace {
 
-// The rows of names/ that may be the cluster's. A released version keeps a new name in the name resource alone.
+// The rows of names/ that may be the cluster's. A pending name may be stored in the name resource alone, without
+// NewName.
 std::vector<std::string> keys_of_names(Transaction& tx, const std::string& cluster_id, const Record& cluster,
                                        const std::string& resource_id) {
   const std::string name = cluster.text(value::kName), new_name = cluster.text(value::kNewName);
@@ -206,7 +207,7 @@ Status store_name(Transaction& tx, const std::string& cluster_id, const std::str
   return stored ? Error::ResourcePropertiesStored : Error::None;
 }
 
-// The name resource has only the NetBIOS form of a name, but all of one that a released version has stored.
+// The name resource has the NetBIOS form of the pending name, or the whole name if the cluster's row has no NewName.
 std::string name_to_take(const Record& cluster, const std::string& stored) {
   for (const char* whole : {value::kNewName, value::kName})
     if (const std::string name = cluster.text(whole); !name.empty() && netbios_name(name) == stored) return name;

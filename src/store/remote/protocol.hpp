@@ -3,7 +3,8 @@
 // begins with an Error, followed by that error's explanation, or after Error::None by the request's Answer. wire.hpp
 // defines the encoding.
 //
-// Old library versions stay in use for years, so a request's format never changes. A new format gets a new target.
+// Programs keep their library while a site is upgraded, so a request's format never changes. A new format gets a new
+// target.
 #include <string>
 #include <tuple>
 #include <vector>

@@ -10,7 +10,7 @@ namespace clus::store {
 
 namespace {
 
-// Offsets of the main lock and of the gate, which prevents starvation; older libraries lock only kFolder.
+// Offsets of the main lock and of the gate, which prevents starvation.
 constexpr unsigned kFolder = 0, kGate = 1;
 
 }  // namespace

@@ -63,8 +63,8 @@ bool Queue::wait_in_line(int limit_ms, const std::function<bool()>& attempt) {
   return wait_to_be_first(number, limit) && try_as_first(number, limit, attempt);
 }
 
-// Tries the lock during the turn that the caller has reserved, and returns whether it got it. Polls, because older
-// library versions ignore reservations and may hold the lock.
+// Tries the lock during the turn that the caller has reserved, and returns whether it got it. Polls, because a
+// reservation does not exclude another process from holding the lock.
 bool Queue::come_back(const std::function<bool()>& attempt) {
   while (is_kept_by_caller() && distance(now_ms(), words_.kept_until.load()) > 0) {
     if (attempt()) return true;

@@ -3,8 +3,7 @@
 //
 // The lock itself is a file lock, which the system releases when its process dies. The queue only decides who tries it:
 // a waiter takes a number, sleeps until it is at the head, polls until it gets the lock, and then advances the queue.
-// Correctness does not depend on the queue. A dead or frozen head is skipped once its heartbeat stops, and older
-// library versions simply poll all the time.
+// Correctness does not depend on the queue. A dead or frozen head is skipped once its heartbeat stops.
 //
 // A writer that had to wait may find that its transaction is out of date. It then keeps its turn for a moment, to read
 // again and retry. Otherwise, with many writers, it could conflict every time.

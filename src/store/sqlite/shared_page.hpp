@@ -1,7 +1,7 @@
 #pragma once
-// The page of shared memory in <folder>/revision, mapped by every process that has the state folder open. Older library
-// versions and 32-bit processes map it, too, so its layout is a file format: fields keep their offsets, and new ones
-// start at 0.
+// The page of shared memory in <folder>/revision, mapped by every process that has the state folder open. Other copies
+// of the library and 32-bit processes map it, too, so its layout is a file format: fields keep their offsets, and new
+// ones start at 0.
 #include <atomic>
 #include <cstddef>
 #include <cstdint>

@@ -50,7 +50,7 @@ class SqliteCore final : private ForkMember {
   // Returns whether no other connection, in any process, had the database open when this store opened it.
   bool is_first_user() const noexcept { return is_first_user_; }
 
-  // Gives the table its index if older libraries have stored large values. Where that fails, the table stays as it is.
+  // Gives the table its index if it is packed, but has large values. Where that fails, the table stays as it is.
   void examine() noexcept;
 
   // One look for a watch: a batch, none so far (an empty one), or InvalidData. Moves `position`.

@@ -1,7 +1,7 @@
 #pragma once
 // The index of IP addresses in addresses/, which finds the node or resource that has an address without reading every
 // cluster. The index duplicates hosts/ and the cluster registries, so a transaction that changes an address must update
-// the index, too. Older library versions do not: has_address_index() then returns false, and readers use the original
+// the index, too. A store may lack a valid index: has_address_index() then returns false, and readers use the original
 // rows.
 #include <map>
 #include <string>

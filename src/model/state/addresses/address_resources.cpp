@@ -68,7 +68,7 @@ const AddressResources::Network* AddressResources::named(const std::string& name
 }
 
 // Returns the network that the Network property names, or null. If the name is unknown, finds the network by the
-// Address property, because an old library version did not update resources when a network was renamed.
+// Address property, because a stored resource may have the name that its network had before a rename.
 const AddressResources::Network* AddressResources::network_of(const Record& parameters) {
   const std::string name = parameters.text("Network");
   const Network* const found = named(name);
@@ -135,7 +135,7 @@ std::string AddressResources::describe(const AddressHolder& holder) {
 }
 
 // Returns whether the resource gets its address automatically: by DHCP, or from the prefix of an IPv6 network. An empty
-// IPv6 address of a core resource counts as automatic, because an old library version created clusters that way.
+// IPv6 address of a core resource counts as automatic, because stored clusters may have such a resource.
 bool AddressResources::is_leased(const Record& resource, const Record& parameters, const Network& network) {
   if (!is_v6(resource)) return parameters.number("EnableDhcp") != 0;
   const auto address = address_in(resource, parameters);

@@ -1,7 +1,6 @@
 #pragma once
 // Stores the settings that tests give to simulated computers: domain, Windows release, adapters, disks and power. The
-// settings outlive clusters, so transactions that write them must guard the global sequence key, keys::kSeq. Older
-// library versions ignore them.
+// settings outlive clusters, so transactions that write them must guard the global sequence key, keys::kSeq.
 //
 // While a computer is a cluster node, its power, release and adapters are stored with the node instead. Use
 // inventory.hpp to read the combined state.

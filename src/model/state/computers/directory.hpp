@@ -8,9 +8,9 @@
 //                                |    v
 //                               disabled
 //
-// An account in use is not stored separately, but derived from its cluster, so it follows a change of name or domain
-// even if an older library version makes it. The cluster's record holds the GUID only of an account that was or will be
-// disabled. Disabled accounts have their own key prefix, because older versions treat all of accounts/ as enabled.
+// An account in use is not stored separately, but derived from its cluster, so it follows a change of name or domain.
+// The cluster's record holds the GUID only of an account that was or will be disabled. Disabled accounts have their own
+// key prefix, and all of accounts/ are enabled.
 //
 // Functions that write need a transaction that guards the global key keys::kSeq.
 // Source: Microsoft, "Prestage cluster computer objects in Active Directory Domain Services".

@@ -1,6 +1,6 @@
 #pragma once
 // Records how often each injected fault has triggered. An entry outlives its fault and its cluster, so a test can check
-// it at the end. Library versions up to 0.2.0 neither add entries nor count hits.
+// it at the end.
 #include <optional>
 #include <string>
 #include <vector>

@@ -15,8 +15,7 @@ namespace {
 
 constexpr char kFaultCount[] = "Faults", kFaultyFunctions[] = "FaultyFunctions";
 
-// Suffixes that hide a fault with conditions or a lost reply from older library versions, which lack those features.
-// They are appended to the stored function name, so that those versions keep the fault, but never match it.
+// Suffixes of the stored function name that mark a fault with conditions or a lost reply.
 constexpr std::string_view kConditional = " (conditional)", kLostReply = " (lost reply)";
 
 std::string stored_name_of(const faults::Fault& fault) {

@@ -5,7 +5,7 @@
 namespace clus::model::value {
 
 // Value in a group's run-time row: the number of the drained node that the group has successfully left. Valid only
-// while equal to the value DrainedFrom, because older library versions do not clear it.
+// while equal to the value DrainedFrom, because a stored row may have a stale one.
 inline constexpr char kArrivedFrom[] = "ArrivedFrom";
 
 }  // namespace clus::model::value

@@ -140,7 +140,7 @@ bool PlaceChanges::apply(const GroupEvent& event, const std::string& group_id, c
       return failover::nodes_came(place, event.nodes, is_up(place.owner()), waits()) ||
              is_back_from_isolation(event, place.owner());
     case Kind::NodeDrained:
-      // Check that the node is still paused, because an older library version can resume it without queuing an event.
+      // A stored backlog may lack the event of the node's resumption, so check that the node is still paused.
       return is_paused(event.node()) && failover::node_drained(place, event.node(), event.target, event.is_forced);
     case Kind::NodeResumed: {
       const bool is_resumed = failover::node_resumed(place, event.node(), event.then, waits());

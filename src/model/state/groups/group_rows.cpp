@@ -16,7 +16,7 @@ using failover::NodeNumber;
 using failover::Place;
 using State = Place::State;
 
-// Names of row values that older library versions do not know, and leave unchanged.
+// Names of optional row values.
 constexpr char kMoveKind[] = "MoveKind", kRecalledTo[] = "RecalledTo", kMoveReason[] = "MoveFor";
 constexpr char kLockedOn[] = "LockedOn";  // the drained node on which a lock has kept the group
 constexpr char kMovedFrom[] = "MovedFrom", kMovedFor[] = "MovedFor", kMovedAt[] = "MovedAt";
@@ -128,7 +128,7 @@ Place read_place(const Record& row) {
     memory.move = static_cast<failover::MoveKind>(row.number(kMoveKind));
     memory.reason = static_cast<failover::MoveReason>(row.number(kMoveReason));
   }
-  // Ignore a stale drain in MoveKind: older library versions do not clear that value when they end a drain.
+  // A stored MoveKind may still name a drain that has ended. Ignore it then.
   const bool is_drain = memory.move == failover::MoveKind::Drain || memory.move == failover::MoveKind::ForcedDrain;
   if (is_drain && memory.drained_from == 0) memory.move = failover::MoveKind::Plain;
   return {state_in(row), row.number(value::kOwner), row.number(value::kMoveTo), row.number(value::kReturnTo),
@@ -157,8 +157,7 @@ void write_place(Record& row, const Place& place) {
 
 failover::FailedMigration failed_migration_in(const Record& row) {
   const std::int64_t at_ms = time_in(row, kMigrationAt);
-  // Ignore a failure from before the last change of owner: older library versions do not clear it when they move a
-  // group.
+  // A stored failure from before the last change of owner is stale.
   if (at_ms == 0 || at_ms < time_in(row, value::kOwnerSince)) return {};
   return {row.text(kMigrationOf), row.number(kMigrationTo), from_win32(row.number(kMigrationStatus)), at_ms,
           row.text(kMigrationWhy)};
@@ -170,7 +169,7 @@ void read_running(failover::Group& group, const Record& row) {
   group.failovers = tally_in(row);
   group.online_since_ms = time_in(row, value::kOnlineSince);
   const std::int64_t moved_ms = time_in(row, kMovedAt);
-  // Ignore a move record from before the last change of owner: older library versions move groups without updating it.
+  // A stored move record from before the last change of owner is stale.
   if (moved_ms != 0 && moved_ms >= time_in(row, value::kOwnerSince))
     group.last_move = {row.number(kMovedFrom),
                        group.place.owner(),

@@ -39,7 +39,7 @@ AgentProbes agent_probes_in(const Record& row);
 // Reads a machine's probe results. Returns empty results if none are stored.
 Result<AgentProbes> read_agent_probes(store::Store& store, const std::string& machine);
 
-// Returns the probe results of the cluster's nodes, whether up or down. Nodes that run version 0.3.0 publish none.
+// Returns the probe results of the cluster's nodes, whether up or down.
 std::vector<AgentProbes> agent_probes_of_nodes(Transaction& tx, const std::string& cluster_id);
 
 // Creates an empty row of probe results for a machine that has none. Called before the machine opens its lease, so that

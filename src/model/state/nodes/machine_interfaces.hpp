@@ -29,7 +29,7 @@ struct MachineAddress {
   IpAddress address{};
   std::uint32_t prefix = 0;
   bool has_carrier = true;
-  std::optional<ProbeResults> probes{};  // nullopt if the daemon does not probe, as with an older version
+  std::optional<ProbeResults> probes{};  // nullopt if the daemon does not probe from this address
   bool operator==(const MachineAddress&) const = default;
 };
 

@@ -39,8 +39,8 @@ inline constexpr char kNoCarrierValue[] = "NoCarrier";
 inline bool has_carrier(const Record& interface) { return interface.number(kNoCarrierValue) == 0; }
 void set_carrier(Record& interface, bool has_it);
 
-// Value in the registry key of an interface that holds its Connectivity. Older library versions ignore the value, so a
-// failure is stored in kNoCarrierValue as well.
+// Value in the registry key of an interface that holds its Connectivity. A failure is stored in kNoCarrierValue as
+// well.
 inline constexpr char kConnectivityValue[] = "Connectivity";
 inline Connectivity connectivity_in(const Record& key) { return Connectivity{key.number(kConnectivityValue)}; }
 

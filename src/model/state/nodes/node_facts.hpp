@@ -1,6 +1,6 @@
 #pragma once
-// Converts between a node's run-time row and membership::NodeFacts. Older library versions read and write the same
-// values. The state of the cluster service is encoded as follows:
+// Converts between a node's run-time row and membership::NodeFacts. The state of the cluster service is encoded as
+// follows:
 //
 //   State     other values of the node's row      service
 //   Up                                            Started, and a member

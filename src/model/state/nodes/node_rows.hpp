@@ -21,8 +21,8 @@ inline void set_vote(Record& row, std::uint32_t vote) {
   else row.set_number(value::kVote, vote);
 }
 
-// Counts the nodes that have ever joined the cluster, so it tells those apart that have had the same number. Released versions
-// give each node its serial as its number.
+// Counts the nodes that have ever joined the cluster, so it tells those apart that have had the same number. In a row
+// without Serial, the number is the serial.
 inline std::uint32_t serial_in(const Record& row, std::uint32_t number) { return row.number(value::kSerial, number); }
 
 inline std::string node_path(std::uint32_t number) { return object_path(ObjectKind::Node, std::to_string(number)); }

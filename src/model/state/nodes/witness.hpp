@@ -29,8 +29,8 @@ bool has_drive(std::string_view path);            // whether the path begins wit
 std::string witness_of(Transaction& tx, const std::string& cluster_id);
 bool is_witness(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
 
-// Returns whether the witness was taken offline on request, given its run-time row. Returns false if a library of
-// version 0.5.0 or older has since set it back to online.
+// Returns whether the witness was taken offline on request, given its run-time row. The stored flag is stale if the
+// witness is wanted online.
 bool is_stopped_witness(const Record& row);
 void put_stopped_witness(Record& row, bool is_stopped);
 

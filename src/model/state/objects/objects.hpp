@@ -23,7 +23,7 @@ inline constexpr char kLost[] = "Lost", kMoveTo[] = "MoveTo";   // of a group
 inline constexpr char kReturnTo[] = "ReturnTo", kHeld[] = "Held", kAgenda[] = "Agenda";
 inline constexpr char kFailures[] = "Failures", kFailuresSince[] = "FailuresSince", kRestarting[] = "Restarting";
 inline constexpr char kExempt[] = "Exempt", kStays[] = "Stays";   // of a group
-inline constexpr char kActivatedOn[] = "ActivatedOn";   // the same; 6cacc0e does not know it, and leaves it as it is
+inline constexpr char kActivatedOn[] = "ActivatedOn";   // of a group; may be missing or stale
 inline constexpr char kWanted[] = "Wanted";      // of a resource
 inline constexpr char kStateSince[] = "StateSince";   // of a resource, ms since 1970; none: since it was made
 inline constexpr char kOwnerSince[] = "OwnerSince";   // of a group, the same
@@ -64,7 +64,7 @@ struct Interface {
 Record interface_key(const NodeRow& node, const Interface& interface);   // without its addresses
 void write_interface(Transaction& tx, const std::string& cluster_id, const NodeRow& node, const Interface& interface);   // ahead
 bool has_address(const Record& interface);           // by its key in the registry
-bool was_given_addresses(const Record& interface);   // perhaps none; those that 6cacc0e made were not
+bool was_given_addresses(const Record& interface);   // perhaps none; false if the key has no list of addresses
 void set_address(Record& interface, const std::string& address);
 void set_addresses_of_interface(Record& interface, const std::vector<std::string>& addresses);   // of one version of IP
 

@@ -24,7 +24,7 @@ std::uint32_t registration_status(Transaction& tx, const std::string& cluster_id
   return is_resource_online(tx, cluster_id, resource_id) ? 0 : 0xFFFF'FFFF;
 }
 
-// In a virtual machine's run-time row: 1 if its last stop has saved it, and 0 if not. Older versions do not write it.
+// In a virtual machine's run-time row: 1 if its last stop has saved it, and 0 if not. The value may be missing.
 constexpr char kWasSaved[] = "WasSaved";
 
 bool saves_at_stop(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {

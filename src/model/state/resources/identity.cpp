@@ -19,7 +19,7 @@ constexpr IdentityValue kIdentity[] = {{"Address", "StartedAddress"},
                                        {"Name", "StartedName"},
                                        {"Network", kStartedNetwork}};
 
-// A copy of the row's StateSince. The two differ once an older version, which records no identity, changes the state.
+// A copy of the row's StateSince. If the two differ, the recorded identity is stale.
 constexpr char kStartedAt[] = "StartedAt";
 
 }  // namespace

@@ -48,8 +48,8 @@ RunnerState read_order(failover::Resource& resource, const Record& row) {
                               row.number(kOrderNode), time_in(row, kDeadline)};
   resource.order = {order.number};
   const bool has_failed = resource.state == ResourceState::Failed;
-  // A failed resource is stuck (could not be stopped) only if its state has not changed since the failure. Older
-  // library versions restart resources without clearing the Stuck flag.
+  // A failed resource is stuck (could not be stopped) only if its state has not changed since the failure. Otherwise
+  // the stored Stuck flag is stale.
   resource.is_stuck =
       has_failed && row.number(kStuck) != 0 && time_in(row, value::kStateSince) <= resource.last_failure.at_ms;
   const bool is_timely = !runner_state.runner.empty() || resource.due_ms == end_of(order, runner_state.pledge);

@@ -2,9 +2,9 @@
 // Stores a resource's pending operation (its "order": start, stop or terminate) and any simulated result in its
 // run-time row.
 //
-// Older library versions ignore these values, and simply end a pending state at the time `Due`. So a simulated
-// operation also sets `Due`, and is valid only while the state and `Due` still match it. An operation that a machine or
-// a resource DLL executes sets no `Due`.
+// A pending state without these values simply ends at the time `Due`. A simulated operation also sets `Due`, and is
+// valid only while the state and `Due` still match it. An operation that a machine or a resource DLL executes sets no
+// `Due`.
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -26,7 +26,7 @@ struct Pledge {
 struct RunnerState {
   std::string runner{};  // "machine" or "dll"; empty if the resource is simulated
   Pledge pledge{};
-  bool is_adopted = false;  // the pending start or stop was begun by an older library version
+  bool is_adopted = false;  // the row has a pending start or stop, but no valid order for it
   bool operator==(const RunnerState&) const = default;
 };
 

@@ -21,7 +21,7 @@ bool is_real_resource(const Record& row);
 
 // Flags in the row of a real resource. kLacksTimeouts: the OCF agent's timeouts have not yet been read from its
 // metadata. kLimitsFirstCheck: unless PendingTimeout is set, the service or application has a fixed time to pass its
-// first health check. Resources created before version 0.4.0 have neither flag, and so keep their timeouts.
+// first health check. A resource with neither flag keeps its timeouts.
 inline constexpr char kLacksTimeouts[] = "LacksTimeouts", kLimitsFirstCheck[] = "LimitsFirstCheck";
 // Flags a new OCF agent resource until its first successful start.
 inline constexpr char kNeverStarted[] = "NeverStarted";
