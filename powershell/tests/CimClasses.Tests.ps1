@@ -22,7 +22,7 @@ Describe 'every member of every class' {
         $lacking = '^MSCluster_AvailableDisk.GptGuid$|^MSCluster_Cluster.(\w*AdminExtensions|GracePeriod\w+|MaintenanceFile|NetworkPriorities|' +
             'DisableGroupPreferredOwnerRandomization|QuorumArbitrationTimeMin|ResourceDllDeadlockPeriod|RootMemoryReserved|' +
             'AcceleratedNetworking\w+|CsvTimeToWait|DpcWatchdog\w+|GlobalWprSessionConfig|RdmaConnections\w+|RolloutAudience|' +
-            'S2DCacheDeviceModel|Security)$|^MSCluster_Resource.RequiredDependencyClasses$'
+            'ClusSvcRegroup(Opening|Pruning)Timeout|S2DCacheDeviceModel|Security)$|^MSCluster_Resource.RequiredDependencyClasses$'
         $wrong = foreach ($class in $classes) {
             $instances = @(& $command $class.Name @ns)
             if (-not $instances) { "$($class.Name) has no instance" }

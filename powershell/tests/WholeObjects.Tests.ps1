@@ -29,8 +29,7 @@ Describe 'objects' {
     It 'show the numbers of the cluster as the library has them' {
         $cluster = Get-Cluster
         # Other names, and what Windows Server 2022 does not show.
-        $hidden = 'AdminAccessPoint', 'DynamicQuorumEnabled', 'S2DCacheFlashReservePercent', 'UseNetftForSharedVolumes',
-            'ClusSvcRegroupOpeningTimeout', 'ClusSvcRegroupPruningTimeout', 'RecentEventsResetTime'
+        $hidden = 'AdminAccessPoint', 'DynamicQuorumEnabled', 'S2DCacheFlashReservePercent', 'RecentEventsResetTime'
         $numbers = (& $clusctl cluster get --json | ConvertFrom-Json).PSObject.Properties |
             Where-Object { ($_.Value -is [int] -or $_.Value -is [long]) -and $_.Name -notin $hidden }
         $numbers.Count | Should -BeGreaterThan 60

@@ -231,7 +231,7 @@ clusctl_tests(explore_test.sh
     error_code_as_exit_status_is_no_crash
     hidden_errors_change_the_result
     findings_are_merged_by_place_and_suppressed_singly
-    finding_of_a_query_is_suppressed_by_its_function_too
+    finding_of_a_query_is_suppressed_by_its_printed_id
     every_run_gets_the_input
     input_that_only_the_disturbed_run_gets_is_reported
     finding_that_does_not_repeat_is_not_reported

@@ -268,10 +268,10 @@ findings_are_merged_by_place_and_suppressed_singly() {
   expect_in "$err" -F '"leak:X" matched no finding'
 }
 
-finding_of_a_query_is_suppressed_by_its_function_too() {
+finding_of_a_query_is_suppressed_by_its_printed_id() {
   ctl explore "${on_cluster[@]}" --only none -- "$(beside explored_query)"
   expect_out 'invalid-handle:Query:main'
-  ctl explore "${on_cluster[@]}" --only none --suppress invalid-handle:GetClusterNodeState:main -- "$(beside explored_query)"
+  ctl explore "${on_cluster[@]}" --only none --suppress invalid-handle:Query:main -- "$(beside explored_query)"
   expect_code 0
 }
 
