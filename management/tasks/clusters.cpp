@@ -152,7 +152,9 @@ void choose_disk_witness(const Caller& caller, const Handle& cluster) {
   Texts disks = sorted_names(storage.list(CLUSTER_GROUP_ENUM_CONTAINS));
   wait_for_group(caller, storage, CLUSAPI_GOAL_SETTLED);
   const std::size_t nodes = cluster.list(CLUSTER_ENUM_NODE).size();
-  const bool wants_one = nodes % 2 == 0 || (nodes > 1 && is_selected(Leniency{"odd-witness"}));
+  // Since Windows Server 2012 R2, the witness's vote is dynamic, so an odd number of nodes gets a witness too.
+  constexpr std::uint32_t kBuildOf2012R2 = 9600;
+  const bool wants_one = nodes % 2 == 0 || (nodes > 1 && build_of(cluster) >= kBuildOf2012R2);
   if (!wants_one || disks.empty() || is_real(cluster) || !witness_of(cluster).empty()) return;
   const auto unreachable = disks_without_path(cluster);  // a witness disk must be reachable from every node
   std::erase_if(disks, [&](const std::string& name) { return unreachable.contains(name); });
@@ -184,12 +186,12 @@ void add_objects_of_release(const Caller& caller, const Handle& cluster) {
                                    [&](const Handle& group) { create_resource(group, kUserManager, kUserManager); }));
 }
 
-// Adds what Microsoft's cluster service creates by itself: a site for each subnet and, in strict mode, the default
-// resources of the Windows release. Does nothing for a cluster on real machines.
+// Adds what Microsoft's cluster service creates by itself: a site for each subnet, and the default resources of the
+// Windows release. Does nothing for a cluster on real machines.
 void add_sites_and_objects(const Caller& caller, const Handle& cluster) {
   if (!client::has_test_interface() || is_real(cluster)) return;
   create_subnet_sites(cluster);
-  if (is_selected(Leniency{"release-objects"})) add_objects_of_release(caller, cluster);
+  add_objects_of_release(caller, cluster);
 }
 
 }  // namespace

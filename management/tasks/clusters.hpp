@@ -4,8 +4,8 @@
 // Defaults::Minimal only calls CreateCluster or AddClusterNode. Defaults::Windows adds what Microsoft's cmdlets do:
 //   - Each client network gets an address, by DHCP if none is given.
 //   - An unreachable node, or an address that is in use, fails the creation.
-//   - A simulated cluster gets a disk witness, a site for each subnet and, in strict mode, the default resources of its
-//     Windows release. A failure in this last step does not remove the cluster.
+//   - A simulated cluster gets a disk witness, a site for each subnet, and the default resources of its Windows
+//     release. A failure in this last step does not remove the cluster.
 //   - After a node is added, the disks that have become available are clustered.
 #include "tasks/task.hpp"
 
@@ -33,8 +33,8 @@ struct CreatedCluster {
 
 CreatedCluster create_cluster(const Caller& caller, const ClusterRequest& request);
 
-// Adds New-Cluster's defaults to a cluster that `clusctl apply` has just created: shared disks, a disk witness and
-// sites. Keeps the disks, witness and sites that the cluster already has.
+// Adds New-Cluster's defaults to a cluster that `clusctl apply` has just created: shared disks, a disk witness,
+// sites and the resources of the release. Keeps those that the cluster already has.
 void complete_cluster(const Caller& caller, const Handle& cluster);
 
 // Adds a node. Throws Error::Kind::RejectedNode if AddClusterNode fails. If a later step fails, the node stays added.

@@ -54,15 +54,10 @@ bool is_left_out(const Network& network, const std::vector<Address>& ignored) {
   if (!contains_any(network.subnet, ignored)) return false;
   if (!network.has_dhcp) return true;
   // Windows leases a DHCP address even on an ignored network (Microsoft, "Add-ClusterFileServerRole", -IgnoreNetwork).
-  // Strict mode imitates that; otherwise, ignore the network and warn.
-  if (is_selected(Leniency{"ignored-dhcp-network"})) return false;
-  test_request({}, "warning add",
-               {{"code", 0},
-                {"call", "to ignore a network"},
-                {"reason", network.subnet.text() + " has DHCP, so Windows leases an address there anyway."},
-                {"remedy", "Remove that address resource afterward."},
-                {"advisory", true}});
-  return true;
+  test_request({}, "warning unused",
+               {{"setting", "Ignoring the network " + network.subnet.text()},
+                {"why", "it has DHCP, so Windows leases an address there anyway"}});
+  return false;
 }
 
 const Network* client_network_of(const std::vector<Network>& networks, const IpAddress& address) {

@@ -37,8 +37,8 @@ std::vector<Network> networks_of_computers(const Texts& names);
 const Network* client_network_of(const std::vector<Network>& networks, const IpAddress& address);
 bool contains_any(const Subnet& subnet, const std::vector<Address>& addresses);
 
-// Returns whether a client network must get no address, because `ignored` has an address in its subnet. In strict mode,
-// a network with DHCP is never ignored.
+// Returns whether a client network must get no address, because `ignored` has an address in its subnet. A network with
+// DHCP is never ignored.
 bool is_left_out(const Network& network, const std::vector<Address>& ignored);
 
 [[noreturn]] void refuse_unconfigured(const Subnet& subnet);

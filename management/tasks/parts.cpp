@@ -37,10 +37,7 @@ void move_storage_to(const Caller& caller, const Handle& storage, const std::str
   check_started(CLUS_NEWER_FUNCTION(MoveClusterGroupEx2)(storage.group(), storage.open(CLUS_OBJECT_NODE, node).node(),
                                                          0, nullptr, 0, nullptr));
   const Error outcome = await_rest(caller, storage, CLUSAPI_GOAL_MOVED);
-  if (outcome.code == ERROR_SUCCESS) return;
-  caller.refuse(Leniency{"incomplete-move"}, outcome.code, words_of(outcome),
-                "Handle the error of a role that stays on its node.", client::name_of_cluster(storage.cluster()));
-  caller.warn(words_of(outcome) + " On Windows, and in strict mode, this is an error.");
+  if (outcome.code != ERROR_SUCCESS) raise({outcome.code, words_of(outcome)});
 }
 
 }  // namespace

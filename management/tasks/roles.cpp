@@ -151,7 +151,7 @@ std::optional<PlannedResource> plan_main_resource(const RoleRequest& request) {
     case ClusGroupTypeGenericScript:
       return {{"Generic Script", program + " Script", {{"ScriptFilepath", program}}}};
     case ClusGroupTypeFileServer:
-      return {{"File Server", is_selected(Leniency{"file-server-name"}) ? "File Server" + server : "File Server"}};
+      return {{"File Server", "File Server" + server}};
     case ClusGroupTypeIScsiTarget:
       return {{kIscsiType, kIscsiType}};
     case ClusGroupTypeScaleoutFileServer:
@@ -189,8 +189,8 @@ RolePlan plan_role(const Handle& cluster, const RoleRequest& request) {
   return plan;
 }
 
-// Opens the disks for a new role. A disk outside Available Storage only causes a warning, even in strict mode, because
-// no source says that Windows refuses it.
+// Opens the disks for a new role. A disk outside Available Storage only causes a warning, because no source says that
+// Windows refuses it.
 std::vector<Handle> review_disks(const Caller& caller, const Handle& cluster, const RoleRequest& request) {
   std::vector<Handle> disks;
   for (const std::string& name : request.disks) {
@@ -270,9 +270,8 @@ Handle add_role(const Caller& caller, const Handle& cluster, const RoleRequest& 
   const RolePlan plan = plan_role(cluster, request);
   if (request.kind == ClusGroupTypeInfrastructureFileServer)
     if (const auto other = find_group(cluster, request.kind))
-      caller.refuse(Leniency{"singleton"}, ERROR_CLUSTER_SINGLETON_RESOURCE,
-                    "The cluster already has the infrastructure file server '" + other->name() + "'.",
-                    std::string("Remove that role first.") + kCodeIsOurs);
+      raise({ERROR_CLUSTER_SINGLETON_RESOURCE, "The cluster already has the infrastructure file server '" +
+                                                   other->name() + "'. Remove that role first." + kCodeIsOurs});
   if (request.kind == ClusGroupTypeIScsiTarget) ensure_resource_type(cluster, kIscsiType, "wtclusres.dll");
 
   Handle group = create_group(

@@ -17,15 +17,10 @@ void Caller::check_cancelled() const {
     raise({0, "The call was cancelled. The operation continues.", Error::Kind::Cancelled});
 }
 
-void Caller::refuse(Leniency leniency, DWORD code, const std::string& reason, const std::string& remedy,
-                    const std::string& cluster) const {
-  if (is_selected(leniency, cluster)) raise({code, reason + ' ' + remedy});
-  test_request({}, "warning add", {{"code", code}, {"call", command}, {"reason", reason}, {"remedy", remedy}});
-}
-
-bool is_selected(Leniency leniency, const std::string& cluster) {
-  return !client::has_test_interface() ||
-         test_request(cluster, "strict check", {{"rule", leniency.name}}).at("selected").get<bool>();
+void advise(const std::string& call, const std::string& reason, const std::string& remedy) {
+  if (!client::has_test_interface()) return;
+  test_request({}, "warning add",
+               {{"code", 0}, {"call", call}, {"reason", reason}, {"remedy", remedy}, {"advisory", true}});
 }
 
 nlohmann::json test_request(const std::string& cluster, const char* operation, const nlohmann::json& arguments) {

@@ -7,7 +7,6 @@
 //   - A failed task throws a client::Error. It first removes what it created, unless its header says otherwise.
 #include <nlohmann/json_fwd.hpp>
 
-#include "base/leniencies.hpp"
 #include "client/handle.hpp"
 
 namespace clus::tasks {
@@ -31,18 +30,14 @@ struct Caller {
 
   void warn(const std::string& text) const;
   void check_cancelled() const;
-  // Handles a request that Windows would reject. Throws `code` if the strict-mode rule `leniency` is on, and otherwise
-  // records a warning for the test report. `remedy` is general advice, and must not name an object.
-  void refuse(Leniency leniency, DWORD code, const std::string& reason, const std::string& remedy,
-              const std::string& cluster = {}) const;
 };
 
 // A suffix for an error message whose Win32 code is our guess, because no source gives the code that Windows returns.
 inline constexpr char kCodeIsOurs[] = " (Windows' own code is unpublished.)";
 
-// Returns whether the strict-mode rule `leniency` is on, so that the task must behave like Windows. Always true with
-// Microsoft's DLL.
-bool is_selected(Leniency leniency, const std::string& cluster = {});
+// Records an advisory for the test report: Windows may fail `call`. `remedy` is general advice, and must not name an
+// object. Does nothing with Microsoft's DLL.
+void advise(const std::string& call, const std::string& reason, const std::string& remedy);
 
 nlohmann::json test_request(const std::string& cluster, const char* operation, const nlohmann::json& arguments);
 

@@ -83,19 +83,13 @@ Texts with_running_nodes(Texts nodes, const Handle& cluster) {
   return nodes;
 }
 
-// Throws in strict mode, and otherwise warns, if a computer lacks the Failover Clustering feature. Source: a public
-// transcript of April 2025, in which Test-Cluster passes only after Install-WindowsFeature.
-void require_feature(const Caller& caller, const Examined& it) {
-  constexpr char kRemedy[] = "Run Install-WindowsFeature Failover-Clustering there first.";
-  for (const auto& each : it.findings.at("problems")) {
-    if (each.at("subject") != "feature") continue;
-    const auto code = each.at("error").get<DWORD>();
-    const auto reason = each.at("text").get<std::string>();
-    if (is_selected(Leniency{"validation-without-feature"})) raise({code, reason + ' ' + kRemedy});
-    test_request(
-        {}, "warning add",
-        {{"code", code}, {"call", caller.command}, {"reason", reason}, {"remedy", kRemedy}, {"advisory", true}});
-  }
+// Throws if a computer lacks the Failover Clustering feature. Source: a public transcript of April 2025, in which
+// Test-Cluster passes only after Install-WindowsFeature.
+void require_feature(const Examined& it) {
+  for (const auto& each : it.findings.at("problems"))
+    if (each.at("subject") == "feature")
+      raise({each.at("error").get<DWORD>(),
+             each.at("text").get<std::string>() + " Run Install-WindowsFeature Failover-Clustering there first."});
 }
 
 // Normalizes the name, signature or GUID of a disk or pool for comparison.
@@ -145,14 +139,13 @@ Texts choose_storage(Examined& it, const ValidationRequest& request) {
   return untested;
 }
 
-Examined examine(const Caller& caller, const FoundCluster& cluster, const Texts& nodes) {
+Examined examine(const FoundCluster& cluster, const Texts& nodes) {
   Examined it{cluster.handle, cluster.name,
               test_request(cluster.name, "computer validate",
                            {{"names", nodes}, {"existing", !cluster.name.empty()}, {"checkNames", true}})};
   if (!it.findings.value("administrator", true))
-    caller.refuse(Leniency{"validation-rights"}, ERROR_ACCESS_DENIED,
-                  "You do not have administrative privileges on the server '" + nodes.front() + "'.",
-                  "Validate as an administrator of the nodes.");
+    raise({ERROR_ACCESS_DENIED, "You do not have administrative privileges on the server '" + nodes.front() +
+                                    "'. Validate as an administrator of the nodes."});
   for (const std::string& name : nodes) {
     nlohmann::json status =
         test_request({}, "computer status", {{"name", name}, {"with", Texts{"system", "features"}}});
@@ -211,7 +204,7 @@ std::vector<TestResult> list_tests(const ValidationRequest& request) {
   return all;
 }
 
-Validation validate(const Caller& caller, std::optional<Handle> cluster, const ValidationRequest& request) {
+Validation validate(const Caller&, std::optional<Handle> cluster, const ValidationRequest& request) {
   Validation done{request.nodes};
   if (cluster && done.nodes.empty()) done.nodes = sorted_names(cluster->list(CLUSTER_ENUM_NODE));
   if (done.nodes.empty()) refuse_argument("Name the nodes or the cluster to validate.");
@@ -219,8 +212,8 @@ Validation validate(const Caller& caller, std::optional<Handle> cluster, const V
   const FoundCluster found =
       cluster ? FoundCluster{cluster, client::name_of_cluster(cluster->cluster())} : cluster_of_any(done.nodes);
   if (!cluster && found.handle) done.nodes = with_running_nodes(done.nodes, *found.handle);
-  Examined it = examine(caller, found, done.nodes);
-  require_feature(caller, it);
+  Examined it = examine(found, done.nodes);
+  require_feature(it);
   done.unexamined = choose_storage(it, request);
 
   for (const ValidationTest& test : validation_tests()) {

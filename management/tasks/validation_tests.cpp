@@ -334,11 +334,7 @@ TestFinding check_membership(const Examined& it) {
 
 TestFinding check_release(const Examined& it) { return finding_of(TestOutcome::Failure, problems_with(it, "release")); }
 
-TestFinding check_services(const Examined& it) {
-  Texts problems = problems_with(it, "feature");
-  problems.insert(problems.end(), it.silent.begin(), it.silent.end());
-  return finding_of(TestOutcome::Failure, problems);
-}
+TestFinding check_services(const Examined& it) { return finding_of(TestOutcome::Failure, it.silent); }
 
 constexpr char kClusterCategory[] = "Cluster Configuration", kHyperVCategory[] = "Hyper-V Configuration",
                kSystemCategory[] = "System Configuration";
@@ -420,8 +416,7 @@ constexpr ValidationTest kValidationTests[] = {
     {kSystemCategory, "Validate Operating System Installation Option"},
     {kSystemCategory, "Validate Operating System Version",
      "Checks whether the releases of the nodes can share a cluster.", check_release},
-    {kSystemCategory, "Validate Required Services", "Checks whether each computer runs and has the clustering feature.",
-     check_services},
+    {kSystemCategory, "Validate Required Services", "Checks whether each computer runs.", check_services},
     {kSystemCategory, "Validate Same Processor Architecture"},
     {kSystemCategory, "Validate Service Pack Levels"},
     {kSystemCategory, "Validate Software Update Levels"},

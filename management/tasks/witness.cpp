@@ -17,17 +17,15 @@ bool is_made_for_quorum(const Handle& resource) {
   return has_type(resource, kShareType) || has_type(resource, kCloudType);
 }
 
-// Creates a witness resource in the core group. In strict mode, refuses a cloud witness if an unused one is left over.
-// The current cloud witness is no obstacle, because users replace it to change its key.
+// Creates a witness resource in the core group. Advises of an unused cloud witness that is left over. The current one
+// is no obstacle, because users replace a cloud witness to change its key.
 Handle create_witness_resource(const Caller& caller, const Handle& cluster, const std::string& type) {
   const std::string name = free_name(cluster, type);
   const Handle core = system_group(cluster, ClusGroupTypeCoreCluster);
   try {
     for (const std::string& each : type == kCloudType ? resources_of_type(cluster, type) : Texts())
       if (each != witness_of(cluster))
-        caller.refuse(Leniency{"singleton"}, ERROR_CLUSTER_SINGLETON_RESOURCE,
-                      "The cloud witness '" + each + "' is left over.",
-                      std::string("Remove that resource first.") + kCodeIsOurs);
+        advise(caller.command, "The cloud witness '" + each + "' is left over.", "Remove that resource first.");
     return create_resource(core, type, name);
   } catch (const Error& error) {
     raise({error.code, error.cause, Error::Kind::WitnessNotCreated, name});
@@ -35,7 +33,7 @@ Handle create_witness_resource(const Caller& caller, const Handle& cluster, cons
 }
 
 // Creates a witness resource and brings it online. On failure, deletes the resource and throws. A failed start throws
-// ERROR_RESOURCE_FAILED, or in strict mode the resource's own error, as on Windows.
+// the resource's own error, as on Windows.
 Handle start_new_witness(const Caller& caller, const Handle& cluster, const std::string& type,
                          const Settings& settings) {
   Handle witness = create_witness_resource(caller, cluster, type);
@@ -45,7 +43,7 @@ Handle start_new_witness(const Caller& caller, const Handle& cluster, const std:
     if (GetClusterResourceState(witness.resource(), nullptr, nullptr, nullptr, nullptr) != ClusterResourceOnline)
       raise({ERROR_RESOURCE_FAILED, outcome_of(witness, CLUSAPI_GOAL_ONLINE).cause});
   } catch (const Error& error) {
-    const bool tells_own = error.code == ERROR_RESOURCE_FAILED && is_selected(Leniency{"witness-error"});
+    const bool tells_own = error.code == ERROR_RESOURCE_FAILED;
     const auto own = static_cast<std::uint32_t>(tells_own ? Properties(witness).number("LastOperationStatusCode") : 0);
     const std::string name = witness.name();
     delete_resource({caller.command}, witness);
@@ -68,9 +66,8 @@ Handle start_share_witness(const Caller& caller, const Handle& cluster, const st
 Handle start_cloud_witness(const Caller& caller, const Handle& cluster, const WitnessRequest& request) {
   constexpr std::uint64_t kLevelOf2016 = 9;
   if (Properties(cluster).number("ClusterFunctionalLevel") < kLevelOf2016)
-    caller.refuse(Leniency{"early-cloud-witness"}, ERROR_CLUSTER_RESOURCE_TYPE_NOT_FOUND,
-                  "A cloud witness needs Windows Server 2016.",
-                  std::string("Use a file share or disk witness.") + kCodeIsOurs);
+    raise({ERROR_CLUSTER_RESOURCE_TYPE_NOT_FOUND,
+           std::string("A cloud witness needs Windows Server 2016. Use a file share or disk witness.") + kCodeIsOurs});
   Settings settings{{"AccountName", request.target},
                     {"EndpointInfo", request.path.empty() ? "core.windows.net" : request.path}};
   if (!request.container.empty()) settings.emplace_back("ContainerName", request.container);
