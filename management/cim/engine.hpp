@@ -15,7 +15,6 @@
 //
 // To add a property, list it in classes.tsv; unless it is a common property, also read it in provider/objects.cpp. To
 // add a method, see provider/method_call.hpp.
-#include "base/leniencies.hpp"
 #include "cim/wql/query.hpp"
 
 namespace clus::cim {
@@ -25,6 +24,7 @@ struct Target {
   std::string host{};     // the name of a node or cluster; empty for the local computer
   std::string cluster{};  // the name to pass to OpenCluster; empty to use `host`
   std::string name_space = kNamespace;
+  bool reconnects = false;  // the client has reached `cluster` before, so its network name need not be online any more
 };
 
 struct Answer {
@@ -44,15 +44,9 @@ bool is_local(std::string_view host);
 
 // Returns whether `host` names a simulated computer, whose root\cimv2 this engine serves.
 bool is_simulated_computer(const std::string& host);
-// Throws a Failure if the simulated computer `host` is off, or in strict mode if it is cut off from the network. The
-// name of an offline role fails too.
+// Throws a Failure if the simulated computer `host` is off or cut off from the network. The name of an offline role
+// fails too.
 void reach_computer(const std::string& host);
-
-// Returns whether the user has turned on this rule of strict mode, so that calls which Windows rejects fail here too.
-bool is_selected(Leniency leniency);
-// Reports a call that Windows would reject: throws `failure` if the user has turned on the strict mode rule `leniency`,
-// and otherwise records a warning. `call` names the call, and `remedy` says how to fix it.
-void refuse(Leniency leniency, const Failure& failure, const std::string& call, const std::string& remedy);
 
 // Returns whether the computer is reachable and has root\MSCluster, for which the clustering feature is enough.
 bool has_namespace(const Target& target);

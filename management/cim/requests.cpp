@@ -101,7 +101,7 @@ Answer yes_if(bool truth) { return {std::vector<Instance>(truth ? 1 : 0, Instanc
 
 Answer answer_request(const Json& request, const IsCancelled& is_cancelled) {
   const Target target{request.value("host", ""), request.value("cluster", ""),
-                      request.value("namespace", std::string(kNamespace))};
+                      request.value("namespace", std::string(kNamespace)), !request.value("cluster", "").empty()};
   const std::string operation = request.value("operation", ""), method = request.value("method", "");
   if (operation == "query") return run_query(target, query_of_request(request));
   if (operation == "get") return {{get_object(target, path_of_request(request))}};

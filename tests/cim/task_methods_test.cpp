@@ -53,6 +53,29 @@ TEST_F(Lab, NodesAreAddedAskedAboutAndEvicted) {
   EXPECT_EQ(call("MSCluster_Node='N1'", "WillOfflineLoseQuorum").get("ReturnValue"), Value(true));
 }
 
+TEST_F(Lab, AClientThatReconnectsDoesNotDestroyAClusterWithRoles) {
+  const Target again{.cluster = "LAB", .reconnects = true};
+  EXPECT_EQ(failure_of([&] { invoke_method(again, parse_path(kLab), "DestroyCluster", {}); }), 0x80071731);
+  call(kWeb, "DestroyGroup");
+  EXPECT_EQ(failure_of([&] { invoke_method(again, parse_path(kLab), "DestroyCluster", {}); }), 0U);
+}
+
+TEST_F(Lab, AClusterHasAtMost64Nodes) {
+  Texts nodes;
+  for (int i = 0; i < 65; ++i) nodes.push_back("M" + std::to_string(i));
+  const auto create = [&] {
+    call("MSCluster_Cluster", "CreateCluster",
+         {{"ClusterName", "BIG"}, {"NodeNames", nodes}, {"AdministrativeAccessPoint", "0"}});
+  };
+  EXPECT_EQ(failure_of(create), 0x8007172F);
+  nodes.pop_back();
+  create();
+  EXPECT_EQ(failure_of([] {
+              invoke_method({"M0"}, parse_path("MSCluster_Cluster='BIG'"), "AddNode", {{"NodeName", "M64"}});
+            }),
+            0x8007172E);
+}
+
 TEST_F(Lab, AResourceIsCreatedConfiguredAndDeleted) {
   const char* const own = "MSCluster_Resource='Own'";
   call("MSCluster_ResourceType", "CreateResourceType",

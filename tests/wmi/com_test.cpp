@@ -6,6 +6,7 @@
 #include <wbemdisp.h>
 #include <wrl/client.h>
 
+#include <fstream>
 #include <thread>
 
 #include "heap.hpp"
@@ -48,19 +49,11 @@ class Com : public testing::Test {
     return list->Next(-1, 1, &first, &returned);
   }
 
-  // Returns the results of calls that the reference pages forbid.
-  std::vector<ULONG> misuse() {
-    std::vector<ULONG> results;
+  // Returns the results of two calls with flags that their reference pages do not list.
+  std::vector<ULONG> pass_unlisted_flags() {
     ComPtr<IEnumWbemClassObject> list;
-    results.push_back(services->CreateInstanceEnum(text(L"MSCluster_Node"), WBEM_FLAG_ENSURE_LOCATABLE, {}, &list));
-    results.push_back(services->GetObject(text(L"MSCluster_Node='N1'"), WBEM_FLAG_FORWARD_ONLY, {}, &first, {}));
-    query(L"SELECT * FROM MSCluster_Node");
-    VARIANT weight{};
-    weight.vt = VT_I2;
-    results.push_back(first->Put(L"NodeWeight", 0, &weight, 0));
-    for (const wchar_t* authority : {L"ntlmdomain:CORP", L"CORP"})
-      results.push_back(connect(L"\\\\N2\\root\\MSCluster", 0, 0, L"CORP\\user", authority));
-    return results;
+    return {ULONG(services->CreateInstanceEnum(text(L"MSCluster_Node"), WBEM_FLAG_ENSURE_LOCATABLE, {}, &list)),
+            ULONG(services->GetObject(text(L"MSCluster_Node='N1'"), WBEM_FLAG_FORWARD_ONLY, {}, &first, {}))};
   }
 
   ComPtr<IWbemServices> services;
@@ -77,15 +70,12 @@ TEST_F(Com, FailuresHaveTheCodesOfWmi) {
   EXPECT_EQ(connect(L"\\\\NOWHERE\\root\\MSCluster"), 0x800706BA);
 }
 
-TEST_F(Com, ForbiddenArgumentsAreAcceptedByDefault) { EXPECT_EQ(misuse(), std::vector<ULONG>(5)); }
+TEST_F(Com, UnlistedFlagsAreAccepted) { EXPECT_EQ(pass_unlisted_flags(), std::vector<ULONG>(2)); }
 
-TEST_F(Com, WeakSecurityAndMissingEventFlagsAreAcceptedByDefault) {
-  ComPtr<IEnumWbemClassObject> events;
-  const BSTR wql = text(L"SELECT * FROM __InstanceCreationEvent WITHIN 1 WHERE TargetInstance ISA 'MSCluster_Node'");
-  EXPECT_EQ(services->ExecNotificationQuery(text(L"WQL"), wql, 0, {}, &events), S_OK);
-  EXPECT_EQ(connect(L"root\\MSCluster", 0, 0, L"user"), 0U);
-  ASSERT_EQ(connect(L"\\\\N2\\root\\MSCluster", RPC_C_AUTHN_LEVEL_CALL, RPC_C_IMP_LEVEL_IDENTIFY), 0U);
-  EXPECT_EQ(query(L"SELECT * FROM MSCluster_Node"), 0U);
+using Strict = Com;
+
+TEST_F(Strict, UnlistedFlagsAreRefused) {
+  EXPECT_EQ(pass_unlisted_flags(), std::vector<ULONG>(2, WBEM_E_INVALID_PARAMETER));
 }
 
 TEST_F(Com, NumbersHaveTheirVariantTypesAndUnselectedMembersAreMissing) {
@@ -185,7 +175,7 @@ TEST_F(Com, TheCallFailsIfItsSinkCannotHearTheEnd) {
   EXPECT_EQ(ULONG(services->CreateInstanceEnumAsync(text(L"MSCluster_GroupSet"), 0, {}, &sink)), WBEM_E_NOT_SUPPORTED);
 }
 
-// These run as N1, in strict mode.
+// These run as N1.
 class OnNode : public Com {
  protected:
   bool has(const wchar_t* member) {
@@ -212,8 +202,12 @@ TEST_F(OnNode, AConnectionNeedsTheSecuritySettingsThatWindowsDemands) {
 }
 
 TEST_F(OnNode, ForbiddenArgumentsAreRefused) {
-  constexpr ULONG kInvalid = WBEM_E_INVALID_PARAMETER;
-  EXPECT_EQ(misuse(), (std::vector<ULONG>{kInvalid, kInvalid, WBEM_E_TYPE_MISMATCH, kInvalid, kInvalid}));
+  query(L"SELECT * FROM MSCluster_Node");
+  VARIANT weight{};
+  weight.vt = VT_I2;
+  EXPECT_EQ(ULONG(first->Put(L"NodeWeight", 0, &weight, 0)), WBEM_E_TYPE_MISMATCH);
+  for (const wchar_t* authority : {L"ntlmdomain:CORP", L"CORP"})
+    EXPECT_EQ(connect(L"\\\\N2\\root\\MSCluster", 0, 0, L"CORP\\user", authority), WBEM_E_INVALID_PARAMETER);
   EXPECT_EQ(connect(L"\\\\N2\\root\\MSCluster", 0, 0, L"user", L"ntlmdomain:CORP"), 0U);
   EXPECT_EQ(connect(L"root\\cimv2", 0, 0, L"user"), WBEM_E_LOCAL_CREDENTIALS);
 }
@@ -224,7 +218,7 @@ TEST_F(OnNode, AnEventQueryNeedsItsFlags) {
   EXPECT_EQ(ULONG(services->ExecNotificationQuery(text(L"WQL"), wql, 0, {}, &events)), WBEM_E_INVALID_PARAMETER);
 }
 
-TEST_F(OnNode, ASinkIsCalledInItsOwnApartment) {
+TEST_F(OnNode, ASinkIsCalledOnlyWhileItsApartmentDispatchesMessages) {
   static Sink sink;
   std::thread([&] {
     CoInitializeEx(nullptr, COINIT_APARTMENTTHREADED);
@@ -232,6 +226,16 @@ TEST_F(OnNode, ASinkIsCalledInItsOwnApartment) {
         text(L"SELECT * FROM __InstanceModificationEvent WITHIN 1 WHERE TargetInstance ISA 'MSCluster_Node'");
     ASSERT_EQ(services->ExecNotificationQueryAsync(text(L"WQL"), wql, 0, {}, &sink), S_OK);
     ASSERT_EQ(call(L"MSCluster_Node='N3'", L"Pause"), 0U);
+    // Block without dispatching messages, until the library has advised of that.
+    const std::string advisories = std::getenv("CLUSAPI_STATE_DIR") + std::string("/advisories");
+    const auto is_advised = [&] {
+      std::string lines;
+      std::getline(std::ifstream(advisories), lines, '\0');
+      return lines.find("message loop") != std::string::npos;
+    };
+    for (int i = 0; i < 3000 && !is_advised(); ++i) Sleep(100);
+    EXPECT_TRUE(is_advised());
+    EXPECT_EQ(sink.indicating_thread, 0U);
     DWORD index = 0;
     EXPECT_EQ(CoWaitForMultipleHandles(0, 300'000, 1, &sink.ended, &index), S_OK);
     EXPECT_EQ(sink.indicating_thread, GetCurrentThreadId());

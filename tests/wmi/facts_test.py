@@ -32,7 +32,7 @@ def ask(change, names, start):
     with tempfile.TemporaryDirectory() as folder:
         pathlib.Path(folder, "steps.cmd").write_text("\n".join(lines), newline="\r\n")
         done = subprocess.run(
-            [WINE, BUILD / "bin/clusctl.exe", "run", "--keep=never", "--strict", "--instant", "--node=N1,N2,N3",
+            [WINE, BUILD / "bin/clusctl.exe", "run", "--keep=never", "--instant", "--node=N1,N2,N3",
              "--cluster=LAB", "--ip=10.0.0.50/24", "--domain=invalid", "--", "cmd", "/c", "steps.cmd"],
             cwd=folder, env=environment, stdin=subprocess.DEVNULL, capture_output=True, encoding="latin-1", timeout=600)
     assert done.returncode == 0, done.stdout + done.stderr[-2000:]

@@ -97,14 +97,7 @@ TEST_F(Mi, NoRequestForASimulatedComputerReachesTheSystem) {
   EXPECT_EQ(pull(L"root/virtualization/v2", L"SELECT * FROM Msvm_ComputerSystem"), L"3");
 }
 
-TEST_F(Mi, AnEarlyCloseSucceedsByDefault) {
-  session.ft->enumerate_instances(&session, 0, {}, L"root/MSCluster", L"MSCluster_Node", true, {}, &operation);
-  EXPECT_EQ(operation.ft->close(&operation), kOk);
-}
-
-using StrictMi = Mi;
-
-TEST_F(StrictMi, ACloseThatWouldNeverReturnFails) {
+TEST_F(Mi, ACloseThatWouldNeverReturnFails) {
   session.ft->enumerate_instances(&session, 0, {}, L"root/MSCluster", L"MSCluster_Node", true, {}, &operation);
   ASSERT_EQ(operation.ft->close(&operation), kFailed);
   for (Boolean has_more = true; has_more;) operation.ft->get_instance(&operation, {}, &has_more, {}, {}, {});
@@ -112,8 +105,10 @@ TEST_F(StrictMi, ACloseThatWouldNeverReturnFails) {
   EXPECT_EQ(operation.ft->close(&operation), kOk);
 }
 
+using ExporterOnN2 = Mi;
+
 // As windows_exporter does: threads share a session, read keys that they have not selected, and ask for Storage.
-TEST_F(StrictMi, ParallelQueriesOfAnExporterFollowAFailover) {
+TEST_F(ExporterOnN2, ParallelQueriesFollowAFailover) {
   const auto scrape = [&] {
     std::vector<std::future<std::wstring>> parts;
     for (const Text query :

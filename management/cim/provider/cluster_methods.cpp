@@ -10,8 +10,8 @@
 namespace clus::cim {
 namespace {
 
-// Exempts this thread, while the returned session exists, from the strict mode checks of CreateCluster's COM apartment
-// and of the pause before AddNode. On Windows the WMI service makes these calls, so a WMI client is not responsible.
+// Exempts this thread, while the returned session exists, from the checks of CreateCluster's COM apartment and of the
+// pause before AddNode. On Windows the WMI service makes these calls, so a WMI client is not responsible.
 client::TestSession act_as_provider() {
   client::TestSession session;
   session.request("connect directly");

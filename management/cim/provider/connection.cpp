@@ -3,17 +3,8 @@
 #include <nlohmann/json.hpp>
 
 #include "base/text.hpp"
-#include "tasks/waiting.hpp"
 
 namespace clus::cim {
-
-bool is_selected(Leniency leniency) { return tasks::is_selected(leniency); }
-
-void refuse(Leniency leniency, const Failure& failure, const std::string& call, const std::string& remedy) {
-  if (is_selected(leniency)) throw Failure(failure.code(), failure.what() + (' ' + remedy), failure.win32());
-  test_request({}, "warning add",
-               {{"code", failure.win32()}, {"call", call}, {"reason", failure.what()}, {"remedy", remedy}});
-}
 
 bool is_local(std::string_view host) {
   if (host.ends_with('.')) host.remove_suffix(1);
@@ -21,11 +12,20 @@ bool is_local(std::string_view host) {
 }
 
 Connection::Connection(const Target& target)
-    : host_(is_local(target.host) ? "" : target.host), opened_by_(is_local(target.cluster) ? host_ : target.cluster) {}
+    : host_(is_local(target.host) ? "" : target.host),
+      opened_by_(is_local(target.cluster) ? host_ : target.cluster),
+      reconnects_(target.reconnects) {}
+
+std::optional<client::TestSession> Connection::allow_offline_name() const {
+  std::optional<client::TestSession> session;
+  if (reconnects_) session.emplace().request("connect directly");
+  return session;
+}
 
 const Handle& Connection::cluster() try {
-  if (!cluster_) cluster_.emplace(nullptr, CLUS_OBJECT_CLUSTER, opened_by_);
-  return *cluster_;
+  if (cluster_) return *cluster_;
+  const auto allowance = allow_offline_name();
+  return cluster_.emplace(nullptr, CLUS_OBJECT_CLUSTER, opened_by_);
 } catch (const Failure& failure) {
   const std::string computer = "computer" + (opened_by_.empty() ? "" : ' ' + excerpt(opened_by_));
   if (failure.win32() != EPT_S_NOT_REGISTERED || has_feature())
@@ -79,6 +79,7 @@ const std::string& Connection::server() try {
 }
 
 DWORD Connection::node_state() const {
+  const auto allowance = allow_offline_name();
   DWORD state = 0;
   check(GetNodeClusterState(opened_by_.empty() ? nullptr : wide_name(opened_by_).c_str(), &state));
   return state;
@@ -111,27 +112,6 @@ std::vector<Connection::Listed> Connection::list(DWORD what) {
                found.push_back({narrow(item.lpszId), narrow(item.lpszName)});
              });
   return found;
-}
-
-bool Connection::fails_incomplete_moves() { return tasks::is_selected(Leniency{"incomplete-move"}, opened_by_); }
-
-void Connection::warn_of_incomplete_move(const std::string& method, DWORD code, const std::string& group) {
-  test_request(opened_by_, "warning add",
-               {{"code", code},
-                {"call", method},
-                {"reason", "Role \"" + group + "\" has not moved."},
-                {"remedy", "Handle the error of a role that stays on its node."}});
-}
-
-void Connection::advise_of_other_owner(const std::string& method, const Handle& group, const std::string& node) {
-  const std::string reason = tasks::warning_of_other_owner(group, node);
-  if (reason.empty()) return;
-  test_request(opened_by_, "warning add",
-               {{"code", 0},
-                {"call", method},
-                {"reason", reason},
-                {"remedy", "Check the owner after a move."},
-                {"advisory", true}});
 }
 
 void Connection::set_service(const std::string& node, bool runs) {

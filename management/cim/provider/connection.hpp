@@ -8,6 +8,7 @@
 
 #include "cim/engine.hpp"
 #include "cim/provider/calls.hpp"
+#include "client/test_session.hpp"
 
 namespace clus::cim {
 
@@ -40,11 +41,7 @@ class Connection {
   };
   std::vector<Listed> list(DWORD what);  // enumerates the objects of a CLUSTER_ENUM type
 
-  // Operations that the cluster API lacks, so they use clusapi's test interface. fails_incomplete_moves() returns
-  // whether strict mode treats a move as failed if the group stays on its node.
-  bool fails_incomplete_moves();
-  void warn_of_incomplete_move(const std::string& method, DWORD code, const std::string& group);
-  void advise_of_other_owner(const std::string& method, const Handle& group, const std::string& node);
+  // Starts or stops a node's cluster service. The cluster API lacks this, so it uses clusapi's test interface.
   void set_service(const std::string& node, bool runs);
 
   std::vector<Failure> failures;  // errors of the instances that were skipped because they could not be read
@@ -54,7 +51,12 @@ class Connection {
   std::map<std::pair<std::string, DWORD>, std::optional<std::string>> answers_of_types;
 
  private:
+  // If the client reconnects, lets this thread use an offline name while the returned session exists. The session would
+  // also let DestroyCluster ignore roles, so it must end before the operation changes anything.
+  std::optional<client::TestSession> allow_offline_name() const;
+
   const std::string host_, opened_by_;
+  const bool reconnects_;
   std::optional<Handle> cluster_;
   RegistryKey registry_;
   std::string cluster_name_, server_;

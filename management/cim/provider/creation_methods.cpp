@@ -32,9 +32,8 @@ void create_resource_type(MethodCall& call) {
 }
 
 void add_virtual_machine(MethodCall& call) {
-  const auto defaults = is_selected(Leniency{"release-objects"}) ? tasks::Defaults::Windows : tasks::Defaults::Minimal;
   tasks::add_virtual_machine(call.caller(), call.connection.cluster(),
-                             {.name = call.need("VirtualMachine").text("VirtualMachine"), .defaults = defaults});
+                             {.name = call.need("VirtualMachine").text("VirtualMachine")});
 }
 
 // Implements UpdateVirtualMachine. Only checks the resource's type, because a simulated VM has no files to reload.

@@ -2,6 +2,7 @@
 #include "cim/provider/method_call.hpp"
 #include "cim/provider/objects.hpp"
 #include "tasks/roles.hpp"
+#include "tasks/waiting.hpp"
 
 namespace clus::cim {
 namespace {
@@ -40,15 +41,12 @@ DWORD begin_move(MethodCall& call, HGROUP group, const char* parameter) {
 }
 
 // Moves a group to the node that the argument `parameter` names, and waits for the move to end. If the group stays on
-// its old node, this fails in strict mode (rule "incomplete-move"), and otherwise only warns.
+// its old node, this fails.
 void move_group(MethodCall& call, const Handle& group, const char* parameter) {
-  const DWORD goal = call.connection.fails_incomplete_moves() ? CLUSAPI_GOAL_MOVED : CLUSAPI_GOAL_SETTLED;
-  call.await(begin_move(call, group.group(), parameter), group, goal);
-  const DWORD outcome = ClusapiGetOutcome(group.group(), CLUSAPI_GOAL_MOVED);
-  if (outcome == ERROR_SUCCESS && !call.text(parameter).empty())
-    call.connection.advise_of_other_owner(call.method.name, group, call.text(parameter));
-  else if (outcome != ERROR_SUCCESS && outcome != ERROR_IO_PENDING && goal != CLUSAPI_GOAL_MOVED)
-    call.connection.warn_of_incomplete_move(call.method.name, outcome, call.subject->name);
+  call.await(begin_move(call, group.group(), parameter), group, CLUSAPI_GOAL_MOVED);
+  if (call.text(parameter).empty() || ClusapiGetOutcome(group.group(), CLUSAPI_GOAL_MOVED) != ERROR_SUCCESS) return;
+  const std::string reason = tasks::warning_of_other_owner(group, call.text(parameter));
+  if (!reason.empty()) tasks::advise(call.method.name, reason, "Check the owner after a move.");
 }
 
 void move_volume(MethodCall& call) {

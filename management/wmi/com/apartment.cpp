@@ -1,5 +1,9 @@
 #include "wmi/com/apartment.hpp"
 
+#include <future>
+
+#include "tasks/task.hpp"
+
 namespace clus::wmi {
 namespace {
 
@@ -22,6 +26,17 @@ class ApartmentEntry final : public Unknown<IClassFactory> {
   const std::shared_ptr<std::function<HRESULT()>> work_;
 };
 
+// Records an advisory unless the client's thread picks up a call within two seconds. Without a message loop, the client
+// waits for its events forever, as on Windows.
+void advise_unless_dispatched(std::future<void> dispatched) {
+  if (dispatched.wait_for(std::chrono::seconds(2)) != std::future_status::timeout) return;
+  guard([] {
+    tasks::advise("to deliver a WMI event",
+                  "The sink is in a single-threaded apartment, whose thread does not dispatch messages.",
+                  "Run a message loop on that thread, or use the multithreaded apartment.");
+  });
+}
+
 }  // namespace
 
 bool Apartment::confines(IUnknown* object) {
@@ -37,7 +52,14 @@ Apartment::Apartment() {
 }
 
 HRESULT Apartment::call(std::function<HRESULT()> work) {
-  if (marshaled_) CoGetInterfaceAndReleaseStream(marshaled_.Detach(), IID_PPV_ARGS(proxy_.GetAddressOf()));
+  if (marshaled_) {
+    // Watch the first round trip to the client's thread. `dispatched` is destroyed first, which ends the watch.
+    std::future<void> watch;
+    std::promise<void> dispatched;
+    watch = std::async(std::launch::async, advise_unless_dispatched, dispatched.get_future());
+    CoGetInterfaceAndReleaseStream(marshaled_.Detach(), IID_PPV_ARGS(proxy_.GetAddressOf()));
+    call([] { return S_OK; });
+  }
   if (!proxy_) return RPC_E_DISCONNECTED;
   *work_ = std::move(work);
   ComPtr<IClassFactory> same;

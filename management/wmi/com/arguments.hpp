@@ -1,6 +1,6 @@
 #pragma once
 // Checks for COM arguments that WMI's documentation forbids, although this library could serve the call. Each check
-// throws a Failure in strict mode, and otherwise warns. Any thread may call these functions.
+// throws a Failure. Any thread may call these functions.
 #include "wmi/com/unknown.hpp"
 
 namespace clus::wmi {
@@ -21,6 +21,7 @@ constexpr LONG with_sink(LONG flags) {
   return (flags & ~(WBEM_FLAG_RETURN_IMMEDIATELY | WBEM_FLAG_FORWARD_ONLY)) | WBEM_FLAG_SEND_STATUS;
 }
 
+// No source shows Windows refusing an unlisted flag, so this check only warns, except in strict mode.
 void check_flags(const char* method, LONG flags, LONG allowed);
 void check_credentials(bool is_local, const std::string& user, const std::string& authority);
 void check_variant_type(const cim::Member& member, VARTYPE given);

@@ -190,8 +190,7 @@ ComPtr<IEnumWbemClassObject> make_event_list(std::unique_ptr<cim::Subscription> 
 
 void send_events(std::shared_ptr<cim::Subscription> subscription, ComPtr<IWbemObjectSink> sink) {
   std::unique_ptr<Apartment> apartment;
-  if (Apartment::confines(sink.Get()) && cim::is_selected(Leniency{"wmi-sink-apartment"}))
-    apartment = std::make_unique<Apartment>();
+  if (Apartment::confines(sink.Get())) apartment = std::make_unique<Apartment>();
   std::thread([events = std::move(subscription), receiver = std::move(sink), home = std::move(apartment)]() mutable {
     CoInitializeEx(nullptr, COINIT_MULTITHREADED);
     const auto call = [&](const auto& work) { return require_reached(home ? home->call(work) : work()); };

@@ -154,9 +154,9 @@ class Services final : public Proxy<IWbemServices> {
     return give(list, [&] {
       check_own_flags("ExecNotificationQuery", flags, kEventFlags);
       if ((flags & WBEM_FLAG_RETURN_IMMEDIATELY) == 0 || (flags & WBEM_FLAG_FORWARD_ONLY) == 0)
-        cim::refuse(Leniency{"wmi-event-flags"},
-                    {cim::Code::InvalidParameter, "An event query lacks a required flag.", ERROR_INVALID_PARAMETER},
-                    "ExecNotificationQuery", "Pass WBEM_FLAG_RETURN_IMMEDIATELY and WBEM_FLAG_FORWARD_ONLY.");
+        throw cim::Failure(cim::Code::InvalidParameter,
+                           "An event query needs WBEM_FLAG_RETURN_IMMEDIATELY and WBEM_FLAG_FORWARD_ONLY.",
+                           ERROR_INVALID_PARAMETER);
       return make_event_list(subscribe(language, text));
     });
   }
@@ -275,11 +275,10 @@ class Services final : public Proxy<IWbemServices> {
     const auto denied = [](const char* why) { return cim::Failure(cim::Code::AccessDenied, why, ERROR_ACCESS_DENIED); };
     if (level_ < RPC_C_AUTHN_LEVEL_PKT_PRIVACY && target_.name_space == cim::kNamespace &&
         !cim::is_local(target_.host) && !is_own_node(target_.host))
-      cim::refuse(Leniency{"wmi-encryption"}, denied("root\\MSCluster of another computer requires encryption."),
-                  "a WMI request", "Use the authentication level PacketPrivacy.");
+      throw denied(
+          "root\\MSCluster of another computer requires encryption. Use the authentication level PacketPrivacy.");
     if (impersonation_ < RPC_C_IMP_LEVEL_IMPERSONATE)
-      cim::refuse(Leniency{"wmi-impersonation"}, denied("The provider cannot impersonate the client."), "a WMI request",
-                  "Use the impersonation level Impersonate.");
+      throw denied("The provider cannot impersonate the client. Use the impersonation level Impersonate.");
     return target_;
   }
 
@@ -306,9 +305,8 @@ class Services final : public Proxy<IWbemServices> {
       if (has_facts_of_node()) return outcome_of(own_node::run_query(text, cim::Unselected::Absent));
       const cim::Query query = cim::parse_query(text);
       const auto* const selection = std::get_if<cim::Selection>(&query);
-      const bool omits_keys = selection && !selection->unnamed_keys.empty() &&
-                              (flags & WBEM_FLAG_ENSURE_LOCATABLE) == 0 &&
-                              cim::is_selected(Leniency{"wmi-unselected-key"});
+      const bool omits_keys =
+          selection && !selection->unnamed_keys.empty() && (flags & WBEM_FLAG_ENSURE_LOCATABLE) == 0;
       return outcome_of(
           cim::run_query(secured(), query, omits_keys ? cim::Unselected::AbsentEvenIfKey : cim::Unselected::Absent));
     });

@@ -160,11 +160,10 @@ std::shared_ptr<Run> run_of(const Operation* operation) {
   return found->second;
 }
 
-// Reports a close call that would deadlock on Windows: throws in strict mode, and otherwise warns. Source: Microsoft,
-// "MI_Operation_GetInstance" and "MI_Session_Close".
-void refuse_early_close(const char* call, const char* remedy) {
-  cim::refuse(Leniency{"mi-early-close"}, {cim::Code::Failed, "The call would never return.", ERROR_POSSIBLE_DEADLOCK},
-              call, remedy);
+// Fails a close call that would deadlock on Windows. Source: Microsoft, "MI_Operation_GetInstance" and
+// "MI_Session_Close".
+[[noreturn]] void refuse_early_close(const std::string& call, const char* remedy) {
+  throw cim::Failure(cim::Code::Failed, call + " would never return. " + remedy, ERROR_POSSIBLE_DEADLOCK);
 }
 
 void close_operation(Operation* operation) {

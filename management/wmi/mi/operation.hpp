@@ -22,8 +22,8 @@ struct Work {
 void start_operation(const Session& session, Yields yields, Number flags, const OperationCallbacks* callbacks,
                      Operation* operation, const std::function<Work()>& prepare);
 
-// Checks, before `session` is closed, that this thread has closed its synchronous operations; Windows would deadlock
-// otherwise. Throws in strict mode, and otherwise warns.
+// Throws unless this thread has closed its synchronous operations of `session`. Windows would deadlock in closing such
+// a session.
 void require_closed_operations(const Session& session);
 
 // Cancels all operations of `session`, and waits for their final callbacks.
