@@ -10,9 +10,6 @@ import tempfile
 import unittest
 import uuid
 
-sys.path.append(str(pathlib.Path(__file__).absolute().parents[1]))
-import strict_warnings  # noqa: E402
-
 WINE, BUILD = (pathlib.Path(each).absolute() for each in sys.argv[1:3])
 START = [] if os.name == "nt" else [WINE]
 PROGRAMS = BUILD / "tests/preload/programs"
@@ -22,13 +19,13 @@ LISTED = "ClusSvc Cluster Service"
 IN_SESSION = "run=set CLUSAPI_REMOTE_SESSION=1&& "
 
 
-def output(*command, status=0, warnings_of=None):
+def output(*command, status=0, warning=""):
     environment = {**os.environ, "WINEPATH": f"Z:{CLUSCTL.parent}",
                    "PATH": f"{CLUSCTL.parent}{os.pathsep}{os.environ['PATH']}"}
     done = subprocess.run([*START, *command], cwd=PROGRAMS, env=environment, stdin=subprocess.DEVNULL,
                           capture_output=True, encoding="latin-1", timeout=90)
     assert done.returncode == status, f"exit status {done.returncode}\n{done.stdout}{done.stderr}"
-    assert not warnings_of or not strict_warnings.unseen(warnings_of, done.stderr), done.stderr
+    assert warning in done.stderr, done.stderr
     return done.stdout.splitlines()
 
 
@@ -51,7 +48,7 @@ def echo_if_n2_is(state):
 
 class Setup(unittest.TestCase):
     def test_a_creation_without_com_gets_a_warning(self):
-        self.assertEqual(run("node_probe", "create", warnings_of="Windows API"), ["0"])
+        self.assertEqual(run("node_probe", "create", warning="CreateCluster: COM is not initialized"), ["0"])
 
 
 class Name(unittest.TestCase):
@@ -103,9 +100,9 @@ class Service(unittest.TestCase):
                 ctl("computer set N4 --feature missing"), "service=ClusSvc"),
             ["ClusSvc 1 4 Cluster Service 0", "1058", "error 2", "error 1060"])
 
-    def test_is_pending_while_it_starts_in_strict_mode(self):
+    def test_is_pending_while_it_starts(self):
         self.assertEqual(
-            output(CLUSCTL, "run", "--keep=never", "--strict", "--node=N1,N2,N3", "--as=N2", "node_probe",
+            output(CLUSCTL, "run", "--keep=never", "--node=N1,N2,N3", "--as=N2", "node_probe",
                    "open=Cluster", "stop", "start", "service=ClusSvc", ctl("clock advance 1m"), "service=ClusSvc"),
             ["0", "0", "ClusSvc 2 2 Cluster Service 0", RUNNING])
 
@@ -115,14 +112,11 @@ class Service(unittest.TestCase):
                                    start + "sc start ClusSvc /forcequorum >nul",
                                    echo_if_n2_is("up")), ["0", "up"])
 
-    def test_strict_mode_refuses_invalid_arguments(self):
-        self.assertEqual(run("node_probe", "machine=N3", "misuse", warnings_of="services"), ["5 87 0 0 0"])
-        self.assertEqual(run("--strict", "node_probe", "machine=N3", "misuse"), ["5 87 1783 87 124"])
+    def test_refuses_invalid_arguments(self):
+        self.assertEqual(run("node_probe", "machine=N3", "misuse"), ["5 87 1734 87 124"])
 
-    def test_strict_mode_demands_a_reason_for_a_stop(self):
-        lenient = on_n2("reason=0", warnings_of="ControlServiceEx")
-        strict = run("--strict", "--as=N2", "node_probe", "reason=0", "reason=20050002", "reason=40050002")
-        self.assertEqual((lenient, strict), (["0"], ["87", "87", "0"]))
+    def test_demands_a_reason_for_a_stop(self):
+        self.assertEqual(on_n2("reason=0", "reason=20050002", "reason=40050002"), ["87", "87", "0"])
 
     def test_is_listed_once_whatever_the_size_of_the_pages(self):
         lines = on_n2("list=200000", "list=700")

@@ -151,12 +151,6 @@ std::map<std::wstring, std::vector<HiveValue>> Computers::fact_keys(const std::w
   return all;
 }
 
-void Computers::refuse(const Leniency& leniency) const {
-  if (request("strict check", {{"rule", leniency.rule}}).at("selected").get<bool>()) throw Refusal{leniency.code};
-  request("warning add",
-          {{"code", leniency.code}, {"call", leniency.call}, {"reason", leniency.reason}, {"remedy", leniency.remedy}});
-}
-
 void Computers::start_service(const std::wstring& computer, const StartOptions& options) const {
   const std::string name = utf8(computer);
   if (options.forces_quorum || options.clears_quarantine)

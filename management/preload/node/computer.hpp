@@ -39,14 +39,6 @@ struct StartOptions {
   bool forces_quorum = false, clears_quarantine = false;
 };
 
-// Describes an API misuse that Windows rejects. If the user has turned on the strict mode `rule`, the call fails with
-// `code`. Otherwise it succeeds, with a warning made of `call`, `reason` and `remedy`.
-struct Leniency {
-  const char* rule;
-  DWORD code;
-  const char *call, *reason, *remedy;
-};
-
 struct HiveValue {
   std::wstring name;
   ULONG type = 0;
@@ -73,7 +65,7 @@ class Computers {
   // Returns the status of the computer that answers to `name`, which may begin with backslashes.
   ComputerStatus status(const std::wstring& name) const;
   // Returns a computer's status as a network request would: throws RPC_S_SERVER_UNAVAILABLE if another simulated
-  // computer is unreachable. A network partition counts only in strict mode.
+  // computer is unreachable.
   ComputerStatus reach(const std::wstring& name) const;
   // Return a computer's services, and its major and minor Windows version. Both throw if another node is unreachable.
   std::vector<ServiceFacts> services(const std::wstring& computer) const;
@@ -81,9 +73,6 @@ class Computers {
   // Returns the simulated registry values that hold a computer's name, Windows version and ClusSvc settings. The map's
   // key is the registry path below HKLM.
   std::map<std::wstring, std::vector<HiveValue>> fact_keys(const std::wstring& computer) const;
-
-  // Reports a misuse of an API: throws its error in strict mode, and otherwise records its warning.
-  void refuse(const Leniency& leniency) const;
 
   void start_service(const std::wstring& computer, const StartOptions& options) const;
   void stop_service(const std::wstring& computer) const;

@@ -125,27 +125,19 @@ void start_simulated(const Service& service, const std::vector<std::wstring>& ar
 }
 
 void require_right_to_list(const Manager& manager) {
-  if ((manager.access & (SC_MANAGER_ENUMERATE_SERVICE | GENERIC_READ | GENERIC_ALL | MAXIMUM_ALLOWED)) != 0) return;
-  Computers().refuse(Leniency{"service-list-rights", ERROR_ACCESS_DENIED, "EnumServicesStatus",
-                              "The handle lacks the right to list services.",
-                              "Open the manager with SC_MANAGER_ENUMERATE_SERVICE."});
+  if ((manager.access & (SC_MANAGER_ENUMERATE_SERVICE | GENERIC_READ | GENERIC_ALL | MAXIMUM_ALLOWED)) == 0)
+    throw Refusal{ERROR_ACCESS_DENIED};
 }
 
 void check_filter(const ListFilter& filter) {
-  if (filter.level == SC_ENUM_PROCESS_INFO && filter.types != 0 && filter.states != 0 &&
-      filter.states <= SERVICE_STATE_ALL)
-    return;
-  const DWORD code = filter.level != SC_ENUM_PROCESS_INFO ? ERROR_INVALID_LEVEL : ERROR_INVALID_PARAMETER;
-  Computers().refuse(Leniency{"service-list-filter", code, "a list of services", "Its level, type or state is invalid.",
-                              "Pass values such as SC_ENUM_PROCESS_INFO, SERVICE_WIN32 and SERVICE_STATE_ALL."});
+  if (filter.level != SC_ENUM_PROCESS_INFO) throw Refusal{ERROR_INVALID_LEVEL};
+  if (filter.types == 0 || filter.states == 0 || filter.states > SERVICE_STATE_ALL)
+    throw Refusal{ERROR_INVALID_PARAMETER};
 }
 
 void check_stop_reason(DWORD reason, const std::wstring& comment) {
   constexpr std::size_t kLongestComment = 127;
-  if (is_stop_reason(reason) && comment.size() <= kLongestComment) return;
-  Computers().refuse(Leniency{"service-stop-reason", ERROR_INVALID_PARAMETER, "ControlServiceEx",
-                              "The reason or the comment of the stop is invalid.",
-                              "Combine a general, a major and a minor reason, and use fewer than 128 characters."});
+  if (!is_stop_reason(reason) || comment.size() > kLongestComment) throw Refusal{ERROR_INVALID_PARAMETER};
 }
 
 // Builds the status of a simulated service. The process ID stays 0, because a program might kill whichever process has
@@ -184,9 +176,7 @@ BOOL send_control(const Service& service, DWORD code, void* status, std::size_t 
 void prepare_buffer(void* buffer, DWORD cb, DWORD* cb_needed, std::size_t cb_result) {
   if (!cb_needed) throw Refusal{ERROR_INVALID_ADDRESS};
   constexpr DWORD kLargestBuffer = 8192;
-  if (cb > kLargestBuffer)
-    Computers().refuse(Leniency{"service-buffer-size", RPC_X_BAD_STUB_DATA, "a query of a service",
-                                "The buffer is larger than 8 KiB.", "Pass the size that the function asks for."});
+  if (cb > kLargestBuffer) throw Refusal{RPC_S_INVALID_BOUND};  // the code is from issue 1263 of eXist-db
   *cb_needed = static_cast<DWORD>(cb_result);
   if (!buffer || cb < cb_result) throw Refusal{ERROR_INSUFFICIENT_BUFFER};
   std::memset(buffer, 0, cb_result);

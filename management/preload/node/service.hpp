@@ -54,8 +54,7 @@ SC_HANDLE open_simulated(const Manager& manager, const std::wstring& name, DWORD
 std::optional<std::wstring> other_name(const Manager& manager, const std::wstring& name, bool is_display_name);
 void start_simulated(const Service& service, const std::vector<std::wstring>& arguments);
 
-// These check for a missing access right, an invalid list filter and an invalid stop reason, which Windows rejects.
-// They throw a Refusal in strict mode, and otherwise only warn.
+// These throw a Refusal for a missing access right, an invalid list filter and an invalid stop reason.
 void require_right_to_list(const Manager& manager);
 void check_filter(const ListFilter& filter);
 void check_stop_reason(DWORD reason, const std::wstring& comment);
