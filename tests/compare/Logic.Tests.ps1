@@ -96,12 +96,3 @@ Describe 'the command' {
         { Get-RecordingOfCopy (New-Recording) 1 } | Should -Throw '*is a cluster node*'
     }
 }
-
-Describe 'the job that forms a cluster' {
-    It 'tries every inferred error, or says why not' {
-        $rules = (Get-Content "$root/docs/reference/strict-mode.md") -match '\(inferred\)' -replace '^\| `(.*?)`.*', '$1'
-        $rules | Should -Not -BeNullOrEmpty
-        $probes = Get-Content -Raw "$root/tools/compare/new-cluster/Experiments.ps1", "$root/tools/compare/lib/Read-Cluster.ps1"
-        $rules | Where-Object { "$probes" -notmatch "'$_" } | Should -BeNullOrEmpty
-    }
-}

@@ -1,4 +1,4 @@
-# The workflow's job. Our DLL outside strict mode plays Microsoft's, so the strict rules must show as differences.
+# The workflow's job. Our DLL plays Microsoft's as release 2016, whose defaults must show as differences.
 BeforeAll {
     . "$PSScriptRoot/Wine.ps1"
     Copy-Item "$package/compare/new-cluster/computers.json" $TestDrive
@@ -7,7 +7,7 @@ BeforeAll {
 
 Describe 'the job on a free computer' {
     BeforeAll {
-        $done = Invoke-UnderWine $job results, -DisposableComputer, -SecondComputer, OTHER, -WitnessShare, '\\FILES\witness' '--from computers.json --as CMP-NODE'
+        $done = Invoke-UnderWine $job results, -DisposableComputer, -SecondComputer, OTHER, -WitnessShare, '\\FILES\witness' '--from computers.json --as CMP-NODE --release 2016'
         $done.Status | Should -Be 1 -Because $done.Text
         $recording = Get-Content -Raw "$TestDrive/results/system.tsv"
     }
@@ -29,14 +29,12 @@ Describe 'the job on a free computer' {
     It 'provokes the error <Code> by <Cause>' -ForEach @(
         @{ Cause = 'unreachable computer'; Code = 53 }, @{ Cause = 'account in a workgroup'; Code = 1355 }
         @{ Cause = 'address in no subnet'; Code = 5894 }, @{ Cause = 'node of a cluster'; Code = 5065 }
+        @{ Cause = 'address without an access point'; Code = 87 }
     ) {
         $recording -split '\r?\n' -match "setup: $Cause\tcall\tresult" | Should -BeLike "*`t$Code"
     }
 
-    It 'lists other defaults and errors' {
-        $done.Text | Should -Match 'RestartPeriod: Dword 900000 \| Dword 600000'
-        $done.Lines -match '^differs +(malformed|required)-property' | Should -HaveCount 12 -Because $done.Text
-    }
+    It 'lists other defaults' { $done.Text | Should -Match 'RestartPeriod: Dword 900000 \| Dword 600000' }
 
     It 'destroys each cluster that it has created' {
         $created = $done.Calls -match ' CreateCluster\(.* = cluster#'

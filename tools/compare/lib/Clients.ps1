@@ -5,7 +5,7 @@
 #
 # A probe is a Program of the system folder, or a Script for PowerShell, which Needs a cmdlet. Its output must match
 # Expect. Without Expect it asks about the host, and must print the same as outside the simulation.
-$ClientCluster = '--cluster', 'CMP-CLUSTER', '--node', 'CMP-N1,CMP-N2,CMP-N3', '--domain', 'compare.invalid', '--as', 'CMP-N2', '--instant', '--strict'
+$ClientCluster = '--cluster', 'CMP-CLUSTER', '--node', 'CMP-N1,CMP-N2,CMP-N3', '--domain', 'compare.invalid', '--as', 'CMP-N2', '--instant'
 $AllNodes = 'CMP-N1\s+CMP-N2\s+CMP-N3'
 $OwnName = '(?m)^CMP-N2\s*$'
 $NodeEvents = "SELECT * FROM __InstanceModificationEvent WITHIN 1 WHERE TargetInstance ISA 'MSCluster_Node' AND TargetInstance.State = 2"

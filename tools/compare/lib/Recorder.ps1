@@ -6,7 +6,7 @@ function Export-ClusterText([string] $Cluster, [int] $Seconds) {
         param([string] $Folder)
         $alone = Join-Path $Folder 'clusctl.exe'  # without our DLL next to it, it loads the system's
         [IO.File]::Copy($Clusctl, $alone)
-        $export = Invoke-Program @($alone, 'export'; if ($Cluster) { '--cluster', $Cluster }) $Seconds @{ CLUSAPI_STRICT = '0' }
+        $export = Invoke-Program @($alone, 'export'; if ($Cluster) { '--cluster', $Cluster }) $Seconds
         if ($export.Failure) { throw "Cannot export the cluster ($($export.Failure)). $($export.Errors)" }
         $export.Output
     }
@@ -105,7 +105,7 @@ function Get-Recording([string] $Cluster, [int] $Seconds, [hashtable] $Recording
     Add-ExportedFacts $Recording 'cluster' $copy.File
     foreach ($client in $RecordedClients) {
         $reader = Get-ScriptCommand "$PSScriptRoot/Read-Cluster.ps1" @($client; if ($Cluster) { $Cluster })
-        $answers = Invoke-Program $reader $Seconds @{ CLUSAPI_STRICT = '1' }
+        $answers = Invoke-Program $reader $Seconds
         Add-Answers $Recording $copy.Aliases $answers.Output
         if (-not $answers.Failure -and $answers.Output -notmatch '(?m)^>end') { $answers.Failure = 'it did not finish' }
         if ($answers.Failure) {
@@ -116,7 +116,6 @@ function Get-Recording([string] $Cluster, [int] $Seconds, [hashtable] $Recording
     $Recording
 }
 
-# The copy is built outside strict mode, whose defaults differ from those that an export omits. It is read in strict mode.
 function Get-RecordingOfCopy([hashtable] $Recording, [int] $Seconds) {
     if (Test-Path 'HKLM:\Cluster') { throw 'This computer is a cluster node, so it could answer in place of the copy. Use another computer.' }
     Use-TemporaryFolder {

@@ -20,7 +20,7 @@ param([Parameter(Mandatory)] [string] $Folder, [switch] $DisposableComputer, [in
 
 function Invoke-SimulatedSide {
     $release = @{ 14393 = '2016'; 17763 = '2019'; 26100 = '2025' }[[Environment]::OSVersion.Version.Build]
-    $options = '--strict', '--from', "$PSScriptRoot/computers.json", '--as', 'CMP-NODE', '--release', $(if ($release) { $release } else { '2022' })
+    $options = '--from', "$PSScriptRoot/computers.json", '--as', 'CMP-NODE', '--release', $(if ($release) { $release } else { '2022' })
     $arguments = $Folder, '-DisposableComputer', '-Inside', '-TimeoutSeconds', $TimeoutSeconds
     if ($SecondComputer) { $arguments += '-SecondComputer', 'CMP-SECOND' }
     if ($WitnessShare) { $arguments += '-WitnessShare', '\\CMP-FILES\witness' }
@@ -47,7 +47,7 @@ try {
     if ($Inside) { exit 0 }
     if ($failure) { throw $failure }
 
-    "Left: this computer's $($recording.Source) cluster. Right: the simulation, in strict mode."
+    "Left: this computer's $($recording.Source) cluster. Right: the simulation."
     Compare-Recording (Read-Recording "$Folder/system.tsv") (Read-Recording "$Folder/simulated.tsv") | Write-Report 'same', 'differs'
     if (-not $SecondComputer) { $OutOfReach['the phases of several nodes; OwnerNode of a kept group; one alternative for each node'] = '-SecondComputer' }
     if (-not ($SecondComputer -and $WitnessShare)) { $OutOfReach['an offline witness'] = '-SecondComputer and -WitnessShare' }

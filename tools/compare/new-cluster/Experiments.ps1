@@ -1,4 +1,4 @@
-# What Compare-NewCluster.ps1 does on each side. A probe of an inferred error starts with the name of its strict rule.
+# What Compare-NewCluster.ps1 does on each side. The wrong resources and clusters provoke the errors whose codes are inferred.
 $AccessPoint = @{ None = 0; Directory = 1; Dns = 2 }
 $DefaultTypes = 'Generic Application', 'Generic Script', 'Generic Service', 'IP Address', 'IPv6 Address', 'Network Name',
 'Distributed Network Name', 'Physical Disk', 'File Share Witness', 'Cloud Witness'
