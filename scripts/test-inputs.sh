@@ -59,7 +59,6 @@ declare -A subjects=(
   [processes]='src/@(engine|host|model|notify|setup|store|supervisor|api/trace)/*
     tests/@(lifecycle|model/large|same|supervisor|tools/clusctl)/*'
   [explore]='src/@(api/trace|faults|launch)/* tests/tools/explore/*'
-  [compare]='src/base/leniencies.inc'
   [site-upgrade]='src/@(model|store)/* tests/site_upgrade/*'
   [released-api]='src/@(api|engine|failover|membership|model|notify|resutils|setup)/* *exports.def'
   [more-browser]='tests/tools/ui/*'

@@ -160,7 +160,7 @@ typedef struct _CLUSTER_IP_ENTRY {
 /* What CreateCluster is to make. dwVersion tells how much of the structure there is, and nothing beyond is read:
  * CLUSAPI_VERSION fits the form this header declares.
  * managementPointType NONE takes no addresses. It is 0, which source written for the shorter form of Server 2008 leaves there:
- * with addresses it counts as CNO, with a warning; strict mode refuses it. */
+ * set it to CNO, or the call fails. */
 typedef struct _CREATE_CLUSTER_CONFIG {
   DWORD                      dwVersion;
   PCWSTR                     lpszClusterName;        /* 1 to 63 characters */
@@ -299,8 +299,8 @@ typedef BOOL(WINAPI *PCLUSTER_SETUP_PROGRESS_CALLBACK)(PVOID pvCallbackArg, CLUS
  * 206 that of the first that failed.
  * Returns null when a node is rejected, or fewer than a majority came up; nothing is left behind then. GetLastError:
  *   ERROR_INVALID_PARAMETER  null pConfig, dwVersion below 0x0500 or of a newer major, cNodes 0 without fEmptyCluster,
- *                            nodes or addresses with it, a bad address or prefix, a management point that is none, in
- *                            strict mode also NONE with addresses
+ *                            nodes or addresses with it, a bad address or prefix, a management point that is none,
+ *                            NONE with addresses
  *   ERROR_INVALID_NAME       cluster or node name that is empty, too long, malformed or given twice; a character in it
  *                            that is not seen, such as a zero-width or a bidi one; a node with the cluster's name
  *   ERROR_CLUSTER_CANT_CREATE_DUP_CLUSTER_NAME  the name is taken
@@ -308,8 +308,8 @@ typedef BOOL(WINAPI *PCLUSTER_SETUP_PROGRESS_CALLBACK)(PVOID pvCallbackArg, CLUS
  *   ERROR_CLUSTER_NETWORK_NOT_FOUND_FOR_IP, ERROR_CLUSTER_INVALID_NETWORK  no network contains an address; its subnet
  *                            has no gateway or DHCP
  *   ERROR_CLUSTER_NODE_ALREADY_MEMBER  or another error of the node that was rejected, or made a majority impossible
- *   ERROR_CLUSTER_TOO_MANY_NODES, CO_E_NOTINITIALIZED  in strict mode: more than 64 nodes; the thread is not in COM's
- *                            multithreaded apartment (Windows)
+ *   ERROR_CLUSTER_TOO_MANY_NODES  more than 64 nodes
+ *   CO_E_NOTINITIALIZED      in strict mode: the thread is not in COM's multithreaded apartment (Windows)
  *   ERROR_TIMEOUT            the deadline passed without a majority
  *   ERROR_BAD_CONFIGURATION  the library's configuration is invalid
  *   ERROR_NOT_ENOUGH_MEMORY, ERROR_INTERNAL_ERROR, or that of the state folder: ERROR_ACCESS_DENIED, ERROR_DISK_FULL,
@@ -340,7 +340,7 @@ typedef HCLUSTER(WINAPI *PCLUSAPI_CREATE_CLUSTER_CNOLESS)(PCREATE_CLUSTER_CONFIG
  *   fdeleteVirtualComputerObjects  TRUE deletes the cluster's account in the simulated domain; FALSE disables it.
  * Returns ERROR_SUCCESS only if all of it is gone; otherwise the error of the last step that failed, though several may
  * have: ERROR_INVALID_HANDLE, RPC_S_SERVER_UNAVAILABLE, ERROR_CLUSTER_NODE_UNREACHABLE, ERROR_BAD_NETPATH (a computer is
- * off), ERROR_NOT_ENOUGH_MEMORY. In strict mode, ERROR_NONCORE_GROUPS_FOUND: the cluster still has a role.
+ * off), ERROR_NOT_ENOUGH_MEMORY. ERROR_NONCORE_GROUPS_FOUND: the cluster still has a role, and nothing was changed.
  * Source: Microsoft Learn, "DestroyCluster function". Silent there: the handle afterwards. */
 DWORD WINAPI DestroyCluster(HCLUSTER hCluster, PCLUSTER_SETUP_PROGRESS_CALLBACK pfnProgressCallback,
                             PVOID pvCallbackArg, BOOL fdeleteVirtualComputerObjects);
@@ -626,8 +626,8 @@ typedef DWORD(WINAPI *PCLUSTER_SET_ACCOUNT_ACCESS)(HCLUSTER hCluster, LPCWSTR sz
  *   pfnProgressCallback  may be null; is told the phases 106, 107 or 108, 109 and 206
  * Returns ERROR_SUCCESS, ERROR_INVALID_HANDLE, ERROR_ACCESS_DENIED, ERROR_INVALID_PARAMETER, ERROR_INVALID_NAME,
  * ERROR_CLUSTER_CANT_CREATE_DUP_CLUSTER_NAME, ERROR_OBJECT_ALREADY_EXISTS (5010: the name has an account),
- * ERROR_CLUSTER_NETWORK_NOT_FOUND (no network is for clients), RPC_S_SERVER_UNAVAILABLE or, in strict mode,
- * ERROR_NO_SUCH_DOMAIN (the nodes are not in the name's domain). Microsoft Learn: "CreateClusterNameAccount function (clusapi.h)". */
+ * ERROR_CLUSTER_NETWORK_NOT_FOUND (no network is for clients) or RPC_S_SERVER_UNAVAILABLE. The nodes need not be in the
+ * name's domain. Microsoft Learn: "CreateClusterNameAccount function (clusapi.h)". */
 DWORD WINAPI CreateClusterNameAccount(HCLUSTER hCluster, PCREATE_CLUSTER_NAME_ACCOUNT pConfig,
                                       PCLUSTER_SETUP_PROGRESS_CALLBACK pfnProgressCallback, PVOID pvCallbackArg);
 typedef DWORD(WINAPI *PCLUSAPI_CREATE_CLUSTER_NAME_ACCOUNT)(HCLUSTER hCluster, PCREATE_CLUSTER_NAME_ACCOUNT pConfig,

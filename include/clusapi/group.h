@@ -347,7 +347,7 @@ typedef DWORD(WINAPI *PCLUSAPI_DESTROY_CLUSTER_GROUP_EX)(HGROUP hGroup, LPCWSTR 
  * group), ERROR_RESOURCE_FAILED (5038: one has failed; its restart policy goes on), ERROR_HOST_NODE_NOT_AVAILABLE (5005: the node,
  * or every one, is down), ERROR_SHARING_PAUSED (70: the node is paused), ERROR_HOST_NODE_NOT_GROUP_OWNER (5016: a resource may not
  * run on the destination), ERROR_NODE_CANT_HOST_RESOURCE (5071: a rule keeps the group from it; without a destination: from
- * every node), ERROR_HOST_NODE_NOT_RESOURCE_OWNER (5015: in strict mode instead of 5071, if all possible owners are down or paused),
+ * every node), ERROR_HOST_NODE_NOT_RESOURCE_OWNER (5015: all possible owners are down or paused),
  * ERROR_CLUSTER_RESOURCE_PROVIDER_FAILED (5942: something that a resource needs has failed),
  * ERROR_SPECIAL_GROUP (1372: the group of a shared volume),
  * ERROR_CLUSTER_GROUP_MOVING (5908), ERROR_DEPENDENCY_NOT_FOUND (5002: a resource lacks what its type cannot do without),

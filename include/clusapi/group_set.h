@@ -163,8 +163,8 @@ DWORD WINAPI ClusterGroupSetCloseEnum(HGROUPSETENUM hGroupSetEnum);
 /* ---- dependencies --------------------------------------------------------------------------------------------- */
 
 /* A group does not start before what it depends on is online or ready: groups and sets of its own, and those of the set
- * it is in. Groups that are in no global set (property IsGlobal) wait for all that are. Providers are started only for
- * a virtual machine or in strict mode, and nothing goes offline with what it depends on.
+ * it is in. Groups that are in no global set (property IsGlobal) wait for all that are. Starting a group starts its
+ * providers, and nothing goes offline with what it depends on.
  *
  * All functions that add and remove return ERROR_SUCCESS or
  *   ERROR_GROUP_NOT_AVAILABLE (5012), ERROR_GROUPSET_NOT_AVAILABLE (5991)  one of both is gone

@@ -100,7 +100,7 @@ typedef enum CLUSTER_STORAGENODE_STATE {
  *   ERROR_INVALID_NAME       malformed, or the name of the cluster itself
  *   ERROR_INVALID_HANDLE, ERROR_INVALID_PARAMETER (null name), RPC_S_SERVER_UNAVAILABLE
  * Several calls can add nodes at the same time. The documentation asks to wait 30 seconds after CreateCluster; here
- * that is a warning, and an error in strict mode only.
+ * that is an advisory, and an error in strict mode only.
  * Source: Microsoft Learn, "AddClusterNode function". Silent there: errors, the form of the name. */
 HNODE WINAPI AddClusterNode(HCLUSTER hCluster, PCWSTR lpszNodeName,
                             PCLUSTER_SETUP_PROGRESS_CALLBACK pfnProgressCallback, PVOID pvCallbackArg);
@@ -118,8 +118,9 @@ typedef HNODE(WINAPI *PCLUSAPI_ADD_CLUSTER_NODE_EX)(HCLUSTER hCluster, PCWSTR lp
 
 /* Removes a node from its cluster and cleans it up, so that it can join again. Its groups fail over.
  *   hNode  stays to be closed with CloseClusterNode; its other uses then fail with ERROR_CLUSTER_NODE_NOT_FOUND.
- * Returns ERROR_SUCCESS; ERROR_CLUSTER_EVICT_WITHOUT_CLEANUP (5896): out of the cluster, but not cleaned up;
- * ERROR_CANT_EVICT_ACTIVE_NODE (5009): the last node, or one without which the votes of the rest make no majority;
+ * Returns ERROR_SUCCESS; ERROR_CLUSTER_EVICT_WITHOUT_CLEANUP (5896): out of the cluster, but not cleaned up. A simulated
+ * computer that is off or cut off also keeps its configuration, but gives ERROR_SUCCESS;
+ * ERROR_CLUSTER_EVICT_INVALID_REQUEST (5939): the last node, or one without which the votes of the rest make no majority;
  * ERROR_INVALID_HANDLE, ERROR_CLUSTER_NODE_NOT_FOUND, RPC_S_SERVER_UNAVAILABLE.
  * Source: Microsoft Learn, "EvictClusterNode function". Silent there: whether an active node may go; ours may. */
 DWORD WINAPI EvictClusterNode(HNODE hNode);
@@ -127,8 +128,8 @@ typedef DWORD(WINAPI *PCLUSAPI_EVICT_CLUSTER_NODE)(HNODE hNode);
 
 /* EvictClusterNode with a limit for the clean-up.
  *   dwTimeOut         milliseconds; INFINITE waits for its end.
- *   phrCleanupStatus  receives the HRESULT of the clean-up; may be null. Outside strict mode, it can be a failure
- *                     after ERROR_SUCCESS: the simulated computer is out of reach, and has no description.
+ *   phrCleanupStatus  receives the HRESULT of the clean-up; may be null. For a simulated computer that is off or cut
+ *                     off, the call returns ERROR_CLUSTER_EVICT_WITHOUT_CLEANUP.
  * Source: Microsoft Learn, "EvictClusterNodeEx function". */
 DWORD WINAPI EvictClusterNodeEx(HNODE hNode, DWORD dwTimeOut, HRESULT *phrCleanupStatus);
 typedef DWORD(WINAPI *PCLUSAPI_EVICT_CLUSTER_NODE_EX)(HNODE hNode, DWORD dwTimeOut, HRESULT *phrCleanupStatus);

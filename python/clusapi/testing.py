@@ -213,7 +213,7 @@ class Cluster:
     name              the cluster's name; by default the one in the file, or C1. With no nodes and no name, the
                       methods act on the first cluster that the code under test creates
     instant           starts, stops and moves complete before the call returns; CLUSAPI_INSTANT also enables this
-    strict            calls that Windows rejects fail, instead of causing a warning; by default from the environment
+    strict            calls that only Microsoft's documentation forbids fail, too; by default from the environment
     release           the Windows Server release to simulate, such as 2019
     computer_name     the simulated computer on which this process and its children appear to run
     config            the contents of a configuration file, used instead of CLUSAPI_CONFIG

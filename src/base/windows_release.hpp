@@ -18,6 +18,7 @@ std::string version_text(const OsVersion& version);
 
 // A cluster version has the functional level in its upper half, and the upgrade version in its lower (MS-CMRP 2.2.3.3).
 constexpr std::uint32_t functional_level_of(std::uint32_t version) { return version >> 16; }
+inline constexpr std::uint32_t kLevelOf2016 = 9;  // the functional level of Windows Server 2016
 constexpr std::uint32_t upgrade_version_of(std::uint32_t version) { return version & 0xFFFF; }
 constexpr std::uint32_t cluster_version_of(std::uint32_t level, std::uint32_t upgrade) { return level << 16 | upgrade; }
 

@@ -11,7 +11,7 @@
 #include "base/disk_space.hpp"
 #include "base/log.hpp"
 #include "base/result.hpp"
-#include "base/strict.hpp"
+#include "base/warnings.hpp"
 #include "base/windows_release.hpp"
 #include "config/site.hpp"
 #include "config/trace.hpp"
@@ -87,7 +87,7 @@ struct Config {
   TraceSetting trace{};                // CLUSAPI_TRACE is stronger
   std::string file{};                  // that was read; empty: none
 
-  StrictMode strict_mode() const { return {strict, state_dir}; }
+  Warnings warnings() const { return {state_dir}; }
 };
 
 // Where the values come from, so that tests need not touch the environment. Values are UTF-8; a variable that is set

@@ -115,7 +115,6 @@ Result<NamedComputer> find_computer(Engine& engine, const std::string& name, con
 }
 
 Status check_reachable(Engine& engine, const NamedComputer& named, const std::string& call) {
-  const StrictMode strict = engine.config().strict_mode();
   const model::ComputerStatus& status = named.status;
   if (!named.is_online && (status.node == 0 || (named.kind == NamedComputer::Kind::Role && !parse_ip(named.host_name))))
     return cause::keep(Error::RpcServerUnavailable, named.host_name + " belongs to a resource that is not online.");
@@ -123,9 +122,8 @@ Status check_reachable(Engine& engine, const NamedComputer& named, const std::st
     return leads;
   if (status.computer.is_off) return cause::keep(Error::RpcServerUnavailable, model::why_off(status.computer));
   if (!named.is_cut_off) return {};
-  return strict.refuse({Leniency{"unreachable-computer"}, Error::RpcServerUnavailable, call,
-                        "No network connects this computer to " + status.computer.name + ".",
-                        "Handle the error of a computer that is cut off."});
+  return cause::keep(Error::RpcServerUnavailable, "No network connects this computer to " + status.computer.name +
+                                                      ". Handle the error of a computer that is cut off.");
 }
 
 }  // namespace clus::engine

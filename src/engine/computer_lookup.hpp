@@ -33,8 +33,7 @@ struct NamedComputer {
 Result<NamedComputer> find_computer(Engine& engine, const std::string& name, const std::string& default_domain);
 
 // Checks that a request can reach the named computer. Fails with RpcServerUnavailable if the computer is off or the
-// role's name is offline. Other obstacles, such as a network partition, fail only in strict mode, and otherwise warn.
-// `call` names the request in the warning.
+// role's name is offline, or no network connects the two computers.
 Status check_reachable(Engine& engine, const NamedComputer& named, const std::string& call);
 
 }  // namespace clus::engine

@@ -26,12 +26,11 @@ Result<ComputerState> state_in(Engine& engine, const std::string& cluster_id, co
   return (*view)->quorum ? state_of(choose(**view)) : ComputerState::NotRunning;
 }
 
-// Answers GetNodeClusterState for the name or address of a cluster or role, with the state of a running node. In strict
-// mode, a name that OpenCluster would refuse yields NotConfigured.
+// Answers GetNodeClusterState for the name or address of a cluster or role, with the state of a running node. A name
+// that OpenCluster would refuse yields NotConfigured.
 Result<ComputerState> state_behind_access_point(Engine& engine, const NameMatch& match, const ReachedCluster& reached) {
   return state_in(engine, *match.cluster, reached, [&](const model::ClusterView& view) {
-    const bool is_judged =
-        engine.config().strict_mode().is_on && view.complete && !engine.played_computers().is_direct();
+    const bool is_judged = view.complete && !engine.played_computers().is_direct();
     const Status leads = is_judged ? check_access_point(engine, match, "GetNodeClusterState") : Status();
     return leads.error() == Error::RpcServerUnavailable ? nullptr : view.first_running();
   });

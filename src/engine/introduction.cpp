@@ -49,9 +49,9 @@ void advise_of_ignored(const config::Config& config, const std::vector<config::I
   std::vector<config::Ignored> all = config::ignored_files(config, library_folder());
   all.insert(all.end(), replaced.begin(), replaced.end());
   for (const config::Ignored& each : all) {
-    const auto is_about_it = [&](const StrictWarning& other) { return other.text.starts_with(each.what); };
-    if (std::ranges::none_of(read_strict_warnings(config.state_dir, WarningKind::Advisory), is_about_it))
-      config.strict_mode().advise_of_no_effect(each.what, each.why);
+    const auto is_about_it = [&](const StoredWarning& other) { return other.text.starts_with(each.what); };
+    if (std::ranges::none_of(read_warnings(config.state_dir, WarningKind::Advisory), is_about_it))
+      config.warnings().advise_of_no_effect(each.what, each.why);
   }
 } catch (...) {  // a failure to record an advisory must not fail the call
 }

@@ -181,20 +181,17 @@ NameMatch match_name(Engine& engine, const std::string& name, const std::string&
 
 Status check_access_point(Engine& engine, const NameMatch& match, const std::string& call) {
   if (!match.access_point) return {};
-  const StrictMode strict = engine.config().strict_mode();
   const auto view = match.views->last();
-  if (match.is_in_other_domain && view && !view->domain.empty()) {  // a cluster without a domain matches any domain
-    const Status refused =
-        strict.refuse({Leniency{"name-in-other-domain"}, Error::RpcServerUnavailable, call,
-                       printable(match.name) + " is not in the domain of its cluster.",
-                       "Use the cluster's domain, or set it with \"clusctl cluster domain\".", WarningKind::Advisory});
-    if (!refused) return refused;
-  }
+  if (match.is_in_other_domain && view && !view->domain.empty())  // a cluster without a domain matches any domain
+    return cause::keep(Error::RpcServerUnavailable,
+                       printable(match.name) + " is not in the domain of its cluster. " +
+                           R"(Use the cluster's domain, or set it with "clusctl cluster domain".)");
   const auto why = model::why_silent(engine.model(), match.views->cluster_id(), *match.access_point);
   if (!why) return why.error() == Error::DatabaseCorrupt ? Error::None : why.error();
   if (why->empty()) return {};
-  return strict.refuse({Leniency{"offline-name"}, Error::RpcServerUnavailable, call, *why,
-                        call == "OpenCluster" ? "Open the cluster by the name of a node." : "Use the name of a node."});
+  const char* const remedy =
+      call == "OpenCluster" ? " Open the cluster by the name of a node." : " Use the name of a node.";
+  return cause::keep(Error::RpcServerUnavailable, *why + remedy);
 }
 
 Result<std::vector<std::string>> simulated_names(Engine& engine) {

@@ -35,8 +35,8 @@ struct NameMatch {
 // Resolves a name or address to a cluster, role or computer. `default_domain` applies to clusters without a domain.
 NameMatch match_name(Engine& engine, const std::string& name, const std::string& default_domain);
 
-// In strict mode, fails with RpcServerUnavailable if the matched access point is offline, or was named with another
-// domain. Otherwise only warns. `call` names the API call in the message.
+// Fails with RpcServerUnavailable if the matched access point is offline, or was named with another domain. `call`, the
+// name of the API call, selects the remedy.
 Status check_access_point(Engine& engine, const NameMatch& match, const std::string& call);
 
 // Returns the names, without domain, of all simulated computers, clusters and roles.

@@ -22,11 +22,13 @@ std::uintptr_t calling_thread() {
 PlayedComputers::Role::Role(PlayedComputers& all, std::optional<std::string> computer) : all_(all) {
   const std::lock_guard lock(all.mutex_);
   entry_ = all.entries_.insert(all.entries_.begin(), Entry{calling_thread(), std::move(computer)});
+  all.has_entries_ = true;
 }
 
 PlayedComputers::Role::~Role() {
   const std::lock_guard lock(all_.mutex_);
   all_.entries_.erase(entry_);
+  all_.has_entries_ = !all_.entries_.empty();
 }
 
 std::optional<std::string> PlayedComputers::of_this_thread() {

@@ -1,5 +1,6 @@
 #pragma once
 // Lets a thread pretend to run on another simulated computer, so that tools can connect to a cluster from any node.
+#include <atomic>
 #include <cstdint>
 #include <list>
 #include <optional>
@@ -39,12 +40,16 @@ class PlayedComputers {
   std::optional<std::string> of_this_thread();
 
   // Returns whether this thread acts for a tool such as clusctl, rather than for a program under test. Tools address
-  // clusters by their stored names, and are exempt from some checks of strict mode.
+  // clusters by their stored names, even if these are offline, and may destroy a cluster that has roles.
   bool is_direct();
+
+  // Returns whether this thread runs on no computer, as only the test kit does. See model::Context::is_staging.
+  bool is_staging() { return has_entries_ && of_this_thread() == ""; }
 
  private:
   Mutex mutex_;
-  std::list<Entry> entries_;  // the active computer overrides of all threads, newest first
+  std::list<Entry> entries_;              // the active computer overrides of all threads, newest first
+  std::atomic<bool> has_entries_{false};  // spares the calls of ordinary programs the mutex
 };
 
 }  // namespace clus::engine

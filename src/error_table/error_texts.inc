@@ -133,13 +133,13 @@ KNOWN(ERROR_HOST_NODE_NOT_AVAILABLE, "No node can host the group, or the specifi
 KNOWN(ERROR_RESOURCE_NOT_AVAILABLE, "The resource has been deleted."),
 KNOWN(ERROR_RESOURCE_NOT_FOUND, "The cluster has no such resource."),
 KNOWN(ERROR_CANT_EVICT_ACTIVE_NODE, "The node cannot be evicted, because the cluster needs it."),
-  /* The node is the last one, or is needed for quorum. */
+  /* Only from an injected fault. A refused eviction gives `ERROR_CLUSTER_EVICT_INVALID_REQUEST`. */
 KNOWN(ERROR_OBJECT_ALREADY_EXISTS, "An object with this name already exists."),
   /* The name is taken, or the object is already a possible owner, in another set, or a CSV. */
 KNOWN(ERROR_GROUP_NOT_AVAILABLE, "The group has been deleted."),
 KNOWN(ERROR_GROUP_NOT_FOUND, "The cluster has no such group."),
 KNOWN(ERROR_HOST_NODE_NOT_RESOURCE_OWNER, "The node does not own the resource."),
-  /* The host node does not own the resource, or its new group's node is not a possible owner. Strict mode: a group
+  /* The host node does not own the resource, or its new group's node is not a possible owner. A group
      cannot start because its possible owners are down or paused. */
 KNOWN(ERROR_HOST_NODE_NOT_GROUP_OWNER, "A resource may not run on this node, or the groups are on two nodes."),
   /* The target is not a possible owner, or the resource's new group is on another node. */
@@ -162,11 +162,11 @@ KNOWN(ERROR_NETWORK_NOT_AVAILABLE, "The network is down, or has been deleted."),
 KNOWN(ERROR_NODE_NOT_AVAILABLE, "The node has been evicted."),
   /* `GetClusterNodeId`: the node was evicted. */
 KNOWN(ERROR_ALL_NODES_NOT_AVAILABLE, "All nodes must be running."),
-  /* Strict mode: the resource DLL requires all nodes for a deletion. */
+  /* The resource DLL requires all nodes for a deletion. */
 KNOWN(ERROR_RESOURCE_FAILED, "A resource failed."),
   /* A resource failed; its restart policy still applies. */
 KNOWN(ERROR_CLUSTER_JOIN_IN_PROGRESS, "A node is joining the cluster."),
-  /* [Strict mode](configuration.md#strict-mode): `AddClusterNode` was called within 30 seconds of `CreateCluster`. */
+  /* [Strict mode](strict-mode.md): `AddClusterNode` was called within 30 seconds of `CreateCluster`. */
 KNOWN(ERROR_CLUSTER_NODE_NOT_FOUND, "The cluster has no such node."),
   /* Unknown or evicted node, or a name with a domain. */
 KNOWN(ERROR_CLUSTER_NETWORK_NOT_FOUND, "The cluster has no such network."),
@@ -181,7 +181,7 @@ KNOWN(ERROR_CLUSTER_NODE_DOWN, "The node is down."),
 KNOWN(ERROR_CLUSTER_NODE_UNREACHABLE, "The node cannot be reached."),
   /* The node does not respond, is not a site machine, or has no working network. */
 KNOWN(ERROR_CLUSTER_INVALID_NETWORK, "The network cannot host this address."),
-  /* The subnet of a cluster address has no gateway or DHCP. Strict mode: the network of an address resource allows no
+  /* The subnet of a cluster address has no gateway or DHCP. The network of an address resource allows no
      clients. */
 KNOWN(ERROR_CLUSTER_IPADDR_IN_USE, "The IP address is in use."),
   /* The address is in use, or none is left to lease. */
@@ -208,39 +208,38 @@ KNOWN(ERROR_CLUSTER_RESTYPE_NOT_SUPPORTED, "The resource type does not support t
      hosted. */
 KNOWN(ERROR_NO_ADMIN_ACCESS_POINT, "The cluster has no Network Name resource."),
 KNOWN(ERROR_CLUSTER_NETWORK_NOT_FOUND_FOR_IP, "No network of the cluster contains the address."),
-  /* No network contains a cluster address or, in strict mode, that of a resource. */
+  /* No network contains a cluster address, or that of a resource. */
 KNOWN(ERROR_CLUSTER_EVICT_WITHOUT_CLEANUP, "The node is evicted, but it could not be cleaned up."),
   /* The node was evicted, but cleanup failed. No retry is needed. */
 KNOWN(ERROR_CLUSTER_CANT_CREATE_DUP_CLUSTER_NAME, "A cluster with this name already exists."),
 KNOWN(ERROR_CLUSTER_GROUP_MOVING, "The group is moving."),
   /* The group is moving, or just lost its owner. */
 KNOWN(ERROR_INVALID_CLUSTER_IPV6_ADDRESS, "The IPv6 address must be global, and on a cluster network."),
-  /* Strict mode: the address is not global, or on no network. */
+  /* The address is not global, or on no network. */
 KNOWN(ERROR_CLUSTER_NO_QUORUM, "The nodes that came up are not a majority."),
   /* The new cluster cannot reach quorum. */
 KNOWN(ERROR_CLUSTER_INVALID_IPV6_NETWORK, "The network does not match the IPv6 address."),
-  /* Strict mode: `Network` does not contain the IPv6 address. */
+  /* `Network` does not contain the IPv6 address. */
 KNOWN(ERROR_QUORUM_NOT_ALLOWED_IN_THIS_GROUP, "The witness cannot be in this group."),
   /* The witness cannot move to `Available Storage`. */
 KNOWN(ERROR_DEPENDENCY_TREE_TOO_COMPLEX, "The dependency chain would be too long."),
   /* The dependency chain is [too long](limits.md#cluster-objects). */
 KNOWN(ERROR_CLUSTER_MAX_NODES_IN_CLUSTER, "The cluster already has the maximum number of nodes."),
-  /* Strict mode: the cluster has 64 nodes. */
+  /* The cluster has 64 nodes. */
 KNOWN(ERROR_CLUSTER_TOO_MANY_NODES, "The cluster would have too many nodes."),
   /* [Too many nodes](limits.md#cluster-objects). */
 KNOWN(ERROR_CLUSTER_OBJECT_ALREADY_USED, "A computer account already has this name."),
   /* A computer account has the name of the new cluster. */
 OF_CMDLET(ERROR_NONCORE_GROUPS_FOUND, "The cluster still has roles.", "The cluster still has roles.",
           "This cluster cannot be destroyed. It has non-core application groups which must be deleted before the cluster can be destroyed."),
-  /* Strict mode: `DestroyCluster` found a role. */
+  /* `DestroyCluster` found a role. */
 KNOWN(ERROR_FILE_SHARE_RESOURCE_CONFLICT, "A share on a node of the cluster cannot be its witness."),
 KNOWN(ERROR_CLUSTER_EVICT_INVALID_REQUEST, "The cluster would shut down without this node."),
-  /* Strict mode: replaces `ERROR_CANT_EVICT_ACTIVE_NODE`. */
+  /* The node is the last one, or the quorum needs it. */
 KNOWN(ERROR_CLUSTER_SINGLETON_RESOURCE, "A cluster can have only one resource of this type."),
-  /* The type allows one resource per cluster. In strict mode also a second infrastructure file server, or a leftover
-     cloud witness. */
+  /* The type allows one resource per cluster. Also a second infrastructure file server. */
 KNOWN(ERROR_CLUSTER_GROUP_SINGLETON_RESOURCE, "A group can have only one resource of this type."),
-  /* The type allows one resource per group. Strict mode: also MSMQ. */
+  /* The type allows one resource per group. Also MSMQ. */
 KNOWN(ERROR_CLUSTER_RESOURCE_PROVIDER_FAILED, "A dependency of the resource failed."),
 KNOWN(ERROR_CLUSTER_NOT_SHARED_VOLUME, "The disk is not a Cluster Shared Volume, or the path is not on one."),
   /* The disk is not a CSV, or a control code's path is not on one. */
@@ -250,9 +249,9 @@ KNOWN(ERROR_CLUSTER_BACKUP_IN_PROGRESS, "The volume is in backup mode."),
 KNOWN(ERROR_NON_CSV_PATH, "The path is not on a Cluster Shared Volume."),
   /* A function's path is not on a CSV. */
 KNOWN(ERROR_CLUSTER_INVALID_NODE_WEIGHT, "The quorum configuration does not allow this node weight."),
-  /* Strict mode: the quorum is disk-only, or no node would vote. */
+  /* The quorum is disk-only, or no node would vote. */
 KNOWN(ERROR_CLUSTER_GROUP_QUEUED, "The group is queued for a move."),
-  /* Strict mode: the group is queued for a move. */
+  /* The group is queued for a move. */
 KNOWN(ERROR_CLUSTER_RESOURCE_LOCKED_STATUS, "The group or one of its resources is locked."),
   /* The group is locked from moving, or a resource is [locked](groups.md#locked-resources). */
 KNOWN(ERROR_CLUSTER_NODE_DRAIN_IN_PROGRESS, "The node is already being drained."),
@@ -263,7 +262,7 @@ KNOWN(ERROR_CLUSTER_AFFINITY_CONFLICT, "An affinity rule keeps the group from th
 KNOWN(ERROR_CLUSTER_UPGRADE_INCOMPATIBLE_VERSIONS, "Not all nodes have a higher version to upgrade to."),
   /* Not all nodes have a [higher version](clusters.md#windows-server-releases). */
 KNOWN(ERROR_CLUSTER_UPGRADE_FIX_QUORUM_NOT_SUPPORTED, "The functional level cannot be raised while quorum is forced."),
-  /* Strict mode: upgrade with a forced quorum. */
+  /* An upgrade with a forced quorum. */
 KNOWN(ERROR_CLUSTER_NODE_QUARANTINED, "The node is quarantined."),
   /* The node is [quarantined](clusters.md#quarantine-and-isolation) and cannot start. */
 KNOWN(ERROR_CLUSTER_DATABASE_UPDATE_CONDITION_FAILED, "A condition in the batch was not met; nothing was changed."),
@@ -272,7 +271,7 @@ KNOWN(ERROR_GROUPSET_NOT_FOUND, "The cluster has no such group set."),
 KNOWN(DNS_ERROR_NO_DNS_SERVERS, "There are no DNS servers."),
   /* The call requires DNS. */
 KNOWN(CO_E_NOTINITIALIZED, "COM is not initialized."),
-  /* [Strict mode](configuration.md#strict-mode): COM is not initialized with `COINIT_MULTITHREADED`. */
+  /* [Strict mode](strict-mode.md): COM is not initialized with `COINIT_MULTITHREADED`. */
 
 /* ---- Errors that only real resources report ---- */
 

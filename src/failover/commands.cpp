@@ -74,6 +74,19 @@ std::vector<bool> with_dependents(const Group& group, std::size_t resource) {
   return found;
 }
 
+// Returns for each resource whether it can never start, because it or an indispensable provider lacks a dependency that
+// its type requires.
+std::vector<bool> lacks_dependency(const Group& group) {
+  std::vector<bool> lacks(group.resources.size(), false);
+  if (std::ranges::none_of(group.resources, &Resource::lacks_required)) return lacks;
+  const auto is_lost = [&](const auto& any_of) {
+    return std::ranges::all_of(any_of, [&](std::size_t provider) { return lacks[provider]; });
+  };
+  for (const std::size_t i : in_order_of_needs(group))
+    lacks[i] = group.resources[i].lacks_required || std::ranges::any_of(group.resources[i].needs, is_lost);
+  return lacks;
+}
+
 bool is_going_offline(const Resource& resource) { return resource.state == ResourceState::OfflinePending; }
 
 // Returns whether the resource can start: `node` is a possible owner, or the group is inactive and can move elsewhere.
@@ -163,7 +176,7 @@ Error cancel(Group& group) {
 Error start(Group& group, std::size_t resource, const World& world, const Wish& wish) {
   Place& place = group.place;
   if (is_going_offline(group.resources[resource])) return Error::InvalidState;
-  if (group.resources[resource].lacks_required) return Error::DependencyNotFound;
+  if (lacks_dependency(group)[resource]) return Error::DependencyNotFound;
   if (!wish.ignores_locks && lock_at_or_below(group, resource)) return Error::ResourceLocked;
   NodeNumber node = place.owner();
   const bool is_online = group.resources[resource].state == ResourceState::Online;
@@ -262,6 +275,13 @@ Error outcome(const Group& group, const World& world) {
     waits = waits || (group.resources[i].wanted && !standby[i] && group.resources[i].state != ResourceState::Online);
   if (!waits) return Error::None;
   return suits(group, world, group.place.owner()) ? Error::IoPending : Error::NodeCannotHost;
+}
+
+Error outcome_of_start(const Group& group, const World& world) {
+  const Error result = outcome(group, world);
+  const auto never_starts = [](const Resource& each) { return each.wanted && each.lacks_required; };
+  return result == Error::IoPending && std::ranges::any_of(group.resources, never_starts) ? Error::DependencyNotFound
+                                                                                          : result;
 }
 
 Error outcome_of_start(const Group& group, std::size_t resource, const World& world) {

@@ -59,6 +59,7 @@ Error fail(Group& group, std::size_t resource, Error status, const World& world)
 // in progress or waiting. ResourceFailed, ProviderFailed: a resource or its provider has failed. NodeCannotHost,
 // DependencyNotFound, kDiskNotConnected: the start is blocked until the cause is removed.
 Error outcome(const Group& group, const World& world);
+Error outcome_of_start(const Group& group, const World& world);
 Error outcome_of_start(const Group& group, std::size_t resource, const World& world);
 Error outcome_of_stop(const Group& group, std::size_t resource);
 

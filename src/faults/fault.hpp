@@ -112,9 +112,8 @@ std::string origin_of(const Effect& effect);
 struct Simulation {
   Millis start_ms = 0, stop_ms = 0;
   std::vector<Fault> scenario{};
-  bool is_default = true;   // true if start and stop times, faults and strict mode all have their defaults
+  bool is_default = true;   // true if start and stop times and faults all have their defaults
   bool is_instant = false;  // skips the waits for RestartDelay and StartupDelay
-  bool is_strict = false;   // strict mode: a resource fails to start if, say, a required property is missing
 };
 
 }  // namespace clus::faults

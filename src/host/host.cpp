@@ -57,7 +57,7 @@ struct Host::Parts {
   // member and the next two.
   std::map<std::uint64_t, std::string> calls;
   std::string given_up;
-  Error on_windows = Error::None;
+  Error of_control = Error::None;
 
   std::thread writer, reader;
 };
@@ -108,7 +108,7 @@ void Host::Parts::read() {
     left.swap(unanswered);
     changed.notify_all();
   }
-  const Answer last{.status = kHostEnded, .why = why, .on_windows = was_wanted ? Error::None : on_windows};
+  const Answer last{.status = kHostEnded, .why = why, .of_control = was_wanted ? Error::None : of_control};
   for (const auto& each : left) each.second(last);
   if (!was_wanted && listener.ended) listener.ended(why);
 }
@@ -139,7 +139,7 @@ std::string Host::Parts::listen() {
 }
 
 std::string Host::Parts::await_ending() {
-  if (!calls.empty()) on_windows = kCallCrashed;
+  if (!calls.empty()) of_control = kCallCrashed;
   for (const Millis due = clock.now() + kDyingMs;; std::this_thread::sleep_for(std::chrono::milliseconds(2))) {
     const bool is_last_poll = clock.now() >= due;
     if (const auto how = ending()) return " has ended " + *how + calls_in_words() + ".";
@@ -183,7 +183,7 @@ void Host::Parts::take(const Notice& notice) {
       break;
     case News::GivesUp:
       given_up = notice.text;
-      on_windows = kCallTimedOut;
+      of_control = kCallTimedOut;
       break;
     case News::Beat:
       break;

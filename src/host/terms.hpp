@@ -52,7 +52,7 @@ struct Answer {
   std::string output{};  // output data of a control code
   std::uint32_t needed = 0;    // BytesReturned, as the DLL set it for a control code
   bool can_arbitrate = false;  // whether the type has Arbitrate and Release; set for open() and controls
-  Error on_windows{};          // if a DLL call hung or crashed the host: the error that Windows would report
+  Error of_control{};          // if a DLL call hung or crashed the host: the error of a control code
   bool operator==(const Answer&) const = default;
 };
 

@@ -18,6 +18,7 @@
 #include "model/hosting/prospects.hpp"
 #include "model/hosting/track_record.hpp"
 #include "model/look.hpp"
+#include "model/state/addresses/address_index.hpp"
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/nodes/agent_probes.hpp"
 #include "model/state/nodes/connectivity.hpp"
@@ -28,6 +29,8 @@
 #include "model/state/nodes/site_voters.hpp"
 #include "model/state/objects/status.hpp"
 #include "model/state/resources/identity.hpp"
+#include "model/state/resources/order_rows.hpp"
+#include "model/state/resources/start_rules.hpp"
 
 namespace clus::model {
 namespace {
@@ -101,6 +104,7 @@ class RoleExaminer {
     for (std::size_t i = 0; i < group->resources.size(); ++i) {
       const failover::Resource& each = group->resources[i];
       if (view_.is_real) examine_fences_left(each);
+      if (each.state != ResourceState::Failed) examine_next_start(each);
       if (each.state == ResourceState::Online) {
         examine_maintenance(each);
         continue;
@@ -165,6 +169,14 @@ class RoleExaminer {
     for (const failover::Node& node : hosting_.world().nodes)
       if (node.number == number) return node.name;
     return {};
+  }
+
+  void examine_next_start(const failover::Resource& resource) {
+    const auto is_running = [&](const std::string& id) { return has_or_gets(tx_, {view_.id, {}, id}); };
+    const auto violation = violation_of_start(tx_, view_.id, resource.id, resource.type, is_running);
+    if (violation && !tx_.read(keys::run_resource(view_.id, resource.id)).value_or(Record{}).find(kRunnerValue))
+      add_warning(health_, "start", resource.name,
+                  "Resource " + in_quotes(resource.name) + " would fail at its next start. " + violation->cause());
   }
 
   // Warns of a real resource in maintenance mode, because a forgotten maintenance mode would hide the next outage.

@@ -3,6 +3,7 @@
 #include <array>
 #include <cstdlib>
 
+#include "base/guid_text.hpp"
 #include "base/text.hpp"
 #include "model/dependency.hpp"
 #include "model/keys.hpp"
@@ -59,6 +60,20 @@ Terms set_terms(const Record& set) {
   return terms;
 }
 
+std::string keys_below_resources(std::string_view cluster_id) {
+  return keys::reg_below_objects(cluster_id, ObjectKind::Resource);
+}
+
+Terms identity_terms(const Record& key) {
+  Terms terms;
+  if (!same_folded(key.name, "Parameters")) return terms;
+  for (const char* property : {"Name", "DnsName"})
+    if (std::string name = netbios_name(key.text(property)); !name.empty()) terms.push_back(std::move(name));
+  if (const auto guid = plain_guid(key.text("DiskIdGuid"))) terms.push_back(*guid);
+  if (const std::uint32_t signature = key.number("DiskSignature")) terms.push_back(std::to_string(signature));
+  return terms;
+}
+
 // Returns the index terms of a dependency expression's row: the IDs of its providers. Returns none if the value's name
 // is too long for an object ID, which keeps index keys short.
 Terms provider_terms(const Record& row) {
@@ -88,13 +103,14 @@ const Index kGroupsByClass{"index/class", keys_of_objects<ObjectKind::Group>, cl
 const Index kResourcesByType{"index/type", keys_of_objects<ObjectKind::Resource>, resource_type_terms};
 const Index kRulesByGroup{"index/rule", keys_of_objects<ObjectKind::AffinityRule>, rule_terms};
 const Index kSetsByGroup{"index/set", keys_of_objects<ObjectKind::GroupSet>, set_terms};
+const Index kParametersByIdentity{"index/identity", keys_below_resources, identity_terms};
 const Index kResourcesByProvider{"index/provider", rows_of_expressions<kResourceDependencies>, provider_terms};
 const Index kGroupsByProvider{"index/group provider", rows_of_expressions<kGroupDependencies>, provider_terms};
 
 std::span<const Index* const> rebuilt() {
-  static constexpr std::array kAll{&kWeightlessNodes, &kSetsByGroup,        &kRulesByGroup, &kGroupsByProvider,
-                                   &kByOwner,         &kByCondition,        &kGroupsByType, &kGroupsByClass,
-                                   &kResourcesByType, &kResourcesByProvider};
+  static constexpr std::array kAll{&kWeightlessNodes, &kSetsByGroup,         &kRulesByGroup,        &kGroupsByProvider,
+                                   &kByOwner,         &kByCondition,         &kGroupsByType,        &kGroupsByClass,
+                                   &kResourcesByType, &kResourcesByProvider, &kParametersByIdentity};
   return kAll;
 }
 

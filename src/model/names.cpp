@@ -87,7 +87,6 @@ Result<ClusterName> read_cluster_name(std::string_view text, std::string& reason
     if (const Component next = take_component(rest); same_folded(next.type, "DC")) qualified += '.' + std::string(next.value);
   if (std::string why; !check_name(qualified, why)) return name;  // DC components that are no DNS name give no domain
   name.domain = domain_of(qualified);
-  name.is_domain_of_unit = !name.domain.empty();
   return name;
 }
 

@@ -21,7 +21,6 @@ Result<std::string> check_name(std::string_view name, std::string& reason);
 struct ClusterName {
   std::string label;
   std::string domain;             // empty: the name has none
-  bool is_domain_of_unit = false; // the domain is that of the DC components
 };
 
 // Reads a DNS name, or a distinguished name such as CN=C1,OU=Clusters,DC=corp,DC=example, whose CN is a DNS name. Its

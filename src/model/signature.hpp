@@ -26,7 +26,7 @@ std::string make_signature(Random& random);
 
 // Appends the progress of the index rebuild to the bytes that identify a commit. Without `coverage`, the result marks
 // the stored indexes as invalid.
-std::string with_coverage(std::string signature, const std::optional<Coverage>& coverage);
-std::optional<Coverage> coverage_in(std::string_view value);
+std::string with_coverage(std::string_view scope, std::string signature, const std::optional<Coverage>& coverage);
+std::optional<Coverage> coverage_in(std::string_view scope, std::string_view value);
 
 }  // namespace clus::model

@@ -341,7 +341,7 @@ Result<Transaction::Outcome> Transaction::submit(std::vector<store::Op> ops, boo
     if (erased(seq.key)) continue;
     const auto changed = is_last ? coverages_.find(seq.key) : coverages_.end();
     const auto coverage = changed != coverages_.end() ? changed->second : stored_coverage(seq.key);
-    txn.then.push_back(store::Put{seq.key, with_coverage(signature, coverage)});
+    txn.then.push_back(store::Put{seq.key, with_coverage(seq.key, signature, coverage)});
   }
   const auto last = std::chrono::steady_clock::now() + kLongestDoubt;
   const auto may_ask = [&](int question) {

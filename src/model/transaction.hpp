@@ -24,7 +24,7 @@
 #include "base/clock.hpp"
 #include "base/guid.hpp"
 #include "base/result.hpp"
-#include "base/strict.hpp"
+#include "base/warnings.hpp"
 #include "model/indexes.hpp"
 #include "model/record.hpp"
 #include "model/signature.hpp"
@@ -57,7 +57,10 @@ struct Context {
   // After so many rows a transaction leaves further groups to the next one, see state/groups/backlog.hpp.
   std::size_t rows_at_once = store::kMaxOps / 4;
 
-  StrictMode strict{};
+  Warnings warnings{};
+
+  // The test kit is staging a cluster, which may have more than a program can create: see docs/reference/apply.md.
+  bool is_staging = false;
 };
 
 // What a body is going to read, as far as that is known before: it is read at once, together with the scopes.

@@ -86,7 +86,7 @@ struct Transaction::IndexChange {
 // never written, there is nothing to index, and they count as complete.
 std::optional<Coverage> Transaction::stored_coverage(const std::string& scope) {
   const Row* const seq = stored(scope);
-  return seq ? coverage_in(seq->value) : Coverage{};
+  return seq ? coverage_in(scope, seq->value) : Coverage{};
 }
 
 bool Transaction::has_indexes(const std::string& scope) {

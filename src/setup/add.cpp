@@ -60,7 +60,7 @@ Status AddCall::check_computer() const {
     if (!fits || environment_.of_machines) return fits;
     model::advise_of_node_names(tx, {node_}, "AddClusterNode");
     const auto violation = model::violation_of_added_name(tx, cluster_id_, spelling_);
-    return violation ? tx.context().strict.refuse(*violation) : Error::None;
+    return violation ? cause::keep(violation->error, violation->cause()) : Error::None;
   });
 }
 

@@ -59,14 +59,14 @@ std::optional<model::Defect> place_address(const std::vector<model::FoundNetwork
                        "Specify a static address."};
 }
 
-void take_from_computers(const model::Validation& found, const StrictMode& strict, model::Plan& plan,
+void take_from_computers(const model::Validation& found, const Warnings& warnings, model::Plan& plan,
                          Refusals& refusals) {
   for (NodeIndex i = 0; i < found.computers.size(); ++i) {
     if (const model::Defect* const refusal = found.refusal_of(i))
       refusals.insert({{Phase::ValidateNodeState, i}, *refusal});
     plan.node_releases.push_back(found.computers[i].release);
   }
-  found.advise(strict, "CreateCluster");
+  found.advise(warnings, "CreateCluster");
   plan.is_of_described = true;
   plan.domain = found.domain.value_or("");
   plan.is_in_workgroup = found.domain == "";
@@ -78,7 +78,7 @@ void take_from_computers(const model::Validation& found, const StrictMode& stric
   for (NodeIndex i = 0; i < plan.addresses.size(); ++i) {
     const auto defect = place_address(found.networks, plan.addresses[i]);
     if (defect && defect->advice)
-      strict.advise("CreateCluster", defect->why, defect->advice);
+      warnings.advise("CreateCluster", defect->why, defect->advice);
     else if (defect)
       refusals.insert({{Phase::CreateIPAddressResources, i}, *defect});
   }
@@ -93,16 +93,14 @@ bool names_described_computer(model::Transaction& tx, const model::Plan& plan) {
 using Violations = std::map<Refusals::key_type, Violation>;
 
 // Returns the node names and cluster IP addresses in a CreateCluster request that conflict with the simulated
-// computers. Addresses are checked only in strict mode; otherwise their resources warn when they start.
+// computers.
 Violations contradictions_in(model::Transaction& tx, const CreateRequest& request, const model::Plan& plan) {
   Violations found;
   for (const auto& [node, violation] : model::violations_of_node_names(tx, request.nodes))
     found[{Phase::ValidateNodeState, static_cast<NodeIndex>(node)}] = violation;
-  if (!tx.context().strict.selects(Leniency{"contradicted-computer"}) ||
-      plan.name_resource == model::NameResource::None || plan.nodes.empty())
-    return found;
+  if (plan.nodes.empty()) return found;
   for (NodeIndex i = 0; i < plan.addresses.size() && plan.name_resource == model::NameResource::NetworkName; ++i)
-    if (const auto violation = model::violation_of_address(tx, plan.addresses[i].text, "CreateCluster"))
+    if (const auto violation = model::violation_of_address(tx, plan.addresses[i].text))
       found[{Phase::CreateIPAddressResources, i}] = *violation;
   return found;
 }
@@ -119,7 +117,7 @@ Result<Findings> plan_with_computers(model::Context context, const config::Confi
                                      model::Plan& plan) {
   const bool uses_directory = plan.management_point != model::ManagementPoint::DnsOnly;
   const bool gets_account = model::gets_account(plan);
-  const bool is_domain_fixed = !domain_in_names(request, context.strict).empty();
+  const bool is_domain_fixed = !domain_in_names(request).empty();
   std::optional<model::Validation> found;
   model::AccountSearch account;
   Violations violations;
@@ -139,7 +137,7 @@ Result<Findings> plan_with_computers(model::Context context, const config::Confi
   });
   if (!read) return read.error();
   Refusals refusals;
-  if (found) take_from_computers(*found, context.strict, plan, refusals);
+  if (found) take_from_computers(*found, context.warnings, plan, refusals);
   if (gets_account && plan.is_in_workgroup) {
     refusals.insert({{Phase::QueryClusterNameAccount, membership::kNoNode},
                      {"domain", Error::NoSuchDomain,
@@ -150,12 +148,11 @@ Result<Findings> plan_with_computers(model::Context context, const config::Confi
     const Phase phase = account.is_found ? Phase::ValidateClusterNameAccount : Phase::CreateClusterAccount;
     refusals.insert({{phase, membership::kNoNode}, {"domain", account.refusal, account.why}});
   }
-  if (const auto violation = model::violation_of_claim(account.holders, {"CreateCluster", plan.name, plan.domain}))
+  if (const auto violation = model::violation_of_claim(account.holders, {plan.name, plan.domain}))
     violations[{Phase::ValidateClusterNameAccount, membership::kNoNode}] = *violation;
   if (!refusals.empty()) violations.clear();
   for (const auto& [place, violation] : violations)
-    if (context.strict.refuse(violation) != Error::None)
-      refusals.insert({place, {"network", violation.error, violation.cause()}});
+    refusals.insert({place, {"network", violation.error, violation.cause()}});
   return Findings{std::move(refusals), account.is_found};
 }
 

@@ -17,8 +17,7 @@ using Refusals = std::map<std::pair<Phase, membership::NodeIndex>, model::Defect
 
 struct Findings {
   Refusals refusals{};
-  bool has_account = false;        // the domain already has a computer account with the cluster's name
-  bool is_domain_assumed = false;  // the cluster's domain was only inferred from a distinguished name in the request
+  bool has_account = false;  // the domain already has a computer account with the cluster's name
 };
 
 std::vector<model::DiskId> configured_disks(const config::Config& config);

@@ -6,7 +6,6 @@
 #include "base/error_names.hpp"
 #include "base/log.hpp"
 #include "model/cluster/members.hpp"
-#include "model/state/computers/assumed_domain.hpp"
 #include "model/state/computers/directory.hpp"
 #include "setup/core_resources.hpp"
 #include "setup/late_nodes.hpp"
@@ -52,13 +51,6 @@ membership::FormRequest form_request(const model::Plan& plan, const config::Conf
   return request;
 }
 
-Status store_assumed_domain(model::Context context, const model::Plan& plan) {
-  return model::run(context, {model::keys::seq(plan.cluster_id)}, [&](model::Transaction& tx) -> Status {
-    model::note_assumed_domain(tx, plan.cluster_id, plan.domain);
-    return {};
-  });
-}
-
 }  // namespace
 
 CreateCall::CreateCall(const Environment& environment, NodeLink& link, model::Plan plan, Progress progress,
@@ -66,7 +58,6 @@ CreateCall::CreateCall(const Environment& environment, NodeLink& link, model::Pl
     : Call(environment, link, std::move(progress), std::move(injected)),
       plan_(with_ids(std::move(plan), environment, attempt_id_)),
       refusals_(findings.refusals),
-      is_domain_assumed_(findings.is_domain_assumed),
       machine_(form_request(plan_, environment.config, faults_, findings)) {
   if (real_) real_->follow_creation(plan_, machine_);
 }
@@ -118,8 +109,6 @@ Committed CreateCall::commit(const membership::Commit& commit) {
 }
 
 Committed CreateCall::complete(const membership::Commit& commit) {
-  if (const Status noted = is_domain_assumed_ ? store_assumed_domain(environment_.model(), plan_) : Status(); !noted)
-    return {commit.change, noted.error()};
   plan_.created_ms = creation_time(environment_, plan_);
   std::vector<model::PlannedMember> members = planned(commit);
   has_late_nodes_ = hold_back_late_nodes(environment_, faults_, plan_, members);

@@ -48,7 +48,6 @@ class CreateCall final : public Call {
 
   model::Plan plan_;
   Refusals refusals_;
-  bool is_domain_assumed_;
   std::set<std::size_t> taken_;  // indexes of nodes that another cluster or setup call already has
   // Injected faults that starting the core resources used up; a rollback restores them.
   std::vector<faults::Fault> consumed_;

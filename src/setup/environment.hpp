@@ -19,6 +19,7 @@ struct Environment {
   bool of_machines = false;      // the nodes are real machines, not simulated computers
   bool is_real = false;          // the cluster runs real resources; set by the setup call itself
   bool is_administrator = true;  // the caller is an administrator of the nodes to be joined
+  bool is_staging = false;       // see model::Context
 
   model::Context model() const {
     return {.store = store,
@@ -26,10 +27,11 @@ struct Environment {
             .clock = clock,
             .simulation = simulation,
             .whole = whole,
-            .strict = config.strict_mode()};
+            .warnings = config.warnings(),
+            .is_staging = is_staging};
   }
   Environment with(const config::Config& other) const {
-    return {store, owners, random, clock, other, simulation, whole, of_machines, is_real, is_administrator};
+    return {store, owners, random, clock, other, simulation, whole, of_machines, is_real, is_administrator, is_staging};
   }
 };
 

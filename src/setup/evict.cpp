@@ -81,18 +81,11 @@ Evicted evict_node(const Environment& environment, WaitingLink& link, const std:
   if (!of_cluster) return {of_cluster.error()};
   EvictCall call(of_cluster->with(config), link, cluster_id, number, node, std::move(*injected));
   run(call, link);
-  Evicted evicted{call.status(), call.cleanup_status()};
-  if (evicted.status == Error::None && call.has_assumed_cleanup()) {
-    evicted.cleanup = Error::RpcServerUnavailable;
-    config.strict_mode().warn({Leniency{"missed-cleanup"}, Error::EvictWithoutCleanup, "EvictClusterNode", "Node " + node + " cannot be reached for its cleanup.",
-                               "Accept this result, and run Clear-ClusterNode when the computer is back."});
-  }
+  Evicted evicted{call.status(), call.cleanup_status(), call.is_out_of_reach()};
   if (call.is_left_uncleaned()) call.leave_uncleaned();
   if (evicted.status == Error::CantEvictActiveNode && !call.failure().is_injected()) {
     const std::string why = "Without node " + node + " the cluster would have no node, or no majority of its votes.";
-    evicted.status = config.strict_mode().refuse(
-        {Leniency{"eviction-error"}, model::refusal::kBadEviction, "EvictClusterNode", why, "Start more nodes first, or destroy the cluster."},
-        cause::keep(evicted.status, why));
+    evicted.status = cause::keep(model::refusal::kBadEviction, why + " Start more nodes first, or destroy the cluster.");
   }
   call.explain();
   if (evicted.status == Error::None) log::info("node " + node + " was evicted");

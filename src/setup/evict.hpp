@@ -13,7 +13,7 @@ class EvictCall final : public Call {
 
   Error cleanup_status() const { return machine_.cleanup_status(); }
   bool is_left_uncleaned() const { return machine_.state() == membership::Evict::State::Evicted; }
-  bool has_assumed_cleanup() const { return eviction_.cleanup == model::Cleanup::Assumed; }
+  bool is_out_of_reach() const { return is_left_uncleaned() && eviction_.cleanup == model::Cleanup::Impossible; }
   Failure failure() const;    // of the cleanup if the node is out, and else of the eviction
   void explain() const;       // tells why its cleanup has failed, or of a fault that has made it fail
   void leave_uncleaned();     // the node stays taken until somebody cleans it up
@@ -37,11 +37,12 @@ class EvictCall final : public Call {
 
 struct Evicted {
   Error status = Error::None;      // EvictWithoutCleanup: it is out, and `cleanup` says why it was not cleaned
-  Error cleanup = Error::None;     // can also fail in a success: see model::Cleanup::Assumed
+  Error cleanup = Error::None;
+  bool is_out_of_reach = false;    // the cleanup failed because the simulated computer is off or cut off
 };
 
 // `timeout_ms` bounds the clean-up, which in a real cluster waits until the machine has stopped its resources.
-// Errors: CantEvictActiveNode, NodeNotFound, EvictWithoutCleanup.
+// Errors: refusal::kBadEviction, NodeNotFound, EvictWithoutCleanup.
 Evicted evict_node(const Environment& environment, WaitingLink& link, const std::string& cluster_id,
                    std::uint32_t number, const std::string& node, Millis timeout_ms);
 

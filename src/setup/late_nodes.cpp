@@ -52,7 +52,7 @@ bool hold_back_late_nodes(const Environment& environment, PhaseFaults& injected,
     if (!is_asked_to_be_late(injected, plan, member)) continue;
     const std::string& node = plan.nodes[member.node];
     if (late == most) {
-      config.strict_mode().advise_of_no_effect(
+      config.warnings().advise_of_no_effect(
           "The delay of " + node + " after CreateCluster",
           plan.of_machines ? "that node is a machine" : "the call returns only with a majority of the nodes up");
       continue;

@@ -28,7 +28,7 @@ bool refuses_address(const Findings& findings) {
 
 Result<Prepared> prepare(const Environment& environment, const CreateRequest& request) {
   // 1. Validate the request by itself: name, management point, nodes and addresses (validate.cpp).
-  auto plan = validate(request, environment.config.strict_mode(), environment.config.cloud);
+  auto plan = validate(request, environment.config.cloud);
   if (!plan) return plan.error();
 
   // 2. Decide whether the cluster will run real resources, and if so, check that all daemons support that.
@@ -46,9 +46,6 @@ Result<Prepared> prepare(const Environment& environment, const CreateRequest& re
                                   ? Findings()
                                   : plan_with_computers(environment.model(), environment.config, request, *plan);
   if (!findings) return findings.error();
-  const bool has_domain = !plan->domain.empty();
-  take_domain_of_unit(request, environment.config.strict_mode(), *plan);
-  findings->is_domain_assumed = !has_domain && !plan->domain.empty();
   plan->is_refused = refuses_address(*findings);
 
   // Conflicts with other clusters, over the name or a node, are detected later, when CreateCall reserves them.

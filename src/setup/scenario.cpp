@@ -18,8 +18,6 @@ faults::Simulation simulation_of(const config::Config& config) {
     if (entry.offline_ms) all.push_back({.name = name, .step = faults::Step::Stop, .delay_ms = entry.offline_ms});
   }
   simulation.is_default = simulation.scenario.empty() && simulation.start_ms == usual.online_ms && simulation.stop_ms == usual.offline_ms;
-  simulation.is_strict = config.strict;
-  if (config.strict) simulation.is_default = false;
   simulation.is_instant = config.is_instant && config.engine == config::Engine::Embedded;  // a site may have real resources
   return simulation;
 }

@@ -6,7 +6,6 @@
 #include "base/ip_address.hpp"
 #include "base/text.hpp"
 #include "model/names.hpp"
-#include "model/state/computers/directory.hpp"
 
 namespace clus::setup {
 namespace {
@@ -50,7 +49,7 @@ Error check_addresses(const CreateRequest& request, model::Plan& plan) {
 
 // Zero is NONE, and also what a caller leaves in a member that it does not know: one that was written for the structure of
 // Server 2008, cleared it, and is compiled with a newer header.
-Error check_management(const CreateRequest& request, const StrictMode& strict) {
+Error check_management(const CreateRequest& request) {
   if (request.management_point > kLastManagementPoint)
     return refuse(Error::InvalidParameter, "managementPointType",
                   std::to_string(request.management_point) + " is not a CLUSTER_MGMT_POINT_TYPE; set it to CLUSTER_MGMT_POINT_TYPE_CNO, for example");
@@ -58,16 +57,12 @@ Error check_management(const CreateRequest& request, const StrictMode& strict) {
     return refuse(Error::InvalidParameter, "managementPointResType",
                   std::to_string(request.management_resource) + " is not a CLUSTER_MGMT_POINT_RESTYPE; set it to 0 for the automatic choice");
   if (request.management_point != kManagementPointNone || request.addresses.empty()) return Error::None;
-  const Violation violation{Leniency{"addresses-without-access-point"}, Error::InvalidParameter, "CreateCluster",
-                            "The management point NONE (0) takes no addresses, but cIpEntries is " + std::to_string(request.addresses.size()) + ".",
-                            "Set managementPointType to CLUSTER_MGMT_POINT_TYPE_CNO, or in a workgroup to CLUSTER_MGMT_POINT_TYPE_DNS_ONLY.",
-                            WarningKind::Advisory};
-  if (strict.selects(violation.leniency)) return refuse(violation.error, "managementPointType", violation.cause());
-  strict.warn(violation);
-  return Error::None;
+  return refuse(Error::InvalidParameter, "managementPointType",
+                "The management point NONE (0) takes no addresses, but cIpEntries is " + std::to_string(request.addresses.size()) +
+                    ". Set managementPointType to CLUSTER_MGMT_POINT_TYPE_CNO, or in a workgroup to CLUSTER_MGMT_POINT_TYPE_DNS_ONLY.");
 }
 
-// A single name needs an address. NONE with addresses counts as CNO; see check_management().
+// A single name needs an address.
 model::NameResource name_resource_of(const CreateRequest& request, config::Cloud cloud) {
   const model::NameResource chosen = choose_name_resource(request.management_resource, cloud);
   if (request.without_name) return model::NameResource::None;
@@ -98,13 +93,9 @@ std::optional<WrongNode> find_wrong_node(const std::vector<std::string>& nodes, 
   return std::nullopt;
 }
 
-Error check_node_count(std::size_t nodes, const StrictMode& strict) {
-  if (nodes <= kMaxSupportedNodes) return Error::None;
-  const Violation violation{Leniency{"too-many-nodes"}, Error::TooManyNodes, "CreateCluster", "It names " + std::to_string(nodes) + " nodes.", "Use at most 64."};
-  const std::size_t most = strict.selects(violation.leniency) ? kMaxSupportedNodes : kMaxNodes;
-  if (nodes > most) return refuse(violation.error, "cNodes", "more than " + std::to_string(most) + " nodes; name fewer");
-  strict.warn(violation);
-  return Error::None;
+Error check_node_count(std::size_t nodes, bool is_staging) {
+  const std::size_t most = is_staging ? kMaxNodes : kMaxSupportedNodes;
+  return nodes <= most ? Error::None : refuse(Error::TooManyNodes, "cNodes", "more than " + std::to_string(most) + " nodes; name fewer");
 }
 
 Result<model::Address> parse_address(const IpEntry& entry, std::string& reason) {
@@ -127,46 +118,36 @@ Result<model::Address> parse_address(const IpEntry& entry, std::string& reason) 
   return address;
 }
 
-std::string domain_in_names(const CreateRequest& request, const StrictMode& strict) {
+std::string domain_in_names(const CreateRequest& request) {
   std::string reason;
   const auto name = model::read_cluster_name(request.name, reason);
-  const bool counts = name && (!name->is_domain_of_unit || strict.selects(Leniency{"account-outside-domain"}));
-  std::string domain = counts ? name->domain : std::string();
+  std::string domain = name ? name->domain : std::string();
   for (const std::string& node : request.nodes)
     if (domain.empty()) domain = model::domain_of(node);
   return domain;
 }
 
-std::string domain_of_request(const CreateRequest& request, const StrictMode& strict) {
-  const std::string domain = domain_in_names(request, strict);
+std::string domain_of_request(const CreateRequest& request) {
+  const std::string domain = domain_in_names(request);
   return domain.empty() ? request.default_domain : domain;
 }
 
-void take_domain_of_unit(const CreateRequest& request, const StrictMode& strict, model::Plan& plan) {
-  std::string reason;
-  const auto name = model::read_cluster_name(request.name, reason);
-  if (!name || !name->is_domain_of_unit || same_folded(name->domain, plan.domain)) return;
-  if (plan.domain.empty() && !plan.is_in_workgroup) plan.domain = name->domain;
-  else if (!model::gets_account(plan)) strict.advise_of_no_effect("The domain of the distinguished name", "the cluster gets no account");
-  else if (!plan.is_in_workgroup) strict.warn(model::violation_of_domain("CreateCluster", name->domain, plan.domain));
-}
-
-Result<model::Plan> validate(const CreateRequest& request, const StrictMode& strict, config::Cloud cloud) {
+Result<model::Plan> validate(const CreateRequest& request, config::Cloud cloud) {
   model::Plan plan;
   std::string reason;
   auto name = model::read_cluster_name(request.name, reason);
   if (!name) return refuse_text(request, name.error(), "lpszClusterName", request.name, reason);
   plan.name = name->label;
-  Error error = check_management(request, strict);
+  Error error = check_management(request);
   if (error == Error::None) error = check_nodes(request, plan);
   if (error == Error::None) error = check_addresses(request, plan);
   if (error != Error::None) return error;
   if (request.without_name) plan.addresses.clear();
-  plan.domain = domain_of_request(request, strict);
+  plan.domain = domain_of_request(request);
   if (request.is_supplied) plan.age_ms = kSettlingTime_ms;
   plan.name_resource = name_resource_of(request, cloud);
   plan.cloud = static_cast<std::uint32_t>(cloud);
-  plan.declines_name = request.without_name || (request.management_point == kManagementPointNone && request.addresses.empty());
+  plan.declines_name = request.without_name || request.management_point == kManagementPointNone;
   if (request.management_point != kManagementPointNone) plan.management_point = static_cast<model::ManagementPoint>(request.management_point);
   return plan;
 }

@@ -1,6 +1,5 @@
 #pragma once
 // What a CreateCluster may ask for: the rules behind CREATE_CLUSTER_CONFIG, once its members have been read.
-// Where only strict mode refuses, the same rule also gives the warning.
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -32,26 +31,22 @@ struct CreateRequest {
 };
 
 // Returns the domain in the name of the cluster, or else of the first node that has one. Empty: no name has a domain.
-// The DC components of a distinguished name count only in strict mode: see take_domain_of_unit().
-std::string domain_in_names(const CreateRequest& request, const StrictMode& strict);
+std::string domain_in_names(const CreateRequest& request);
 
 // Returns domain_in_names(), or else the default.
-std::string domain_of_request(const CreateRequest& request, const StrictMode& strict);
-
-// Gives the plan the domain of a distinguished name, unless the nodes or the caller have another, which leaves an advisory.
-void take_domain_of_unit(const CreateRequest& request, const StrictMode& strict, model::Plan& plan);
+std::string domain_of_request(const CreateRequest& request);
 
 // Returns which resource carries the name of a cluster that has one. The automatic choice is a distributed name in a cloud.
 model::NameResource choose_name_resource(std::uint32_t management_resource, config::Cloud cloud);
 
 inline constexpr std::size_t kMaxNodes = 16'000;        // so that an attempt reserves its nodes in one transaction
-inline constexpr std::size_t kMaxSupportedNodes = 64;   // of a real cluster; more is refused in strict mode
+inline constexpr std::size_t kMaxSupportedNodes = 64;   // of a Windows cluster; only the test kit stages more
 
 // What is wrong with a member of CREATE_CLUSTER_CONFIG goes to the log, and the error back to the caller.
 Error refuse(Error error, const std::string& member, const std::string& reason);
 
-// TooManyNodes, or a warning where only strict mode refuses so many. Asked before their names are read.
-Error check_node_count(std::size_t nodes, const StrictMode& strict);
+// TooManyNodes. Asked before their names are read.
+Error check_node_count(std::size_t nodes, bool is_staging);
 
 // Returns the first name that is invalid, repeated, or that of the cluster. Validation asks this, too.
 struct WrongNode {
@@ -61,7 +56,7 @@ struct WrongNode {
 std::optional<WrongNode> find_wrong_node(const std::vector<std::string>& nodes, const std::string& cluster = {});
 
 // The plan without ids, or InvalidParameter, InvalidName; the log says which member and why.
-Result<model::Plan> validate(const CreateRequest& request, const StrictMode& strict, config::Cloud cloud = config::Cloud::None);
+Result<model::Plan> validate(const CreateRequest& request, config::Cloud cloud = config::Cloud::None);
 
 // One address: its network, and whether it asks for a lease (host bits zero).
 Result<model::Address> parse_address(const IpEntry& entry, std::string& reason);

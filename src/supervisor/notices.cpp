@@ -113,11 +113,8 @@ model::DllReply reply_of(const host::Control& control, const host::Answer& answe
   // The first field says whether the control code reached the DLL: yes if the host has no error text (`why`) of its
   // own, or if the host died.
   return {answer.why.empty() || answer.status == host::kHostEnded,
-          answer.status,
-          answer.why,
-          answer.output,
-          answer.needed,
-          answer.on_windows};
+          answer.of_control != Error::None ? answer.of_control : answer.status, answer.why, answer.output,
+          answer.needed};
 }
 
 }  // namespace clus::supervisor

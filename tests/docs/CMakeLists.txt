@@ -1,5 +1,5 @@
 # The manual against the sources. These tests read files and need no build.
-foreach(name codes coverage leniencies pages rows words)
+foreach(name codes coverage pages rows words)
   if(Python3_Interpreter_FOUND)
     add_test(NAME docs.${name} COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py)
   else()

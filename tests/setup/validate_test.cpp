@@ -95,53 +95,51 @@ CreateRequest changed(const std::function<void(CreateRequest&)>& change) {
 struct RequestRow {
   const char* name;
   CreateRequest request;
-  bool strict;
   Error error;
 };
 
 const RequestRow kRequests[] = {
-    {"one_node_with_an_address", request_of({"N1"}, {{"10.0.0.9", 24}}), false, Error::None},
-    {"one_node_without_addresses", request_of({"N1"}), false, Error::None},
-    {"full_names", request_of({"n1.example.org", "n2.example.org"}), false, Error::None},
-    {"cluster_name_that_is_none", changed([](auto& r) { r.name = "C L"; }), false, Error::InvalidName},
-    {"cluster_name_missing", changed([](auto& r) { r.name = ""; }), false, Error::InvalidName},
-    {"node_name_that_is_none", request_of({"N1", "N*"}), false, Error::InvalidName},
-    {"node_named_twice", request_of({"N1", "N1"}), false, Error::InvalidName},
-    {"node_named_twice_in_another_case", request_of({"N1", "n1"}), false, Error::InvalidName},
-    {"node_named_twice_in_another_domain", request_of({"N1.a", "N1.b"}), false, Error::InvalidName},
-    {"node_called_like_the_cluster", request_of({"cl.example.org"}), false, Error::InvalidName},
-    {"no_node", request_of({}), false, Error::None},
-    {"address_given_twice", request_of({"N1"}, {{"10.0.0.9", 24}, {"10.0.0.9", 16}}), false, Error::InvalidParameter},
-    {"address_given_twice_in_two_forms", request_of({"N1"}, {{"fd00::9", 64}, {"FD00:0::9", 64}}), false, Error::InvalidParameter},
-    {"second_address_that_is_none", request_of({"N1"}, {{"10.0.0.9", 24}, {"10.0.0", 24}}), false, Error::InvalidParameter},
-    {"management_point_none_with_addresses", changed([](auto& r) { r.management_point = 0; }), false, Error::None},
-    {"management_point_none_with_addresses_when_strict", changed([](auto& r) { r.management_point = 0; }), true, Error::InvalidParameter},
-    {"management_point_none_without", changed([](auto& r) { r.management_point = 0; r.addresses.clear(); }), false, Error::None},
-    {"management_point_dns_only", changed([](auto& r) { r.management_point = 2; }), false, Error::None},
-    {"management_point_unknown", changed([](auto& r) { r.management_point = 4; }), false, Error::InvalidParameter},
-    {"management_resource_unknown", changed([](auto& r) { r.management_resource = 3; }), false, Error::InvalidParameter},
+    {"one_node_with_an_address", request_of({"N1"}, {{"10.0.0.9", 24}}), Error::None},
+    {"one_node_without_addresses", request_of({"N1"}), Error::None},
+    {"full_names", request_of({"n1.example.org", "n2.example.org"}), Error::None},
+    {"cluster_name_that_is_none", changed([](auto& r) { r.name = "C L"; }), Error::InvalidName},
+    {"cluster_name_missing", changed([](auto& r) { r.name = ""; }), Error::InvalidName},
+    {"node_name_that_is_none", request_of({"N1", "N*"}), Error::InvalidName},
+    {"node_named_twice", request_of({"N1", "N1"}), Error::InvalidName},
+    {"node_named_twice_in_another_case", request_of({"N1", "n1"}), Error::InvalidName},
+    {"node_named_twice_in_another_domain", request_of({"N1.a", "N1.b"}), Error::InvalidName},
+    {"node_called_like_the_cluster", request_of({"cl.example.org"}), Error::InvalidName},
+    {"no_node", request_of({}), Error::None},
+    {"address_given_twice", request_of({"N1"}, {{"10.0.0.9", 24}, {"10.0.0.9", 16}}), Error::InvalidParameter},
+    {"address_given_twice_in_two_forms", request_of({"N1"}, {{"fd00::9", 64}, {"FD00:0::9", 64}}), Error::InvalidParameter},
+    {"second_address_that_is_none", request_of({"N1"}, {{"10.0.0.9", 24}, {"10.0.0", 24}}), Error::InvalidParameter},
+    {"management_point_none_with_addresses", changed([](auto& r) { r.management_point = 0; }), Error::InvalidParameter},
+    {"management_point_none_without", changed([](auto& r) { r.management_point = 0; r.addresses.clear(); }), Error::None},
+    {"management_point_dns_only", changed([](auto& r) { r.management_point = 2; }), Error::None},
+    {"management_point_unknown", changed([](auto& r) { r.management_point = 4; }), Error::InvalidParameter},
+    {"management_resource_unknown", changed([](auto& r) { r.management_resource = 3; }), Error::InvalidParameter},
 };
 
 class ValidateRequest : public testing::TestWithParam<RequestRow> {};
 
 TEST_P(ValidateRequest, takes_or_refuses) {
-  const auto plan = validate(GetParam().request, StrictMode{GetParam().strict});
+  const auto plan = validate(GetParam().request);
   EXPECT_EQ(to_win32(plan.error()), to_win32(GetParam().error));
 }
 
 INSTANTIATE_TEST_SUITE_P(rows, ValidateRequest, testing::ValuesIn(kRequests), [](const auto& row) { return row.param.name; });
 
-TEST(Validate, takes_as_many_nodes_as_an_attempt_can_reserve_and_when_strict_as_a_real_cluster_has) {
-  EXPECT_EQ(check_node_count(kMaxSupportedNodes, StrictMode{true}), Error::None);
-  EXPECT_EQ(check_node_count(kMaxSupportedNodes + 1, StrictMode{true}), Error::TooManyNodes);
-  EXPECT_EQ(check_node_count(kMaxNodes, StrictMode{false}), Error::None);
-  EXPECT_EQ(check_node_count(kMaxNodes + 1, StrictMode{false}), Error::TooManyNodes);
+TEST(Validate, takes_as_many_nodes_as_Windows_does_and_for_the_test_kit_as_an_attempt_can_reserve) {
+  EXPECT_EQ(check_node_count(kMaxSupportedNodes, false), Error::None);
+  EXPECT_EQ(check_node_count(kMaxSupportedNodes + 1, false), Error::TooManyNodes);
+  EXPECT_EQ(check_node_count(kMaxNodes, true), Error::None);
+  EXPECT_EQ(check_node_count(kMaxNodes + 1, true), Error::TooManyNodes);
 }
 
 TEST(Validate, gives_first_labels_in_the_order_of_the_request) {
   auto request = request_of({"n2.example.org", "N1"});
   request.name = "Cl.example.org";
-  const auto plan = validate(request, StrictMode{false});
+  const auto plan = validate(request);
   ASSERT_TRUE(plan);
   EXPECT_EQ(plan->name, "Cl");
   EXPECT_EQ(plan->nodes, (std::vector<std::string>{"n2", "N1"}));
@@ -156,7 +154,6 @@ struct NameRow {
 const NameRow kNames[] = {
     {"without_addresses_none", request_of({"N1"}), model::NameResource::None},
     {"with_addresses_a_network_name", request_of({"N1"}, {{"10.0.0.9", 24}}), model::NameResource::NetworkName},
-    {"none_with_addresses_is_a_computer_object", changed([](auto& r) { r.management_point = 0; }), model::NameResource::NetworkName},
     {"dns_only_is_a_network_name", changed([](auto& r) { r.management_point = 2; }), model::NameResource::NetworkName},
     {"asked_for_a_distributed_one", changed([](auto& r) { r.management_resource = 2; }), model::NameResource::DistributedNetworkName},
 };
@@ -164,7 +161,7 @@ const NameRow kNames[] = {
 class NameResourceOf : public testing::TestWithParam<NameRow> {};
 
 TEST_P(NameResourceOf, the_request) {
-  const auto plan = validate(GetParam().request, StrictMode{false});
+  const auto plan = validate(GetParam().request);
   ASSERT_TRUE(plan);
   EXPECT_EQ(plan->name_resource, GetParam().resource);
 }

@@ -72,7 +72,7 @@ int destroy_cluster(const Call& call) {
     }
   }
   const Handle cluster = open_cluster(call.word(0));
-  const FromAnywhere anywhere;  // lets DestroyCluster destroy a cluster with roles, even in strict mode
+  const FromAnywhere anywhere;  // lets DestroyCluster destroy a cluster with roles
   check(DestroyCluster(cluster.cluster(), nullptr, nullptr, TRUE));
   return kDone;
 }

@@ -9,6 +9,7 @@
 #include "model/state/objects/standard_objects.hpp"
 #include "print.hpp"
 #include "session.hpp"
+#include "wait.hpp"
 
 namespace clusctl {
 namespace {
@@ -67,6 +68,23 @@ int change_computers(const Call& call) {
     const Json reply = session.request(call.command->words.c_str(), {}, arguments);
     if (reply.contains("warning")) warn(reply.at("warning"));
   }
+  return kDone;
+}
+
+// Implements `computer reboot`. A node is still Up while it drains, so only the boot tells that a reboot is over.
+int reboot_computers(const Call& call) {
+  if (!call.has("--wait")) return change_computers(call);
+  const Session session;
+  std::vector<Json> boots;
+  for (const std::string& name : call.words)
+    boots.push_back({{"name", name}, {"boot", session.request("computer status", {}, {{"name", name}}).at("boot")}});
+  change_computers(call);
+  wait_until({call.number("--timeout", kUsualLimit_ms)}, [&] {
+    return std::ranges::all_of(boots, [&](const Json& boot) {
+      const Json status = session.request("computer status", {}, boot);
+      return !status.at("shutdown").is_null() && status.at("power") == "On" && status.at("starting") == false;
+    });
+  });
   return kDone;
 }
 
@@ -179,7 +197,14 @@ std::vector<Command> computer_commands() {
       {"computer set", {}, {names}, description, "Describe simulated computers", details, change_computers},
       {"computer off", {}, {names}, {}, "Cut the power of computers", {}, cut_power},
       {"computer on", {}, {names}, {}, "Switch computers on", {}, change_computers},
-      {"computer reboot", {}, {names}, {}, "Shut computers down and start them again", {}, change_computers},
+      {"computer reboot",
+       {},
+       {names},
+       {{"--wait", {}, "wait until the computers and their cluster services have started again"},
+        {"--timeout", "MS", "timeout for --wait, in milliseconds (default: 60000)"}},
+       "Shut computers down and start them again",
+       {},
+       reboot_computers},
       {"computer reinstall",
        {},
        {names},

@@ -20,7 +20,8 @@ int add_node(const Call& call) {
 int evict_node(const Call& call) {
   const Handle cluster = open_cluster(call.cluster);
   const std::string name = call.word(0);
-  const DWORD result = EvictClusterNode(open_node(cluster.cluster(), name).node());
+  constexpr DWORD kNoTimeout = 0xFFFF'FFFF;
+  const DWORD result = EvictClusterNodeEx(open_node(cluster.cluster(), name).node(), kNoTimeout, nullptr);
   if (result != ERROR_CLUSTER_EVICT_WITHOUT_CLEANUP) {
     check(result);
     return kDone;

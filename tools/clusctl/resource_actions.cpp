@@ -29,9 +29,11 @@ std::vector<Handle> open_all(HCLUSTER cluster, const std::vector<std::string>& w
   return resources;
 }
 
-// Returns dummy values for the private properties that a generic resource needs in order to start, for `resource create
-// --placeholders`.
-tasks::Settings placeholders_for(const std::string& type, const std::string& name) {
+// Returns dummy values for the private properties that a resource needs in order to start, for `resource create
+// --placeholders`. A resource of another type, such as a disk, starts as a staged placeholder without these values.
+tasks::Settings placeholders_for(const Handle& resource, const std::string& type, const std::string& name) {
+  if (same_name(type, "Virtual Machine") || same_name(type, "Virtual Machine Configuration"))
+    return {{"VmID", resource.id()}};
   if (same_name(type, "Generic Service")) return {{"ServiceName", name}};
   if (same_name(type, "Generic Script")) return {{"ScriptFilepath", name + ".vbs"}};
   if (same_name(type, "Generic Application")) return {{"CommandLine", name + ".exe"}, {"CurrentDirectory", "C:\\"}};
@@ -54,6 +56,7 @@ int create_resource(const Call& call) {
   const std::vector<Handle> needs = open_all(cluster.cluster(), call.texts("--needs"));
   const std::string type = call.text("--type");
   const Handle resource = [&] {
+    const auto staging = call.has("--placeholders") ? std::make_optional<FromAnywhere>() : std::nullopt;
     try {
       return tasks::create_resource(group, type, call.word(0));
     } catch (const Failure& failed) {
@@ -62,7 +65,7 @@ int create_resource(const Call& call) {
   }();
   try {
     for (const auto& each : needs) check(AddClusterResourceDependency(resource.resource(), each.resource()));
-    if (call.has("--placeholders")) tasks::set_private(resource, placeholders_for(type, call.word(0)));
+    if (call.has("--placeholders")) tasks::set_private(resource, placeholders_for(resource, type, call.word(0)));
     if (call.has("--set"))
       set_properties(Target(cluster.cluster(), Kind::Resource, call.word(0)), Which::Private, call.texts("--set"));
   } catch (...) {

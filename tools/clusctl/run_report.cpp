@@ -6,7 +6,7 @@
 #include <fstream>
 
 #include "base/contains.hpp"
-#include "base/strict.hpp"
+#include "base/warnings.hpp"
 #include "config/scenario_tag.hpp"
 #include "config/use_marker.hpp"
 #include "failure.hpp"
@@ -108,8 +108,8 @@ int RunReport::finish(int status, int expected) const {
     std::fprintf(stderr, "clusctl: The command failed with exit status %d.\n", status);
     show_end_of_log(log_, log_begin_);
   }
-  for (const clus::StrictWarning& each : clus::read_strict_warnings(folder_.path())) warn(each.text, "strict");
-  for (const clus::StrictWarning& each : clus::read_strict_warnings(folder_.path(), clus::WarningKind::Advisory))
+  for (const clus::StoredWarning& each : clus::read_warnings(folder_.path())) warn(each.text, "strict");
+  for (const clus::StoredWarning& each : clus::read_warnings(folder_.path(), clus::WarningKind::Advisory))
     advise(each.text);
   for (const clus::launch::Gap kind : clus::launch::kGaps) advise_of_gaps(folder_.path(), kind);
   if ((was_still_marked || !is_used) && folder_.ending() == OwnStateFolder::Ending::ByItself)

@@ -39,7 +39,8 @@ class Session {
 };
 
 // While this object exists, the thread connects to clusters from outside instead of through a particular node, so
-// clusctl works even if that node is down. The destructor may overwrite the last error.
+// clusctl works even if that node is down. The thread may also stage more than a program can create, such as 100 nodes
+// or a placeholder resource. The destructor may overwrite the last error.
 class FromAnywhere {
  public:
   FromAnywhere();

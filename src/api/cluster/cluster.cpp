@@ -44,9 +44,9 @@ setup::CreateRequest without_name(setup::CreateRequest request) {
 Result<void*> create(const CREATE_CLUSTER_CONFIG* config, Naming naming, const setup::Progress& progress) {
   auto engine = process().engine();
   if (!engine) return engine.error();
-  auto request = read_config(config, (*engine)->config().strict_mode());
+  auto request = read_config(config, (*engine)->played_computers().is_staging());
   if (!request) return request.error();
-  advise_of_ignored_members((*engine)->config().strict_mode(), *config, naming == Naming::None);
+  advise_of_ignored_members((*engine)->config().warnings(), *config, naming == Naming::None);
   for (std::string& node : request->nodes) node = (*engine)->node_name(node);
   if (naming == Naming::None) request = without_name(std::move(*request));
   if (const Status ready = check_com(**engine); !ready) return ready.error();
@@ -56,9 +56,9 @@ Result<void*> create(const CREATE_CLUSTER_CONFIG* config, Naming naming, const s
   if (!domain) return domain.error();
   request->default_domain = *domain;
   request->is_of_tool = (*engine)->played_computers().is_direct();
-  request->is_supplied = (*engine)->played_computers().of_this_thread() == "";  // only clusctl is on no computer
+  request->is_supplied = (*engine)->played_computers().is_staging();
   setup::Environment environment = (*engine)->setup();
-  environment.is_administrator = is_administrator(setup::domain_of_request(*request, (*engine)->config().strict_mode()));
+  environment.is_administrator = is_administrator(setup::domain_of_request(*request));
   const auto link = setup::make_link((*engine)->setup());
   auto id = setup::create_cluster(environment, *link, *request, progress);
   if (!id) return id.error() == Error::NodeUnreachable ? cause::restate(Error::RpcServerUnavailable) : id.error();

@@ -111,7 +111,7 @@ Status create_account(HCLUSTER hCluster, const CREATE_CLUSTER_NAME_ACCOUNT* conf
   engine::Engine& engine = *(*cluster)->engine;
   const auto present = model::name_resource(engine.model(), (*cluster)->id());
   if (!present) return present.error();
-  advise_of_ignored_members(engine.config().strict_mode(), *config, *present);
+  advise_of_ignored_members(engine.config().warnings(), *config, *present);
   const model::AccessPoint wanted{request->name, request->kind,
                                   setup::choose_name_resource(request->resource, engine.config().cloud),
                                   request->domain};

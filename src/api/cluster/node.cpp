@@ -53,7 +53,8 @@ HRESULT to_hresult(Error error) {
   return error == Error::None ? 0 : static_cast<HRESULT>(kWin32Facility | (to_win32(error) & 0xFFFF));
 }
 
-DWORD evict(HNODE hNode, DWORD timeout_ms, HRESULT* cleanup) {
+// Only the page of EvictClusterNodeEx names an error for a computer that cannot be reached for its cleanup.
+DWORD evict(HNODE hNode, DWORD timeout_ms, HRESULT* cleanup, bool reports_cleanup = true) {
   return guard([&]() -> Status {
     const auto node = changeable_node(hNode);
     if (!node) return node.error();
@@ -64,7 +65,7 @@ DWORD evict(HNODE hNode, DWORD timeout_ms, HRESULT* cleanup) {
     const auto evicted = setup::evict_node(engine.setup(**view), *link, (*node)->cluster->id(), (*node)->number, (*node)->name,
                                            timeout_ms);
     if (cleanup) *cleanup = to_hresult(evicted.cleanup);
-    return evicted.status;
+    return evicted.is_out_of_reach && !reports_cleanup ? Error::None : evicted.status;
   });
 }
 
@@ -138,11 +139,11 @@ Status pause(HNODE hNode, bool drain, DWORD flags, HNODE target) {
   const auto number = node_in(cluster, target);
   if (!number) return number.error();
   if (const auto view = cluster.look(); !view) return view.error();
-  const StrictMode strict = cluster.engine->config().strict_mode();
+  const Warnings warnings = cluster.engine->config().warnings();
   if ((flags & CLUSAPI_NODE_AVOID_PLACEMENT) != 0)
-    strict.advise_of_no_effect("CLUSAPI_NODE_AVOID_PLACEMENT (-AvoidPlacement)", "a paused node never takes a group");
+    warnings.advise_of_no_effect("CLUSAPI_NODE_AVOID_PLACEMENT (-AvoidPlacement)", "a paused node never takes a group");
   if (drain && (flags & CLUSAPI_NODE_PAUSE_RETRY_DRAIN_ON_FAILURE) != 0)
-    strict.advise_of_no_effect("CLUSAPI_NODE_PAUSE_RETRY_DRAIN_ON_FAILURE (-RetryDrainOnFailure)", "a drain tries each group once");
+    warnings.advise_of_no_effect("CLUSAPI_NODE_PAUSE_RETRY_DRAIN_ON_FAILURE (-RetryDrainOnFailure)", "a drain tries each group once");
   const bool forced = (flags & CLUSAPI_NODE_PAUSE_REMAIN_ON_PAUSED_NODE_ON_MOVE_ERROR) == 0;
   return model::pause_node(cluster.engine->model(), cluster.id(), (*node)->number, {drain, *number, forced});
 }
@@ -156,7 +157,7 @@ Status resume(HNODE hNode, std::uint32_t groups, DWORD flags) {
   if ((flags & ~kMask) != 0 || groups > FailbackGroupsPerPolicy) return Error::InvalidParameter;
   if (const auto view = cluster.look(); !view) return view.error();
   if (flags != 0)
-    cluster.engine->config().strict_mode().advise_of_no_effect(
+    cluster.engine->config().warnings().advise_of_no_effect(
         "A CLUSAPI_NODE_RESUME_FAILBACK flag (-FailbackStorage, -FailbackVMs, -FailbackPinnedVMsOnly)",
         "only the failback type selects the groups that return");
   return model::resume_node(cluster.engine->model(), cluster.id(), (*node)->number, static_cast<model::DrainedGroups>(groups));
@@ -182,7 +183,7 @@ HNODE WINAPI AddClusterNodeEx(HCLUSTER hCluster, PCWSTR lpszNodeName, DWORD,
   return guard_handle<HNODE>([&] { return add(hCluster, lpszNodeName, progress_to(pfnProgressCallback, pvCallbackArg)); });
 }
 
-DWORD WINAPI EvictClusterNode(HNODE hNode) { return evict(hNode, kNoTimeout, nullptr); }
+DWORD WINAPI EvictClusterNode(HNODE hNode) { return evict(hNode, kNoTimeout, nullptr, false); }
 
 DWORD WINAPI EvictClusterNodeEx(HNODE hNode, DWORD dwTimeOut, HRESULT* phrCleanupStatus) {
   return evict(hNode, dwTimeOut, phrCleanupStatus);

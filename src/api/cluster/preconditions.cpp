@@ -1,5 +1,6 @@
 #include "api/cluster/preconditions.hpp"
 
+#include "api/edge/strict_mode.hpp"
 #include "base/clock.hpp"
 #include "model/groups/groups.hpp"
 #include "model/state/refusals.hpp"
@@ -11,11 +12,6 @@
 
 namespace clus::api {
 namespace {
-
-Status object_to(engine::Engine& engine, Violation violation) {
-  violation.kind = WarningKind::Advisory;
-  return engine.config().strict_mode().refuse(violation);
-}
 
 enum class Apartment { None, SingleThreaded, Multithreaded };
 
@@ -44,7 +40,8 @@ Apartment apartment_of_thread() { return Apartment::Multithreaded; }
 Status check_com(engine::Engine& engine) {
   const Apartment apartment = apartment_of_thread();
   if (apartment == Apartment::Multithreaded || engine.played_computers().is_direct()) return {};
-  return object_to(engine, {Leniency{"com-apartment"}, Error::CoNotInitialized, "CreateCluster",
+  return refuse_if_strict(engine.config(), "CreateCluster",
+                           {Error::CoNotInitialized,
                             apartment == Apartment::None ? "COM is not initialized on this thread."
                                                          : "This thread is in a single-threaded apartment.",
                             "Use a thread that has called CoInitializeEx(NULL, COINIT_MULTITHREADED | COINIT_DISABLE_OLE1DDE)."});
@@ -52,16 +49,17 @@ Status check_com(engine::Engine& engine) {
 
 Status check_age(engine::Engine& engine, const model::ClusterView& view) {
   if (engine.clock().now() - view.created_ms >= setup::kSettlingTime_ms || engine.played_computers().is_direct()) return {};
-  return object_to(engine, {Leniency{"early-add"}, Error::JoinInProgress, "AddClusterNode",
+  return refuse_if_strict(engine.config(), "AddClusterNode",
+                           {Error::JoinInProgress,
                             "less than 30 seconds after the cluster was created.",
                             "Wait that long, or pass the node to CreateCluster. A test can advance the clock."});
 }
 
 Status check_room_for_node(engine::Engine& engine, const model::ClusterView& view) {
-  if (view.nodes.size() < setup::kMaxSupportedNodes) return {};
-  return engine.config().strict_mode().refuse({Leniency{"too-many-nodes"}, model::refusal::kClusterIsFull, "AddClusterNode",
-                                               "Cluster " + view.name + " has " + std::to_string(view.nodes.size()) + " nodes.",
-                                               "Use at most 64."});
+  if (view.nodes.size() < setup::kMaxSupportedNodes || engine.played_computers().is_staging()) return {};
+  return Violation{model::refusal::kClusterIsFull,
+                   "Cluster " + view.name + " has " + std::to_string(view.nodes.size()) + " nodes.",
+                   "Use at most 64. Only clusctl can make a larger cluster."}.refuse();
 }
 
 // A cluster with damaged groups can still be destroyed.
@@ -70,9 +68,8 @@ Status check_no_roles(engine::Engine& engine, const model::ClusterView& view) {
   const auto role = model::first_role(engine.model(), view.id);
   if (!role) return role.error() == Error::DatabaseCorrupt ? Error::None : role.error();
   if (role->empty()) return {};
-  return engine.config().strict_mode().refuse({Leniency{"destroy-with-roles"}, model::refusal::kRolesFound, "DestroyCluster",
-                                               "Cluster " + view.name + " has the role \"" + *role + "\".",
-                                               "Delete all roles first, with DestroyClusterGroup or Remove-ClusterGroup."});
+  return Violation{model::refusal::kRolesFound, "Cluster " + view.name + " has the role \"" + *role + "\".",
+                   "Delete all roles first, with DestroyClusterGroup or Remove-ClusterGroup."}.refuse();
 }
 
 }  // namespace clus::api

@@ -88,8 +88,7 @@ std::optional<model::DllCall> call_for(const ControlTarget& target, const model:
   return model::DllCall{.type = object.id, .node = node, .code = code};
 }
 
-// Refuses (in strict mode) or warns about deleting a resource with CLUS_CHAR_DELETE_REQUIRES_ALL_NODES while a node is
-// down. MS-CMRP 3.1.4.2.11.
+// Refuses to delete a resource with CLUS_CHAR_DELETE_REQUIRES_ALL_NODES while a node is down. MS-CMRP 3.1.4.2.11.
 Status check_nodes_for_deletion(const ClusterObject& cluster, const model::ClusterView& view, const std::string& id) {
   const auto down = std::ranges::find_if_not(view.nodes, &model::NodeView::runs);
   if (down == view.nodes.end()) return {};
@@ -99,10 +98,11 @@ Status check_nodes_for_deletion(const ClusterObject& cluster, const model::Clust
                        {.resource_id = id, .code = CLUSCTL_RESOURCE_GET_CHARACTERISTICS, .room = sizeof flags});
   if (reply.status == Error::None) reply.output.copy(reinterpret_cast<char*>(&flags), sizeof flags);
   if ((flags & CLUS_CHAR_DELETE_REQUIRES_ALL_NODES) == 0) return {};
-  return cluster.engine->config().strict_mode().refuse(
-      {Leniency{"deletion-needs-all-nodes"}, model::refusal::kNotAllNodes, "DeleteClusterResource",
-       "The resource has CLUS_CHAR_DELETE_REQUIRES_ALL_NODES, and node " + down->name + " is down.",
-       "Start all nodes first."});
+  const Violation violation{
+      model::refusal::kNotAllNodes,
+      "The resource has CLUS_CHAR_DELETE_REQUIRES_ALL_NODES, and node " + down->name + " is down.",
+      "Start all nodes first."};
+  return violation.refuse();
 }
 
 }  // namespace
@@ -119,10 +119,6 @@ std::optional<model::DllReply> ask_dll(const ControlTarget& target, const model:
   if (!reply.has_reached_dll && can_do_without_dll(code)) return std::nullopt;
   if (reply.status == Error::MoreData && reply.needed > model::kMostCallBytes)
     return beyond_limit("The output of the resource DLL has");
-  if (reply.on_windows != Error::None)
-    reply.status = target.cluster.engine->config().strict_mode().refuse(
-        {Leniency{"failed-control"}, reply.on_windows, "a control code", reply.why, "Fix the resource DLL."},
-        reply.status);
   return reply;
 }
 

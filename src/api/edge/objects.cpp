@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "api/edge/strict_mode.hpp"
 #include "api/security/rights.hpp"
 #include "base/cause.hpp"
 #include "clusapi/testing.h"
@@ -22,9 +23,9 @@ Result<std::shared_ptr<const model::ClusterView>> ClusterObject::look_through_no
 
 bool ClusterObject::tolerates_use_after_close() const {
   if (has_warned_of_close) return true;
-  const Error refused = engine->config().strict_mode().refuse(
-      {Leniency{"closed-cluster-handle"}, Error::InvalidHandle, "a call with the handle of an object", "Its cluster handle is closed.",
-       "Call CloseCluster after the last use of the cluster's objects.", WarningKind::Advisory});
+  const Error refused = refuse_if_strict(
+      engine->config(), "a call with the handle of an object",
+      {Error::InvalidHandle, "Its cluster handle is closed.", "Call CloseCluster after the last use of the cluster's objects."});
   return has_warned_of_close = refused == Error::None;
 }
 

@@ -13,12 +13,10 @@ DWORD change_dependency(HRESOURCE hResource, HRESOURCE hDependsOn,
     const auto pair = pair_of<ResourceObject, ResourceObject>(hResource, hDependsOn, true);
     if (!pair) return pair.error();
     const auto& [resource, other] = *pair;
-    if (!other->writable) {
-      const Error refusal = resource->cluster->engine->model().strict.refuse(
-          {Leniency{"provider-for-reading"}, Error::AccessDenied, "a change of a resource's dependencies",
-           "The provider's handle was opened for reading only.", "Open it with GENERIC_ALL."});
-      if (refusal != Error::None) return refusal;
-    }
+    if (!other->writable)
+      return Violation{Error::AccessDenied, "The provider's handle was opened for reading only.",
+                       "Open it with GENERIC_ALL."}
+          .refuse();
     return change(resource->cluster->engine->model(), resource->cluster->id(), resource->id, other->id);
   });
 }

@@ -304,12 +304,8 @@ Json validation_as_json(const model::Validation& found) {
 
 Status check_count(const TestRequest& request, bool is_for_cluster) {
   const std::size_t count = request.arguments.at("names").size();
-  if (count <= setup::kMaxSupportedNodes) return {};
-  const Violation violation{
-      Leniency{"too-many-nodes"}, Error::TooManyNodes,  "a validation", "It names " + std::to_string(count) + " nodes.",
-      "Use at most 64.",          WarningKind::Advisory};
-  if (count > setup::kMaxNodes) return cause::keep(violation.error, violation.cause());
-  return is_for_cluster ? request.engine().config().strict_mode().refuse(violation) : Error::None;
+  if (count <= (is_for_cluster ? setup::kMaxSupportedNodes : setup::kMaxNodes)) return {};
+  return cause::keep(Error::TooManyNodes, "The validation names " + std::to_string(count) + " nodes. Use at most 64.");
 }
 
 // Resolves ".", "localhost" or an IP address to a computer's name. If no simulated computer has the address, records a
@@ -320,8 +316,8 @@ Result<std::string> computer_behind(const TestRequest& request, const std::strin
   const auto named = named_computer(request, name);
   if (!named) return named.error();
   if (named->is_simulated) return named->status.computer.name;
-  request.engine().config().strict_mode().advise("a validation", "No simulated computer has the address " + name + ".",
-                                                 "Name the computer.");
+  request.engine().config().warnings().advise("a validation", "No simulated computer has the address " + name + ".",
+                                              "Name the computer.");
   return name;
 }
 

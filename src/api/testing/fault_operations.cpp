@@ -32,15 +32,13 @@ Result<Json> change_nodes(const TestRequest& request, const Change& change) {
   return cause::keep(Error::NodeNotFound, "The cluster has no node " + quoted_name(request.text("node")) + ".");
 }
 
-// Fails if a command to start or stop a node cannot reach the node's computer. Outside strict mode, starting a node
-// that is powered off only warns, because users' tests revive failed nodes with Start-ClusterNode.
+// Fails if a command to start or stop a node cannot reach the node's computer.
 Status check_node_reachable(const TestRequest& request, const engine::NamedComputer& named, bool starts) {
   if (!named.is_simulated || !request.arguments.contains("node")) return {};
   const char* const call = starts ? "the start of a node" : "the stop of a node";
   if (!starts || !named.status.computer.is_off) return engine::check_reachable(request.engine(), named, call);
-  return request.engine().config().strict_mode().refuse(
-      {Leniency{"unreachable-computer"}, Error::RpcServerUnavailable, call,
-       "Computer " + named.status.computer.name + " is switched off.", R"(Switch it on with "clusctl computer on".)"});
+  return cause::keep(Error::RpcServerUnavailable, "Computer " + named.status.computer.name +
+                                                      R"( is switched off. Switch it on with "clusctl computer on".)");
 }
 
 // Runs `change`, which starts or stops cluster services. If the request has the flag "administrator", tracing and fault

@@ -35,10 +35,9 @@ std::string warn_of_unknown_computer(const TestRequest& request, const std::stri
   const std::string suggestion = suggestion_for(first_label(name), {names->begin(), names->end()});
   if (suggestion.empty() && needs_similar) return {};
   const Violation violation{.error = model::refusal::kNoNetworkPath,
-                            .call = "a command for an unknown computer",
                             .reason = "There is no simulated computer " + quoted_name(name) + "." + suggestion,
                             .remedy = R"(To add one, run "clusctl computer set" first.)"};
-  request.engine().config().strict_mode().warn(violation);
+  request.engine().config().warnings().warn("a command for an unknown computer", violation);
   return violation.cause();
 }
 

@@ -59,7 +59,7 @@ Answer api_failure(const std::string& what, DWORD error) {
           what + ": " + error_in_words(from_win32(error)) + "." + (cause.empty() ? "" : " " + cause)};
 }
 
-// Opens the cluster even if its network name is offline, which strict mode would otherwise refuse. Resources must be
+// Opens the cluster even if its network name is offline, which OpenCluster would otherwise refuse. Resources must be
 // able to open at that time.
 HCLUSTER open_directly(const std::string& cluster_name) {
   HCLUSTEST session = nullptr;

@@ -17,6 +17,7 @@
 #include "model/state/computers/validation.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/nodes/network_members.hpp"
+#include "model/state/nodes/releases.hpp"
 #include "model/state/objects/common_properties.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "model/state/refusals.hpp"
@@ -82,11 +83,11 @@ std::string address_if_free(Transaction& tx, const std::string& address) {
   AddressBook book(tx);
   const auto has_it = [&](const AddressHolder& holder) { return has_or_gets(tx, holder); };
   if (std::ranges::none_of(book.holders(parse_ip(address).value_or(IpAddress{})), has_it) &&
-      !violation_of_address(tx, address, "CreateClusterNameAccount"))
+      !violation_of_address(tx, address))
     return address;
-  tx.context().strict.advise("CreateClusterNameAccount",
-                             "The cluster's address " + address + " is in use, so another is leased.",
-                             "To choose one, create its resource in the core group first.");
+  tx.context().warnings.advise("CreateClusterNameAccount",
+                               "The cluster's address " + address + " is in use, so another is leased.",
+                               "To choose one, create its resource in the core group first.");
   return {};
 }
 
@@ -123,6 +124,7 @@ Plan plan_missing_resources(Transaction& tx, const std::string& cluster_id, cons
   Plan plan;
   plan.cluster_id = cluster_id;
   plan.name = wanted.name;
+  plan.release = &release_of_cluster_version(cluster_version_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{})));
   plan.name_resource = name_id.empty() ? wanted.resource : NameResource::None;
   plan.name_resource_id = name_id.empty() ? make_guid(tx.context().clock, tx.context().random) : name_id;
   plan.core_group_id = group_of_type(tx, cluster_id, kGroupTypeCore);
@@ -180,51 +182,36 @@ AccountSearch search_name_account(Transaction& tx, const std::string& cluster_id
   const bool is_simulated = tx.read(keys::cluster(cluster_id)).value_or(Record{}).number(value::kOfMachines) == 0;
   // Using the name of one of the cluster's own nodes is not an account conflict: the rename fails with InvalidName.
   const bool is_own_node = tx.read(keys::host(name)).value_or(Record{}).text(value::kCluster) == cluster_id;
-  const auto violation = violation_of_claim(found.holders, {"CreateClusterNameAccount", name, domain, cluster_id});
-  if (found.refusal == Error::None && is_simulated && !is_own_node && violation &&
-      tx.context().strict.refuse(*violation) != Error::None)
+  const auto violation = violation_of_claim(found.holders, {name, domain, cluster_id});
+  if (found.refusal == Error::None && is_simulated && !is_own_node && violation)
     found = {true, violation->error, violation->cause()};
   if (found.is_found && found.refusal != Error::None) found.refusal = Error::ObjectAlreadyExists;
   return found;
 }
 
-// Returns the DNS domain that the cluster will have with the access point `wanted`; empty for none. If its computer
-// account would be outside the nodes' domain, strict mode fails, and other modes keep the current domain.
-Result<std::string> domain_with(Transaction& tx, const std::string& cluster_id, const AccessPoint& wanted) {
-  constexpr char kCall[] = "CreateClusterNameAccount";
-  const StrictMode& strict = tx.context().strict;
+// Returns the DNS domain that the cluster will have with the access point `wanted`; empty for none. The page of
+// CreateClusterNameAccount says that the nodes need not be members of that domain.
+std::string domain_with(Transaction& tx, const std::string& cluster_id, const AccessPoint& wanted) {
+  const Warnings& warnings = tx.context().warnings;
   const std::string present = domain_of_cluster(tx, cluster_id), domain = present.empty() ? wanted.domain : present;
-  const bool is_contradicted = !wanted.domain.empty() && !same_folded(wanted.domain, domain);
-  if (!has_account(wanted.kind)) {
-    if (is_contradicted) strict.advise_of_no_effect("The domain in lpszClusterName", "the cluster has another one");
-    return domain;
-  }
-  const auto refuse = [&](const Violation& violation) -> Result<std::string> {
-    const Error error = strict.refuse(violation);
-    return error == Error::None ? Result<std::string>(present) : error;
-  };
-  if (is_contradicted) return refuse(violation_of_domain(kCall, wanted.domain, domain));
-  if (tx.read(keys::cluster(cluster_id)).value_or(Record{}).number(value::kOfMachines) != 0) return domain;
-  const Validation found = validate_for_account(tx, cluster_id, domain);
-  Violation violation = violation_of_domain(kCall, domain, {});
-  if (found.domain == "") return refuse(violation);
-  for (std::size_t i = 0; i < found.computers.size(); ++i) {
-    const Defect* const defect = found.refusal_of(i);
-    if (!defect) continue;
-    violation.reason = defect->why;
-    return refuse(violation);
-  }
-  return found.domain.value_or("");
+  if (!wanted.domain.empty() && !same_folded(wanted.domain, domain))
+    warnings.advise_of_no_effect("The domain in lpszClusterName", "the cluster has another one");
+  const bool is_of_machines = tx.read(keys::cluster(cluster_id)).value_or(Record{}).number(value::kOfMachines) != 0;
+  if (!domain.empty() || !has_account(wanted.kind) || is_of_machines) return domain;
+  const std::optional<std::string> of_nodes = domain_of_nodes(tx, cluster_id);
+  if (of_nodes == "")
+    warnings.advise("CreateClusterNameAccount", "The nodes are in a workgroup, and the name has no domain.",
+                    "Give the name with the domain of its account.");
+  return of_nodes.value_or("");
 }
 
-Status take_domain(Transaction& tx, const std::string& cluster_id, const AccessPoint& wanted) {
-  const auto domain = domain_with(tx, cluster_id, wanted);
-  if (!domain || *domain == domain_of_cluster(tx, cluster_id)) return domain.error();
+void take_domain(Transaction& tx, const std::string& cluster_id, const AccessPoint& wanted) {
+  const std::string domain = domain_with(tx, cluster_id, wanted);
+  if (domain == domain_of_cluster(tx, cluster_id)) return;
   Record root = tx.read(keys::reg(cluster_id, "")).value_or(Record{});
-  root.set_text(kDnsDomain, *domain);
+  root.set_text(kDnsDomain, domain);
   tx.write(keys::reg(cluster_id, ""), root);
-  note_assumed_domain(tx, cluster_id, *domain);
-  return {};
+  note_assumed_domain(tx, cluster_id, domain);
 }
 
 Status obtain_account(Transaction& tx, const std::string& cluster_id, const std::string& name) {
@@ -235,7 +222,7 @@ Status obtain_account(Transaction& tx, const std::string& cluster_id, const std:
 }
 
 Status take_name_and_account(Transaction& tx, const std::string& cluster_id, const AccessPoint& wanted) {
-  if (const Status placed = take_domain(tx, cluster_id, wanted); !placed) return placed;
+  take_domain(tx, cluster_id, wanted);
   if (const Status taken = has_account(wanted.kind) ? obtain_account(tx, cluster_id, wanted.name) : Status(); !taken)
     return taken;
   const Status renamed = rename_cluster(tx, cluster_id, wanted.name);
@@ -274,8 +261,9 @@ Result<AccessPointStart> change_access_point(Transaction& tx, const std::string&
   const ManagementPoint present = access_point_in(root);
   const bool is_partial = is_still_partial(tx, cluster_id, *cluster, root.text(kNameResourceValue));
   if (is_partial && present == wanted.kind && name_key(wanted.name) == name_key(cluster->text(value::kName))) {
-    tx.context().strict.advise("CreateClusterNameAccount", "Cluster " + wanted.name + " already has its name resource.",
-                               "Create missing addresses with CreateClusterResource, and start the core group.");
+    tx.context().warnings.advise("CreateClusterNameAccount",
+                                 "Cluster " + wanted.name + " already has its name resource.",
+                                 "Create missing addresses with CreateClusterResource, and start the core group.");
   } else if (has_account(present) || present == wanted.kind) {
     return cause::keep(Error::ObjectAlreadyExists, "The cluster already has such an access point.");
   } else if (const Status taken = take_name_and_account(tx, cluster_id, wanted); !taken) {
@@ -309,9 +297,7 @@ Result<AccountSearch> search_account(Context context, const std::string& cluster
   return look<AccountSearch>(context, cluster_id, [&](Transaction& tx) -> Result<AccountSearch> {
     const bool has_one = has_account(access_point_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{})));
     if (has_one) return AccountSearch{true};
-    const auto domain = domain_with(tx, cluster_id, wanted);
-    if (!domain) return domain.error();
-    return search_name_account(tx, cluster_id, wanted.name, *domain);
+    return search_name_account(tx, cluster_id, wanted.name, domain_with(tx, cluster_id, wanted));
   });
 }
 

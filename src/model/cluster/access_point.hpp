@@ -32,14 +32,12 @@ struct AccessPointStart {
 // name, or else of its computers.
 //
 // Errors:
-// - NoSuchDomain: in strict mode, the computer account does not fit the nodes' domain.
 // - ObjectAlreadyExists: the cluster has an account or this kind of access point, or a needed name is taken.
 // - NetworkNotFound: there is no client network.
 // - AccessDenied: the account cannot be created.
 Result<AccessPointStart> give_access_point(Context context, const std::string& cluster_id, const AccessPoint& wanted);
 
-// Searches for the computer account that give_access_point() would use. In strict mode, fails with NoSuchDomain if the
-// account does not fit the nodes' domain.
+// Searches for the computer account that give_access_point() would use.
 Result<AccountSearch> search_account(Context context, const std::string& cluster_id, const AccessPoint& wanted);
 
 // Makes the cluster name DNS-only, and deletes or disables its computer account. Fails with refusal::kNoAccessPoint if

@@ -131,7 +131,7 @@ Result<Reservation> reserve(Context context, const Plan& plan) {
     if (plan.of_machines) cluster.set_number(value::kOfMachines, 1);
     if (plan.is_real) cluster.set_number(kRealValue, 1);
     if (plan.release) cluster.set_number(kCreatedWithRelease, 1);
-    if (gets_release_defaults(tx.context().strict, plan.is_real)) cluster.set_number(kHasReleaseDefaults, 1);
+    if (!plan.is_real) cluster.set_number(kHasReleaseDefaults, 1);
     if (gets_account(plan) && !plan.of_machines) take_disabled_account(tx, plan.name, cluster);
     write_reservation(tx, plan.attempt_id, plan.cluster_id, std::move(cluster));
 

@@ -213,13 +213,8 @@ struct LeavingComputer {
 };
 
 // Returns whether to store the state of a simulated computer that leaves its cluster: yes if a test has configured the
-// computer, or in strict mode if the computer is unreachable.
-bool keeps_facts(Transaction& tx, const LeavingComputer& leaving) {
-  const bool is_described = leaving.computer.is_described;
-  if (leaving.is_reached) return is_described;
-  return tx.context().strict.selects(Leniency{"missed-cleanup"},
-                                     is_described ? Circumstance::DescribedComputer : Circumstance::None);
-}
+// computer, or if the computer is unreachable, and so keeps its cluster configuration.
+bool keeps_facts(const LeavingComputer& leaving) { return leaving.computer.is_described || !leaving.is_reached; }
 
 // Returns the simulated computers of a cluster's nodes, each with its reachability. As a shortcut, returns none if all
 // nodes are up and no computer has a stored row.
@@ -356,13 +351,11 @@ Cleanup part_with_computer(Transaction& tx, const std::string& cluster_id, std::
   const ComputerStatus status = Inventory(tx).status(name);
   const bool is_reached = !status.computer.is_off && is_reachable(tx, cluster_id, number);
   remember_former_node(tx, name, status.computer.booted_ms);
-  const bool is_kept = keeps_facts(tx, {status.computer, is_reached});
   // Any program can overwrite NodeName in the registry, so the name may stand for a computer outside this cluster.
   if (status.cluster_id != cluster_id) return Cleanup::Possible;
-  if (is_kept) write_leaving(tx, cluster_id, {status.computer, is_reached});
+  if (keeps_facts({status.computer, is_reached})) write_leaving(tx, cluster_id, {status.computer, is_reached});
   finish_shutdown(tx, status);
-  if (is_reached) return Cleanup::Possible;
-  return is_kept ? Cleanup::Impossible : Cleanup::Assumed;
+  return is_reached ? Cleanup::Possible : Cleanup::Impossible;
 }
 
 void part_with_computers(Transaction& tx, const std::string& cluster_id, bool is_rollback) {
@@ -376,7 +369,7 @@ void part_with_computers(Transaction& tx, const std::string& cluster_id, bool is
     }
   }
   for (const LeavingComputer& each : leaving_computers(tx, cluster_id))
-    if (keeps_facts(tx, each)) write_leaving(tx, cluster_id, each);
+    if (keeps_facts(each)) write_leaving(tx, cluster_id, each);
   for (const ComputerStatus& each : nodes)
     if (each.cluster_id == cluster_id) finish_shutdown(tx, each);
 }
@@ -385,16 +378,8 @@ Result<std::set<std::string>> computers_out_of_reach(Context context, const std:
   using Names = std::set<std::string>;
   return look<Names>(context, cluster_id, [&](Transaction& tx) -> Result<Names> {
     Names names;
-    bool has_warned = false;
-    for (const LeavingComputer& each : leaving_computers(tx, cluster_id)) {
-      if (each.is_reached) continue;
-      if (keeps_facts(tx, each))
-        names.insert(name_key(each.computer.name));
-      else if (!std::exchange(has_warned, true))
-        context.strict.warn({Leniency{"missed-cleanup"}, refusal::kNoNetworkPath, "DestroyCluster",
-                             "Node " + each.computer.name + " cannot be reached for its cleanup.",
-                             "Accept this result, and run Clear-ClusterNode when the computer is back."});
-    }
+    for (const LeavingComputer& each : leaving_computers(tx, cluster_id))
+      if (!each.is_reached) names.insert(name_key(each.computer.name));
     return names;
   });
 }

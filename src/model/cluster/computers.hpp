@@ -50,7 +50,6 @@ void free_computer_of_node(Transaction& tx, const std::string& cluster_id, std::
 
 enum class Cleanup {
   Possible,
-  Assumed,     // the computer is unreachable but treated as cleaned up (default computers outside strict mode)
   Impossible,  // the computer is unreachable, and keeps its stale cluster configuration
   ByName,      // the node's configuration was already cleared; clean up the computer that now has its name
 };
@@ -61,12 +60,11 @@ enum class Cleanup {
 Cleanup part_with_computer(Transaction& tx, const std::string& cluster_id, std::uint32_t number,
                            const std::string& name);
 
-// Saves the state of an erased cluster's computers that a test has configured or, in strict mode, that are unreachable.
+// Saves the state of an erased cluster's computers that a test has configured or that are unreachable.
 // With `is_rollback`, for a failed CreateCluster, the computers are not remembered as former nodes.
 void part_with_computers(Transaction& tx, const std::string& cluster_id, bool is_rollback);
 
-// Returns the case-folded names of the unreachable computers that DestroyCluster cannot clean up. Warns if the
-// simulation cleans up an unreachable computer anyway, which Windows could not.
+// Returns the case-folded names of the unreachable computers that DestroyCluster cannot clean up.
 Result<std::set<std::string>> computers_out_of_reach(Context context, const std::string& cluster_id);
 
 }  // namespace clus::model

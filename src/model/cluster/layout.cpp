@@ -127,9 +127,9 @@ class Layout {
       const bool may_share = !holder.node.empty() && (is_described || holder.cluster_id == cluster_id_);
       if (!may_share && has_online(tx_, holder)) return false;
     }
-    tx_.context().strict.advise("CreateCluster",
-                                "Node " + declared.node + " has the address " + declared.address + ", which is in use.",
-                                kDuplicateAddressAdvice);
+    tx_.context().warnings.advise(
+        "CreateCluster", "Node " + declared.node + " has the address " + declared.address + ", which is in use.",
+        kDuplicateAddressAdvice);
     return true;
   }
 

@@ -226,7 +226,7 @@ Status remove(Context context, const std::string& cluster_id, std::uint32_t numb
                                 ? part_with_computer(tx, cluster_id, number, node)
                                 : Cleanup::Possible;
     if (eviction) eviction->cleanup = cleanup;
-    const bool awaits_cleanup = cleanup == Cleanup::Possible || cleanup == Cleanup::Assumed;
+    const bool awaits_cleanup = cleanup == Cleanup::Possible;
     if (const auto stored = tx.read(keys::host(node)); awaits_cleanup && (!stored || stored->text(value::kCluster) == cluster_id))
       tx.write(keys::host(node), host);   // NodeName is a value of the registry, and may name the node of another cluster
     const bool stands = leave(tx, context, cluster_id, number, in_any_case ? Leaving::RolledBack : Leaving::Evicted);

@@ -163,8 +163,7 @@ Status check_power_for_start(MembershipRows& rows, const NodeFacts& node) {
   const Record row = rows.tx().read(keys::run_node(rows.cluster_id(), node.number)).value_or(Record{});
   const bool is_off = node.service == Service::Off || time_in(row, power::kOffUntil) > rows.facts().now_ms;
   if (!is_off || cluster.number(value::kOfMachines) != 0) return {};
-  return rows.tx().context().strict.refuse({Leniency{"unreachable-computer"}, Error::RpcServerUnavailable, "the start of a node",
-                                            "A computer of the cluster is switched off.", "Switch it on with \"clusctl computer on\"."});
+  return cause::keep(Error::RpcServerUnavailable, "A computer of the cluster is switched off. Switch it on with \"clusctl computer on\".");
 }
 
 Status start_all(Context context, const std::string& cluster_id, Occasion::Kind kind, bool is_by_administrator = false) {

@@ -24,9 +24,7 @@ constexpr Millis kBetweenDrainChecks_ms = 1'000;
 
 }  // namespace
 
-bool power_takes_time(const Context& context) {
-  return context.strict.selects(Leniency{"instant-reboot"}) && !(context.simulation && context.simulation->is_instant);
-}
+bool power_takes_time(const Context& context) { return !(context.simulation && context.simulation->is_instant); }
 
 NodePower::NodePower(Transaction& tx, Context context, std::string cluster_id, std::uint32_t number)
     : tx_(tx),

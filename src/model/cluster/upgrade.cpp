@@ -27,12 +27,8 @@ Result<Upgrade> plan_upgrade(Transaction& tx, const std::string& cluster_id, con
                                                       version_text(os_version_in(oldest->second)) +
                                                       ". Upgrade or evict it first.");
   }
-  if (MembershipRows(tx, cluster_id).facts().is_forced) {
-    const Status allowed = tx.context().strict.refuse(
-        {Leniency{"upgrade-with-forced-quorum"}, refusal::kQuorumIsForced, "ClusterUpgradeFunctionalLevel",
-         "The cluster runs with a forced quorum.", "Start the other nodes first."});
-    if (!allowed) return allowed.error();
-  }
+  if (MembershipRows(tx, cluster_id).facts().is_forced)
+    return cause::keep(refusal::kQuorumIsForced, "The cluster runs with a forced quorum. Start the other nodes first.");
   for (const auto& [key, row] : tx.list(keys::run_nodes(cluster_id)))
     if (state_of(row) != NodeState::Up)
       return cause::keep(Error::NodeDown, "An upgrade needs all nodes. Start those that are down.");

@@ -85,7 +85,7 @@ Result<std::string> create_availability_set(Context context, const std::string& 
     key.set_number("FaultDomains", domains.fault);
     key.set_number("UpdateDomains", domains.update);
     key.set_number("ReserveSpareNode", reserve_spare_node ? 1 : 0);
-    advise_of_unsimulated(context.strict, ObjectKind::GroupSet, {}, key);
+    advise_of_unsimulated(context.warnings, ObjectKind::GroupSet, {}, key);
   });
 }
 

@@ -45,8 +45,7 @@ Status begin(Context context, const std::string& cluster_id, const std::string& 
     outcome = body(tx, hosting, group);
     with_cause(outcome, group, std::nullopt, hosting.world(), named);
     if (outcome == Error::GroupMoving && group.place.is_queued())
-      outcome = context.strict.refuse({Leniency{"queued-group"}, refusal::kGroupQueued, "a start or move of a group", "The group is queued for a move.",
-                                       "Wait for that move, or cancel it."}, outcome);
+      outcome = cause::keep(refusal::kGroupQueued, "The group is queued for a move. Wait for that move, or cancel it.");
     return is_begun(outcome) ? Error::None : outcome;
   });
   return done ? Status(outcome) : done;
@@ -158,14 +157,6 @@ Result<std::string> first_role(Context context, const std::string& cluster_id) {
 
 namespace {
 
-// Windows is reported to do so for virtual machines (Veeam, "Cluster Group Start Ordering on Windows Server 2016"), and
-// Microsoft says that sets serve all roles alike. Released programs rely on the wait of other roles.
-bool starts_its_providers(Transaction& tx, const std::string& cluster_id, const std::string& id) {
-  constexpr std::uint32_t kVirtualMachineRole = 111;   // CLUSGROUP_TYPE
-  return tx.context().strict.selects(Leniency{"start-of-providers"}) ||
-         tx.read(keys::reg_group(cluster_id, id)).value_or(Record{}).number("GroupType") == kVirtualMachineRole;
-}
-
 // Why a group that was started stays offline.
 struct Holdup {
   std::vector<std::string> providers{};  // the groups that are to be started for it
@@ -181,11 +172,11 @@ Status start_alone(Context context, const std::string& cluster_id, const std::st
     const Error refused = failover::start(group, hosting.world(), to);
     if (refused != Error::None) return refused;
     hosting.advance(group);
-    const Error outcome = failover::outcome(group, hosting.world());
+    const Error outcome = failover::outcome_of_start(group, hosting.world());
     const bool waits = outcome == Error::IoPending && !failover::is_active(group);
     if (!holdup) return outcome;
     *holdup = {.lacks_owner = outcome == Error::NodeCannotHost && !failover::can_host(group, group.place.owner())};
-    if (waits && starts_its_providers(tx, cluster_id, id)) holdup->providers = StartOrders(tx, cluster_id).stopped_providers_of(id);
+    if (waits) holdup->providers = StartOrders(tx, cluster_id).stopped_providers_of(id);
     return outcome;
   });
 }
@@ -196,14 +187,16 @@ Status online_group(Context context, const std::string& cluster_id, const std::s
   return start_alone(context, cluster_id, id, to, nullptr);
 }
 
+// Windows is reported to start the providers of a virtual machine (Veeam, "Cluster Group Start Ordering on Windows Server
+// 2016"), and Microsoft says that sets serve all roles alike.
 // Each provider has a transaction of its own, because a set can be large. One that refuses leaves the group waiting.
 Status online_with_providers(Context context, const std::string& cluster_id, const std::string& id, const Destination& to) {
   Holdup holdup;
   const Status begun = start_alone(context, cluster_id, id, to, &holdup);
-  // KB313882 has this code, and MS-CMRP 3.1.4.2.50 reserves the released one for anti-affinity.
+  // KB313882 has this code, and MS-CMRP 3.1.4.2.50 reserves ERROR_NODE_CANT_HOST_RESOURCE for anti-affinity.
   if (begun.error() == Error::NodeCannotHost && holdup.lacks_owner)
-    return context.strict.refuse({Leniency{"start-without-owner"}, Error::HostNodeNotResourceOwner, "the start of a group", std::string(cause::kept_for(begun.error())),
-                                  "The group starts once a possible owner of all its resources is up and not paused."}, begun.error());
+    return cause::keep(Error::HostNodeNotResourceOwner, std::string(cause::kept_for(begun.error())) +
+                       " The group starts once a possible owner of all its resources is up and not paused.");
   if (begun.error() != Error::IoPending || holdup.providers.empty()) return begun;
   for (const std::string& provider : holdup.providers) (void)online_group(context, cluster_id, provider, {});
   cause::forget();

@@ -47,7 +47,7 @@ void write_new_group(Transaction& tx, const std::string& cluster_id, const std::
                      std::uint32_t type, failover::NodeNumber owner);
 void erase_group(Transaction& tx, Hosting& hosting, const std::string& cluster_id, const std::string& id);
 
-// As online_group(). A virtual machine that has to wait also starts its offline providers; in strict mode, any group does.
+// As online_group(). A group that has to wait also starts its offline providers.
 Status online_with_providers(Context context, const std::string& cluster_id, const std::string& id, const Destination& to);
 
 // Returns the name of a group that the cluster does not keep for itself; empty: there is none.

@@ -14,7 +14,6 @@ namespace clus::model {
 namespace {
 
 namespace of_call {
-constexpr char kOnWindows[] = "OnWindows";
 constexpr char kResource[] = "Resource", kType[] = "Type", kCode[] = "Code", kBytes[] = "Bytes", kRoom[] = "Room";
 constexpr char kReached[] = "Reached", kWhy[] = "Why";
 }  // namespace of_call
@@ -106,7 +105,6 @@ Status reply_to_call(Context context, const std::string& cluster_id, const std::
   put_text(row, of_call::kWhy, reply.why);
   row.set(of_call::kBytes, ValueType::Binary, reply.output);
   row.set_number(of_call::kRoom, reply.needed);
-  if (reply.on_windows != Error::None) row.set_number(of_call::kOnWindows, to_win32(reply.on_windows));
   const Status replied = change_call(context, cluster_id, key, &row);
   return replied ? erase_call(context, cluster_id, key) : replied;
 }
@@ -123,12 +121,8 @@ std::optional<DllCall> call_in(const Record& row) {
 
 std::optional<DllReply> reply_in(const Record& row) {
   if (row.find(of_call::kReached) == nullptr) return std::nullopt;
-  return DllReply{row.number(of_call::kReached) != 0,
-                  from_win32(row.number(value::kStatus)),
-                  row.text(of_call::kWhy),
-                  bytes_in_call(row),
-                  row.number(of_call::kRoom),
-                  from_win32(row.number(of_call::kOnWindows))};
+  return DllReply{row.number(of_call::kReached) != 0, from_win32(row.number(value::kStatus)), row.text(of_call::kWhy),
+                  bytes_in_call(row), row.number(of_call::kRoom)};
 }
 
 }  // namespace clus::model

@@ -32,7 +32,6 @@ struct DllReply {
   std::string why{};
   std::string output{};
   std::uint32_t needed = 0;  // the output size that the DLL reports, in bytes
-  Error on_windows{};        // the status to return in strict mode if the DLL crashed or hung
 };
 
 // Returns whether a resource DLL runs the resource.

@@ -62,7 +62,6 @@ std::vector<Error> start_new_group(Transaction& tx, Context context, const std::
 
   faults::Simulation at_once;
   if (context.simulation) at_once.scenario = simulation_for(tx, cluster_id, group_id, *context.simulation).scenario;
-  at_once.is_strict = context.simulation && context.simulation->is_strict;
   at_once.scenario.insert(at_once.scenario.begin(), first_faults.begin(), first_faults.end());
   for (faults::Fault& fault : at_once.scenario) fault.delay_ms.reset();
   dispatch.simulate(group_id, std::move(at_once));

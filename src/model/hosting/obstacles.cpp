@@ -92,6 +92,8 @@ std::string cause_of_answer(Error answer, const failover::Group& group, Part par
     case Error::DependencyNotFound:
       for (std::size_t i = 0; i < all.size(); ++i)
         if (all[i].lacks_required && (part ? i == *part : all[i].wanted)) return why_lacking(group, i);
+      for (const std::size_t i : part ? failover::with_needs(group, *part) : std::set<std::size_t>())
+        if (all[i].lacks_required) return describe_need(all[*part], all[i]) + " " + why_lacking(group, i);
       return {};
     case Error::ResourceLocked:
       for (const failover::Resource& each : all)

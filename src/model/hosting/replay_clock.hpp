@@ -20,7 +20,7 @@ class ReplayClock final : public Clock {
 // Returns a copy of `context` for applying overdue timers, with the clock `then`, which must outlive the copy.
 inline Context looking_at(const Context& context, const Clock& then) {
   Context looking{context.store, context.random, then, context.simulation, context.whole};
-  looking.strict = context.strict;
+  looking.warnings = context.warnings;
   looking.only_looks = true;
   return looking;
 }

@@ -22,6 +22,7 @@
 #include "model/state/objects/unsimulated.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/resources/property_rules.hpp"
+#include "model/state/resources/start_rules.hpp"
 #include "model/state/resources/virtual_disks.hpp"
 #include "model/state/standing.hpp"
 #include "property_list/registry_values.hpp"
@@ -249,10 +250,10 @@ Error objection(Transaction& tx, const std::string& cluster_id, const Target& ta
   if (!common && target.kind == ObjectKind::Resource) {
     const Error of_disk = objection_to_disk_space(key, before, after);
     const Error always = of_disk != Error::None ? of_disk : addresses.objection_to_change(key, before, after);
-    if (always != Error::None) return always;
+    if (always != Error::None || tx.context().is_staging) return always;
     auto violation = addresses.violation_of_change(key, before, after);
     if (!violation) violation = violation_of_change(tx, cluster_id, key, before, after);
-    return violation ? tx.context().strict.refuse(*violation) : Error::None;
+    return violation ? violation->refuse() : Error::None;
   }
   if (common && target.kind == ObjectKind::Node) return objection_to_weight(tx, cluster_id, before, after);
   if (target.kind == ObjectKind::Resource && has_too_short_retry(before, after))
@@ -405,6 +406,7 @@ Status set_properties(Context context, const std::string& cluster_id, const Targ
       if (const Error error = objection(tx, cluster_id, target, *key, before, record, common); error != Error::None) return error;
       if (common && target.kind == ObjectKind::Network) follow_metric(record, *key, *values);
       tx.write(at, record);
+      if (!common && target.kind == ObjectKind::Resource) update_placeholder(tx, cluster_id, key->name);
       const bool later = !common || sets(*values, "SeparateMonitor");      // it begins with the next start
       stored = stored || (later && is_active(tx, cluster_id, target));
     }
@@ -412,7 +414,7 @@ Status set_properties(Context context, const std::string& cluster_id, const Targ
     for (const Value& value : *values) effects.note(common ? path_of(target) : private_path(target), value.name);
     if (const Status allowed = effects.check(tx, cluster_id); !allowed) return allowed;
     effects.take(tx, context, cluster_id);
-    if (common && !only_check) advise_of_unsimulated(context.strict, target.kind, as_read(tx, context, cluster_id, target, before, *values), record);
+    if (common && !only_check) advise_of_unsimulated(context.warnings, target.kind, as_read(tx, context, cluster_id, target, before, *values), record);
     would_do = only_check;
     return only_check ? Error::Aborted : Error::None;      // after an error nothing has been written
   });

@@ -22,6 +22,7 @@
 #include "model/state/resources/group_members.hpp"
 #include "model/state/resources/resource_rows.hpp"
 #include "model/state/resources/standard_types.hpp"
+#include "model/state/resources/start_rules.hpp"
 #include "model/state/standing.hpp"
 #include "model/state/resources/virtual_disks.hpp"
 #include "model/state/nodes/witness.hpp"
@@ -88,8 +89,8 @@ Error has_another(Transaction& tx, const std::string& cluster_id, const std::str
   for (const std::string& id : tx.read(keys::reg_group(cluster_id, group_id))->list("Contains")) {
     if (!is_of_type(tx.read(keys::reg_resource(cluster_id, id)))) continue;
     if (!known->is_one_per_group) return Error::GroupSingletonResource;
-    return tx.context().strict.refuse({Leniency{"singleton"}, Error::GroupSingletonResource, "adding a resource to a group",
-                                       "The group already has one of the type " + type + ".", "Use another group."});
+    if (tx.context().is_staging) break;
+    return Violation{Error::GroupSingletonResource, "The group already has a resource of the type " + type + ".", "Use another group."}.refuse();
   }
   return Error::None;
 }
@@ -117,13 +118,15 @@ Result<std::string> create_resource(Context context, const std::string& cluster_
     key.set_text("Type", known->name);
     key.set_number("PersistentState", 0);   // it is not to be online
     if (separate_monitor) key.set_number("SeparateMonitor", 1);
-    if (cluster->number(kHasReleaseDefaults) != 0)
-      set_resource_defaults(key, cluster_version_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{})));
+    // A cluster file omits the documented defaults, so a staged resource keeps those.
+    const std::uint32_t version = context.is_staging ? 0 : cluster_version_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{}));
+    if (cluster->number(kHasReleaseDefaults) != 0 && version != 0) set_resource_defaults(key, version);
     write_object(tx, cluster_id, ObjectKind::Resource, key);
-    tx.write(keys::reg_parameters(cluster_id, id), new_parameters(known->name, context.strict));
+    tx.write(keys::reg_parameters(cluster_id, id), new_parameters(known->name, version));
     Record row = new_resource_row(tx, cluster_id, known->name, group_id);
     if (const std::string runner = runner_of_dll(*cluster, known->name); !runner.empty()) row.set_text(kRunnerValue, runner);
     tx.write(keys::run_resource(cluster_id, id), row);
+    update_placeholder(tx, cluster_id, id);
     add_members(*group, {id});
     tx.write(keys::reg_group(cluster_id, group_id), *group);
     note_offline_member(tx, cluster_id, group_id, context.clock.now());
@@ -210,7 +213,7 @@ Status restart_resource(Context context, const std::string& cluster_id, const st
     const Error refused = failover::restart(member.group, member.at, hosting.world());
     if (refused != Error::None) return refused;
     if (!was_online)
-      context.strict.advise("RestartClusterResource", "Resource \"" + member.resource().name + "\" is not online.",
+      context.warnings.advise("RestartClusterResource", "Resource \"" + member.resource().name + "\" is not online.",
                             "Use OnlineClusterResource for such a resource.");
     hosting.advance(member.group);
     if (!member.resource().wanted) return failover::outcome_of_stop(member.group, member.at);

@@ -21,7 +21,7 @@ inline constexpr Error kWrongDisk = from_win32(34);           // ERROR_WRONG_DIS
 inline constexpr Error kNameTooLong = from_win32(1743);       // RPC_S_STRING_TOO_LONG
 inline constexpr Error kNoHigherVersion = from_win32(5973);   // ERROR_CLUSTER_UPGRADE_INCOMPATIBLE_VERSIONS
 
-// Errors that are returned only in strict mode. tests/data/refusals.tsv lists the source of each code.
+// Errors of a request that breaks a rule of the cluster. tests/data/refusals.tsv lists the source of each code.
 inline constexpr Error kNotAllNodes = from_win32(5037);     // ERROR_ALL_NODES_NOT_AVAILABLE
 inline constexpr Error kBadIpv6Address = from_win32(5911);  // ERROR_INVALID_CLUSTER_IPV6_ADDRESS
 inline constexpr Error kBadIpv6Network = from_win32(5926);  // ERROR_CLUSTER_INVALID_IPV6_NETWORK

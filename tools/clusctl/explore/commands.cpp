@@ -148,7 +148,7 @@ void add_command(std::vector<Command>& all) {
       "separately, and are not findings.\n"
       "Harm that COMMAND does without a disturbance is doubtful, because it may be intended: taking a running role "
       "offline, or taking a node down under a running role, while another node is not ready, or at the cost of the "
-      "quorum. Reboots can only overlap if they take time, as with --strict and without --instant.\n"
+      "quorum. Reboots can only overlap if they take time, so not with --instant.\n"
       "Output is compared value by value, as text, JSON or CSV, in UTF-8 or UTF-16. Layout, the order of lines and "
       "additional lines do not count. Times, durations and values that vary among undisturbed runs are ignored, "
       "too. If other values are missing or different, the verdict depends on whether the program reported the "

@@ -60,6 +60,7 @@ Applier::Applier(HCLUSTER cluster, const Object& wanted, ApplyOptions options)
       left_over_(left_over(wanted, present_)) {}
 
 void Applier::run() {
+  const std::optional<FromAnywhere> staging = is_of_file() ? std::make_optional<FromAnywhere>() : std::nullopt;
   try {
     all_steps();
   } catch (const Failure& failed) {
@@ -134,8 +135,8 @@ void Applier::set_properties(const Opened& opened, const Object& object, Scope s
   const char* const key = is_common ? "properties" : "private";
   std::vector<Setting> listed;
   at(object, key);
-  const Settings initial = is_common ? Settings() : initial_settings(object);
-  for (const Setting& each : settings_to_send(object.*member, object.present ? object.present->*member : initial)) {
+  const Settings none;
+  for (const Setting& each : settings_to_send(object.*member, object.present ? object.present->*member : none)) {
     if (is_common && goes_by_registry(each.name) && each.data.empty() && object.sort == Sort::Cluster)
       check(ClusterRegDeleteValue(opened.key(KEY_ALL_ACCESS).get(), wide(each.name).c_str()));
     else if (is_common && goes_by_registry(each.name))
@@ -183,7 +184,7 @@ void Applier::set_keys(const Opened& opened, const Object& object) {
 }
 
 void Applier::set_all(const Object& object, const std::string& name) {
-  const bool private_differs = object.present ? differs(object, "private") : object.own != initial_settings(object);
+  const bool private_differs = object.present ? differs(object, "private") : !object.own.empty();
   if (!differs(object, "properties") && !private_differs && !differs(object, "registry")) return;
   at(object);
   const Opened opened(cluster_, object.sort, name);

@@ -27,10 +27,6 @@ Reported reported_in(const Json& object) {
 
 bool BeyondApi::is_real() const { return session_.request("cluster show", name_).at("real"); }
 
-Names BeyondApi::resiliency() const {
-  return session_.request("cluster show", name_, Json::object({{"with", Names{"resiliency"}}})).at("resiliency");
-}
-
 FaultEntries BeyondApi::faults() const {
   FaultEntries entries;
   for (const clus::faults::Fault& fault : read_faults(session_, name_)) entries.push_back({fault});

@@ -37,8 +37,6 @@ class BeyondApi {
 
   bool is_real() const;
   FaultEntries faults() const;
-  // Returns the names of the quarantine and isolation properties that have been set.
-  Names resiliency() const;
   // Returns the groups by name, except those with extra registry keys, group dependencies or resources run by a DLL.
   std::map<std::string, ReportedGroup> groups() const;
   // Reads the access lists into `cluster`, without the default entries.

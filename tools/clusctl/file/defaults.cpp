@@ -80,11 +80,7 @@ std::vector<Setting> implied_by_address(const Object& cluster, const Object& res
 
 std::vector<Setting> implied_properties(const Object& cluster, const Object& object) {
   if (object.sort != Sort::Resource && object.sort != Sort::Volume) return {};
-  if (model::is_address_type(object.type)) {
-    std::vector<Setting> implied = implied_by_address(cluster, object);
-    for (const auto& [folded, setting] : initial_settings(object)) implied.push_back(setting);
-    return implied;
-  }
+  if (model::is_address_type(object.type)) return implied_by_address(cluster, object);
   if (object.core && model::is_name_type(object.type))
     return {text_setting("Name", model::netbios_name(cluster.name)), text_setting("DnsName", cluster.name)};
   if (object.type == kDiskType && !text_of(object.own, "DiskIdGuid").empty()) return {number_setting("DiskIdType", 1)};
@@ -185,12 +181,8 @@ void fill_implied_properties(Object& cluster) {
   fill_implied_versions(cluster);
   walk(cluster, [&](Object& object, Object&) {
     if (object.place.line == 0) return;
-    // Strict mode gives a new address EnableNetBIOS = 0. Do not add that to an existing resource that lacks it.
-    const auto was_created_without = [&](const std::string& name) {
-      return object.present && !setting_in(object.present->own, name) && setting_in(initial_settings(object), name);
-    };
     for (const Setting& implied : implied_properties(cluster, object))
-      if (!setting_in(object.own, implied.name) && !was_created_without(implied.name)) put(object.own, implied);
+      if (!setting_in(object.own, implied.name)) put(object.own, implied);
     drop_defaults(object);
   });
 }

@@ -91,8 +91,7 @@ struct Object {
   std::map<std::string_view, Place> places{};  // the location of each key that the file gives for this object
   std::string id{};                            // the existing object's ID, set by survey()
   bool is_real = false;                        // whether the cluster runs on real machines instead of being simulated
-  bool has_release = false;  // whether the simulated cluster was created with a configured Windows Server release
-  bool is_failed = false;    // whether the resource was Failed when survey() read it
+  bool is_failed = false;                      // whether the resource was Failed when survey() read it
 
   // The existing object that merge() matched to this one, or null if this object is new.
   const Object* present = nullptr;

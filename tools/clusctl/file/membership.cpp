@@ -8,7 +8,6 @@
 #include "base/text.hpp"
 #include "difference.hpp"
 #include "merge_faults.hpp"
-#include "settings.hpp"
 
 namespace clusctl::file {
 namespace {
@@ -30,13 +29,6 @@ const char* key_of_reason(const Object& node) {
 bool states_reason(const Object& node) {
   return node.places.contains("service") ||
          std::ranges::any_of(kFlagsOfDownNode, [&](const auto& each) { return node.places.contains(each.first); });
-}
-
-// Enables quarantine by setting QuarantineThreshold to its default, unless it is set. A cluster created with a
-// configured release has quarantine anyway, but a copy of it may be created without one.
-void enable_quarantine(Object& cluster) {
-  constexpr char kThreshold[] = "QuarantineThreshold";
-  cluster.common.emplace(clus::fold_case(kThreshold), default_setting(cluster, Scope::Common, kThreshold));
 }
 
 bool sets_service(const Object& node) {
@@ -77,8 +69,6 @@ void survey_membership(Object& cluster) {
   const bool has_fixed_votes = cluster.common.contains(clus::fold_case("DynamicQuorumEnabled"));
   if (shown.contains("forced") && (shown.at("forced") == true || (has_fixed_votes && !cluster.voters.empty())))
     cluster.forced = shown.at("forced") == true;
-  cluster.has_release = shown.at("createdWithRelease") == true && !cluster.is_real;
-  if (cluster.has_release) enable_quarantine(cluster);
 }
 
 void check_membership(const Object& cluster) {
@@ -90,7 +80,6 @@ void check_membership(const Object& cluster) {
 }
 
 void merge_membership(Object& wanted, const Object& present) {
-  if (present.has_release) enable_quarantine(wanted);
   std::ranges::sort(wanted.voters);
   if (wanted.voters.empty() || present.is_real) {
     wanted.voters = present.voters;

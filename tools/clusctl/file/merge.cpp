@@ -147,9 +147,6 @@ class Merge {
     // Keep a node's FaultDomain if the file omits it.
     if (const Setting* site = setting_in(present.common, "FaultDomain"))
       object.common.emplace(clus::fold_case(site->name), *site);
-    for (const auto& [folded, usual] : release_defaults(object))
-      if (const Setting* has = setting_in(present.common, usual.name); has && *has == usual)
-        object.common.emplace(folded, usual);
     // Without --prune, keep private properties that have no default, since a program or DLL may have stored them.
     for (const auto& [folded, setting] : present.own)
       if (rest_ == Rest::Stays && default_setting(object, Scope::Private, setting.name).data.empty())

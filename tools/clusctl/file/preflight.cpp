@@ -6,7 +6,6 @@
 #include "../progress.hpp"
 #include "../session.hpp"
 #include "../text.hpp"
-#include "settings.hpp"
 
 namespace clusctl::file {
 namespace {
@@ -30,9 +29,8 @@ Preflight::Preflight(const std::string& cluster) {
     const Progress progress("Copying the cluster");
     Session().request("cluster copy", cluster, {{"folder", folder_.path()}});
   }
-  Variables variables{
+  const Variables variables{
       {"CLUSAPI_STATE_DIR", folder_.path()}, {"CLUSAPI_CONFIG", ""}, {"CLUSAPI_LOG", ""}, {"CLUSAPI_INSTANT", "1"}};
-  if (is_strict()) variables["CLUSAPI_STRICT"] = "1";
   for (const auto& [name, value] : variables) {
     before_[name] = exact_variable(name);
     put_variable(name.c_str(), value);

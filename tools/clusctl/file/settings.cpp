@@ -3,17 +3,14 @@
 #include <algorithm>
 #include <span>
 
-#include "../library_config.hpp"
 #include "../suggest.hpp"
 #include "base/text.hpp"
 #include "base/user_values.hpp"
 #include "base/windows_release.hpp"
 #include "clusapi.h"
-#include "model/state/nodes/release_defaults.hpp"
 #include "model/state/objects/common_properties.hpp"
 #include "model/state/objects/private_properties.hpp"
 #include "model/state/objects/standard_objects.hpp"
-#include "model/state/resources/standard_types.hpp"
 #include "property_list/property_list.hpp"
 #include "values.hpp"
 
@@ -51,11 +48,6 @@ constexpr const char* kFacts[] = {"AdminAccessPoint",   "ClusterFunctionalLevel"
 
 bool is_fact(std::string_view name) {
   return std::find(std::begin(kFacts), std::end(kFacts), name) != std::end(kFacts);
-}
-
-bool is_of_resiliency(std::string_view name) {
-  const auto& all = clus::model::kResiliencyProperties;
-  return std::find(std::begin(all), std::end(all), name) != std::end(all);
 }
 
 Table table_of(const Object& object, Scope scope) {
@@ -149,43 +141,12 @@ Setting default_setting(const Object& object, Scope scope, const std::string& na
           type == REG_MULTI_SZ ? clus::property_list::texts_bytes(texts_in(value.data)) : value.data};
 }
 
-bool is_strict() {
-  static const bool is_on = [] {
-    const auto config = library_config();
-    return config && config->strict;
-  }();
-  return is_on;
-}
-
-Settings initial_settings(const Object& object) {
-  Settings settings;
-  if (object.sort != Sort::Resource) return settings;
-  for (const clus::model::Value& each : clus::model::new_parameters(object.type, {is_strict()}).values)
-    put(settings, {each.name, static_cast<std::uint32_t>(each.type), each.data});
-  return settings;
-}
-
-Settings release_defaults(const Object& object) {
-  clus::model::Record key;
-  if (!is_strict()) return {};
-  if (object.sort == Sort::Cluster) clus::model::set_cloud_defaults(key);
-  if (object.sort == Sort::Resource || object.sort == Sort::Volume)
-    clus::model::set_resource_defaults(key, clus::kDefaultRelease.highest_version);
-  Settings settings;
-  for (const clus::model::Value& each : key.values)
-    put(settings, {each.name, static_cast<std::uint32_t>(each.type), each.data});
-  return settings;
-}
-
 // Removes properties that have their default values, and the Address of a DHCP resource, which is leased anew. Keeps
-// Metric, the functional level and the quarantine and isolation properties, because setting them at all has an effect.
+// Metric and the functional level, because setting them at all has an effect.
 void drop_defaults(Object& object) {
-  const Settings of_release = object.present ? Settings() : release_defaults(object);
   std::erase_if(object.common, [&](const auto& each) {
-    // Keep even a default value from the file if strict mode may give the new object a different one.
-    if (each.second.line != 0 && of_release.contains(each.first)) return false;
     const std::string& name = each.second.name;
-    const bool is_choice = name == "Metric" || name == clus::model::kFunctionalLevel || is_of_resiliency(name);
+    const bool is_choice = name == "Metric" || name == clus::model::kFunctionalLevel;
     return !is_choice && each.second == default_setting(object, Scope::Common, name);
   });
   std::erase_if(object.own, [&](const auto& each) {
@@ -194,17 +155,7 @@ void drop_defaults(Object& object) {
   if (object.type == "IP Address" && number_of(object.own, "EnableDhcp") != 0) object.own.erase("ADDRESS");
 }
 
-void drop_unset_resiliency(Object& cluster, const Names& set) {
-  std::erase_if(cluster.common, [&](const auto& each) {
-    const std::string& name = each.second.name;
-    return is_of_resiliency(name) && !has_name(set, name) &&
-           each.second == default_setting(cluster, Scope::Common, name);
-  });
-}
-
 bool goes_by_registry(std::string_view name) {
-  if (is_of_resiliency(name)) return true;  // `apply` unsets a quarantine or isolation property by deleting its value
-
   // The control code refuses read-only properties, a RetryPeriodOnFailure below RestartPeriod, and properties newer
   // than the cluster's release. An export from Windows can contain all of these.
   return is_fact(name) || name == "RetryPeriodOnFailure" || clus::release_that_introduced(name) != nullptr;

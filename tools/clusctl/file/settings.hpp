@@ -19,19 +19,7 @@ Rejection judge(const Object& object, Scope scope, Setting& setting);
 // Returns a property's default value, or a setting with empty data if the property is unknown.
 Setting default_setting(const Object& object, Scope scope, const std::string& name);
 
-// Returns whether the library runs in strict mode.
-bool is_strict();
-
-// Returns the private properties that the library stores when it creates the object.
-Settings initial_settings(const Object& object);
-// Returns the common properties that strict mode may set on a new cluster or resource. merge() keeps these values if a
-// file omits them.
-Settings release_defaults(const Object& object);
-
 void drop_defaults(Object& object);
-
-// Removes the quarantine and isolation properties that have their default values, except those named in `set`.
-void drop_unset_resiliency(Object& cluster, const Names& set);
 
 // Returns whether `apply` must write a common property directly to the registry, instead of using a control code.
 bool goes_by_registry(std::string_view name);

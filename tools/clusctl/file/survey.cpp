@@ -103,7 +103,6 @@ class Survey {
     read_sets();
     read_rules();
     if (!has_name_resource_) cluster_.common.erase("ADMINACCESSPOINT");
-    drop_unset_resiliency(cluster_, has_test_interface() ? BeyondApi(cluster_.name).resiliency() : Names());
     if (has_test_interface()) {
       const BeyondApi beyond(cluster_.name);
       cluster_.is_real = beyond.is_real();

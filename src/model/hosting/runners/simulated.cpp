@@ -15,7 +15,7 @@
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/resources/poll_intervals.hpp"
-#include "model/state/resources/property_rules.hpp"
+#include "model/state/resources/start_rules.hpp"
 #include "model/state/resources/virtual_disks.hpp"
 
 namespace clus::model {
@@ -104,7 +104,7 @@ class SimulatedRunner final : public Runner {
   // Returns whether the witness could start on the job's node. Counts a hit of the injected faults only on failure;
   // otherwise the actual start does.
   bool arbitrate(const Job& job) override {
-    if (!why_no_disk(job).empty()) return false;
+    if (refusal_of_start(job) || !why_no_disk(job).empty()) return false;
     const auto applies = [&](const Fault& fault) { return concerns(fault, job, Step::Start); };
     const Effect effect = effect_of_scenario(job, Step::Start, faults::effect_of(faults_.all(), applies));
     const bool is_late = effect.delay_ms.value_or(job.simulation.start_ms) > Millis{job.resource.pending_limit_ms};
@@ -160,41 +160,46 @@ class SimulatedRunner final : public Runner {
     return why_disk_is_missing(tx_, cluster_id_, job.resource.id, job.node.name);
   }
 
-  // Returns the rule of Windows that this start violates, if strict mode is on. Otherwise only logs a warning.
   std::optional<Violation> refusal_of_start(const Job& job) {
-    auto violation = violation_of_start(tx_, cluster_id_, job.resource.id, job.resource.type);
-    if (!violation || job.simulation.is_strict) return violation;
-    if (warned_rules_.insert(violation->call + violation->remedy).second) tx_.context().strict.warn(*violation);
-    return std::nullopt;
+    const auto is_running = [&](const std::string& id) { return is_or_comes_online(job.group, {cluster_id_, {}, id}); };
+    return violation_of_start(tx_, cluster_id_, job.resource.id, job.resource.type, is_running);
+  }
+
+  void advise_of_local_address(const std::string& resource_id) {
+    const std::string text =
+        tx_.read(keys::reg_parameters(cluster_id_, resource_id)).value_or(Record{}).text("Address");
+    if (const auto ip = parse_ip(text); ip && ip->v6 && !is_global_v6(*ip))
+      tx_.context().warnings.advise("the start of a resource", "The address " + text + " is not global.",
+                                    "Use a global or unique local IPv6 address.");
   }
 
   Pledge start(const Job& job) {
+    const std::string& id = job.resource.id;
+    succeeding_.erase(id);
     if (const auto refused = refusal_of_start(job)) return pledge_after(0, job, refused->error, refused->cause());
     if (std::string why = why_no_disk(job); !why.empty())
       return pledge_after(0, job, failover::kDiskNotConnected, std::move(why));
     const Effect effect = meet(job, Step::Start);
-    const std::string& id = job.resource.id;
     if (!effect.has_outcome() && is_address_type(job.resource.type)) {
-      const auto has_it = [&](const AddressHolder& holder) { return has_address(job.group, holder); };
+      advise_of_local_address(id);
+      const auto has_it = [&](const AddressHolder& holder) { return is_or_comes_online(job.group, holder); };
       addresses_.begin_start(id);
       Rejection objection = addresses_.objection(id, has_it);
       if (objection.status == Error::None) objection = network_objection(job);
       if (objection.status != Error::None) return pledge_after(0, job, objection.status, std::move(objection.why));
       addresses_.lease(id, has_it);
-      given_addresses_.insert(id);
-    } else {
-      given_addresses_.erase(id);
     }
+    if (!effect.has_outcome()) succeeding_.insert(id);
     return pledge_of(effect, job.simulation.start_ms, job);
   }
 
-  // Returns whether the IP address resource `holder` is online, or its pending start will succeed.
-  bool has_address(const failover::Group& group, const AddressHolder& holder) {
+  // Returns whether the resource `holder` is online, or its pending start will succeed.
+  bool is_or_comes_online(const failover::Group& group, const AddressHolder& holder) {
     if (holder.cluster_id != cluster_id_) return has_or_gets(tx_, holder);
     for (const failover::Resource& each : group.resources) {
       if (each.id != holder.resource_id) continue;
       if (each.state != ResourceState::OnlinePending) return each.state == ResourceState::Online;
-      if (given_addresses_.contains(each.id)) return true;
+      if (succeeding_.contains(each.id)) return true;
     }
     return has_or_gets(tx_, holder);
   }
@@ -246,8 +251,7 @@ class SimulatedRunner final : public Runner {
   StoredFaults faults_;
   AddressResources addresses_;
   std::map<std::string, int> instant_checks_;  // counts the immediate health checks in this transaction, by resource ID
-  std::set<std::string> warned_rules_;         // the strict mode warnings already logged in this transaction
-  std::set<std::string> given_addresses_;      // address resources whose start in this transaction will succeed
+  std::set<std::string> succeeding_;           // the resources whose start in this transaction will succeed
 };
 
 }  // namespace

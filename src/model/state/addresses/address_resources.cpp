@@ -118,10 +118,7 @@ const AddressHolder* AddressResources::rival(const IpAddress& address, const std
     if (holder.cluster_id == cluster_id_ && holder.resource_id == resource_id) continue;
     if (!holder.node.empty()) return &holder;
     if (!(is_online ? is_online(holder) : has_online(tx_, holder))) continue;
-    // Ignore a resource that no longer uses the address. If it keeps the address only until its next restart, that is a
-    // conflict only in strict mode.
-    const AddressUse use = address_use(tx_, holder, address);
-    if (use != AddressUse::Outdated && (use != AddressUse::UntilRestart || tx_.context().strict.is_on)) return &holder;
+    if (address_use(tx_, holder, address) != AddressUse::Outdated) return &holder;
   }
   return nullptr;
 }
@@ -299,8 +296,7 @@ std::optional<Violation> AddressResources::violation_of_change(const Record& res
   };
   if (!is_address_type(resource.text("Type")) || place(before) == place(after)) return std::nullopt;
   const auto violation = [&](Error error, const std::string& what, const char* remedy) {
-    return Violation{Leniency{"unsuitable-address"}, error, kSettingPrivateProperties,
-                     "Resource \"" + resource.text("Name") + "\" " + what, remedy};
+    return Violation{error, "Resource \"" + resource.text("Name") + "\" " + what, remedy};
   };
   const auto address = after.number("EnableDhcp") == 0 ? address_in(resource, after) : std::nullopt;
   const bool must_match = address && after.number("OverrideAddressMatch") == 0;

@@ -63,7 +63,7 @@ class AddressResources {
   void choose_network(const Record& resource, Record& parameters);
 
   // Returns why Windows would refuse changed private properties of an address resource, for example because the address
-  // is on no client network or has no mask. Only strict mode enforces the result.
+  // is on no client network or has no mask.
   std::optional<Violation> violation_of_change(const Record& resource, const Record& before, const Record& after);
 
   // Simulates DHCP or IPv6 autoconfiguration for a resource that is about to start: assigns a free address unless the

@@ -67,14 +67,7 @@ NamesOfResource names_in_parameters(const Record& parameters) {
 }
 
 NamesOfResource reported_names(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
-  NamesOfResource running = names_in_parameters(running_parameters(tx, cluster_id, resource_id));
-  NamesOfResource stored = names_in_parameters(row_or_empty(tx, keys::reg_parameters(cluster_id, resource_id)));
-  if (running == stored || tx.context().strict.selects(Leniency{"offline-name"})) return running;
-  tx.context().strict.advise_of_no_effect(
-      "On Windows, the new name of resource \"" +
-          row_or_empty(tx, keys::reg_resource(cluster_id, resource_id)).text("Name") + "\"",
-      "the resource has not been restarted");
-  return stored;
+  return names_in_parameters(running_parameters(tx, cluster_id, resource_id));
 }
 
 std::vector<AccessName> access_names(Transaction& tx, const std::string& cluster_id) {

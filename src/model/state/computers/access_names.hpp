@@ -18,7 +18,7 @@ struct NamesOfResource {
 NamesOfResource names_in_parameters(const Record& parameters);
 
 // Returns the NetBIOS and DNS names that the API reports for a network name resource. If they were changed while it was
-// online, strict mode reports the old names until it restarts; other modes report the new names, and warn.
+// online, these are the old names until the resource restarts.
 NamesOfResource reported_names(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
 
 struct AccessName {

@@ -1,6 +1,6 @@
 #pragma once
-// Marks a cluster whose DNS domain was inferred from a distinguished name or a later computer account, rather than from
-// its nodes. Outside strict mode, a computer from another domain may join such a cluster.
+// Marks a cluster whose DNS domain is that of a later computer account, rather than that of its nodes. A computer from
+// another domain or a workgroup may join such a cluster.
 #include <string>
 
 #include "model/keys.hpp"

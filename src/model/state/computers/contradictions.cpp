@@ -34,20 +34,20 @@ std::optional<Violation> violation_of_node_name(Transaction& tx, const std::stri
                                                 const char* call) {
   const Computer computer = read_computer(tx, name);
   if (!computer.is_described && !spare.empty() && !tx.exists(keys::host(name))) {
-    tx.context().strict.advise(
+    tx.context().warnings.advise(
         call, "There is no computer " + name + ", although the other nodes and " + spare + " are described.",
         "Correct the name, or describe that computer.");
   }
   const std::string domain = computer.domain.value_or("");
   if (domain.empty() || domain_of(name).empty() || same_folded(domain_of(name), domain)) return std::nullopt;
-  return Violation{Leniency{"contradicted-computer"}, refusal::kNoNetworkPath, call,
+  return Violation{refusal::kNoNetworkPath,
                    "There is no computer " + name + ": " + computer.name + " is in domain " + domain + ".",
                    "Correct the name."};
 }
 
 }  // namespace
 
-std::optional<Violation> violation_of_address(Transaction& tx, const std::string& address, const char* call) {
+std::optional<Violation> violation_of_address(Transaction& tx, const std::string& address) {
   const auto wanted = parse_ip(address);
   if (!wanted) return std::nullopt;
   std::optional<Violation> of_gateway;
@@ -55,26 +55,22 @@ std::optional<Violation> violation_of_address(Transaction& tx, const std::string
     const Computer computer = read_computer(tx, row.name);
     for (const Adapter& each : computer.adapters) {
       if (parse_ip(each.gateway) == wanted) {
-        of_gateway = Violation{Leniency{"contradicted-computer"},
-                               Error::AddressInUse,
-                               call,
-                               "The gateway of computer " + row.name + " has the address " + address + ".",
-                               "Choose an address that no gateway has.",
-                               WarningKind::Advisory};
+        of_gateway = {Error::AddressInUse, "The gateway of computer " + row.name + " has the address " + address + ".",
+                      "Choose an address that no gateway has."};
       }
       if (parse_ip(each.address) != wanted || computer.is_off) continue;
       if (const auto host = tx.read(keys::host(row.name)); host && host->number(value::kEvicted) == 0) continue;
-      return Violation{Leniency{"contradicted-computer"}, Error::AddressInUse, call,
-                       "Computer " + row.name + " has the address " + address + ".", "Choose another address."};
+      return Violation{Error::AddressInUse, "Computer " + row.name + " has the address " + address + ".",
+                       "Choose another address."};
     }
   }
   return of_gateway;
 }
 
-std::optional<Violation> violation_of_network_name(Transaction& tx, const std::string& name, const char* call) {
+std::optional<Violation> violation_of_network_name(Transaction& tx, const std::string& name) {
   if (name.empty() || !is_name_of_computer(tx, name)) return std::nullopt;
-  return Violation{Leniency{"contradicted-computer"}, refusal::kAccountExists, call,
-                   "The network name " + name + " belongs to a computer.", "Choose another name."};
+  return Violation{refusal::kAccountExists, "The network name " + name + " belongs to a computer.",
+                   "Choose another name."};
 }
 
 std::map<std::size_t, Violation> violations_of_node_names(Transaction& tx, const std::vector<std::string>& names) {

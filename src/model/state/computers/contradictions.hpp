@@ -1,26 +1,25 @@
 #pragma once
 // Detects names and addresses that conflict with the simulated computers, such as an IP address that a computer already
-// uses. Older library versions accept these, so callers refuse them only in strict mode (base/strict.hpp). Microsoft
-// does not publish its error codes for these cases. See docs/reference/computers.md#names-and-addresses.
+// uses. Microsoft does not publish its error codes for these cases. See docs/reference/computers.md#names-and-addresses.
 //
-// No function here writes to the store. `call` names the API call in the message.
+// No function here writes to the store.
 #include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "base/strict.hpp"
+#include "base/warnings.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
 
-// Returns a strict mode violation if a resource's static address belongs to a gateway, or to a simulated computer that
-// is on. Addresses of cluster nodes are checked by AddressBook instead, in every mode.
-std::optional<Violation> violation_of_address(Transaction& tx, const std::string& address, const char* call);
+// Returns a violation if a resource's static address belongs to a gateway, or to a simulated computer that
+// is on. Addresses of cluster nodes are checked by AddressBook instead.
+std::optional<Violation> violation_of_address(Transaction& tx, const std::string& address);
 
-// Returns a strict mode violation if a cluster's or role's name is that of a node, or of a computer that a test has
+// Returns a violation if a cluster's or role's name is that of a node, or of a computer that a test has
 // defined.
-std::optional<Violation> violation_of_network_name(Transaction& tx, const std::string& name, const char* call);
+std::optional<Violation> violation_of_network_name(Transaction& tx, const std::string& name);
 
 // Checks the node names passed to CreateCluster, and returns a violation, keyed by index, for each name whose DNS
 // suffix differs from its computer's domain.

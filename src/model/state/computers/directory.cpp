@@ -22,8 +22,6 @@ constexpr char kRetiredAccount[] = "RetiredAccount";
 // Flag for a cluster with a pending rename whose computer account already has the new name.
 constexpr char kAccountOfNewName[] = "AccountOfNewName";
 
-constexpr char kDomainRemedy[] = "Put the nodes and the name into one domain.";
-
 // Returns the store key of an enabled or disabled account. Accounts are identified by their NetBIOS names.
 std::string account_key(std::string_view name, AccountState state) {
   return std::string(state == AccountState::Enabled ? kAccountRows : kDisabledAccountRows) + netbios_name(name);
@@ -80,9 +78,10 @@ std::string computer_with_account(Transaction& tx, const std::string& name) {
 }
 
 // Warns if a cluster's requested name would share its Active Directory account with a computer or another cluster. Only
-// warns even in strict mode, because Windows' behaviour in this case is undocumented.
-void advise_of_claim(Transaction& tx, const NameHolders& holders, const NameClaim& claim) {
-  if (const auto violation = violation_of_claim(holders, claim)) tx.context().strict.warn(*violation);
+// warns, because Windows' behaviour in this case is undocumented.
+void advise_of_claim(Transaction& tx, const char* call, const NameHolders& holders, const NameClaim& claim) {
+  if (const auto violation = violation_of_claim(holders, claim))
+    tx.context().warnings.warn(call, *violation, WarningKind::Advisory);
 }
 
 }  // namespace
@@ -118,8 +117,7 @@ void add_future_nodes(NameHolders& holders, const std::string& name, const std::
 
 std::optional<Violation> violation_of_claim(const NameHolders& holders, const NameClaim& claim) {
   const auto violation = [&](const std::string& reason, const char* remedy) {
-    return Violation{Leniency{"account-in-use"}, refusal::kAccountExists, claim.call, reason, remedy,
-                     WarningKind::Advisory};
+    return Violation{refusal::kAccountExists, reason, remedy};
   };
   const auto shared_with = [&](const std::string& holder) {
     return violation(
@@ -138,12 +136,6 @@ std::optional<Violation> violation_of_claim(const NameHolders& holders, const Na
   return std::nullopt;
 }
 
-Violation violation_of_domain(const char* call, const std::string& wanted, const std::string& own) {
-  const std::string reason = own.empty() ? "The nodes are in a workgroup, so the cluster cannot have an account."
-                                         : "The name is in domain " + wanted + ", but the cluster is in " + own + ".";
-  return {Leniency{"account-outside-domain"}, Error::NoSuchDomain, call, reason, kDomainRemedy, WarningKind::Advisory};
-}
-
 void advise_of_node_names(Transaction& tx, const std::vector<std::string>& nodes, const char* call) {
   if (nodes.empty()) return;
   std::set<std::string> wanted;
@@ -157,7 +149,7 @@ void advise_of_node_names(Transaction& tx, const std::vector<std::string>& nodes
     if (wanted.contains(keys::name(account))) {
       const char* const what =
           may_be_shortened(account) ? " is the NetBIOS name of a cluster." : " is the name of a cluster.";
-      return tx.context().strict.advise(call, account + what, "Give the node another name.");
+      return tx.context().warnings.advise(call, account + what, "Give the node another name.");
     }
     next = wanted.upper_bound(found.front());
   }
@@ -212,10 +204,10 @@ void adopt_account(Transaction& tx, const std::string& cluster_id) {
   const std::string name = cluster.text(value::kName);
   const AccountSearch found = search_account(tx, name);
   if (found.refusal != Error::None) {
-    tx.context().strict.advise("CreateCluster", "Cluster " + name + " needs an account.", found.why);
+    tx.context().warnings.advise("CreateCluster", "Cluster " + name + " needs an account.", found.why);
     return;
   }
-  advise_of_claim(tx, found.holders, {"CreateCluster", name, domain_of_cluster(tx, cluster_id), cluster_id});
+  advise_of_claim(tx, "CreateCluster", found.holders, {name, domain_of_cluster(tx, cluster_id), cluster_id});
   if (found.is_found) {
     take_disabled_account(tx, name, cluster);
     tx.write(keys::cluster(cluster_id), cluster);
@@ -224,10 +216,11 @@ void adopt_account(Transaction& tx, const std::string& cluster_id) {
 
 void advise_of_replaced_account(Transaction& tx, const std::string& cluster_id, const std::string& name) {
   const NameHolders holders = holders_of_name(tx, name);
-  advise_of_claim(tx, holders, {"SetClusterName", name, domain_of_cluster(tx, cluster_id), cluster_id});
+  advise_of_claim(tx, "SetClusterName", holders, {name, domain_of_cluster(tx, cluster_id), cluster_id});
   if (holders.account != AccountState::Missing)
-    tx.context().strict.advise("SetClusterName", "A computer account named " + netbios_name(name) + " already exists.",
-                               "Delete that account first, or choose another name.");
+    tx.context().warnings.advise("SetClusterName",
+                                 "A computer account named " + netbios_name(name) + " already exists.",
+                                 "Delete that account first, or choose another name.");
 }
 
 void replace_account(Transaction& tx, const std::string& cluster_id, const std::string& name, Record& cluster) {
@@ -250,9 +243,9 @@ void advise_of_role_account(Transaction& tx, const std::string& cluster_id, cons
   const std::string name =
       names_in_parameters(tx.read(keys::reg_parameters(cluster_id, resource_id)).value_or(Record{})).network;
   if (name.empty() || holders_of_name(tx, name).account != AccountState::Missing) return;
-  tx.context().strict.advise("to bring the name of a role online",
-                             "The right to create the computer account " + netbios_name(name) + " is denied.",
-                             "Prestage it with \"clusctl computer account NAME --disabled\".");
+  tx.context().warnings.advise("to bring the name of a role online",
+                               "The right to create the computer account " + netbios_name(name) + " is denied.",
+                               "Prestage it with \"clusctl computer account NAME --disabled\".");
 }
 
 void retire_account(Transaction& tx, const std::string& cluster_id, Record& cluster, bool deletes) {
@@ -301,12 +294,9 @@ std::vector<ListedAccount> list_accounts(Transaction& tx) {
 }
 
 Status set_account(Transaction& tx, const std::string& name, AccountState state) {
-  for (const NameHolders::Cluster& each : holders_of_name(tx, name).clusters) {
-    const std::string used = "Cluster " + each.name + " uses this account.", remedy = "Destroy the cluster first.";
-    if (state == AccountState::Disabled) return cause::keep(Error::InvalidState, used + " " + remedy);
-    if (state == AccountState::Missing)
-      tx.context().strict.advise("a cluster name whose account is deleted", used + " It was not deleted.", remedy);
-  }
+  if (const auto users = holders_of_name(tx, name).clusters; !users.empty() && state != AccountState::Enabled)
+    return cause::keep(Error::InvalidState,
+                       "Cluster " + users.front().name + " uses this account. Destroy the cluster first.");
   std::string guid;
   for (const AccountState each : {AccountState::Disabled, AccountState::Enabled})
     if (const auto row = tx.read(account_key(name, each))) guid = row->text(kAccountGuid);

@@ -54,20 +54,15 @@ void add_future_nodes(NameHolders& holders, const std::string& name, const std::
 // Returns whether `name` is the untruncated host name of a cluster node, or of a computer that a test has defined.
 bool is_name_of_computer(Transaction& tx, const std::string& name);
 
-// A name that the API function `call` wants to give to a cluster, to be checked for computer account conflicts.
+// A name that a call wants to give to a cluster, to be checked for computer account conflicts.
 struct NameClaim {
-  const char* call;
   std::string name, domain;
   std::string cluster_id{};  // empty if the cluster is still being created
 };
 
-// Returns a strict mode violation if a cluster's requested name would share its Active Directory account with a
+// Returns a violation if a cluster's requested name would share its Active Directory account with a
 // computer or another cluster.
 std::optional<Violation> violation_of_claim(const NameHolders& holders, const NameClaim& claim);
-
-// Returns the strict mode violation for creating an account in domain `wanted`, although the cluster is in domain
-// `own`. An empty `own` means a workgroup.
-Violation violation_of_domain(const char* call, const std::string& wanted, const std::string& own);
 
 // Records a warning if one of the new nodes has the same NetBIOS name as an existing cluster.
 void advise_of_node_names(Transaction& tx, const std::vector<std::string>& nodes, const char* call);
@@ -129,7 +124,7 @@ struct ListedAccount {
 std::vector<ListedAccount> list_accounts(Transaction& tx);
 
 // Creates, enables, disables or deletes a computer account, as a domain administrator would. If a cluster uses the
-// account, disabling fails with InvalidState. Deleting it only warns, because existing tests may do so during cleanup.
+// account, disabling and deleting fail with InvalidState.
 Status set_account(Transaction& tx, const std::string& name, AccountState state);
 
 bool may_create_accounts(Transaction& tx);

@@ -64,13 +64,12 @@ class ComputerValidator {
     return std::move(found_);
   }
 
-  Validation run_for_account() {
+  std::optional<std::string> domain_of_nodes() {
     for (const auto& [key, node] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Node)))
       found_.computers.push_back(read_computer(tx_, node.text("NodeName")));
     found_.defects.resize(size());
     choose_domain();
-    if (found_.domain) check_domains(*found_.domain);
-    return std::move(found_);
+    return found_.domain;
   }
 
  private:
@@ -158,10 +157,9 @@ class ComputerValidator {
     const Record root = tx_.read(keys::reg(cluster_id_, "")).value_or(Record{});
     if (!root.text(kDnsDomain).empty()) found_.domain = root.text(kDnsDomain);
     expected_.needs_one_domain =
-        root.number("AdminAccessPoint") != static_cast<std::uint32_t>(ManagementPoint::DnsOnly);
+        root.number("AdminAccessPoint") != static_cast<std::uint32_t>(ManagementPoint::DnsOnly) &&
+        !is_assumed_domain(tx_, cluster_id_, root.text(kDnsDomain));
     expected_.has_account = has_account(access_point_in(root));
-    tolerates_other_domains_ = is_assumed_domain(tx_, cluster_id_, root.text(kDnsDomain)) &&
-                               !tx_.context().strict.selects(Leniency{"account-outside-domain"});
     for (std::size_t i = 0; i < size(); ++i) {
       const Computer& each = found_.computers[i];
       std::string why = each.release ? why_incompatible(each.name, *each.release, cluster_version_in(root)) : "";
@@ -171,7 +169,6 @@ class ComputerValidator {
 
   void check_domains(const std::string& domain) {
     const char* advice = expected_.has_account ? nullptr : "Use one domain, or a DNS-only access point.";
-    if (!advice && tolerates_other_domains_) advice = "Put the nodes and the name into one domain.";
     for (std::size_t i = 0; i < size(); ++i) {
       const std::string own = found_.computers[i].domain.value_or(domain);
       if (same_folded(own, domain)) continue;
@@ -241,7 +238,6 @@ class ComputerValidator {
   Expectations expected_;
   Inventory inventory_;
   Validation found_;
-  bool tolerates_other_domains_ = false;
 };
 
 }  // namespace
@@ -252,10 +248,10 @@ const Defect* Validation::refusal_of(std::size_t computer) const {
   return nullptr;
 }
 
-void Validation::advise(const StrictMode& strict, const char* call) const {
+void Validation::advise(const Warnings& warnings, const char* call) const {
   for (const auto& of_computer : defects)
     for (const Defect& each : of_computer)
-      if (each.advice) strict.advise(call, each.why, each.advice);
+      if (each.advice) warnings.advise(call, each.why, each.advice);
 }
 
 Validation validate_for_new_cluster(Transaction& tx, const std::vector<std::string>& names,
@@ -268,8 +264,8 @@ Validation validate_for_cluster(Transaction& tx, const std::string& cluster_id, 
   return ComputerValidator(tx, cluster_id, expected).run(names);
 }
 
-Validation validate_for_account(Transaction& tx, const std::string& cluster_id, const std::string& domain) {
-  return ComputerValidator(tx, cluster_id, {.domain = domain, .is_domain_fixed = !domain.empty()}).run_for_account();
+std::optional<std::string> domain_of_nodes(Transaction& tx, const std::string& cluster_id) {
+  return ComputerValidator(tx, cluster_id, {}).domain_of_nodes();
 }
 
 Status check_newcomer(Transaction& tx, const std::string& cluster_id, const std::string& name,
@@ -280,7 +276,7 @@ Status check_newcomer(Transaction& tx, const std::string& cluster_id, const std:
   if (cluster.number(value::kOfMachines) == 0 && read_computer(tx, name).is_described) {
     const Validation found = validate_for_cluster(tx, cluster_id, {name}, {.release = configured});
     if (const Defect* const refusal = found.refusal_of(0)) return cause::keep(refusal->status, refusal->with_remedy());
-    found.advise(tx.context().strict, "AddClusterNode");
+    found.advise(tx.context().warnings, "AddClusterNode");
     configured = nullptr;
   }
   if (tx.read(keys::host(name))) return Error::NodeAlreadyMember;

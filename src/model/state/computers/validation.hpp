@@ -55,7 +55,7 @@ struct Validation {
 
   // Returns the first defect that makes setup reject the computer with this index, or null if there is none.
   const Defect* refusal_of(std::size_t computer) const;
-  void advise(const StrictMode& strict, const char* call) const;
+  void advise(const Warnings& warnings, const char* call) const;
 };
 
 // Validates the computers for a new cluster, and picks its domain and Windows release by majority; in a tie, the first
@@ -68,9 +68,8 @@ Validation validate_for_new_cluster(Transaction& tx, const std::vector<std::stri
 Validation validate_for_cluster(Transaction& tx, const std::string& cluster_id, const std::vector<std::string>& names,
                                 const Expectations& expected);
 
-// Checks that all nodes of a cluster are in `domain`, before the cluster gets a computer account there. If `domain` is
-// empty, uses the most common domain of the nodes.
-Validation validate_for_account(Transaction& tx, const std::string& cluster_id, const std::string& domain);
+// Returns the most common domain of a cluster's nodes, which is empty for a workgroup, or nullopt if none is described.
+std::optional<std::string> domain_of_nodes(Transaction& tx, const std::string& cluster_id);
 
 // Validates a computer for AddClusterNode. Fails for the first fatal defect, and otherwise warns of any minor ones.
 Status check_newcomer(Transaction& tx, const std::string& cluster_id, const std::string& name,

@@ -14,7 +14,6 @@ namespace {
 constexpr char kPace[] = "Pace";  // start duration in the upper 32 bits, stop duration in the lower, in ms
 constexpr char kScenario[] = "Scenario";
 constexpr char kInstant[] = "Instant";
-constexpr char kStrict[] = "Strict";
 constexpr int kHalf_bits = 32;
 
 }  // namespace
@@ -26,7 +25,6 @@ std::optional<faults::Simulation> simulation_in(const Record& group_row) {
   const std::uint64_t pace = group_row.big(kPace);
   faults::Simulation simulation{static_cast<Millis>(pace >> kHalf_bits), static_cast<std::uint32_t>(pace)};
   simulation.is_instant = group_row.find(kInstant) != nullptr;
-  simulation.is_strict = group_row.find(kStrict) != nullptr;
   const Value* const stored = group_row.find(kScenario);
   if (const auto scenario = stored ? decode(stored->data) : std::nullopt) simulation.scenario = faults_in(*scenario);
   return simulation;
@@ -36,7 +34,6 @@ faults::Simulation simulation_for(Transaction& tx, const std::string& cluster_id
                                   const faults::Simulation& configured) {
   faults::Simulation simulation{configured.start_ms, configured.stop_ms};
   simulation.is_instant = configured.is_instant;
-  simulation.is_strict = configured.is_strict;
   const auto group = configured.scenario.empty() ? std::nullopt : tx.read(keys::reg_group(cluster_id, group_id));
   if (!group) return simulation;
   std::map<std::string, std::vector<faults::Fault>> by_name;
@@ -58,10 +55,6 @@ void put_simulation(Record& group_row, const faults::Simulation& simulation) {
     group_row.set_number(kInstant, 1);
   else
     group_row.remove(kInstant);
-  if (simulation.is_strict)
-    group_row.set_number(kStrict, 1);
-  else
-    group_row.remove(kStrict);
   if (simulation.scenario.empty())
     group_row.remove(kScenario);
   else

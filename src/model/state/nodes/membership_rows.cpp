@@ -63,7 +63,7 @@ void MembershipRows::read_rules() {
   if (const Node* const yields = find(root.number(kYieldingNode)))
     rules.yields = static_cast<std::size_t>(yields - facts_.nodes.data());
   facts_.is_forced = root.number(kForcedQuorum) != 0;
-  facts_.quarantine = quarantine_rules(cluster_, root, tx_.context().strict);
+  facts_.quarantine = quarantine_rules(cluster_, root);
 }
 
 void MembershipRows::read_site_votes() {

@@ -30,7 +30,7 @@ Result<bool> keeps_quorum_without(Context context, const std::string& cluster_id
 // InvalidOperationOnQuorum, with its cause: the quorum needs the witness, or the cluster is real.
 Error objection_to_stop_of_witness(Transaction& tx, const std::string& cluster_id);
 
-// Applies strict mode to a change of a node's key, before that is written. refusal::kBadNodeWeight.
+// Checks a change of a node's key, before that is written. refusal::kBadNodeWeight.
 Error objection_to_weight(Transaction& tx, const std::string& cluster_id, const Record& before, const Record& after);
 
 }  // namespace clus::model

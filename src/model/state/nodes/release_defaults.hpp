@@ -1,8 +1,7 @@
 #pragma once
 // Property defaults that real Windows Server has, but that differ from its documentation. A simulated cluster gets them
-// if it is created in strict mode. They are stored with each object, so that older library versions see the same
-// values. Source: the property lists that windows_exporter recorded on Windows Server 2022 in Azure.
-#include "base/strict.hpp"
+// when it is created. They are stored with each object. Source: the property lists that windows_exporter recorded on
+// Windows Server 2022 in Azure.
 #include "base/windows_release.hpp"
 #include "model/record.hpp"
 
@@ -11,10 +10,6 @@ namespace clus::model {
 // Flag in a cluster's row: on Windows Server 2022 or later, new resources get the property defaults observed on Windows
 // instead of the documented ones.
 inline constexpr char kHasReleaseDefaults[] = "ReleaseDefaults";
-
-inline bool gets_release_defaults(const StrictMode& strict, bool is_real) {
-  return !is_real && strict.selects(Leniency{"release-defaults"});
-}
 
 inline void set_cloud_defaults(Record& root) {
   for (const char* each : {"SameSubnetThreshold", "CrossSubnetThreshold"}) root.set_number(each, 30);

@@ -21,9 +21,6 @@ namespace {
 // Values in a node's row: the start and end of its isolation. The row run/quorum holds the latest kIsolatedUntil of all
 // nodes.
 constexpr char kIsolatedAt[] = "IsolatedAt", kIsolatedUntil[] = "IsolatedUntil";
-// Whether strict mode was on when the node was isolated. Stored so that all programs compute the same isolation
-// periods.
-constexpr char kIsolatedStrictly[] = "IsolatedStrictly";
 
 constexpr char kMachineType[] = "Virtual Machine";
 constexpr std::uint32_t kAlwaysIsolate = 2, kPeriodOfCluster = 0xFFFF'FFFF;
@@ -33,37 +30,28 @@ Millis seconds_to_ms(std::uint32_t seconds) { return Millis{seconds} * 1'000; }
 // The quarantine and isolation settings of one cluster.
 class Resiliency {
  public:
-  Resiliency(Record cluster_row, Record root_key, StrictMode strict)
-      : root_(std::move(root_key)), cluster_(std::move(cluster_row)), strict_(strict) {}
-  Resiliency(Transaction& tx, const std::string& cluster_id, StrictMode strict)
+  Resiliency(Record cluster_row, Record root_key) : root_(std::move(root_key)), cluster_(std::move(cluster_row)) {}
+  Resiliency(Transaction& tx, const std::string& cluster_id)
       : Resiliency(tx.read(keys::cluster(cluster_id)).value_or(Record{}),
-                   tx.read(keys::reg(cluster_id, "")).value_or(Record{}), strict) {}
+                   tx.read(keys::reg(cluster_id, "")).value_or(Record{})) {}
 
-  // Returns whether node quarantine and the default isolation of virtual machines are enabled. They are opt-in, because
-  // they would break tests that take a node down repeatedly. A node's version in a cluster file does not opt in,
-  // because existing files set it. A real cluster never enables them, because it needs all its machines.
-  bool is_asked_for() const {
-    const auto is_set = [&](const char* name) { return root_.find(name) != nullptr; };
-    const bool is_chosen =
-        std::ranges::any_of(kResiliencyProperties, is_set) || cluster_.number(kCreatedWithRelease) != 0;
-    return !is_real(cluster_) &&
-           strict_.selects(Leniency{"resiliency"}, is_chosen ? Circumstance::ChosenResiliency : Circumstance::None);
+  // Returns whether the cluster quarantines nodes and isolates virtual machines, which came with Windows Server 2016. A
+  // real cluster does neither, because a real cluster needs all its machines.
+  bool is_enabled() const {
+    return !is_real(cluster_) && functional_level_of(cluster_version_in(root_)) >= kLevelOf2016;
   }
 
   std::uint32_t setting(const char* property) const { return number_of(root_, ObjectKind::Cluster, property); }
 
-  // Returns how long a virtual machine's group stays on a lost node before it fails over. Returns 0 in a real cluster,
-  // which runs no virtual machines.
+  // Returns how long a virtual machine's group stays on a lost node before it fails over.
   Millis period_of(const Record& group_key) const {
-    if (is_real(cluster_) || setting("ResiliencyLevel") != kAlwaysIsolate) return 0;
+    if (!is_enabled() || setting("ResiliencyLevel") != kAlwaysIsolate) return 0;
     const std::uint32_t own = group_key.number("ResiliencyPeriod", kPeriodOfCluster);
-    if (own != kPeriodOfCluster) return seconds_to_ms(own);
-    return is_asked_for() ? seconds_to_ms(setting("ResiliencyDefaultPeriod")) : 0;
+    return seconds_to_ms(own != kPeriodOfCluster ? own : setting("ResiliencyDefaultPeriod"));
   }
 
  private:
   const Record root_, cluster_;
-  const StrictMode strict_;
 };
 
 // Returns whether a group is online and settled on its owner, with no move in progress.
@@ -92,15 +80,15 @@ Millis period_of_host(Transaction& tx, const std::string& cluster_id, const Resi
 
 }  // namespace
 
-membership::QuarantineRules quarantine_rules(const Record& cluster_row, const Record& root_key, StrictMode strict) {
-  const Resiliency resiliency(cluster_row, root_key, strict);
-  return {resiliency.is_asked_for() ? resiliency.setting("QuarantineThreshold") : 0,
+membership::QuarantineRules quarantine_rules(const Record& cluster_row, const Record& root_key) {
+  const Resiliency resiliency(cluster_row, root_key);
+  return {resiliency.is_enabled() ? resiliency.setting("QuarantineThreshold") : 0,
           seconds_to_ms(resiliency.setting("QuarantineDuration"))};
 }
 
 void isolate_hosts(Transaction& tx, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers) {
   if (numbers.empty()) return;
-  const Resiliency resiliency(tx, cluster_id, tx.context().strict);
+  const Resiliency resiliency(tx, cluster_id);
   const Millis now_ms = tx.context().clock.now();
   for (const std::uint32_t number : numbers) {
     const Millis period_ms = period_of_host(tx, cluster_id, resiliency, number);
@@ -109,7 +97,6 @@ void isolate_hosts(Transaction& tx, const std::string& cluster_id, const std::ve
     if (facts_in(row, number).quarantined_until_ms > now_ms) continue;
     const Millis until_ms = now_ms + period_ms;
     put_time(row, kIsolatedAt, now_ms);
-    put_number(row, kIsolatedStrictly, tx.context().strict.is_on ? 1 : 0);
     put_time(row, kIsolatedUntil, until_ms);
     put_time(row, power::kIsolationTimer, until_ms);
     tx.write(keys::run_node(cluster_id, number), row);
@@ -127,7 +114,6 @@ bool was_isolated(const Record& node_row) { return node_row.find(kIsolatedUntil)
 
 void end_isolation(Record& node_row) {
   node_row.remove(kIsolatedAt);
-  node_row.remove(kIsolatedStrictly);
   node_row.remove(kIsolatedUntil);
   node_row.remove(power::kIsolationTimer);
 }
@@ -156,7 +142,7 @@ Millis unmonitored_until(Transaction& tx, const std::string& cluster_id, const s
   const auto row = tx.read(keys::run_group(cluster_id, group_id));
   const auto key = tx.read(keys::reg_group(cluster_id, group_id));
   if (!row || !key || !runs_steadily(*row, place) || !has_virtual_machine(tx, cluster_id, *key)) return 0;
-  const Resiliency resiliency(tx, cluster_id, {node->number(kIsolatedStrictly) != 0});
+  const Resiliency resiliency(tx, cluster_id);
   const Millis until_ms =
       std::min(time_in(*node, kIsolatedAt) + resiliency.period_of(*key), time_in(*node, kIsolatedUntil));
   return until_ms > now_ms ? until_ms : 0;

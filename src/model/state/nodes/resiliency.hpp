@@ -14,7 +14,7 @@
 
 namespace clus::model {
 
-membership::QuarantineRules quarantine_rules(const Record& cluster_row, const Record& root_key, StrictMode strict);
+membership::QuarantineRules quarantine_rules(const Record& cluster_row, const Record& root_key);
 
 // Marks each lost node in `numbers` as isolated if it runs a virtual machine with a resiliency period and is not
 // quarantined. Call it in the transaction that takes the nodes down, before their groups are notified.

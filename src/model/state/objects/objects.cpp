@@ -30,14 +30,16 @@ void write_group(Transaction& tx, const Plan& plan, const std::string& id, const
   tx.write(keys::run_group(plan.cluster_id, id), row);
 }
 
+std::uint32_t version_of(const Plan& plan) { return (plan.release ? *plan.release : kDefaultRelease).highest_version; }
+
 void write_resource(Transaction& tx, const Plan& plan, const std::string& id, const std::string& name, const char* type,
                     const Record& parameters, bool is_core) {
   Record key{id, {}};
   key.set_text("Name", name);
   key.set_text("Type", type);
   key.set_number("PersistentState", 1);
-  if (gets_release_defaults(tx.context().strict, plan.is_real))
-    set_resource_defaults(key, (plan.release ? *plan.release : kDefaultRelease).highest_version);
+  if (tx.read(keys::cluster(plan.cluster_id)).value_or(Record{}).find(kHasReleaseDefaults))
+    set_resource_defaults(key, version_of(plan));
   write_object(tx, plan.cluster_id, ObjectKind::Resource, key);
   tx.write(keys::reg_parameters(plan.cluster_id, id), parameters);
   Record row = new_resource_row(tx, plan.cluster_id, type, is_core ? plan.core_group_id : plan.storage_group_id);
@@ -49,7 +51,7 @@ void write_resource(Transaction& tx, const Plan& plan, const std::string& id, co
 void write_address(Transaction& tx, const Plan& plan, std::size_t index) {
   const Address& address = plan.addresses[index];
   const char* const type = address.v6 ? kIpv6Type : kIpv4Type;
-  Record parameters = new_parameters(type, tx.context().strict);
+  Record parameters = new_parameters(type, version_of(plan));
   const std::string lease = address.dhcp && index < plan.given.leases.size() ? plan.given.leases[index] : std::string();
   parameters.set_text("Address", address.dhcp ? lease : address.text);
   for (std::size_t n = 0; n < plan.networks.size(); ++n)
@@ -225,7 +227,7 @@ void write_root(Transaction& tx, const Plan& plan) {
   if (plan.release) set_cluster_version(root, plan.release->highest_version);
   if (plan.cloud != 0 && !ReleaseFilter(tx, plan.cluster_id, ObjectKind::Cluster, root).lacks("DetectedCloudPlatform"))
     root.set_number("DetectedCloudPlatform", plan.cloud);
-  if (plan.cloud != 0 && gets_release_defaults(tx.context().strict, plan.is_real)) set_cloud_defaults(root);
+  if (plan.cloud != 0 && !plan.is_real) set_cloud_defaults(root);
   if (plan.is_real) set_default_lease(root);
   tx.write(keys::reg(plan.cluster_id, ""), root);
   for (const char* holder : kHolderKeys) tx.write(keys::reg(plan.cluster_id, holder), Record{holder, {}});

@@ -49,12 +49,12 @@ bool makes_difference(const Unsimulated& it, const Record& key) {
 
 }  // namespace
 
-void advise_of_unsimulated(const StrictMode& strict, ObjectKind kind, const Record& before, const Record& after) {
+void advise_of_unsimulated(const Warnings& warnings, ObjectKind kind, const Record& before, const Record& after) {
   for (const Unsimulated& each : kUnsimulated) {
     const Value* const value = each.kind == kind ? after.find(each.name) : nullptr;
     if (!value || !makes_difference(each, after)) continue;
     if (const Value* const old = before.find(each.name); !old || old->data != value->data)
-      strict.advise_of_no_effect(std::string("The property ") + each.name, each.why);
+      warnings.advise_of_no_effect(std::string("The property ") + each.name, each.why);
   }
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 // Warns about common properties that affect placement, starts or votes on Windows, but that this library only stores.
-#include "base/strict.hpp"
+#include "base/warnings.hpp"
 #include "model/object_kind.hpp"
 #include "model/record.hpp"
 
@@ -8,6 +8,6 @@ namespace clus::model {
 
 // Warns about each changed property that would take effect on Windows, but that the simulation ignores. `before` and
 // `after` are the object's registry key.
-void advise_of_unsimulated(const StrictMode& strict, ObjectKind kind, const Record& before, const Record& after);
+void advise_of_unsimulated(const Warnings& warnings, ObjectKind kind, const Record& before, const Record& after);
 
 }  // namespace clus::model

@@ -6,9 +6,8 @@
 #include "base/text.hpp"
 #include "model/keys.hpp"
 #include "model/names.hpp"
-#include "model/state/addresses/address_resources.hpp"
-#include "model/state/computers/contradictions.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
+#include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/common_properties.hpp"
 #include "model/state/objects/private_values.hpp"
 #include "model/state/resources/resource_rows.hpp"
@@ -107,17 +106,16 @@ struct RequiredProperties {
 
   // Returns a violation if a required property or Network Name dependency is missing. Windows' error code for a missing
   // property is undocumented, so this uses the code that resutils returns in that case.
-  std::optional<Violation> violation(const char* call) const {
+  std::optional<Violation> violation() const {
     for (const AnyOf& names : type.required) {
       if (std::ranges::any_of(names, [&](const char* name) { return has(name); })) continue;
-      return Violation{Leniency{"required-property"}, Error::InvalidData, call,
-                       subject() + " lacks the private property " + names.front() + ".", remedy() + kCodeIsOurs};
+      return Violation{Error::InvalidData, subject() + " lacks the private property " + names.front() + ".",
+                       remedy() + kCodeIsOurs};
     }
     for (const PropertyRule& rule : type.rules) {
       if (rule.form != PropertyRule::Form::NameProvider || values.number(rule.property) == 0) continue;
       if (!depends_on_name())
-        return Violation{Leniency{"required-property"}, Error::DependencyNotFound, call,
-                         subject() + " has " + rule.property + " set.",
+        return Violation{Error::DependencyNotFound, subject() + " has " + rule.property + " set.",
                          std::string("Make it depend on a Network Name first.") + kCodeIsOurs};
     }
     return std::nullopt;
@@ -131,33 +129,31 @@ std::optional<Violation> violation_of_change(Transaction& tx, const std::string&
   const StandardType* const type = find_standard_type(resource.text("Type"));
   if (type == nullptr) return std::nullopt;
   const RequiredProperties required{tx, cluster_id, *type, resource.name, after};
+  const auto changes = [&](const char* name) {
+    return before.text(name) != after.text(name) || before.number(name) != after.number(name);
+  };
+  bool changes_requirement = std::ranges::any_of(type->required, [&](const AnyOf& each) { return changes(each[0]); });
   for (const PropertyRule& rule : type->rules) {
+    if (!changes(rule.property)) continue;
+    changes_requirement = true;
     const std::string name = rule.property;
-    if (before.text(name) == after.text(name) && before.number(name) == after.number(name)) continue;
     const bool is_taken = rule.form == PropertyRule::Form::Unique && required.shares_value(rule.property);
-    if (const char* const form = is_taken ? "a value that is unique in the cluster" : unmet_form(rule, after))
-      return Violation{Leniency{"malformed-property"}, Error::InvalidParameter, kSettingPrivateProperties,
-                       required.subject() + " got an invalid " + name + ".",
-                       name + " takes " + form + "." + kCodeIsOurs};
+    const char* const form = is_taken ? "a value that is unique in the cluster" : unmet_form(rule, after);
+    if (form == nullptr) continue;
+    const std::string reason = required.subject() + " got an invalid " + name + ".",
+                      remedy = name + " takes " + form + ".";
+    if (rule.form != PropertyRule::Form::Folder)
+      return Violation{Error::InvalidParameter, reason, remedy + kCodeIsOurs};
+    tx.context().warnings.advise("a change of private properties", reason, remedy);  // a relative folder may work
   }
-  return type->is_checked_as_set ? required.violation(kSettingPrivateProperties) : std::nullopt;
+  // The runner of a real cluster has defaults that Windows lacks, such as for CurrentDirectory.
+  return type->is_checked_as_set && changes_requirement && !is_real(tx, cluster_id) ? required.violation()
+                                                                                    : std::nullopt;
 }
 
-std::optional<Violation> violation_of_start(Transaction& tx, const std::string& cluster_id,
-                                            const std::string& resource_id, const std::string& type) {
-  const StandardType* const known = find_standard_type(type);
-  const bool is_address = is_address_type(type), is_name = is_name_type(type);
-  if (known == nullptr || (known->required.empty() && !is_address && !is_name)) return std::nullopt;
-  constexpr char kCall[] = "the start of a resource";
-  const Record values = tx.read(keys::reg_parameters(cluster_id, resource_id)).value_or(Record{});
-  if (const auto ip = is_address ? parse_ip(values.text("Address")) : std::nullopt; ip && ip->v6 && !is_global_v6(*ip))
-    tx.context().strict.advise(kCall, "The address " + values.text("Address") + " is not global.",
-                               "Use a global or unique local IPv6 address.");
-  if (is_address)
-    return values.number("EnableDhcp") == 0 ? violation_of_address(tx, values.text("Address"), kCall) : std::nullopt;
-  for (const char* property : {"Name", "DnsName"})
-    if (auto taken = is_name ? violation_of_network_name(tx, values.text(property), kCall) : std::nullopt) return taken;
-  return RequiredProperties{tx, cluster_id, *known, resource_id, values}.violation(kCall);
+std::optional<Violation> missing_requirement(Transaction& tx, const std::string& cluster_id, const StandardType& type,
+                                             const std::string& resource_id, const Record& values) {
+  return RequiredProperties{tx, cluster_id, type, resource_id, values}.violation();
 }
 
 }  // namespace clus::model

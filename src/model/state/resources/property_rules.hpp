@@ -4,21 +4,19 @@
 #include <optional>
 #include <string>
 
-#include "base/strict.hpp"
+#include "base/warnings.hpp"
+#include "model/state/resources/standard_types.hpp"
 #include "model/transaction.hpp"
 
 namespace clus::model {
-
-// The name of the operation in strict mode's message "Windows would fail <operation>".
-inline constexpr char kSettingPrivateProperties[] = "a change of private properties";
 
 // Returns why Windows would refuse a change of a resource's private properties, if it would. `resource` is the
 // resource's registry key. Unchanged values need not be well-formed.
 std::optional<Violation> violation_of_change(Transaction& tx, const std::string& cluster_id, const Record& resource,
                                              const Record& before, const Record& after);
 
-// Returns why the resource would fail to come online on Windows.
-std::optional<Violation> violation_of_start(Transaction& tx, const std::string& cluster_id,
-                                            const std::string& resource_id, const std::string& type);
+// Returns the required private property or Network Name dependency that a resource with these `values` lacks, if any.
+std::optional<Violation> missing_requirement(Transaction& tx, const std::string& cluster_id, const StandardType& type,
+                                             const std::string& resource_id, const Record& values);
 
 }  // namespace clus::model

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "base/windows_release.hpp"
+
 namespace clus::model {
 namespace {
 
@@ -20,6 +22,7 @@ constexpr Need kSpoolerNeeds[] = {of_type("Network Name"), kStorage};
 constexpr Need kTunnelNeeds[] = {of_type("IP Address")};
 constexpr Need kWinsNeeds[] = {kStorage, of_type("IP Address")};
 
+constexpr AnyOf kAccount[] = {{"AccountName"}};
 constexpr AnyOf kAddress[] = {{"Address"}, {"Network"}, {"SubnetMask"}};
 constexpr AnyOf kAddress6[] = {{"Address"}, {"Network"}, {"PrefixLength"}};
 constexpr AnyOf kCommand[] = {{"CommandLine"}, {"CurrentDirectory"}};
@@ -31,6 +34,7 @@ constexpr AnyOf kName[] = {{"Name", "DnsName"}};
 constexpr AnyOf kScript[] = {{"ScriptFilepath"}};
 constexpr AnyOf kService[] = {{"ServiceName"}};
 constexpr AnyOf kShare[] = {{"Path"}, {"ShareName"}};
+constexpr AnyOf kSharePath[] = {{"SharePath"}};
 constexpr AnyOf kSpool[] = {{"DefaultSpoolDirectory"}};
 constexpr AnyOf kTask[] = {{"ApplicationName"}};
 // The pages call every property required, even those that are read-only or filled in from the machine.
@@ -54,7 +58,7 @@ using characteristic::kSingleInGroup;
 
 // The types of a 2016 level cluster: the list of the 2012 level and what the 2016 page adds to it.
 constexpr StandardType kTypes[] = {
-    {.name = "Cloud Witness", .dll = "clusres.dll", .characteristics = kQuorum},
+    {.name = "Cloud Witness", .dll = "clusres.dll", .characteristics = kQuorum, .required = kAccount},
     {.name = "DFS Replicated Folder", .dll = "dfsrclus.dll", .required = kShare},
     {.name = "DHCP Service", .dll = "clnetres.dll", .characteristics = kSingleInCluster, .needs = kDhcpNeeds},
     {.name = "Distributed File System", .dll = "", .required = kShare, .rules = kDfsRules},
@@ -67,7 +71,7 @@ constexpr StandardType kTypes[] = {
     {.name = "File Share Witness",
      .dll = "clusres.dll",
      .display = "File Share Quorum Witness",
-     .characteristics = kQuorum, .rules = kWitnessRules},
+     .characteristics = kQuorum, .required = kSharePath, .rules = kWitnessRules},
     {.name = "Generic Application", .dll = "clusres.dll", .required = kCommand, .rules = kApplicationRules, .is_checked_as_set = true},
     {.name = "Generic Script", .dll = "clusres.dll", .required = kScript},
     {.name = "Generic Service", .dll = "clusres.dll", .required = kService, .rules = kServiceRules},
@@ -133,9 +137,9 @@ bool is_name_type(std::string_view type) {
   return same_name(type, "Network Name") || same_name(type, "Distributed Network Name");
 }
 
-Record new_parameters(std::string_view type, const StrictMode& strict) {
+Record new_parameters(std::string_view type, std::uint32_t cluster_version) {
   Record parameters{"Parameters", {}};
-  if (strict.selects(Leniency{"netbios-default"}) && same_name(type, kIpv4Type)) parameters.set_number("EnableNetBIOS", 0);
+  if (functional_level_of(cluster_version) >= kLevelOf2016 && same_name(type, kIpv4Type)) parameters.set_number("EnableNetBIOS", 0);
   return parameters;
 }
 

@@ -6,7 +6,6 @@
 #include <span>
 #include <string_view>
 
-#include "base/strict.hpp"
 #include "model/record.hpp"
 
 namespace clus::model {
@@ -46,7 +45,7 @@ struct StandardType {
   std::span<const AnyOf> required{};  // private properties, one out of each, without which it cannot run
   std::span<const PropertyRule> rules{};
   bool is_checked_as_set = false;  // what a start requires is already required of each change
-  bool is_one_per_group = false;   // its page says so, but earlier releases accept more
+  bool is_one_per_group = false;   // its page says so, although its characteristics do not
 };
 
 std::span<const StandardType> standard_types();
@@ -59,8 +58,8 @@ bool is_address_type(std::string_view type);
 bool is_name_type(std::string_view type);
 
 // Returns the private properties that a new resource stores. Since Windows Server 2016, an address has no NetBIOS
-// (KB4556018). That is for strict mode only, because released programs and exported files rely on the default.
-Record new_parameters(std::string_view type, const StrictMode& strict);
+// (KB4556018).
+Record new_parameters(std::string_view type, std::uint32_t cluster_version);
 
 // What a type has when its creator, or its own table, says nothing.
 inline constexpr std::uint32_t kLooksAliveInterval_ms = 5'000, kIsAliveInterval_ms = 60'000;

@@ -1,6 +1,6 @@
 // Each line of the warnings file has the error code, a checksum of the rule and the text, separated by tabs. Processes
 // append without a lock, so readers drop duplicates.
-#include "base/strict.hpp"
+#include "base/warnings.hpp"
 
 #include <array>
 #include <cerrno>
@@ -23,8 +23,6 @@ namespace {
 
 constexpr std::size_t kMostWarningBytes = std::size_t{256} << 10;
 
-// Returns the path of the file that stores warnings of this kind. Advisories, which must not fail a test, have a
-// separate file, because older library versions fail a test for every line in "warnings".
 std::string warnings_path(std::string_view state_dir, WarningKind kind) {
   return std::string(state_dir) + (kind == WarningKind::Advisory ? "/advisories" : "/warnings");
 }
@@ -44,59 +42,48 @@ std::string read_warning_lines(const std::string& path) {
   return lines;
 }
 
-std::string key_of_rule(const Violation& violation) {
-  return std::to_string(to_win32(violation.error)) + '\t' + std::to_string(crc_32(violation.call + violation.remedy)) +
-         '\t';
+std::string key_of_rule(const std::string& call, const Violation& violation) {
+  return std::to_string(to_win32(violation.error)) + '\t' + std::to_string(crc_32(call + violation.remedy)) + '\t';
 }
 
-std::string text_of_warning(const Violation& violation) {
+std::string text_of_warning(const std::string& call, const Violation& violation, WarningKind kind) {
   // An "option has no effect" notice has its whole text in `remedy`.
-  if (violation.call.empty()) return printable(violation.remedy);
-  const std::string verdict = violation.kind == WarningKind::Advisory
-                                  ? "Windows may fail " + violation.call
-                                  : "Windows would fail " + violation.call + " with " + error_in_words(violation.error);
+  if (call.empty()) return printable(violation.remedy);
+  const std::string verdict = kind == WarningKind::Advisory
+                                  ? "Windows may fail " + call
+                                  : "Windows would fail " + call + " with " + error_in_words(violation.error);
   return printable(verdict + ": " + violation.cause());
 }
 
 }  // namespace
 
-bool StrictMode::selects(Leniency leniency, Circumstance given) const {
-  if (is_on || given == Circumstance::None) return is_on;
-  const LeniencyRow* const row = find_row(leniency);
-  return row != nullptr && row->also_selected_by == given;
+Error Violation::refuse() const {
+  if (log::is_news("refused " + key_of_rule({}, *this)))
+    log::error("A call fails with " + error_in_words(error) + ": " + cause());
+  return cause::keep(error, cause());
 }
 
-Error StrictMode::refuse(const Violation& violation, Error lenient) const {
-  if (!selects(violation.leniency)) {
-    warn(violation);
-    return lenient;
-  }
-  if (log::is_news("refused " + key_of_rule(violation)))
-    log::error("Strict mode fails " + violation.call + ": " + violation.cause());
-  return cause::keep(violation.error, violation.cause());
-}
-
-void StrictMode::warn(const Violation& violation) const {
-  const std::string rule = key_of_rule(violation);
-  if (log::is_news(rule)) log::warning(text_of_warning(violation));
+void Warnings::warn(const std::string& call, const Violation& violation, WarningKind kind) const {
+  const std::string rule = key_of_rule(call, violation), text = text_of_warning(call, violation, kind);
+  if (log::is_news(rule)) log::warning(text);
   if (state_dir.empty()) return;
-  const std::string path = warnings_path(state_dir, violation.kind), lines = read_warning_lines(path);
+  const std::string path = warnings_path(state_dir, kind), lines = read_warning_lines(path);
   if (lines.size() >= kMostWarningBytes || lines.find(rule) != std::string::npos) return;
   const ProcessIdentity identity;
-  if (auto file = log::system::File::open_log(path)) file->append(rule + text_of_warning(violation) + '\n', false);
+  if (auto file = log::system::File::open_log(path)) file->append(rule + text + '\n', false);
 }
 
-void StrictMode::advise(const std::string& call, const std::string& reason, const std::string& remedy) const {
-  warn({.call = call, .reason = reason, .remedy = remedy, .kind = WarningKind::Advisory});
+void Warnings::advise(const std::string& call, const std::string& reason, const std::string& remedy) const {
+  warn(call, {.reason = reason, .remedy = remedy}, WarningKind::Advisory);
 }
 
-void StrictMode::advise_of_no_effect(const std::string& setting, const std::string& why) const {
+void Warnings::advise_of_no_effect(const std::string& setting, const std::string& why) const {
   advise({}, {}, setting + " has no effect, because " + why + ".");
 }
 
-std::vector<StrictWarning> read_strict_warnings(std::string_view state_dir, WarningKind kind) {
+std::vector<StoredWarning> read_warnings(std::string_view state_dir, WarningKind kind) {
   const std::string lines = state_dir.empty() ? std::string() : read_warning_lines(warnings_path(state_dir, kind));
-  std::vector<StrictWarning> warnings;
+  std::vector<StoredWarning> warnings;
   std::set<std::string> rules;
   for (std::size_t at = 0, end = 0; (end = lines.find('\n', at)) != std::string::npos; at = end + 1) {
     const std::string line = lines.substr(at, end - at);
@@ -107,7 +94,7 @@ std::vector<StrictWarning> read_strict_warnings(std::string_view state_dir, Warn
   return warnings;
 }
 
-Status clear_strict_warnings(std::string_view state_dir) {
+Status clear_warnings(std::string_view state_dir) {
   if (state_dir.empty()) return {};
   const ProcessIdentity identity;
   for (const WarningKind kind : {WarningKind::Warning, WarningKind::Advisory}) {

@@ -1,0 +1,27 @@
+#pragma once
+// Decides whether a simulated resource could come online on Windows: it has its required properties, and its name,
+// address, disk or share is not taken. A real cluster is exempt, because its runners judge their own starts.
+//
+// A *placeholder* is a resource that the test kit has staged although the resource breaks these rules. A placeholder
+// starts anyway and hinders no other resource, until its private properties are corrected.
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "base/warnings.hpp"
+#include "model/transaction.hpp"
+
+namespace clus::model {
+
+// Returns whether the resource with this ID is online, or is coming online.
+using IsRunning = std::function<bool(const std::string& resource_id)>;
+
+// Returns why the resource would fail to come online, if it would. Does not write to the store.
+std::optional<Violation> violation_of_start(Transaction& tx, const std::string& cluster_id,
+                                            const std::string& resource_id, const std::string& type,
+                                            const IsRunning& is_running);
+
+// Marks or unmarks a resource as a placeholder, after its private properties were written.
+void update_placeholder(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
+
+}  // namespace clus::model
