@@ -28,7 +28,7 @@ OF_CALL(ERROR_INVALID_HANDLE, "A handle is not valid.", "The handle is closed or
 KNOWN(ERROR_NOT_ENOUGH_MEMORY, "There is not enough memory."),
   /* Out of memory, handles, file descriptors or threads. */
 KNOWN(ERROR_INVALID_DATA, "A property value is not valid."),
-  /* Malformed property list, or invalid property value. */
+  /* Malformed property list, invalid property value, or a start without a required property. */
 OF_CALL(ERROR_WRITE_FAULT, "A write operation failed.", "The state folder cannot be written to."),
   /* A disk write failed; nothing changed. */
 OF_CALL(ERROR_READ_FAULT, "A read operation failed.", "The state folder cannot be read."),
@@ -135,11 +135,11 @@ KNOWN(ERROR_RESOURCE_NOT_FOUND, "The cluster has no such resource."),
 KNOWN(ERROR_CANT_EVICT_ACTIVE_NODE, "The node cannot be evicted, because the cluster needs it."),
   /* Only from an injected fault. A refused eviction gives `ERROR_CLUSTER_EVICT_INVALID_REQUEST`. */
 KNOWN(ERROR_OBJECT_ALREADY_EXISTS, "An object with this name already exists."),
-  /* The name is taken, or the object is already a possible owner, in another set, or a CSV. */
+  /* The name or disk is taken, or the object is already a possible owner, in another set, or a CSV. */
 KNOWN(ERROR_GROUP_NOT_AVAILABLE, "The group has been deleted."),
 KNOWN(ERROR_GROUP_NOT_FOUND, "The cluster has no such group."),
 KNOWN(ERROR_HOST_NODE_NOT_RESOURCE_OWNER, "The node does not own the resource."),
-  /* The host node does not own the resource, or its new group's node is not a possible owner. A group
+  /* The host node does not own the resource, or its new group's node is not a possible owner. Or a group
      cannot start because its possible owners are down or paused. */
 KNOWN(ERROR_HOST_NODE_NOT_GROUP_OWNER, "A resource may not run on this node, or the groups are on two nodes."),
   /* The target is not a possible owner, or the resource's new group is on another node. */
@@ -181,7 +181,7 @@ KNOWN(ERROR_CLUSTER_NODE_DOWN, "The node is down."),
 KNOWN(ERROR_CLUSTER_NODE_UNREACHABLE, "The node cannot be reached."),
   /* The node does not respond, is not a site machine, or has no working network. */
 KNOWN(ERROR_CLUSTER_INVALID_NETWORK, "The network cannot host this address."),
-  /* The subnet of a cluster address has no gateway or DHCP. The network of an address resource allows no
+  /* The subnet of a cluster address has no gateway or DHCP. Or the network of an address resource allows no
      clients. */
 KNOWN(ERROR_CLUSTER_IPADDR_IN_USE, "The IP address is in use."),
   /* The address is in use, or none is left to lease. */

@@ -6,6 +6,8 @@
 #include <map>
 #include <utility>
 
+#include "clusapi/testing.h"
+
 #include "after_test.hpp"
 #include "base/text.hpp"
 #include "engine/site.hpp"
@@ -214,6 +216,34 @@ std::vector<std::string> listed(const Node& node, DWORD types) {
   EXPECT_NE(list, nullptr) << GetLastError();
   return list ? items(list.get(), ClusterNodeEnum) : std::vector<std::string>();
 }
+
+HRESOURCE create_resource(HGROUP group, std::string_view name, std::string_view type) {
+  const HRESOURCE resource = CreateClusterResource(group, wide(name).c_str(), wide(type).c_str(), 0);
+  static const std::multimap<std::string_view, std::pair<const char*, const char*>> kRequired{
+      {"Generic Application", {"CommandLine", "app.exe"}}, {"Generic Application", {"CurrentDirectory", "."}},
+      {"Generic Service", {"ServiceName", "app"}},         {"Generic Script", {"ScriptFilepath", "app.vbs"}},
+      {"Physical Disk", {"DiskPath", "disk"}},             {"File Share Witness", {"SharePath", R"(\\fs\witness)"}},
+      {"Cloud Witness", {"AccountName", "account"}},       {"Virtual Machine", {"VmID", "0f8fad5b-d9cb-469f-a165-70867728950e"}}};
+  if (!resource || !kRequired.contains(type)) return resource;
+  HKEY parameters = nullptr;
+  EXPECT_EQ(ClusterRegOpenKey(Key(GetClusterResourceKey(resource, KEY_READ)).get(), wide("Parameters").c_str(), KEY_ALL_ACCESS, &parameters), LONG{0});
+  const Key closes(parameters);
+  for (auto [each, end] = kRequired.equal_range(type); each != end; ++each) {
+    const Text value = wide(each->second.second);
+    ClusterRegSetValue(parameters, wide(each->second.first).c_str(), REG_SZ, reinterpret_cast<const BYTE*>(value.c_str()),
+                       static_cast<DWORD>((value.size() + 1) * sizeof(WCHAR)));
+  }
+  return resource;
+}
+
+Staging::Staging() {
+  HCLUSTEST session = nullptr;
+  EXPECT_EQ(ClusapiTestOpen(CLUSAPI_TEST_VERSION, nullptr, nullptr, &session), kSuccess);
+  EXPECT_EQ(ClusapiTestRequest(session, nullptr, "connect as", nullptr, nullptr), kSuccess);
+  session_ = session;
+}
+
+Staging::~Staging() { ClusapiTestClose(static_cast<HCLUSTEST>(session_)); }
 
 bool wait_until(const std::function<bool()>& reached, int limit_ms) {
   using namespace std::chrono;

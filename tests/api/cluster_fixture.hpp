@@ -141,6 +141,21 @@ std::vector<std::string> listed(const Node& node, DWORD types);
 
 bool wait_until(const std::function<bool()>& reached, int limit_ms = 10'000);
 
+// Creates a resource that can start: a generic one, a virtual machine and a disk get the properties that they require.
+HRESOURCE create_resource(HGROUP group, std::string_view name, std::string_view type);
+
+// While this object exists, the thread is the test kit, which may stage more than a program can create.
+class Staging {
+ public:
+  Staging();
+  ~Staging();
+  Staging(const Staging&) = delete;
+  Staging& operator=(const Staging&) = delete;
+
+ private:
+  void* session_;
+};
+
 // ---- the fixture --------------------------------------------------------------------------------------------------
 
 // Under tests/node/loopback_site.py every test has the engine clusnode, and finds the site empty.

@@ -32,9 +32,8 @@ class RunningTest : public ClusterTest {
     EXPECT_NE(group, nullptr) << GetLastError();
     return group;
   }
-  // A generic one: it needs nothing.
   Resource new_resource(const Group& group, std::string_view name, std::string_view type = "Generic Application") {
-    Resource resource(CreateClusterResource(group.get(), wide(name).c_str(), wide(type).c_str(), 0));
+    Resource resource(create_resource(group.get(), name, type));
     EXPECT_NE(resource, nullptr) << GetLastError();
     return resource;
   }

@@ -42,7 +42,7 @@ HGROUPSET World::global_set(std::string_view name) {
 }
 
 HRESOURCE World::resource(HGROUP group, std::string_view name, std::string_view type) {
-  return keep(CreateClusterResource(group, wide(name).c_str(), wide(type).c_str(), 0));
+  return keep(create_resource(group, name, type));
 }
 
 HRESOURCE World::online(std::string_view name) {

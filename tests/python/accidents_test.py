@@ -17,26 +17,24 @@ class Reboots(unittest.TestCase):
 
     def test_a_node_stays_away_until_it_is_started(self):
         for function, power in ("Boot", "Off"), ("StartService", "On"):
-            for strict in False, True:
-                with self.subTest(function, strict=strict), Cluster(strict=strict) as lab:
-                    fault = lab.fault(function=function, object="N2", times=1)
-                    for node in "N3", "N2":
-                        lab.computer(node).reboot()
-                    self.assertEqual((power, "Stopped", "Down"), self.seen_after(lab, hours=1))
-                    self.assertEqual((1, "Up"), (fault.hits, lab.state("node", "N3")))
-                    self.assertIn("N2 does not return", lab.log())
-                    lab.node_up("N2")
-                    self.assertEqual("Up", lab.state("node", "N2"))
+            with self.subTest(function), Cluster() as lab:
+                fault = lab.fault(function=function, object="N2", times=1)
+                for node in "N3", "N2":
+                    lab.computer(node).reboot()
+                self.assertEqual((power, "Stopped", "Down"), self.seen_after(lab, hours=1))
+                self.assertEqual((1, "Up"), (fault.hits, lab.state("node", "N3")))
+                self.assertIn("N2 does not return", lab.log())
+                lab.node_up("N2")
+                self.assertEqual("Up", lab.state("node", "N2"))
 
     def test_delays_lengthen_both_steps(self):
-        for strict in False, True:
-            with self.subTest(strict=strict), Cluster(strict=strict) as lab:
-                faults = [lab.fault(function=each, delay=1_200_000) for each in ("Boot", "StartService")]
-                lab.computer("N2").reboot()
-                self.assertEqual(("Off", "Stopped", "Down"), self.seen_after(lab, minutes=10))
-                self.assertEqual(("On", "Running", "Joining"), self.seen_after(lab, minutes=20))
-                self.assertEqual(("On", "Running", "Up"), self.seen_after(lab, minutes=20))
-                self.assertEqual([1, 1], [each.hits for each in faults])
+        with Cluster() as lab:
+            faults = [lab.fault(function=each, delay=1_200_000) for each in ("Boot", "StartService")]
+            lab.computer("N2").reboot()
+            self.assertEqual(("Off", "Stopped", "Down"), self.seen_after(lab, minutes=10))
+            self.assertEqual(("On", "Running", "Joining"), self.seen_after(lab, minutes=20))
+            self.assertEqual(("On", "Running", "Up"), self.seen_after(lab, minutes=20))
+            self.assertEqual([1, 1], [each.hits for each in faults])
 
 
 class Paths(unittest.TestCase):

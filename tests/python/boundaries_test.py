@@ -35,8 +35,8 @@ class Limits(Creation):
         self.assertEqual(0, self.create(["N1"], addresses))
         self.assertEqual(1024, [phase for phase, _ in self.percents].count(204))
 
-    def test_64_nodes_in_strict_mode(self):
-        self.begin(strict=True)
+    def test_64_nodes(self):
+        self.begin()
         nodes = [f"N{i}" for i in range(65)]
         self.assertEqual(errors.ERROR_CLUSTER_TOO_MANY_NODES, self.create(nodes))
         self.assertEqual(0, self.create(nodes[:63]))

@@ -130,7 +130,7 @@ class Descriptions(Requests):
         for names in ["A", "a"], ["A", "a b"]:
             self.refuses(errors.ERROR_INVALID_NAME, f'"{names[1]}"', "computer resolve", names=names)
             self.refuses(errors.ERROR_INVALID_NAME, f'"{names[1]}"', "computer validate", names=names, checkNames=True)
-        self.begin([], strict=True)
+        self.begin([])
         names = [f"N{i}" for i in range(65)]
         self.assertEqual(names[:64], self.ask("computer resolve", names=names[:64]))
         self.refuses(errors.ERROR_CLUSTER_TOO_MANY_NODES, "65 nodes", "computer resolve", names=names)

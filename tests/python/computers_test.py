@@ -277,17 +277,16 @@ class Life(Lab):
         computer.clear()
         self.assertEqual(0, self.add("N3"))
 
-    def test_an_undescribed_one_must_be_cleared_only_in_strict_mode(self):
-        for strict, result, membership in [(False, 0, "None"),
-                                           (True, errors.ERROR_CLUSTER_EVICT_WITHOUT_CLEANUP, "Stale")]:
-            self.begin(config={"strict": strict})
-            self.create()
-            self.lab.node_down("N3")
-            cleanup = DWORD()
-            self.assertEqual(result, self.api.EvictClusterNodeEx(self.api.OpenClusterNode(self.handle, "N3"), 60000,
-                                                                 ctypes.byref(cleanup)))
-            self.assertEqual(0x800706BA, cleanup.value)
-            self.assertEqual([membership], self.shown("N3", "membership"))
+    def test_an_undescribed_one_must_be_cleared_too_and_only_the_later_function_says_so(self):
+        self.create([*THREE, "N4"])
+        cleanup = DWORD()
+        self.lab.node_down("N3")
+        self.assertEqual(errors.ERROR_CLUSTER_EVICT_WITHOUT_CLEANUP, self.api.EvictClusterNodeEx(
+            self.api.OpenClusterNode(self.handle, "N3"), 60000, ctypes.byref(cleanup)))
+        self.assertEqual(0x800706BA, cleanup.value)
+        self.lab.node_down("N4")
+        self.assertEqual(0, self.api.EvictClusterNode(self.api.OpenClusterNode(self.handle, "N4")))
+        self.assertEqual([["Stale"]] * 2, [self.shown(name, "membership") for name in ("N3", "N4")])
 
     def test_computers_outlive_their_cluster(self):
         self.describe(*THREE, release="2019")

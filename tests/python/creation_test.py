@@ -14,37 +14,31 @@ FILES = {"adapters": {"Lan": {**EAST, "address": "10.1.0.9"}}}
 
 
 class Contradictions(Lab):
-    def begin_with_computers(self, strict):
-        self.begin(strict=strict)
+    def begin_with_computers(self):
+        self.begin()
         self.describe(*THREE, **SERVER)
         self.describe("FILES", **FILES)
 
-    def warned_codes(self):
-        return [each["code"] for each in self.lab.request("warning list", {"clear": True})["warnings"]]
-
-    def test_create_refuses_them_in_strict_mode_and_else_warns(self):
+    def test_create_refuses_them(self):
         for request, code, phases in [
             ({"nodes": ["N1.corp.example", "N2", "N3.crop.example"]}, errors.ERROR_BAD_NETPATH, [100, 200]),
             ({"name": "files"}, errors.ERROR_CLUSTER_OBJECT_ALREADY_USED, [107]),
             ({"addresses": {"10.1.0.9": 24}}, errors.ERROR_CLUSTER_IPADDR_IN_USE, [204]),
         ]:
             with self.subTest(request):
-                self.begin_with_computers(strict=True)
+                self.begin_with_computers()
                 self.assertEqual(code, self.create(**request))
                 self.assertEqual(phases, [phase for phase, _, _ in self.fatal])
                 self.assertEqual([], self.lab.request("cluster list"))
-                self.begin_with_computers(strict=False)
-                self.assertEqual(0, self.create(**request))
-                self.assertEqual([code], self.warned_codes())
 
     def test_full_names_the_address_of_a_computer_that_is_off_and_undescribed_nodes_pass(self):
-        self.begin_with_computers(strict=True)
+        self.begin_with_computers()
         self.lab.computer("FILES").off()
         self.assertEqual(0, self.create(["n1.CORP.example", "N2"], {"10.1.0.9": 24}))
         self.assertEqual(0, self.create(["N3", "M1", "M2"], name="C2"))
 
     def test_an_added_node_is_checked_too(self):
-        self.begin_with_computers(strict=True)
+        self.begin_with_computers()
         self.create(["N1", "N2"])
         self.lab.ctl("clock", "advance", "30s")
         self.assertEqual(errors.ERROR_BAD_NETPATH, self.add("N3.crop.example"))
@@ -52,7 +46,7 @@ class Contradictions(Lab):
         self.assertEqual(0, self.add("N3.corp.example"))
 
     def test_a_role_cannot_start_with_the_name_or_address_of_a_computer(self):
-        self.begin_with_computers(strict=True)
+        self.begin_with_computers()
         self.create()
         for role, address, name, why in [("A", "10.1.0.9", "a", "FILES has the address"),
                                          ("B", "10.1.0.60", "n2", "N2 belongs to a computer")]:

@@ -140,7 +140,7 @@ class Harm(Explored):
                           ("unready-node", 3): ["It shuts down N3 while N2 is shutting down."],
                           ("lost-quorum", 3): ["It shuts down N3, so the cluster loses its quorum."]},
                          self.harm("ask('fault add', kind='resource', name='App', at='stop', delayMs=170000)",
-                                   REBOOT % "N2", REBOOT % "N3", options=["--strict"],
+                                   REBOOT % "N2", REBOOT % "N3",
                                    cluster={**CLUSTER, "properties": {"DynamicQuorum": 0}}))
 
 

@@ -101,14 +101,14 @@ class Warnings(Requests):
         self.ask("warning add", **first, advisory=True)
         self.told("^Windows may fail A: First. Do.$")
 
-    def test_a_refusal_of_strict_mode_is_logged_once_and_is_no_warning(self):
-        self.begin([], strict=True)
+    def test_a_refusal_is_logged_once_and_is_no_warning(self):
+        self.begin([])
         self.create()
         self.ask("clock advance", ms=30_000)
         self.add_resource("R")
         for _ in range(2):
             self.assertNotEqual(0, self.api.DestroyCluster(self.lab.handle, None, None, False))
-        self.assertEqual((1, []), (self.lab.log().count("Strict mode fails DestroyCluster"), self.warned()))
+        self.assertEqual((1, []), (self.lab.log().count("A call fails with ERROR_NONCORE_GROUPS_FOUND"), self.warned()))
 
 
 class Gaps(Requests):

@@ -65,11 +65,12 @@ class Clusters(Requests):
 
     def test_the_configuration_and_the_rules_of_strict_mode(self):
         self.assertEqual({"release": None, "strict": False}, self.ask("configuration show"))
-        self.assertEqual({"selected": False}, self.ask("strict check", rule="offline-name"))
+        self.assertEqual([{"selected": False}, {"selected": True}],
+                         [self.ask("strict check", rule=rule) for rule in ("early-add", "offline-name")])
         self.begin([], release=2019, strict=True)
         self.assertEqual({"release": {"name": "2019", "version": "10.0.17763", "functionalLevel": 10}, "strict": True},
                          self.ask("configuration show"))
-        self.assertEqual({"selected": True}, self.ask("strict check", rule="offline-name"))
+        self.assertEqual({"selected": True}, self.ask("strict check", rule="early-add"))
         self.assertEqual({"folder": str(self.lab.folder)}, self.ask("store folder"))
 
     def test_senseless_requests_are_refused(self):
@@ -80,7 +81,6 @@ class Clusters(Requests):
                 (state, "session that buffers", "store flush", {}), (state, "no resource DLLs", "dll register", {}),
                 (INVALID, "empty", "cluster copy", {"folder": ""}), (INVALID, "empty", "dll host", {"types": []}),
                 (INVALID, '"file" is missing', "dll host", {"types": [{"type": "T"}]}),
-                (INVALID, 'no rule "x"', "strict check", {"rule": "x"}),
                 (INVALID, "all, reads or none", "fault bypass", {"calls": "some"}),
                 (INVALID, "OpenClustr", "calls list", {"function": "OpenClustr"}),
                 (INVALID, "start or a stop", "resource hold", {"resource": "Cluster Name", "at": "health"}),

@@ -159,7 +159,7 @@ class LaterAccessPoint(Accounts):
         self.told()
 
     def test_a_refusal_ends_the_phase_that_has_found_it(self):
-        self.begin([], strict=True)
+        self.begin([])
         self.create(name=FULL, addresses={})
         self.ask("computer set", name="Files")
         self.ask("computer set", name="Server.corp.example")
@@ -185,7 +185,7 @@ class LaterAccessPoint(Accounts):
                                            ((west,), "C1." + east, NO_DOMAIN, None),
                                            ((east, west), "C1", NO_DOMAIN, None),
                                            (("WORKGROUP",), "C1", NO_DOMAIN, None)]:
-            self.begin([], strict=True)
+            self.begin([])
             self.create(addresses={})
             for node, domain in zip(["N1", "N2"], domains):
                 self.ask("computer set", name=node, domain=domain)

@@ -36,17 +36,15 @@ class Conditions(Requests):
 
 
 class Quarantine(Conditions):
-    def test_strict_mode_a_release_and_each_property_select_it(self):
-        defaults = {"QuarantineThreshold": 3, "QuarantineDuration": 7200, "ResiliencyLevel": 2,
-                    "ResiliencyDefaultPeriod": 240}
-        rows = [({}, {}), ({"strict": True}, {}), ({"release": 2022}, {})]
-        for options, values in rows + [({}, {key: value}) for key, value in defaults.items()]:
+    def test_it_exists_from_2016_on_unless_the_threshold_is_0(self):
+        for options, values, code in (({}, {}, QUARANTINED), ({"release": 2016}, {}, QUARANTINED),
+                                      ({"release": "2012R2"}, {}, 0), ({}, {"QuarantineThreshold": 0}, 0)):
             self.start(**options)
             if values:
                 self.set(**values)
             self.assertEqual(list(values), self.ask("cluster show", **{"with": ["resiliency"]})["resiliency"])
             self.has(self.ask("membership show"), createdWithRelease="release" in options)
-            self.assertEqual([0, QUARANTINED if options or values else 0], [self.fail_n3(2)[0], self.fail_n3(1)[0]])
+            self.assertEqual([0, code], [self.fail_n3(2)[0], self.fail_n3(1)[0]])
 
     def test_a_started_node_joins_after_the_duration_or_when_the_quarantine_is_cleared(self):
         self.set(QuarantineThreshold=1, QuarantineDuration=900)
@@ -197,7 +195,7 @@ class Commands(Conditions):
             self.attempt("node up", {"node": "N3"})
 
     def test_a_free_computer_takes_time_to_reboot_and_keeps_its_state_when_it_is_described(self):
-        self.start(strict=True, instant=False)
+        self.start(instant=False)
         began_ms = self.ask("clock show")["time"]
         self.ask("computer reboot", name="Free")
         self.ask("computer set", name="Free", processors=2)

@@ -89,18 +89,16 @@ class Commands(Requests):
                 self.ask("computer on", name=name)
                 self.has(self.status(name, boot=boot), shutdown=shutdown, power="On")
 
-    def test_a_missed_cleanup_warns_once_in_the_name_of_its_call(self):
+    def test_a_missed_cleanup_fails_the_destruction(self):
         for node in "N2", "N3":
             self.ask("node down", node=node, graceful=True)
             self.ask("node down", node=node)
-        self.assertEqual(0, self.api.DestroyCluster(self.lab.handle, None, None, False))
-        warning, = self.warned()
-        self.assertRegex(warning, "DestroyCluster.*N2 cannot be reached")
+        self.assertEqual(errors.ERROR_BAD_NETPATH, self.api.DestroyCluster(self.lab.handle, None, None, False))
 
     def test_an_address_is_out_of_reach_while_its_interface_or_that_of_the_caller_has_failed(self):
         computers = {f"N{n}": {"adapters": {name: {"subnet": f"10.{i}.0.0/24", "address": f"10.{i}.0.{n}"}
                                             for i, name in enumerate("AB")}} for n in (1, 2, 3)}
-        self.begin(["N1", "N2", "N3"], computers=computers, strict=True)
+        self.begin(["N1", "N2", "N3"], computers=computers)
         self.ask("fault add", interface="N2 - B")
         names = "N2", "10.0.0.2", "10.1.0.2", "10.0.0.3", "10.1.0.3"
         self.assertEqual([True, True, False, True, True], [self.status(each)["answers"] for each in names])
@@ -126,9 +124,9 @@ class Commands(Requests):
 
 
 class Times(Requests):
-    def test_the_service_takes_time_to_start_only_in_strict_mode(self):
-        for strict, instant, takes_time in (True, False, True), (True, True, False), (False, False, False):
-            self.begin(strict=strict, instant=instant)
+    def test_the_service_takes_time_to_start_except_in_instant_mode(self):
+        for instant, takes_time in (False, True), (True, False):
+            self.begin(instant=instant)
             self.ask("computer service", name="N3", running=False)
             self.assertEqual("Stopped", self.nodes()[2])
             began_ms = self.ask("clock show")["time"]
@@ -141,7 +139,7 @@ class Times(Requests):
             self.assertEqual("Up", self.nodes()[2])
 
     def test_a_computer_that_is_switched_on_during_its_reboot_stays_on(self):
-        self.begin(strict=True, instant=False)
+        self.begin(instant=False)
         self.ask("fault add", function="Boot", delay=600_000)
         self.ask("computer reboot", name="N3")
         self.ask("clock advance", ms=30_000)
@@ -152,7 +150,7 @@ class Times(Requests):
             self.has(self.status("N3"), power="On", answers=True)
 
     def test_a_drain_ends_with_the_timeout_of_the_shutdown(self):
-        self.begin(strict=True, instant=False)
+        self.begin(instant=False)
         self.ask("clock advance", ms=30_000)
         group, resource = self.add_resource("R", ServiceName="Spooler")
         clusapi.properties.write(self.api, resource, {"PendingTimeout": 3_600_000})

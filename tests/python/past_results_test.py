@@ -4,7 +4,7 @@ import time
 import unittest
 
 from clusapi import HCHANGE, NOTIFY_FILTER_AND_TYPE, constants, errors
-from strict_lab import Lab
+from rules_lab import Lab
 
 ROLE = "role create Web --service W3SVC", "group online Web N1"
 MACHINE = "resource create VM --group G --type 'Virtual Machine'", "resource set VM RestartAction=0"

@@ -71,7 +71,7 @@ class Names(ThreeNodes):
         return [reaches, bool(handle), api.GetNodeClusterState(name, state) == 0 and state.value == RUNNING]
 
     def test_the_api_and_the_front_ends_agree_on_every_kind_of_name(self):
-        self.begin(instant=True, strict=True)
+        self.begin(instant=True)
         self.lab.ctl("node", "add", "a-very-long-server-name")
         node = ["n3", "N3.corp.example", *self.fact("N3", "addresses"), *self.status("N3", "loopback")]
         long = ["a-very-long-server-name", "A-VERY-LONG-SER", *self.status("A-VERY-LONG-SER", "loopback")]
@@ -86,12 +86,10 @@ class Names(ThreeNodes):
             for name in {*node, *long, *cluster, *role, *silent, "N1"}:
                 self.assertEqual([name not in silent] * 3, self.verdicts_on(name), (command, name))
 
-    def test_outside_strict_mode_a_name_in_another_domain_only_warns(self):
+    def test_a_name_in_another_domain_does_not_answer(self):
         self.begin(instant=True)
-        for name, verdicts in ("shop.example.org", [False, True, True]), ("LAB.example.org", [True, False, True]):
+        for name, verdicts in ("shop.example.org", [False, False, False]), ("LAB.example.org", [False, False, False]):
             self.assertEqual(verdicts, self.verdicts_on(name))
-            self.assertIn(name + " is not in the domain",
-                          self.lab.request("warning list", {"clear": True})["advisories"][0]["text"])
 
     def test_an_online_role_takes_over_the_name_of_a_former_node(self):
         self.begin(instant=True)
@@ -171,8 +169,8 @@ class Power(ThreeNodes):
         self.addCleanup(agent.terminate)
         return agent, int(agent.stdout.readline())
 
-    def test_a_strict_reboot_drains_then_is_off_and_then_starts(self):
-        self.begin(strict=True)
+    def test_a_reboot_drains_then_is_off_and_then_starts(self):
+        self.begin()
         self.lab.ctl("fault", "add", "--resource", "Web Service", "--at", "stop", "--delay", "120000", "--times", "1")
         self.lab.computer("N2").reboot()
         self.assertEqual("OfflinePending", self.lab.state("resource", "Web Service"))
@@ -188,7 +186,7 @@ class Power(ThreeNodes):
         self.assertNotIn("was lost", self.lab.log())
 
     def test_reboots_do_not_count_toward_quarantine_but_failures_do(self):
-        self.begin(strict=True)
+        self.begin()
         for _ in range(4):
             self.lab.computer("N3").reboot()
             self.advance(60)
@@ -197,7 +195,7 @@ class Power(ThreeNodes):
             self.assertEqual(code, self.code_of("node up", node="N3"))
 
     def test_a_power_loss_ends_a_reboot(self):
-        self.begin(strict=True)
+        self.begin()
         self.lab.computer("FREE").set()
         for name, seconds in ("N3", 0), ("N3", 2), ("FREE", 0):
             self.lab.computer(name).reboot()
@@ -208,7 +206,7 @@ class Power(ThreeNodes):
             self.lab.computer(name).on()
 
     def test_a_power_loss_ends_the_grace_period(self):
-        self.begin(strict=True)
+        self.begin()
         self.lab.computer("FREE").set()
         for name in "N3", "FREE":
             _, program = self.start_agent("echo $$; exec sleep 600", "--grace", "600000", computer=name)
@@ -218,14 +216,14 @@ class Power(ThreeNodes):
             self.assertRaises(ProcessLookupError, os.kill, program, 0)
 
     def test_a_node_that_is_evicted_while_it_drains_still_shuts_down(self):
-        self.begin(strict=True)
+        self.begin()
         self.lab.ctl("fault", "add", "--resource", "Web Service", "--at", "stop", "--delay", "120000", "--times", "1")
         self.lab.request("computer off", {"name": "N2", "graceful": True})
         self.lab.ctl("node", "evict", "N2")
         self.assertEqual(["Off"], self.status("N2", "power"))
 
     def test_a_node_that_is_cleared_while_it_drains_still_shuts_down(self):
-        self.begin(strict=True)
+        self.begin()
         self.lab.ctl("fault", "add", "--resource", "Web Service", "--at", "stop", "--delay", "120000", "--times", "1")
         self.lab.request("computer off", {"name": "N2", "graceful": True})
         self.lab.ctl("computer", "clear", "N2")
@@ -233,7 +231,7 @@ class Power(ThreeNodes):
         self.assertEqual(["Off"], self.status("N2", "power"))
 
     def test_a_node_that_is_evicted_during_its_reboot_misses_the_cleanup(self):
-        self.begin(strict=True)
+        self.begin()
         self.lab.computer("N3").reboot()
         while self.status("N3", "shuttingDown")[0]:
             self.advance(1)
@@ -243,7 +241,7 @@ class Power(ThreeNodes):
         self.assertEqual("Stale", self.lab.request("computer show", {"name": "N3"})["membership"])
 
     def test_a_power_loss_ends_the_drain(self):
-        self.begin(strict=True)
+        self.begin()
         self.lab.computer("N3").reboot()
         self.lab.node_down("N3")
         self.lab.node_up("N3")
@@ -284,7 +282,7 @@ class Power(ThreeNodes):
         self.assertEqual("Up", self.lab.state("node", "N1"))
 
     def test_a_cluster_whose_nodes_all_reboot_comes_back(self):
-        self.begin(strict=True)
+        self.begin()
         for name in "N1", "N2", "N3":
             self.lab.computer(name).reboot()
         self.advance(60)
@@ -330,13 +328,12 @@ class Administrator(ThreeNodes):
         self.lab.computer("N3").reboot()
         self.assertEqual(2, len(self.lab.calls("InitiateShutdown")))
 
-    def test_only_the_tester_switches_a_computer_on_in_strict_mode(self):
-        for strict, expected in (True, (UNAVAILABLE, ["Off"], 0)), (False, (0, ["On"], 1)):
-            self.begin(instant=True, strict=strict)
-            for operation, arguments in ("node up", {"node": "N3"}), ("quorum restore", {}):
-                self.lab.computer("N3").off()
-                code = self.code_of(operation, administrator=True, **arguments)
-                self.assertEqual(expected, (code, self.status("N3", "power"), len(self.warnings())))
+    def test_only_the_tester_switches_a_computer_on(self):
+        self.begin(instant=True)
+        for operation, arguments in ("node up", {"node": "N3"}), ("quorum restore", {}):
+            self.lab.computer("N3").off()
+            code = self.code_of(operation, administrator=True, **arguments)
+            self.assertEqual((UNAVAILABLE, ["Off"], 0), (code, self.status("N3", "power"), len(self.warnings())))
 
     def test_a_caller_with_a_netbios_name_is_on_its_side_of_a_split(self):
         self.begin(instant=True)
@@ -346,13 +343,12 @@ class Administrator(ThreeNodes):
         self.addCleanup(self.lab.request, "connect as", {})
         self.assertEqual([False], self.status("N1", "answers"))
 
-    def test_a_command_does_not_cross_a_split_in_strict_mode(self):
-        for strict, expected in (True, (UNAVAILABLE, 0)), (False, (0, 1)):
-            self.begin(instant=True, strict=strict, computer_name="N1")
-            self.lab.split("N3")
-            self.assertEqual([False, "Running"], self.status("N3", "answers", "service"))
-            code = self.code_of("computer service", name="N3", running=False)
-            self.assertEqual(expected, (code, len(self.warnings())))
+    def test_a_command_does_not_cross_a_split(self):
+        self.begin(instant=True, computer_name="N1")
+        self.lab.split("N3")
+        self.assertEqual([False, "Running"], self.status("N3", "answers", "service"))
+        code = self.code_of("computer service", name="N3", running=False)
+        self.assertEqual((UNAVAILABLE, 0), (code, len(self.warnings())))
 
 
 if __name__ == "__main__":

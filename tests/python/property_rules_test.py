@@ -15,8 +15,6 @@ SET_COMMON = constants.CLCTL_SET_COMMON_PROPERTIES
 
 
 class Forms(RolesLab):
-    strict = True
-
     def test_a_private_value_must_have_the_form_of_its_property(self):
         self.group("G")
         for number, (kind, key, form, good, bad) in enumerate((

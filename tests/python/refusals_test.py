@@ -1,4 +1,4 @@
-"""Brings about each cause of tests/data/refusals.tsv, in and outside strict mode. No test injects an error."""
+"""Brings about each cause of tests/data/refusals.tsv. No test injects an error."""
 import contextlib
 import ctypes
 import os
@@ -9,12 +9,12 @@ import unittest
 
 import clusapi
 from clusapi import constants, errors, properties
-from strict_lab import BothModes
+from rules_lab import Refusals
 
 ROOT = pathlib.Path(__file__).parents[2]
 BIN = pathlib.Path(os.environ["CLUS_PREFIX"], "bin")
 ROWS = [line.split("\t") for line in (ROOT / "tests/data/refusals.tsv").read_text().splitlines() if line[0].isdigit()]
-OTHERWISE = {int(row[0]): int(row[3]) for row in ROWS if row[2] == "cause"}
+CAUSES = {int(row[0]) for row in ROWS if row[2] == "cause"}
 DISK = {"disks": [{"signature": 1}]}
 CRASH, HANG = 0x1200008, 0x120000C  # control codes of diary_resource.c
 STABLE = 0x300228D  # CLUSCTL_GROUP_CHECK_FOR_STABLE_ONLINE_OR_TERMINAL_FAILED
@@ -24,7 +24,7 @@ tested = set()
 def cause(code, **options):
     """Turns a function that returns the result of a call into the test of a row."""
     tested.add(code)
-    return lambda act: lambda self: self.check(lambda lab: act(self, lab), code, OTHERWISE[code], **options)
+    return lambda act: lambda self: self.check(lambda lab: act(self, lab), code, **options)
 
 
 @contextlib.contextmanager
@@ -45,14 +45,14 @@ def control_dll(lab, code):
         return lab.api.ClusterResourceControl(resource, None, code, None, 0, None, 0, clusapi.DWORD())
 
 
-class Quick(BothModes):
+class Quick(Refusals):
     def test_each_cause_has_a_test(self):
         pester = (ROOT / "powershell/tests/Strict.Tests.ps1").read_text()
-        self.assertEqual(set(OTHERWISE), tested | set(map(int, re.findall(r"Row = (\d+)", pester))))
+        self.assertEqual(CAUSES, tested | set(map(int, re.findall(r"Row = (\d+)", pester))))
 
     def test_each_cluster_error_is_returned_or_has_a_reason_why_not(self):
         page = (ROOT / "docs/reference/errors.md").read_text()
-        returned = set(map(int, re.findall(r"^\| (5\d\d\d) ", page, re.MULTILINE))) | set(OTHERWISE)
+        returned = set(map(int, re.findall(r"^\| (5\d\d\d) ", page, re.MULTILINE))) | CAUSES
         absent = {int(row[0]) for row in ROWS if row[2] in ("obsolete", "internal", "outside", "no source")}
         self.assertEqual(set(), returned & absent)
         self.assertEqual({*range(5001, 5091), *range(5890, 6000)} - {5055}, returned | absent)
@@ -159,7 +159,7 @@ class Quick(BothModes):
         return lab.api.ClusterUpgradeFunctionalLevel(lab.handle, True, None, None)
 
 
-class Slow(BothModes):
+class Slow(Refusals):
     @cause(5910)
     def test_a_dll_that_hangs(self, lab):
         return control_dll(lab, HANG)

@@ -114,9 +114,7 @@ class StartOrder(RolesLab):
         self.assertEqual("Online", self.state("A"))
 
 
-class StrictStartOrder(RolesLab):
-    strict = True
-
+class StartOfProviders(RolesLab):
     def test_a_start_also_starts_the_offline_providers_of_the_group_and_of_its_set(self):
         for name in "G", "Direct", "Deep", "InSet", "Behind", "Unrelated":
             self.group(name, "Of " + name, online=False)

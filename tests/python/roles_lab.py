@@ -18,14 +18,13 @@ def unix_ms(filetime):
 
 class RolesLab(unittest.TestCase):
     """C1 with three nodes and the network 10.0.0.0/24. `self.at` has the handle of each object by its name."""
-    strict = False
     has_delays = False  # RestartDelay and StartupDelay count, which instant mode ignores
     config = {}
 
     def setUp(self):
         self.enter(warnings.catch_warnings())
         warnings.simplefilter("ignore")  # of the handles and faults that end with the cluster
-        self.lab = self.enter(Cluster(addresses="10.0.0.10/24", instant=not self.has_delays, strict=self.strict,
+        self.lab = self.enter(Cluster(addresses="10.0.0.10/24", instant=not self.has_delays,
                                       config={"timeouts": {"online_ms": 0, "offline_ms": 0}, **self.config}))
         self.api, self.request = self.lab.api, self.lab.request
         self.at = {"C1": self.lab.handle}

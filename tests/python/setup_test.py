@@ -17,7 +17,6 @@ from clusapi.testing import ClusterAdvisory
 from computers_test import ADDRESS, EAST, SERVER, THREE, Lab
 
 sys.path.append(str(Path(__file__).parents[1]))
-import strict_warnings  # noqa: E402
 
 NAT = {"subnet": "10.0.2.0/24", "address": "10.0.2.15", "gateway": "10.0.2.2", "dhcp": True}
 
@@ -204,13 +203,13 @@ class Accounts(Lab):
         self.assertEqual(errors.ERROR_NO_SUCH_DOMAIN,
                          self.api.RepairClusterNameAccount(self.handle, config, None, None))
 
-    def begin_beside_a_cluster(self, strict):
-        self.begin(strict=strict)
+    def begin_beside_a_cluster(self):
+        self.begin()
         self.assertEqual(0, self.create(["M1"], {"10.2.0.9": 24}, "SQLCLUSTER-PROD-01.corp.example"))
 
-    def test_only_strict_mode_refuses_that_of_a_node_or_of_another_cluster(self):
+    def test_that_of_a_node_or_of_another_cluster_is_refused(self):
         for name, words in ("M1", "belongs to a computer"), ("sqlcluster-prod-02", "SQLCLUSTER-PROD-01 uses"):
-            self.begin_beside_a_cluster(strict=True)
+            self.begin_beside_a_cluster()
             self.assertEqual(errors.ERROR_CLUSTER_OBJECT_ALREADY_USED, self.create(name=name))
             self.assertIn(words, self.api.error().cause)
             self.create(addresses={})
@@ -218,14 +217,9 @@ class Accounts(Lab):
             self.assertEqual(0, self.create_account())
             self.assertEqual(errors.ERROR_RESOURCE_PROPERTIES_STORED, self.api.SetClusterName(self.handle, name))
             self.assertIn(words, self.advisories())
-            self.begin_beside_a_cluster(strict=False)
-            self.assertEqual((0, 0), (self.create(name=name), self.destroy(True)))
-            self.assertIn(words, self.advisories())
-            self.assertEqual((0, 0), (self.create(addresses={}), self.create_account(name)))
-            self.assertIn(words, self.advisories())
 
     def test_one_in_another_domain_is_not_in_the_way(self):
-        self.begin_beside_a_cluster(strict=True)
+        self.begin_beside_a_cluster()
         self.assertEqual(0, self.create(name="SQLCLUSTER-PROD-02.other.example"))
 
     def test_a_node_with_the_name_of_a_cluster_gives_an_advisory(self):
@@ -437,13 +431,11 @@ class Requests(Lab):
             self.assertEqual(code, self.api.ChangeClusterResourceGroup(moved, role))
         self.assertEqual([], self.apply(self.export()))
 
-    def test_strict_mode_refuses_the_address_of_the_gateway(self):
-        self.begin(strict=True)
+    def test_the_address_of_the_gateway_is_refused(self):
         self.describe(*THREE, **SERVER)
         self.assertEqual(errors.ERROR_CLUSTER_IPADDR_IN_USE, self.create(addresses={EAST["gateway"]: 24}))
 
     def test_a_cause_says_what_to_change(self):
-        self.begin(strict=True)
         for change, words in [
             ({"dwVersion": 88}, "CLUSAPI_VERSION"), ({"cNodes": 0}, "number of names"),
             ({"fEmptyCluster": 1}, "set fEmptyCluster to FALSE"), ({"managementPointResType": 9}, "set it to 0"),
@@ -511,17 +503,8 @@ class Requests(Lab):
         self.assertEqual(errors.ERROR_DISK_FULL, self.create(["N1"]))
 
     def test_validation_refuses_the_nodes_that_creation_refuses(self):
-        self.begin(strict=True)
         for nodes in ["N1 N2"], ["N1;N2"], [r"\\N1"], ["N1", "n1"], [f"N{number}" for number in range(65)]:
             self.assertIn(f"({self.create(nodes)})", validate(nodes).stderr)
-
-
-class Run(unittest.TestCase):
-    def test_it_shows_each_refusal_of_strict_mode_by_default(self):
-        client = Path(__file__).with_name("careless_client.py")
-        done = subprocess.run(["clusctl", "run", "--keep", "never", "--", sys.executable, client], capture_output=True,
-                              text=True)
-        self.assertEqual((0, []), (done.returncode, strict_warnings.unseen("API", done.stderr)), done.stderr)
 
 
 if __name__ == "__main__":

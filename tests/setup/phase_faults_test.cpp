@@ -177,9 +177,8 @@ TEST_F(FaultsOfPhases, a_timeout_during_the_retries_of_an_unreachable_node_names
   EXPECT_GT(written.count("ERROR_TIMEOUT (1460), after an error from the scenario (scenario.nodes.*)"), 0u);
 }
 
-TEST_F(FaultsOfPhases, an_injected_refusal_of_an_eviction_keeps_its_code_in_strict_mode) {
+TEST_F(FaultsOfPhases, an_injected_refusal_of_an_eviction_keeps_its_code) {
   ASSERT_EQ(play(kCreate), Error::None);
-  config_.strict = true;
   ask_for(fault_in(kEvict, 404, {}, Error::CantEvictActiveNode));
   EXPECT_EQ(play(kEvict), Error::CantEvictActiveNode);
   EXPECT_TRUE(is_told(Error::CantEvictActiveNode, "Fault 1 injected this."));

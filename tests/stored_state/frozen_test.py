@@ -53,6 +53,44 @@ class Lenient(Case):
         self.install(LENIENT / "lenient.db.xz")
         self.expect_answers(answers.read(LENIENT / "lenient.answers.xz"))
 
+    def findings(self, cluster, kind):
+        done = subprocess.run([CLUSCTL, "--cluster", cluster, "health", "--json"], capture_output=True, check=False,
+                              env={"CLUSAPI_STATE_DIR": str(self.state)})
+        return {each["object"] for each in json.loads(done.stdout)["findings"] if each["kind"] == kind}
+
+    def test_health_names_each_resource_that_fails_at_its_next_start(self):
+        self.install(LENIENT / "lenient.db.xz")
+        all_named = set()
+        for cluster in (each["name"] for each in self.answer("cluster list")):
+            named, on = self.findings(cluster, "start"), f"--cluster {cluster} "
+            all_named |= named
+            for each in self.answer(on + "resource list"):
+                name = shlex.quote(each["name"])
+                if each["state"] != "Online" or self.answer(on + "quorum show").get("witness") == each["name"]:
+                    continue
+                with self.subTest(cluster, resource=name):
+                    self.install(LENIENT / "lenient.db.xz")
+                    self.ask = answers.clusctl_in(CLUSCTL, self.state, CLUSAPI_INSTANT="1")
+                    self.ask(f"{on}resource offline {name} --wait")
+                    with contextlib.suppress(AssertionError):
+                        self.ask(f"{on}resource online {name} --wait")
+                    state = self.answer(f"{on}resource show {name}")["state"]
+                    self.assertEqual(state != "Online", each["name"] in named)
+            self.install(LENIENT / "lenient.db.xz")
+        self.assertLessEqual({"Service", "Disk", "No Name", "No Share", "Same Disk", "Name of a Role"}, all_named)
+
+    def test_each_cluster_can_be_corrected_exported_and_deleted(self):
+        self.install(LENIENT / "lenient.db.xz")
+        self.ask("--cluster MISSING resource set Service --private ServiceName=web")
+        self.ask("--cluster MISSING resource set 'No Directory' --private CurrentDirectory=.")
+        self.assertEqual(set(), {"Service", "No Directory"} & self.findings("MISSING", "start"))
+        for cluster in (each["name"] for each in self.answer("cluster list")):
+            with self.subTest(cluster):
+                (self.state / "file.json").write_text(self.ask(f"--cluster {cluster} export"))
+                self.assertEqual([], self.answer(shlex.join(["apply", str(self.state / "file.json")])))
+                self.ask("cluster destroy " + cluster)
+        self.assertEqual([], self.answer("cluster list"))
+
 
 class Files(Case):
     def test_each_gives_the_cluster_that_it_gave_then(self):

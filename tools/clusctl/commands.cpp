@@ -332,7 +332,7 @@ std::vector<Command> resource_commands() {
         {"--type", "TYPE", "resource type, such as \"Generic Application\" (required)", false, Kind::Type},
         {"--needs", "RESOURCE", "resource to depend on (repeatable)", true, Kind::Resource},
         {"--set", "PROPERTY=VALUE", "private property (repeatable)", true},
-        {"--placeholders", {}, "let the resource start without setting its required properties"}},
+        {"--placeholders", {}, "give the required private properties dummy values"}},
        "Create a resource in a group",
        "The new resource is offline. Run \"clusctl type list\" to see the available types.",
        create_resource},

@@ -1,9 +1,13 @@
+#include <algorithm>
 #include <cstdio>
+#include <functional>
+#include <map>
 
 #include "actions.hpp"
 #include "base/contains.hpp"
 #include "change.hpp"
 #include "failure.hpp"
+#include "model/state/resources/standard_types.hpp"
 #include "print.hpp"
 #include "properties.hpp"
 #include "relations.hpp"
@@ -30,14 +34,21 @@ std::vector<Handle> open_all(HCLUSTER cluster, const std::vector<std::string>& w
 }
 
 // Returns dummy values for the private properties that a resource needs in order to start, for `resource create
-// --placeholders`. A resource of another type, such as a disk, starts as a staged placeholder without these values.
+// --placeholders`. A disk gets a DiskPath, because a described computer would not see a made-up ID.
 tasks::Settings placeholders_for(const Handle& resource, const std::string& type, const std::string& name) {
-  if (same_name(type, "Virtual Machine") || same_name(type, "Virtual Machine Configuration"))
-    return {{"VmID", resource.id()}};
-  if (same_name(type, "Generic Service")) return {{"ServiceName", name}};
-  if (same_name(type, "Generic Script")) return {{"ScriptFilepath", name + ".vbs"}};
-  if (same_name(type, "Generic Application")) return {{"CommandLine", name + ".exe"}, {"CurrentDirectory", "C:\\"}};
-  return {};
+  const clus::model::StandardType* const known = clus::model::find_standard_type(type);
+  if (known == nullptr || clus::model::is_address_type(type)) return {};
+  const std::string id = resource.id();
+  const std::map<std::string, std::string> special{
+      {"CommandLine", name + ".exe"},      {"CurrentDirectory", "C:\\"},
+      {"ScriptFilepath", name + ".vbs"},   {"VmID", id},
+      {"SharePath", R"(\\FILES\Witness)"}, {"DnsName", 'N' + id.substr(id.rfind('-') + 1)}};
+  tasks::Settings settings;
+  for (const clus::model::AnyOf& any_of : known->required) {
+    const std::string property = *std::find_if(any_of.rbegin(), any_of.rend(), std::identity());
+    settings.push_back({property, special.contains(property) ? special.at(property) : name});
+  }
+  return settings;
 }
 
 void let_run_on(HCLUSTER cluster, HRESOURCE resource, const std::string& node) {
@@ -56,7 +67,6 @@ int create_resource(const Call& call) {
   const std::vector<Handle> needs = open_all(cluster.cluster(), call.texts("--needs"));
   const std::string type = call.text("--type");
   const Handle resource = [&] {
-    const auto staging = call.has("--placeholders") ? std::make_optional<FromAnywhere>() : std::nullopt;
     try {
       return tasks::create_resource(group, type, call.word(0));
     } catch (const Failure& failed) {

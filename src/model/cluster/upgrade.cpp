@@ -28,7 +28,8 @@ Result<Upgrade> plan_upgrade(Transaction& tx, const std::string& cluster_id, con
                                                       ". Upgrade or evict it first.");
   }
   if (MembershipRows(tx, cluster_id).facts().is_forced)
-    return cause::keep(refusal::kQuorumIsForced, "The cluster runs with a forced quorum. Start the other nodes first.");
+    return Violation{refusal::kQuorumIsForced, "The cluster runs with a forced quorum.", "Start the other nodes first."}
+        .refuse();
   for (const auto& [key, row] : tx.list(keys::run_nodes(cluster_id)))
     if (state_of(row) != NodeState::Up)
       return cause::keep(Error::NodeDown, "An upgrade needs all nodes. Start those that are down.");

@@ -45,7 +45,7 @@ Status begin(Context context, const std::string& cluster_id, const std::string& 
     outcome = body(tx, hosting, group);
     with_cause(outcome, group, std::nullopt, hosting.world(), named);
     if (outcome == Error::GroupMoving && group.place.is_queued())
-      outcome = cause::keep(refusal::kGroupQueued, "The group is queued for a move. Wait for that move, or cancel it.");
+      outcome = Violation{refusal::kGroupQueued, "The group is queued for a move.", "Wait for that move, or cancel it."}.refuse();
     return is_begun(outcome) ? Error::None : outcome;
   });
   return done ? Status(outcome) : done;
@@ -195,8 +195,8 @@ Status online_with_providers(Context context, const std::string& cluster_id, con
   const Status begun = start_alone(context, cluster_id, id, to, &holdup);
   // KB313882 has this code, and MS-CMRP 3.1.4.2.50 reserves ERROR_NODE_CANT_HOST_RESOURCE for anti-affinity.
   if (begun.error() == Error::NodeCannotHost && holdup.lacks_owner)
-    return cause::keep(Error::HostNodeNotResourceOwner, std::string(cause::kept_for(begun.error())) +
-                       " The group starts once a possible owner of all its resources is up and not paused.");
+    return Violation{Error::HostNodeNotResourceOwner, std::string(cause::kept_for(begun.error())),
+                     "The group starts once a possible owner of all its resources is up and not paused."}.refuse();
   if (begun.error() != Error::IoPending || holdup.providers.empty()) return begun;
   for (const std::string& provider : holdup.providers) (void)online_group(context, cluster_id, provider, {});
   cause::forget();

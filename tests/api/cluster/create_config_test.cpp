@@ -306,18 +306,7 @@ TEST_F(CreateConfig, without_addresses_there_is_neither_an_address_nor_a_name_re
 }
 
 // Source written for the structure of Server 2008, which clears it and says CLUSAPI_VERSION, compiled with this header.
-TEST_F(CreateConfig, cleared_and_with_addresses_has_them_and_a_name) {
-  Request request("C1", {"N1"}, {{"10.0.0.10", 24}});
-  point(CLUSTER_MGMT_POINT_TYPE_NONE)(request);
-  const Cluster cluster = create(request);
-  ASSERT_NE(cluster, nullptr) << GetLastError();
-  EXPECT_EQ(listed(cluster, CLUSTER_ENUM_RESOURCE), (std::vector<std::string>{"Cluster IP Address", "Cluster Name"}));
-  EXPECT_NE(log_text().find("The management point NONE (0) takes no addresses"), std::string::npos) << log_text();
-}
-
-TEST_F(CreateConfig, addresses_without_a_management_point_are_refused_in_strict_mode) {
-  const Com com;
-  configure(R"({"strict": true})");
+TEST_F(CreateConfig, addresses_without_a_management_point_are_refused) {
   Request request("C1", {"N1"}, {{"10.0.0.10", 24}});
   point(CLUSTER_MGMT_POINT_TYPE_NONE)(request);
   EXPECT_EQ(create(request), nullptr);

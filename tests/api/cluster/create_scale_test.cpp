@@ -19,9 +19,7 @@ TEST_F(CreateMany, sixty_four_nodes_all_come_up) {
   for (const auto& node : numbered("N", 64)) EXPECT_EQ(state_of(cluster, node), ClusterNodeUp) << node;
 }
 
-TEST_F(CreateMany, sixty_four_nodes_are_allowed_in_strict_mode_and_one_more_is_not) {
-  const Com com;
-  configure(R"({"strict": true})");
+TEST_F(CreateMany, sixty_four_nodes_are_allowed_and_one_more_is_not) {
   EXPECT_EQ(create("C1", numbered("N", 65)), nullptr);
   EXPECT_EQ(GetLastError(), DWORD{ERROR_CLUSTER_TOO_MANY_NODES});
   EXPECT_NE(log_text().find("CREATE_CLUSTER_CONFIG.cNodes"), std::string::npos);
@@ -29,7 +27,8 @@ TEST_F(CreateMany, sixty_four_nodes_are_allowed_in_strict_mode_and_one_more_is_n
   EXPECT_NE(create("C1", numbered("N", 64)), nullptr) << GetLastError();
 }
 
-TEST_F(CreateMany, sixty_five_nodes_are_allowed_otherwise) {
+TEST_F(CreateMany, sixty_five_nodes_are_allowed_for_the_test_kit) {
+  const Staging staging;
   const Cluster cluster = create("C1", numbered("N", 65));
   ASSERT_NE(cluster, nullptr) << GetLastError();
   EXPECT_EQ(listed(cluster, CLUSTER_ENUM_NODE).size(), 65U);
@@ -37,6 +36,7 @@ TEST_F(CreateMany, sixty_five_nodes_are_allowed_otherwise) {
 
 TEST_F(CreateMany, a_thousand_slow_nodes_take_as_long_as_one) {
   configure(R"({"timeouts": {"grace_ms": 60000}, "scenario": {"nodes": {"*": {"phase": 105, "delay_ms": 300}}}})");
+  const Staging staging;
   const auto begin = std::chrono::steady_clock::now();
   Recorder recorder;
   const Cluster cluster = create("C1", numbered("N", 1000), &recorder);
@@ -52,6 +52,7 @@ TEST_F(CreateMany, a_thousand_nodes_of_which_half_fail_leave_nothing) {
   std::string faults;
   for (const auto& node : numbered("N", 500)) faults += (faults.empty() ? "\"" : ", \"") + node + R"(": {"phase": 105, "status": 1066})";
   configure(R"({"scenario": {"nodes": {)" + faults + "}}}");
+  const Staging staging;
   EXPECT_EQ(create("C1", numbered("N", 1000)), nullptr);
   EXPECT_EQ(GetLastError(), 1066U);
   expect_nothing_left("C1", {"N1", "N500", "N501", "N1000"});

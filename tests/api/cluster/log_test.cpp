@@ -68,15 +68,10 @@ TEST_F(LogOfProgram, has_a_control_code_that_the_type_does_not_support) {
   EXPECT_EQ(lines_with("IS_SHARED_VOLUME"), 0) << "that is how programs find shared volumes";
 }
 
-TEST_F(LogOfProgram, has_what_strict_mode_fails_or_would_fail) {
-  const Com com;
+TEST_F(LogOfProgram, has_a_refusal_once_with_its_code_and_cause) {
   EXPECT_NE(Group(CreateClusterGroup(create("C1", {"N1"}).get(), wide("Web").c_str())), nullptr);
-  configure(R"({"strict": true})");
   for (int i = 0; i < 2; ++i) EXPECT_NE(destroy(open("N1")), kSuccess);
-  EXPECT_EQ(lines_with("Strict mode fails DestroyCluster: Cluster C1 has the role"), 1) << log_text();
-  configure_nothing();
-  EXPECT_EQ(destroy(open("N1")), kSuccess);
-  EXPECT_EQ(lines_with("Windows would fail DestroyCluster with ERROR_NONCORE_GROUPS_FOUND"), 1) << log_text();
+  EXPECT_EQ(lines_with("ERROR_NONCORE_GROUPS_FOUND (5937): Cluster C1 has the role"), 1) << log_text();
 }
 
 }  // namespace

@@ -270,14 +270,14 @@ TEST_F(Evict, of_a_node_that_comes_back_does_not_revive_the_handle) {
 TEST_F(Evict, refuses_the_last_node) {
   const Cluster cluster = create("C1", {"N1"});
   const Node node = open_node(cluster, "N1");
-  EXPECT_EQ(EvictClusterNode(node.get()), DWORD{ERROR_CANT_EVICT_ACTIVE_NODE});
+  EXPECT_EQ(EvictClusterNode(node.get()), DWORD{ERROR_CLUSTER_EVICT_INVALID_REQUEST});
   EXPECT_EQ(GetClusterNodeState(node.get()), ClusterNodeUp);
 }
 
 TEST_F(Evict, of_the_last_but_one_node_leaves_one) {
   const Cluster cluster = create("C1", {"N1", "N2"});
   EXPECT_EQ(EvictClusterNode(open_node(cluster, "N1").get()), DWORD{ERROR_SUCCESS});
-  EXPECT_EQ(EvictClusterNode(open_node(cluster, "N2").get()), DWORD{ERROR_CANT_EVICT_ACTIVE_NODE});
+  EXPECT_EQ(EvictClusterNode(open_node(cluster, "N2").get()), DWORD{ERROR_CLUSTER_EVICT_INVALID_REQUEST});
   EXPECT_EQ(state_of(cluster, "N2"), ClusterNodeUp);
 }
 
@@ -288,7 +288,7 @@ TEST_F(Evict, refuses_a_node_without_which_there_is_no_majority) {
   const DWORD fixed = 0;
   const Key root(GetClusterKey(cluster.get(), KEY_ALL_ACCESS));
   ASSERT_EQ(ClusterRegSetValue(root.get(), wide("DynamicQuorum").c_str(), REG_DWORD, reinterpret_cast<const BYTE*>(&fixed), 4), LONG{0});
-  EXPECT_EQ(EvictClusterNode(open_node(cluster, "N2").get()), DWORD{ERROR_CANT_EVICT_ACTIVE_NODE});
+  EXPECT_EQ(EvictClusterNode(open_node(cluster, "N2").get()), DWORD{ERROR_CLUSTER_EVICT_INVALID_REQUEST});
   EXPECT_EQ(listed(cluster, CLUSTER_ENUM_NODE), (Names{"N1", "N2", "N3"}));
   EXPECT_EQ(EvictClusterNode(open_node(cluster, "N3").get()), DWORD{ERROR_SUCCESS});
   EXPECT_EQ(EvictClusterNode(open_node(cluster, "N2").get()), DWORD{ERROR_SUCCESS});
@@ -299,7 +299,7 @@ TEST_F(Evict, of_one_of_two_that_are_up_leaves_the_vote_to_the_other) {
   const Cluster cluster = create("C1", {"N1", "N2", "N3"});
   EXPECT_EQ(EvictClusterNode(open_node(cluster, "N1").get()), DWORD{ERROR_SUCCESS});
   EXPECT_EQ(state_of(cluster, "N2"), ClusterNodeUp);
-  EXPECT_EQ(EvictClusterNode(open_node(cluster, "N2").get()), DWORD{ERROR_CANT_EVICT_ACTIVE_NODE}) << "nobody else is up";
+  EXPECT_EQ(EvictClusterNode(open_node(cluster, "N2").get()), DWORD{ERROR_CLUSTER_EVICT_INVALID_REQUEST}) << "nobody else is up";
 }
 
 TEST_F(Evict, of_the_node_with_the_groups_moves_them_first) {

@@ -331,11 +331,11 @@ TEST_F(QuorumLoss, does_not_come_as_long_as_a_witness_breaks_the_tie) {
 TEST_F(QuorumLoss, does_not_come_when_dead_nodes_are_evicted) {
   ASSERT_TRUE(faults()->lose("N3"));
   ASSERT_TRUE(faults()->lose("N2"));
-  EXPECT_EQ(EvictClusterNode(node("N1").get()), DWORD{ERROR_CANT_EVICT_ACTIVE_NODE});
+  EXPECT_EQ(EvictClusterNode(node("N1").get()), DWORD{ERROR_CLUSTER_EVICT_INVALID_REQUEST});
   EXPECT_EQ(EvictClusterNode(node("N2").get()), kSuccess);
   EXPECT_EQ(EvictClusterNode(node("N3").get()), kSuccess);
   EXPECT_EQ(state_of(cluster_, "N1"), ClusterNodeUp);
-  EXPECT_EQ(EvictClusterNode(node("N1").get()), DWORD{ERROR_CANT_EVICT_ACTIVE_NODE}) << "the last one";
+  EXPECT_EQ(EvictClusterNode(node("N1").get()), DWORD{ERROR_CLUSTER_EVICT_INVALID_REQUEST}) << "the last one";
 }
 
 }  // namespace

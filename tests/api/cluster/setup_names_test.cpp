@@ -44,12 +44,8 @@ TEST_F(SetupNames, a_distinguished_name_triggers_the_faults_of_its_cluster) {
   EXPECT_EQ(form(kInCorp, {"N1"}), DWORD{ERROR_GEN_FAILURE});
 }
 
-TEST_F(SetupNames, a_distinguished_name_in_another_domain_is_refused_only_in_strict_mode) {
-  describe({"N1", "M1"}, {{"domain", "lab.example"}});
-  ASSERT_EQ(form("CN=C0,DC=corp,DC=example", {"M1", "M2", "M3"}), kSuccess);
-  EXPECT_EQ(full_name(), "C0.lab.example");
-  EXPECT_TRUE(has_text(advisories(), "The name is in domain corp.example, but the cluster is in lab.example."));
-  set_env("CLUSAPI_STRICT", "1");
+TEST_F(SetupNames, a_distinguished_name_in_another_domain_is_refused) {
+  describe({"N1"}, {{"domain", "lab.example"}});
   EXPECT_EQ(form(kInCorp, {"N1"}), kNoDomain);
 }
 
@@ -64,9 +60,7 @@ TEST_F(SetupNames, a_domain_counts_even_if_it_is_that_of_the_caller) {
 
 TEST_F(SetupNames, the_first_15_characters_of_a_computer_are_taken) {
   describe({"WIN-ABCDEFGHIJK", "WIN-LONGER-NAME-1"}, {{"domain", "corp.example"}});
-  ASSERT_EQ(form("WIN-ABCDEFGHIJK-0", {"NODE-OF-ANOTHER-1"}), kSuccess);
-  EXPECT_TRUE(has_text(advisories(), "which computer WIN-ABCDEFGHIJK uses"));
-  set_env("CLUSAPI_STRICT", "1");
+  ASSERT_EQ(form("C0", {"NODE-OF-ANOTHER-1"}, {}), kSuccess);
   const Names taken{"win-abcdefghijk-cl", "WIN-LONGER-NAME", "WIN-LONGER-NAME-2", "NODE-OF-ANOTHER-2",
                     "NODE-OF-THIS-ONE-CL"};
   for (const std::string& name : taken)
@@ -92,52 +86,31 @@ TEST_F(SetupNames, a_later_account_takes_the_domain_of_its_name) {
 }
 
 TEST_F(SetupNames, a_later_account_does_not_collide_with_one_of_another_domain) {
-  set_env("CLUSAPI_STRICT", "1");
   ASSERT_EQ(form("SQLCLUSTER-PROD-1.lab.example", {"M1"}), kSuccess);
   ASSERT_EQ(form("C0", {"N1"}, {}), kSuccess);
   EXPECT_EQ(create_account("SQLCLUSTER-PROD-2.corp.example"), kSuccess);
 }
 
-class AssumedDomain : public SetupLab, public testing::WithParamInterface<std::string> {
- protected:
-  DWORD add_node_of_another_domain() {
-    describe({"N4"}, {{"domain", "lab.example"}});
-    if (GetParam() == "later_account") {
-      EXPECT_EQ(form("C1", {"N1"}, {}), kSuccess);
-      EXPECT_EQ(create_account("C1.corp.example"), kSuccess);
-    } else if (GetParam() == "without_callback") {
-      Request wanted(kInCorp, {"N1"}, {{"10.1.0.10", 24}});
-      cluster_ = create(wanted);
-    } else {
-      EXPECT_EQ(form(kInCorp, {"N1"}), kSuccess);
-    }
-    EXPECT_EQ(full_name(), "C1.corp.example");
-    request("clock advance", {{"ms", 60'000}});
-    return join("N4");
-  }
-};
-
-TEST_P(AssumedDomain, admits_a_node_of_another_domain_with_an_advisory) {
-  EXPECT_EQ(add_node_of_another_domain(), kSuccess);
-  EXPECT_TRUE(has_text(advisories(), "N4 is in domain lab.example, but the cluster is in domain corp.example."));
-}
-
-TEST_P(AssumedDomain, refuses_that_node_in_strict_mode) {
-  set_env("CLUSAPI_STRICT", "1");
-  EXPECT_EQ(add_node_of_another_domain(), kNoDomain);
-}
-
-INSTANTIATE_TEST_SUITE_P(of, AssumedDomain, testing::Values("distinguished_name", "without_callback", "later_account"),
-                         [](const auto& row) { return row.param; });
-
-TEST_F(SetupNames, the_domain_of_a_dns_name_refuses_a_node_of_another_domain) {
+TEST_F(SetupNames, the_domain_of_a_later_account_admits_a_node_of_another_domain) {
   describe({"N4"}, {{"domain", "lab.example"}});
-  ASSERT_EQ(form("C1.corp.example", {"N1"}), kSuccess);
-  EXPECT_EQ(join("N4"), kNoDomain);
+  ASSERT_EQ(form("C1", {"N1"}, {}), kSuccess);
+  ASSERT_EQ(create_account("C1.corp.example"), kSuccess);
+  request("clock advance", {{"ms", 60'000}});
+  EXPECT_EQ(join("N4"), kSuccess);
+  EXPECT_EQ(advisories(), "[]");
+}
+
+TEST_F(SetupNames, the_domain_of_a_name_refuses_a_node_of_another_domain) {
+  describe({"N4"}, {{"domain", "lab.example"}});
+  for (const std::string name : {"C1.corp.example", kInCorp}) {
+    ASSERT_EQ(form(name, {"N1"}), kSuccess);
+    EXPECT_EQ(join("N4"), kNoDomain) << name;
+    ASSERT_EQ(destroy(cluster_), kSuccess);
+  }
 }
 
 struct Misplaced {
-  const char *test, *first_domain, *second_domain, *name, *words;
+  const char *test, *first_domain, *second_domain, *name, *full_name, *advisory;
 };
 
 class LaterAccount : public SetupLab, public testing::WithParamInterface<Misplaced> {
@@ -150,24 +123,20 @@ class LaterAccount : public SetupLab, public testing::WithParamInterface<Misplac
   }
 };
 
-TEST_P(LaterAccount, is_refused_in_strict_mode) {
-  set_env("CLUSAPI_STRICT", "1");
-  EXPECT_EQ(create_cluster_and_account(), kNoDomain);
-  EXPECT_EQ(errors(), Names{"106 C1 1355"});
-}
-
-TEST_P(LaterAccount, is_advised_of_by_default) {
+TEST_P(LaterAccount, is_created) {
   EXPECT_EQ(create_cluster_and_account(), kSuccess);
-  EXPECT_TRUE(has_text(advisories(), GetParam().words));
+  EXPECT_EQ(full_name(), GetParam().full_name);
+  EXPECT_TRUE(has_text(advisories(), GetParam().advisory)) << advisories();
 }
 
 INSTANTIATE_TEST_SUITE_P(
     outside_the_domain, LaterAccount,
-    testing::Values(Misplaced{"workgroup", "WORKGROUP", "WORKGROUP", "C1", "in a workgroup"},
-                    Misplaced{"workgroup_and_dns_name", "WORKGROUP", "WORKGROUP", "C1.corp.example", "in a workgroup"},
-                    Misplaced{"two_domains", "lab.example", "corp.example", "C1", "N2 is in domain corp.example"},
-                    Misplaced{"dns_name", "lab.example", "lab.example", "C1.corp.example", "name is in domain corp"},
-                    Misplaced{"distinguished_name", "lab.example", "lab.example", kInCorp, "name is in domain corp"}),
+    testing::Values(
+        Misplaced{"workgroup", "WORKGROUP", "WORKGROUP", "C1", "C1", "in a workgroup"},
+        Misplaced{"workgroup_and_dns_name", "WORKGROUP", "WORKGROUP", "C1.corp.example", "C1.corp.example", "[]"},
+        Misplaced{"two_domains", "lab.example", "corp.example", "C1", "C1.lab.example", "[]"},
+        Misplaced{"dns_name", "lab.example", "lab.example", "C1.corp.example", "C1.lab.example", "has another one"},
+        Misplaced{"distinguished_name", "lab.example", "lab.example", kInCorp, "C1.lab.example", "has another one"}),
     [](const auto& row) { return row.param.test; });
 
 }  // namespace

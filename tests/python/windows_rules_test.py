@@ -1,14 +1,13 @@
-"""Strict mode and its warnings: private properties, names, cluster files and `clusctl run`."""
+"""What Windows refuses: private properties, names, impossible setups and `clusctl run`."""
 import json
 import os
 import pathlib
 import subprocess
 import unittest
-from unittest import mock
 
 import clusapi
 from clusapi import constants, errors
-from strict_lab import BothModes, Lab
+from rules_lab import Refusals, Lab
 
 ROOT = pathlib.Path(__file__).parents[2]
 BIN = pathlib.Path(os.environ["CLUS_PREFIX"], "bin")
@@ -22,7 +21,7 @@ def apply(lab, groups):
     lab.ctl("apply", str(lab.folder / "file.json"))
 
 
-class Handles(BothModes):
+class Handles(Refusals):
     def test_a_dependency_needs_full_access_to_its_provider(self):
         def act(lab):
             lab.run(*(f"resource create {name} --group G --type 'Generic Service'" for name in "AB"))
@@ -32,7 +31,7 @@ class Handles(BothModes):
         self.check(act, errors.ERROR_ACCESS_DENIED)
 
 
-class Properties(BothModes):
+class Properties(Refusals):
     def test_a_resource_starts_only_with_its_required_properties(self):
         def act(lab):
             lab.configure(kind, "")
@@ -43,7 +42,8 @@ class Properties(BothModes):
         for kind, settings in (("Generic Application", "CommandLine=a CurrentDirectory=."),
                                ("Generic Service", "ServiceName=a"), ("Generic Script", "ScriptFilepath=a"),
                                ("Distributed Network Name", "DnsName=a"), ("Physical Disk", "DiskSignature=1"),
-                               ("Distributed File System", "Path=a ShareName=b"), ("Virtual Machine", "VmId=" + GUID)):
+                               ("Distributed File System", "Path=a ShareName=b"), ("Virtual Machine", "VmId=" + GUID),
+                               ("Cloud Witness", "AccountName=a"), ("File Share Witness", r"'SharePath=\\fs\w'")):
             with self.subTest(kind):
                 self.check(act, errors.ERROR_INVALID_DATA)
 
@@ -61,13 +61,14 @@ class Properties(BothModes):
             with self.subTest(name):
                 self.check(act, errors.ERROR_INVALID_PARAMETER)
 
-    def test_an_application_needs_an_absolute_folder_without_variables(self):
-        for folders, code in ((["app", "C:app", "%TEMP%", r"C:\%USERNAME%"], errors.ERROR_INVALID_PARAMETER),
-                              (["C:\\", r"C:\100%", r"\\server\share", "/srv"], 0)):
+    def test_a_folder_that_is_relative_or_has_variables_gets_an_advisory(self):
+        for folders, advisories in ((["app", "C:app", "%TEMP%", r"C:\%USERNAME%"], 1),
+                                    (["C:\\", r"C:\100%", r"\\server\share", "/srv"], 0)):
             for folder in folders:
-                with self.subTest(folder):
-                    settings = f"CommandLine=a 'CurrentDirectory={folder}'"
-                    self.check(lambda lab: lab.configure("Generic Application", settings), code)
+                with self.subTest(folder), Lab() as lab:
+                    code = lab.configure("Generic Application", f"CommandLine=a 'CurrentDirectory={folder}'")
+                    noted = lab.request("warning list", {"clear": True})["advisories"]
+                    self.assertEqual((0, advisories), (code, len(noted)))
 
     def test_a_share_name_is_unique_in_the_cluster(self):
         def act(lab):
@@ -98,13 +99,8 @@ class Properties(BothModes):
         named = "CommandLine=a CurrentDirectory=. UseNetworkName=1"
         self.check(lambda lab: lab.configure("Generic Application", named), errors.ERROR_DEPENDENCY_NOT_FOUND)
 
-    def test_one_start_warns_of_each_rule_that_resources_of_one_type_break(self):
-        with Lab() as lab:
-            lab.configure("Generic Service", "ServiceName=a UseNetworkName=1")
-            lab.run("resource create S --group G --type 'Generic Service'")
-            lab.warned()
-            lab.run("group online G")
-            self.assertCountEqual([errors.ERROR_INVALID_DATA, errors.ERROR_DEPENDENCY_NOT_FOUND], lab.warned())
+    def test_an_application_that_lacks_a_property_takes_a_change_of_another(self):
+        self.check(lambda lab: lab.configure("Generic Application", "Own=1 CommandLine="), 0)
 
     def test_an_address_may_override_the_match(self):
         settings = "Address=10.9.0.1 SubnetMask=255.255.255.255 'Network=Cluster Network 1' OverrideAddressMatch=1"
@@ -114,47 +110,79 @@ class Properties(BothModes):
         self.check(lambda lab: lab.code(ROLE + " --set UseNetworkName=1") or lab.start("Web Service"), 0)
 
 
-class NetBios(unittest.TestCase):
-    @staticmethod
-    def value(lab, resource):
-        return lab.json("resource", "get", resource, "--private")["EnableNetBIOS"]
+class ImpossibleSetups(Refusals):
+    def test_a_name_or_disk_is_online_once(self):
+        def act(lab):
+            lab.configure(kind, first)
+            lab.run("group create H", f"resource create S --group {group} --type '{kind}'",
+                    "resource set S RestartAction=0", "resource set S --private " + second)
+            self.assertEqual(0, lab.start())
+            result = lab.start("S")
+            lab.run("resource offline R")
+            self.assertEqual(0, lab.start("S"))
+            return result
+        name, disk, taken = "Distributed Network Name", "Physical Disk", errors.ERROR_OBJECT_ALREADY_EXISTS
+        for kind, first, second, code in (
+                (name, "DnsName=shop", "DnsName=SHOP", taken), (name, "DnsName=shop", "DnsName=shop2", 0),
+                (name, "DnsName=fifteen-letters-a", "DnsName=fifteen-letters-b", taken),
+                (name, "DnsName=fifteen-letters-a Name=A", "DnsName=fifteen-letters-b Name=B", 0),
+                (disk, "DiskSignature=7", "DiskSignature=7", taken), (disk, "DiskSignature=7", "DiskSignature=8", 0),
+                (disk, "DiskIdGuid=" + GUID, f"DiskIdGuid={{{GUID.upper()}}}", taken)):
+            for group in "GH":
+                with self.subTest(first, second=second, group=group):
+                    self.check(act, code)
 
-    def test_a_new_address_has_none_in_strict_mode(self):
-        for strict, expected in ((True, 0), (False, 2)):
-            with self.subTest(strict=strict), Lab(config={"strict": strict}) as lab:
+    def test_of_two_that_start_at_once_one_comes_online(self):
+        for groups in "GG", "GH":
+            with self.subTest(groups), Lab(instant=False, config={"timeouts": {"online_ms": 170000}}) as lab:
+                lab.run("group create H")
+                for name, group in zip("RS", groups):
+                    lab.run(f"resource create {name} --group {group} --type 'Physical Disk' --set DiskSignature=7",
+                            f"resource set {name} RestartAction=0")
+                for group in "GH":
+                    lab.code("group online " + group)
+                lab.advance(seconds=171)
+                self.assertEqual(["Failed", "Online"], sorted(lab.state("resource", name) for name in "RS"))
+
+    def test_a_role_cannot_have_the_name_of_a_cluster(self):
+        def act(lab):
+            lab.run("cluster create C2 --node M1")
+            return lab.configure("Distributed Network Name", "DnsName=" + name) or lab.start()
+        for name in "c1", "C2":
+            self.check(act, errors.ERROR_CLUSTER_CANT_CREATE_DUP_CLUSTER_NAME)
+
+    def test_a_witness_cannot_use_a_share_of_a_node(self):
+        self.check(lambda lab: lab.configure("File Share Witness", r"'SharePath=\\n2.corp.example\w'") or lab.start(),
+                   errors.ERROR_FILE_SHARE_RESOURCE_CONFLICT)
+
+    def test_the_account_of_a_cluster_cannot_be_deleted(self):
+        self.check(lambda lab: lab.code("cluster domain corp.example") or lab.code("computer account C1 --delete"),
+                   errors.ERROR_INVALID_STATE)
+
+    def test_a_start_that_lacks_a_required_dependency_ends_with_its_error(self):
+        def act(lab):
+            lab.run("resource create Other --group G --type 'Generic Service' --placeholders",
+                    "resource create Name --group G --type 'Network Name' --set Name=SHOP",
+                    "resource create App --group G --type 'Generic Service' --placeholders --needs Name")
+            code = start(lab.api, lab.handle)
+            self.assertIn('"Name"', lab.api.error(code).cause)
+            return code
+        for start in (lambda api, cluster: api.OnlineClusterGroup(api.OpenClusterGroup(cluster, "G"), None),
+                      lambda api, cluster: api.OnlineClusterResource(api.OpenClusterResource(cluster, "App"))):
+            self.check(act, errors.ERROR_DEPENDENCY_NOT_FOUND, instant=False)
+
+
+class Defaults(unittest.TestCase):
+    def test_new_resources_have_those_of_the_release(self):
+        for release, expected in ("2012R2", (2, 900000)), ("2016", (0, 900000)), ("2022", (0, 600000)):
+            with self.subTest(release), Lab(release=release) as lab:
                 lab.configure("IP Address", "")
-                self.assertEqual([expected] * 2, [self.value(lab, name) for name in ("Cluster IP Address", "R")])
-                self.assertNotIn("EnableNetBIOS", lab.ctl("export"))
-
-    def test_a_strict_apply_leaves_an_earlier_address_as_it_is(self):
-        with Lab() as lab:
-            (lab.folder / "file.json").write_text(lab.ctl("export"))
-            with mock.patch.dict(os.environ, CLUSAPI_STRICT="1"):
-                self.assertRegex(lab.ctl("export"), '"EnableNetBIOS": 2')
-                self.assertIn("Nothing to change", lab.ctl("apply", str(lab.folder / "file.json")))
-
-    def test_a_strict_file_keeps_or_overrides_the_defaults_of_the_release(self):
-        given = {"A": {}, "B": {"RestartPeriod": 900000, "RetryPeriodOnFailure": 3600000}}
-        resources = {name: {"type": "IP Address", "offline": True, "properties": own} for name, own in given.items()}
-        with Lab(["N1"], config={"strict": True}) as lab:
-            apply(lab, {"Web": {"resources": resources}})
-            self.assertIn("Nothing to change", lab.ctl("apply", str(lab.folder / "file.json")))
-            exported = json.loads(lab.ctl("export"))["groups"]["Web"]["resources"]
-            self.assertEqual(600000, exported["A"]["properties"]["RestartPeriod"])
-            self.assertNotIn("properties", exported["B"])
-
-    def test_a_strict_file_has_none_unless_it_says_so(self):
-        given = {"A": {}, "B": {"EnableNetBIOS": 1}, "C": {"EnableNetBIOS": 2}}
-        resources = {name: {"type": "IP Address", "offline": True, "private": own} for name, own in given.items()}
-        with Lab(["N1"], config={"strict": True}) as lab:
-            apply(lab, {"Web": {"resources": resources}})
-            self.assertEqual([0, 1, 2], [self.value(lab, name) for name in given])
-            self.assertIn("Nothing to change", lab.ctl("apply", str(lab.folder / "file.json")))
-            exported = json.loads(lab.ctl("export"))["groups"]["Web"]["resources"]
-            self.assertEqual(given, {name: each.get("private", {}) for name, each in exported.items()})
+                for name in "Cluster IP Address", "R":
+                    self.assertEqual(expected, (lab.json("resource", "get", name, "--private")["EnableNetBIOS"],
+                                                lab.json("resource", "get", name)["RestartPeriod"]))
 
 
-class Names(BothModes):
+class Names(Refusals):
     def test_the_name_of_a_role_opens_the_cluster_while_it_is_online(self):
         def act(lab):
             lab.run(ROLE, "group online Web")
@@ -163,7 +191,7 @@ class Names(BothModes):
             self.assertEqual(UNAVAILABLE, lab.code("cluster destroy a-long-listener"))
             lab.run("group offline Web")
             return lab.code_of(lab.api.OpenCluster("a-long-listener"))
-        self.check(act, UNAVAILABLE, UNAVAILABLE)
+        self.check(act, UNAVAILABLE)
 
     def test_an_offline_name_or_address_opens_nothing_but_nodes_and_clusctl_do(self):
         def act(lab):
@@ -191,17 +219,14 @@ class Names(BothModes):
                 with self.subTest(kind, restart=restart):
                     self.check(act, UNAVAILABLE)
 
-    def test_a_running_resource_reports_the_name_of_its_start_in_strict_mode(self):
-        for strict, expected, advisories in (True, "A-LONG-LISTENER", 0), (False, "SHOP", 1):
-            with Lab(strict=strict) as lab:
-                lab.run(ROLE, "group online Web")
-                lab.run(f"resource set '{self.resource_of_type(lab, 'Network Name')}' --private Name=SHOP")
-                program = lab.api.OpenClusterResource(lab.handle, self.resource_of_type(lab, "Generic Application"))
-                name = clusapi.TextBuffer(64)
-                self.assertTrue(lab.api.GetClusterResourceNetworkName(program, name, clusapi.DWORD(64)))
-                self.assertEqual(expected, name.value.upper())
-                noted = lab.request("warning list", {"clear": True})["advisories"]
-                self.assertEqual(advisories, sum("not been restarted" in each["text"] for each in noted))
+    def test_a_running_resource_reports_the_name_of_its_start(self):
+        with Lab() as lab:
+            lab.run(ROLE, "group online Web")
+            lab.run(f"resource set '{self.resource_of_type(lab, 'Network Name')}' --private Name=SHOP")
+            program = lab.api.OpenClusterResource(lab.handle, self.resource_of_type(lab, "Generic Application"))
+            name = clusapi.TextBuffer(64)
+            self.assertTrue(lab.api.GetClusterResourceNetworkName(program, name, clusapi.DWORD(64)))
+            self.assertEqual("A-LONG-LISTENER", name.value.upper())
 
     def test_a_running_resource_keeps_its_address_from_others(self):
         def act(lab):
@@ -228,7 +253,7 @@ class Names(BothModes):
         self.check(act, UNAVAILABLE, addresses=[])
 
 
-class PossibleOwners(BothModes):
+class PossibleOwners(Refusals):
     def test_a_group_whose_only_possible_owner_is_down_starts_when_that_returns(self):
         def act(lab):
             lab.configure("Generic Service", "ServiceName=web")
@@ -237,35 +262,25 @@ class PossibleOwners(BothModes):
             lab.run("node up N3")
             self.assertEqual("Online", lab.json("group", "show", "G")["state"])
             return result
-        self.check(act, errors.ERROR_HOST_NODE_NOT_RESOURCE_OWNER, errors.ERROR_NODE_CANT_HOST_RESOURCE)
+        self.check(act, errors.ERROR_HOST_NODE_NOT_RESOURCE_OWNER)
 
 
 class StartOrder(unittest.TestCase):
-    def started_by_web(self, strict, group_type):
+    def started_by_web(self, group_type):
         """Starts Web in a chain of dependencies, and returns the groups that are online then."""
         names = ["Front", "Web", "Data", "Base"]
-        with Lab(["N1"], config={"strict": strict}) as lab:
+        with Lab(["N1"]) as lab:
             for name in names:
                 lab.run(f"group create {name} --type {group_type} --service a")
             lab.run(*map("group needs {} {}".format, names, names[1:]), "group online Web")
             return [name for name in names if lab.json("group", "show", name)["state"] == "Online"]
 
     def test_a_group_starts_the_whole_chain_of_its_providers_and_no_dependent(self):
-        self.assertEqual(["Web", "Data", "Base"], self.started_by_web(True, "GenericService"))
-
-    def test_outside_strict_mode_only_a_virtual_machine_does(self):
-        self.assertEqual(["Web", "Data", "Base"], self.started_by_web(False, "VirtualMachine"))
-        self.assertEqual([], self.started_by_web(False, "GenericService"))
+        for group_type in "GenericService", "VirtualMachine":
+            self.assertEqual(["Web", "Data", "Base"], self.started_by_web(group_type))
 
 
-class Files(BothModes):
-    def test_a_refused_file_changes_nothing(self):
-        with Lab(["N1"], config={"strict": True}) as lab:
-            app = {"type": "Generic Application", "private": {"CommandLine": "a"}}
-            self.assertRaisesRegex(RuntimeError, "file.json:1.*CurrentDirectory",
-                                   apply, lab, {"Web": {"resources": {"App": app}}})
-            self.assertNotIn("Web", lab.ctl("group", "list"))
-
+class Files(Refusals):
     def test_an_application_may_use_its_network_name(self):
         resources = {"App": {"type": "Generic Application", "needs": ["Name"],
                              "private": {"CommandLine": "a", "CurrentDirectory": ".", "UseNetworkName": 1}},
@@ -282,25 +297,22 @@ class Files(BothModes):
 
 
 class Run(unittest.TestCase):
-    SCRIPT = """clusctl group create G; for name in A B; do
-        clusctl resource create $name --group G --type 'Generic Application'
-        clusctl resource set $name --private CommandLine=a || exit; done"""
+    SCRIPT = """clusctl group create G; clusctl resource create A --group G --type 'Generic Application'
+        clusctl resource set A --private CommandLine=a"""
 
     def run_script(self, *options, **variables):
         return subprocess.run(["clusctl", "run", "--node", "N1", "--keep", "never", *options, "--", "sh", "-c",
                                self.SCRIPT], env={**os.environ, "PATH": f"{BIN}:{os.defpath}", **variables},
                               capture_output=True, text=True)
 
-    def test_it_warns_once_for_all_processes(self):
+    def test_it_shows_a_refusal_with_its_remedy(self):
         done = self.run_script()
-        self.assertEqual(0, done.returncode)
-        self.assertRegex(done.stderr, r'\AWarning: Windows would fail .*ERROR_INVALID_DATA.*"A".* Set .*\n\Z')
+        self.assertEqual(1, done.returncode)
+        self.assertRegex(done.stderr, r'ERROR_INVALID_DATA.*"A".* Set CommandLine and CurrentDirectory')
 
     def test_the_option_overrides_the_variable(self):
-        done = self.run_script("--strict", CLUSAPI_STRICT="0")
-        self.assertEqual(1, done.returncode)
-        self.assertIn("CurrentDirectory", done.stderr)
-        self.assertNotIn("would fail", done.stderr)
+        self.SCRIPT = "echo $CLUSAPI_STRICT"
+        self.assertEqual("1\n", self.run_script("--strict", CLUSAPI_STRICT="0").stdout)
 
     def test_a_wrong_value_is_named(self):
         self.assertIn('CLUSAPI_STRICT is "yes"', self.run_script(CLUSAPI_STRICT="yes").stderr)

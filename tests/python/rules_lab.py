@@ -1,9 +1,7 @@
-"""A cluster in or outside strict mode, for the tests of what Windows refuses."""
-import os
+"""A cluster for the tests of what Windows refuses."""
 import re
 import shlex
 import unittest
-from unittest import mock
 
 from clusapi import ClusterError
 from clusapi.testing import Cluster
@@ -46,10 +44,8 @@ class Lab(Cluster):
         return [each["code"] for each in self.request("warning list", {"clear": True})["warnings"]]
 
 
-class BothModes(unittest.TestCase):
-    def check(self, act, code, otherwise=0, **options):
-        """Where the two results differ, the lenient one must come with one warning. Nothing else may warn."""
-        for strict, expected in (("1", code), ("0", otherwise)):
-            with self.subTest(strict=strict), mock.patch.dict(os.environ, CLUSAPI_STRICT=strict), Lab(**options) as lab:
-                self.assertEqual(expected, act(lab))
-                self.assertEqual([] if expected == code else [code], lab.warned())
+class Refusals(unittest.TestCase):
+    def check(self, act, code, **options):
+        """Checks that `act` returns `code` in a new cluster, and leaves no warning."""
+        with Lab(**options) as lab:
+            self.assertEqual((code, []), (act(lab), lab.warned()))

@@ -1,0 +1,98 @@
+"""The test kit stages more than a program can create, and cluster files keep their values."""
+import json
+import re
+import unittest
+
+import clusapi.properties
+from rules_lab import Lab
+
+DISK = {"type": "Physical Disk", "private": {"DiskSignature": 7}}
+
+
+def apply(lab, text):
+    (lab.folder / "file.json").write_text(text)
+    return lab.ctl("apply", str(lab.folder / "file.json"))
+
+
+def stage(lab, **resources):
+    apply(lab, json.dumps({"name": "C1", "nodes": {"N1": {}}, "groups": {"G": {"resources": resources}}}))
+
+
+def write(lab, resource, **values):
+    clusapi.properties.write(lab.api, lab.api.OpenClusterResource(lab.handle, resource), values, private=True)
+
+
+def named_by_health(lab):
+    try:
+        printed = lab.ctl("health")
+    except RuntimeError as unhealthy:
+        printed = str(unhealthy)
+    return re.findall(r'Resource "(.*?)" would fail at its next start', printed)
+
+
+class Placeholders(unittest.TestCase):
+    def test_those_of_a_file_start_also_after_a_failover(self):
+        with Lab() as lab:
+            stage(lab, Service={"type": "Generic Service"}, First=DISK, Second=DISK,
+                  Name={"type": "Distributed Network Name", "private": {"DnsName": "C1"}})
+            lab.node_down(lab.owner("G"))
+            self.assertEqual(("Online", []), (lab.state("group", "G"), named_by_health(lab)))
+
+    def test_one_stays_until_it_is_corrected(self):
+        with Lab() as lab:
+            stage(lab, R={"type": "Generic Service", "properties": {"RestartAction": 0}})
+            write(lab, "R", StartupParameters="-x")
+            lab.run("resource offline R")
+            self.assertEqual(0, lab.start())
+            write(lab, "R", ServiceName="web")
+            write(lab, "R", ServiceName="")
+            self.assertEqual(["R"], named_by_health(lab))
+            lab.run("resource offline R")
+            self.assertEqual(clusapi.errors.ERROR_INVALID_DATA, lab.start())
+
+    def test_a_correct_resource_of_a_file_is_none(self):
+        with Lab() as lab:
+            stage(lab, R={**DISK, "offline": True, "properties": {"RestartAction": 0}})
+            lab.run("resource create S --group G --type 'Physical Disk' --set DiskSignature=7", "resource online S")
+            self.assertEqual(clusapi.errors.ERROR_OBJECT_ALREADY_EXISTS, lab.start())
+
+    def test_a_fixture_starts_each_type(self):
+        kinds = ("Generic Service", "Generic Application", "Generic Script", "Physical Disk", "Virtual Machine",
+                 "Virtual Machine Configuration", "File Share Witness", "Distributed Network Name")
+        with Lab() as lab:
+            lab.add_group("Role", dict(zip(kinds, kinds)))
+            self.assertEqual("Online", lab.state("group", "Role"))
+            self.assertTrue(lab.json("resource", "get", "Virtual Machine", "--private")["VmID"])
+
+
+class Values(unittest.TestCase):
+    @staticmethod
+    def values(lab, name):
+        common, private = lab.json("resource", "get", name), lab.json("resource", "get", name, "--private")
+        return common["RestartPeriod"], common["RetryPeriodOnFailure"], private["EnableNetBIOS"]
+
+    def test_a_file_omits_the_documented_defaults_and_a_copy_has_the_values_of_its_original(self):
+        expected = {"R": (900000, 3600000, 2), "Cluster IP Address": (600000, 600000, 0)}
+        with Lab() as lab:
+            stage(lab, R={"type": "IP Address", "offline": True})
+            self.assertEqual(expected, {name: self.values(lab, name) for name in expected})
+            exported = lab.ctl("export")
+            self.assertIn("Nothing to change", apply(lab, exported))
+        with Lab([]) as lab:
+            apply(lab, exported)
+            self.assertEqual(expected, {name: self.values(lab, name) for name in expected})
+
+
+class Reboot(unittest.TestCase):
+    def test_wait_returns_when_the_node_is_back(self):
+        with Lab(instant=False) as lab:
+            boot = lab.request("computer status", {"name": "N2"})["boot"]
+            self.assertRaisesRegex(Exception, "Timed out", lab.run, "computer reboot N3 --wait --timeout 1")
+            lab.advance(minutes=1)
+            lab.run("computer reboot N2 --wait")
+            self.assertEqual("Up", lab.state("node", "N2"))
+            self.assertEqual("Graceful", lab.request("computer status", {"name": "N2", "boot": boot})["shutdown"])
+
+
+if __name__ == "__main__":
+    unittest.main()
