@@ -17,7 +17,7 @@ class Agents(unittest.TestCase):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
         drive = "Z:" if len(CLUSCTL) > 1 else ""  # of Wine
-        os.environ.update(CLUSAPI_STATE_DIR=drive + os.path.join(folder.name, "state"), CLUSAPI_STRICT="1")
+        os.environ.update(CLUSAPI_STATE_DIR=drive + os.path.join(folder.name, "state"))
         clusctl("cluster create C1 --node N1,N2,N3")
         clusctl("role create Web --service web --owner N1 --owner N2 --owner N3")
         clusctl("role online Web --wait")

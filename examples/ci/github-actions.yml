@@ -44,7 +44,7 @@ jobs:
       # Replace cluster_info with your program.
       - name: Any program
         run: |
-          clusctl run --strict --from tests/suite/web.json -- cluster_info
+          clusctl run --from tests/suite/web.json -- cluster_info
 
       - name: CTest
         run: |

@@ -4,7 +4,7 @@ from clusapi import DWORD, TextBuffer, constants
 from clusapi.testing import Cluster
 
 
-@pytest.mark.cluster(strict=True, fail_on_warnings=True)
+@pytest.mark.cluster(fail_on_warnings=True)
 def test_group_leaves_a_node_that_is_lost(cluster: Cluster) -> None:
     cluster.add_group("Web", owner="N1")
 

@@ -3,7 +3,7 @@ import pytest
 from clusapi import HCLUSTER, Library, errors
 from clusapi.testing import Cluster
 
-pytestmark = pytest.mark.cluster(file="web.json", instant=True, strict=True, fail_on_warnings=True)
+pytestmark = pytest.mark.cluster(file="web.json", instant=True, fail_on_warnings=True)
 
 
 def move_web(api: Library, cluster: HCLUSTER) -> bool:  # the code under test

@@ -18,7 +18,7 @@ bool MoveWeb(HCLUSTER cluster) {  // the code under test
 struct Web : clusapi::ClusterTest {
   Web() {
     options.file = "web.json";
-    options.instant = options.strict = true;
+    options.instant = true;
     options.fail_on_warnings = true;
   }
 };
