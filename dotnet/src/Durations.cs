@@ -25,18 +25,6 @@ internal static class Durations
         _ => null,
     };
 
-    /// <summary>
-    /// Converts a duration to milliseconds. A value without a unit throws, except in PowerShell outside strict mode, where it counts
-    /// as ticks or days, as in version 0.3.0, with a warning.
-    /// </summary>
-    internal static long Milliseconds(object value, Func<bool> isStrict, Action<string> warn)
-    {
-        if (Read(value) is { } span) return (long)span.TotalMilliseconds;
-#if POWERSHELL
-        if (System.Management.Automation.LanguagePrimitives.TryConvertTo(value, out TimeSpan converted)) value = converted;
-#endif
-        if (value is not TimeSpan bare || isStrict()) throw new ArgumentException(NeedsUnit);
-        warn($"{NeedsUnit} This one is taken as {bare}.");
-        return (long)bare.TotalMilliseconds;
-    }
+    /// <summary>Converts a duration to milliseconds. Throws for a value without a unit.</summary>
+    internal static long Milliseconds(object value) => (long)(Read(value) ?? throw new ArgumentException(NeedsUnit)).TotalMilliseconds;
 }

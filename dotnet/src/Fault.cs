@@ -107,7 +107,7 @@ public sealed class FaultOptions
     /// <summary>An alias of <see cref="Nodes"/>, named as in JSON cluster files.</summary>
     public string[]? Node { get => Nodes?.ToArray(); set => Nodes = value; }
 
-    internal (string, object?)[] Arguments(Func<object, long> milliseconds)
+    internal (string, object?)[] Arguments()
     {
         var targets = new (string Kind, string? Name)[]
         {
@@ -118,7 +118,7 @@ public sealed class FaultOptions
         return
         [
             ("kind", targets[0].Kind), ("name", targets[0].Name), ("phase", Phase), ("at", At?.ToString()), ("error", (uint?)Error),
-            ("hang", Hang), ("lostReply", LostReply), ("delayMs", Delay is null ? null : milliseconds(Delay)),
+            ("hang", Hang), ("lostReply", LostReply), ("delayMs", Delay is null ? null : Durations.Milliseconds(Delay)),
             ("times", Times), ("node", Nodes), ("program", Program), ("object", ObjectName), ("code", ControlCode), ("nth", Nth),
             ("exact", Exact ? true : null),
         ];

@@ -102,7 +102,7 @@ public partial class TestCluster
     public void FailResource(string resource) => SetUp("resource", "fail", "--", resource);
 
     /// <summary>Injects a fault that affects every program that uses the cluster.</summary>
-    public Fault AddFault(FaultOptions options) => new(this, (int)Send("fault add", options.Arguments(Milliseconds)).Element("number"));
+    public Fault AddFault(FaultOptions options) => new(this, (int)Send("fault add", options.Arguments()).Element("number"));
 
     /// <summary>Advances the cluster's simulated clock. Timers that become due expire in order.</summary>
     public void Advance(TimeSpan duration) => AdvanceBy(duration);
@@ -114,7 +114,7 @@ public partial class TestCluster
     /// Catches a duration without a unit, which PowerShell would otherwise silently convert to ticks. Do not call this overload.
     /// </summary>
     [Obsolete(Durations.NeedsUnit, error: true)]
-    public void Advance(double duration) => AdvanceBy((long)duration);
+    public void Advance(double duration) => AdvanceBy(duration);
 
     /// <summary>Advances the cluster's simulated clock to the next occurrence of a local time of day, such as "02:00".</summary>
     public void AdvanceUntil(string timeOfDay) => Send("clock advance", ("until", timeOfDay));
@@ -150,10 +150,7 @@ public partial class TestCluster
         return value.HasElements ? string.Join("\n", value.Elements().Select(each => each.Value)) : value.Value;
     }
 
-    private void AdvanceBy(object duration) => Send("clock advance", ("ms", Milliseconds(duration)));
-
-    private long Milliseconds(object duration) =>
-        Durations.Milliseconds(duration, () => Send("strict check", ("rule", "bare-duration")).Member("selected") == "true", Warn);
+    private void AdvanceBy(object duration) => Send("clock advance", ("ms", Durations.Milliseconds(duration)));
 
     // Returns an optional argument as a list of zero or one items. An empty string, PowerShell's form of $null here, counts as omitted.
     private static string[] IfAny(string? argument) => string.IsNullOrEmpty(argument) ? [] : [argument!];

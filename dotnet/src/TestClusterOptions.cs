@@ -23,7 +23,7 @@ public sealed class TestClusterOptions
     /// <summary>Whether starts, stops and moves complete before their API call returns, instead of returning ERROR_IO_PENDING.</summary>
     public bool? Instant { get; set; }
 
-    /// <summary>Whether calls that Windows would reject fail. By default, the simulation accepts them with a warning.</summary>
+    /// <summary>Whether calls also fail that Microsoft's documentation forbids, although Windows is not known to refuse them.</summary>
     public bool? Strict { get; set; }
 
     /// <summary>The Windows Server release to simulate, such as 2019.</summary>

@@ -7,7 +7,7 @@ BeforeAll {
 }
 
 Describe 'The role Web' {
-    BeforeEach { $cluster = New-VirtualClusterFixture -Path $PSScriptRoot/web.json -ComputerName N2 -Instant -Strict -FailOnWarnings }
+    BeforeEach { $cluster = New-VirtualClusterFixture -Path $PSScriptRoot/web.json -ComputerName N2 -Instant -FailOnWarnings }
     AfterEach { Remove-VirtualClusterFixture }
 
     It 'fails back only at night' {

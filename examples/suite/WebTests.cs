@@ -12,7 +12,7 @@ public sealed class WebTests(ITestOutputHelper output) : IDisposable
 
     readonly TestCluster cluster = new(new TestClusterOptions
     {
-        File = "web.json", Instant = true, Strict = true, FailOnWarnings = true, Output = output.WriteLine,
+        File = "web.json", Instant = true, FailOnWarnings = true, Output = output.WriteLine,
     });
 
     public void Dispose() => cluster.Dispose();

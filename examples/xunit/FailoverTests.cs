@@ -11,7 +11,7 @@ public class FailoverTests(ITestOutputHelper output)
     {
         using var cluster = new TestCluster(new TestClusterOptions
         {
-            Nodes = ["N1", "N2", "N3"], Strict = true, FailOnWarnings = true, Output = output.WriteLine,
+            Nodes = ["N1", "N2", "N3"], FailOnWarnings = true, Output = output.WriteLine,
         });
         cluster.AddGroup("Web", owner: "N1");
 
