@@ -32,7 +32,7 @@ Describe 'The fixture' {
 
     It 'creates with windows defaults' {
         $disk = @{ disks = @('1') }
-        $null = New-VirtualClusterFixture -Strict -WindowsDefaults -Computers @{ N1 = $disk; N2 = $disk; N3 = $disk }
+        $null = New-VirtualClusterFixture -WindowsDefaults -Computers @{ N1 = $disk; N2 = $disk; N3 = $disk }
         (Get-ClusterQuorum).QuorumResource.Name | Should -Be 'Cluster Disk 1'
     }
 
@@ -41,7 +41,7 @@ Describe 'The fixture' {
     }
 
     It 'chooses the resources of a group' {
-        (New-VirtualClusterFixture -Instant -Strict).AddGroup('Web', $null, @{ App = 'Generic Application'; Job = 'Generic Script' })
+        (New-VirtualClusterFixture -Instant).AddGroup('Web', $null, @{ App = 'Generic Application'; Job = 'Generic Script' })
         (Get-ClusterResource Job).State | Should -Be Online
     }
 
@@ -126,7 +126,7 @@ Describe 'The fixture' {
         $last | Should -Match ' N2\] '
         $call.Time.Year, $cluster.Now.Year, [int]$last.Substring(0, 4) | Should -BeGreaterThan ((Get-Date).Year + 8)
         $recent = Get-Content (Get-ClusterLog N1 -TimeSpan 60 -Destination $TestDrive).FullName
-        $recent | Should -Contain $last
+        $recent[-1] | Should -BeLike '*node N3 of C1 is lost'
         $recent -match 'was created' | Should -BeNullOrEmpty
     }
 
@@ -171,13 +171,13 @@ Describe 'The fixture' {
         { Get-ClusterNode -ErrorAction Stop } | Should -Throw
         (Get-ClusterNode -Cluster C1).Count | Should -Be 3
         Remove-VirtualClusterFixture 3>&1 | Should -BeNullOrEmpty
-        $null = New-VirtualClusterFixture -ComputerName ADMIN -Strict -FailOnWarnings
+        $null = New-VirtualClusterFixture -ComputerName ADMIN -FailOnWarnings
         (Get-ClusterNode).Count | Should -Be 3
         "$(Remove-VirtualClusterFixture 3>&1)" | Should -BeLike '*without -Cluster: Get-ClusterNode used C1*'
     }
 
     It 'refuses a duration without a unit' {
-        $cluster = New-VirtualClusterFixture -Strict
+        $cluster = New-VirtualClusterFixture
         foreach ($bare in 3600, 3600000L, 1.5, '3600') {
             { $cluster.Advance($bare) } | Should -Throw '*unit*'
             { $cluster.AddFault(@{ Function = 'OpenCluster'; Delay = $bare }) } | Should -Throw '*unit*'

@@ -128,7 +128,7 @@ foreach ($name in 'Get-CimInstance', 'Get-CimAssociatedInstance', 'Invoke-CimMet
             'system InputObject=5 MethodName=Stop'
             'system ComputerName=SERVER9'
             'system CimSession=SERVER9 ClassName=Win32_Service'
-            "system ClassName=Win32_Service Filter=(State='Stopped') AND Name <> 'ClusSvc'"
+            "system ClassName=Win32_Service Filter=(State='Stopped') AND Name <> 'ClusSvc' AND Name <> 'W3SVC'"
             'FAR1', 5
             'system CimSession=1.5'
             'system ClassName=__NAMESPACE Namespace=root', '__NAMESPACE (Name = "MSCluster")'

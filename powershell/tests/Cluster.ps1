@@ -5,7 +5,7 @@ function New-Lab([string] $Folder) {
     $env:CLUSAPI_STATE_DIR = Join-Path $Folder ([guid]::NewGuid())
     $env:COMPUTERNAME = 'NODE1'
     $null = New-Cluster -Name LAB -Node NODE1, NODE2 -StaticAddress 10.0.0.50, 10.1.0.50 -NoStorage -WarningAction SilentlyContinue
-    $null = Add-ClusterGroup Web | Add-ClusterResource -Name WebSvc -ResourceType 'Generic Service'
+    $null = Add-ClusterGroup Web | Add-ClusterResource -Name WebSvc -ResourceType 'Generic Service' | Set-ClusterParameter ServiceName W3SVC
     $null = Start-ClusterGroup Web
 }
 
@@ -25,7 +25,7 @@ function New-Nodes([string] $Folder, [int] $Count, [string] $Config = '{"timeout
 
 function Add-Service([string] $Role, [string[]] $Name = "${Role}Svc") {
     $group = Add-ClusterGroup $Role
-    foreach ($each in $Name) { $null = $group | Add-ClusterResource -Name $each -ResourceType 'Generic Service' }
+    foreach ($each in $Name) { $null = $group | Add-ClusterResource -Name $each -ResourceType 'Generic Service' | Set-ClusterParameter ServiceName $each }
 }
 
 $threeDisks = '{"disks": [{"signature": 11}, {"guid": "0f8fad5b-d9cb-469f-a165-70867728950e"}, {"signature": 33}]}'

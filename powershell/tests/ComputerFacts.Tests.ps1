@@ -7,13 +7,13 @@ BeforeAll {
 
     # N2 owns the names of the cluster and of the role.
     function New-WebLab([switch] $Timed) {
-        $cluster = New-VirtualClusterFixture N1, N2, N3 -Name LAB -StaticAddress 10.0.0.50/24 -ComputerName N1 -Strict -Instant:(-not $Timed)
+        $cluster = New-VirtualClusterFixture N1, N2, N3 -Name LAB -StaticAddress 10.0.0.50/24 -ComputerName N1 -Instant:(-not $Timed)
         $null = Add-ClusterGenericServiceRole -Name Web -ServiceName W3SVC -StaticAddress 10.0.0.51
         $null = Get-ClusterGroup Web, 'Cluster Group' | Where-Object OwnerNode -NE N2 | Move-ClusterGroup -Node N2
         $cluster
     }
 
-    # Strict mode refuses -ComputerName in PowerShell 7 for Windows.
+    # PowerShell 7 for Windows lacks -ComputerName.
     function Get-ServiceOn([string] $Name, [string] $ComputerName) {
         if ($IsWindows) { [pscustomobject] @{ Name = $Name; PSComputerName = $ComputerName } | Get-Service }
         else { Get-Service $Name -ComputerName $ComputerName }

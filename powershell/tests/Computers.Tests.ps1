@@ -32,7 +32,7 @@ Describe 'a fixture' {
 }
 
 Describe 'a simulated computer' {
-    BeforeEach { New-Nodes $TestDrive 3 }
+    BeforeEach { New-Nodes $TestDrive 3 '{"instant": true}' }
 
     It 'has ClusSvc by name, by display name and once in the list' {
         $found = (Get-Service clussvc), (Get-Service -DisplayName 'Cluster S*'), ('ClusSvc' | Get-Service)

@@ -8,7 +8,7 @@ BeforeAll {
 AfterAll { $env:CLUSAPI_CONFIG = $null }
 
 Describe 'a new cluster with disks' {
-    It 'of <Count> nodes has the witness "<Witness>"' -ForEach @{ Count = 4; Witness = 'Cluster Disk 1' }, @{ Count = 3; Witness = '' } {
+    It 'of <Count> nodes has the witness "<Witness>"' -ForEach @{ Count = 4; Witness = 'Cluster Disk 1' }, @{ Count = 3; Witness = 'Cluster Disk 1' }, @{ Count = 1; Witness = '' } {
         New-Nodes $TestDrive $Count $threeDisks -WithDisks
         "$((Get-ClusterQuorum).QuorumResource)" | Should -Be $Witness
         (Get-ClusterResource 'Cluster Disk*').State | Should -Be 'Online', 'Online', 'Online'

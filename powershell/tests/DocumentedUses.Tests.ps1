@@ -1,4 +1,4 @@
-# Each use that an example on Microsoft's page of a cmdlet shows, in strict mode. documented-uses.txt has them.
+# Each use that an example on Microsoft's page of a cmdlet shows. documented-uses.txt has them.
 
 BeforeDiscovery {
     $uses = foreach ($line in Get-Content $PSScriptRoot/documented-uses.txt) {
@@ -17,7 +17,7 @@ BeforeAll {
 
     function Use-Setting([string] $Setting) {
         $disks = (1..6).ForEach({ "{`"signature`": $_}" }) -join ','
-        Set-Content $env:CLUSAPI_CONFIG "{`"strict`": true, `"disks`": [$disks], $Setting}"
+        Set-Content $env:CLUSAPI_CONFIG "{`"disks`": [$disks], $Setting}"
     }
     function Use-SlowResources { Use-Setting '"timeouts": {"online_ms": 170000, "offline_ms": 170000}' }
     function Use-NoCluster { $env:CLUSAPI_STATE_DIR = Join-Path $TestDrive ([guid]::NewGuid()) }

@@ -12,6 +12,7 @@ Describe 'a null or empty argument' {
     AfterEach { Remove-VirtualClusterFixture -WarningAction SilentlyContinue }
 
     It 'changes nothing: <_>' -ForEach @(
+        { Get-ClusterNode -Name $null }
         { Remove-ClusterNode -Name $null -Force }
         { Remove-ClusterNode -Name N2, '' -Force }
         { Suspend-ClusterNode -Name @() }
@@ -35,16 +36,5 @@ Describe 'a null or empty argument' {
         Set-ClusterOwnerNode -Group Web -Owners @()
         (Get-ClusterOwnerNode -Group Web).OwnerNodes | Should -BeNullOrEmpty
         (Move-ClusterGroup Web N2 -Reason $null).OwnerNode.Name | Should -Be N2
-    }
-
-    It 'only leaves a warning where a cmdlet reads' {
-        Get-ClusterNode -Name $null | Should -HaveCount 3
-        "$(Remove-VirtualClusterFixture 3>&1)" | Should -BeLike "*Get-ClusterNode*parameter 'Name'*"
-    }
-
-    It 'is refused there in strict mode' {
-        Remove-VirtualClusterFixture
-        $null = New-VirtualClusterFixture N1 -Strict
-        { Get-ClusterNode -Name $null } | Should @refused
     }
 }

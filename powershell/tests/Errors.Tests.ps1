@@ -27,7 +27,7 @@ Describe 'without a cluster' {
 
     It 'errors can be caught by type' {
         $caught = try { Get-Cluster -ErrorAction Stop } catch [Microsoft.FailoverClusters.PowerShell.ClusterCmdletException] { $_.Exception.ErrorCode }
-        $caught | Should -Be 1753
+        $caught | Should -Be 0x800706D9
     }
 
     It 'clearing a node succeeds' {
@@ -60,10 +60,10 @@ Describe 'with a cluster' {
         Remove-ClusterGroup Lacking -RemoveResources -Force
     }
 
-    It 'a wait for what cannot come ends with a warning, and returns the role' {
+    It 'a wait for what cannot come ends with an error' {
         $null = Add-ClusterGroup Lacking | Add-ClusterResource -Name Lonely -ResourceType 'Network Name'
-        $null = Add-ClusterResource -Group Lacking -Name Slow -ResourceType 'Generic Service'
-        (Start-ClusterGroup Lacking -WarningAction SilentlyContinue -WarningVariable told).Name | Should -Be 'Lacking'
+        $null = Add-ClusterResource -Group Lacking -Name Slow -ResourceType 'Generic Service' | Set-ClusterParameter ServiceName Slow
+        Start-ClusterGroup Lacking -ErrorAction SilentlyContinue -ErrorVariable told | Should -BeNullOrEmpty
         "$told" | Should -BeLike '*"Lonely" cannot come online*'
         Remove-ClusterGroup Lacking -RemoveResources -Force
     }

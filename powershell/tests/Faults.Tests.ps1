@@ -27,7 +27,7 @@ Describe 'faults' {
         (Start-ClusterNode NODE3).State | Should -Be 'Up'
         Stop-Cluster -Force
         Get-ClusterNode -Cluster LAB -ErrorAction SilentlyContinue | Should -BeNullOrEmpty
-        (Start-Cluster LAB).Name | Should -Be 'LAB'
+        (Start-Cluster NODE2).Name | Should -Be 'LAB'
         (Get-ClusterNode).State | Select-Object -Unique | Should -Be 'Up'
     }
 
@@ -58,6 +58,7 @@ Describe 'faults' {
     It 'an evicted node is free, and the last one leaves with its cluster' {
         Remove-ClusterNode NODE3 -Force
         (Get-ClusterNode).Name | Should -Be 'NODE1', 'NODE2'
+        Remove-ClusterGroup Web -RemoveResources -Force
         Get-Cluster | Remove-Cluster -Force
         Get-Cluster -ErrorAction SilentlyContinue | Should -BeNullOrEmpty
     }

@@ -16,7 +16,7 @@ Describe 'as reported' {
         $null = Add-ClusterGroup AG01, AG02
         $null = Add-ClusterResource -Name 1433 -Group AG01 -ResourceType 'Distributed Network Name'
         Add-ClusterResource -Name 1433 -Group AG02 -ResourceType 'Distributed Network Name' -ErrorAction SilentlyContinue -ErrorVariable failure
-        $failure[0].Exception.ErrorCode | Should -Be 5010
+        $failure[0].Exception.InnerException.NativeErrorCode | Should -Be 5010
         $failure[0].Exception.Message | Should -BeExactly "An error occurred while creating resource '1433' for the clustered role 'AG02'."
     }
 
@@ -60,7 +60,7 @@ Describe 'as reported' {
         $address = Add-ClusterGroup AG | Add-ClusterResource -Name Listener -ResourceType 'IP Address'
         $values = @{ Address = '10.0.0.50'; SubnetMask = '255.255.255.0'; Network = @(Get-ClusterNetwork)[0].Name; EnableDhcp = 0 }
         $address | Set-ClusterParameter -Multiple $values -ErrorAction SilentlyContinue -ErrorVariable failure
-        $failure[0].Exception.ErrorCode | Should -Be 5057
+        $failure[0].Exception.InnerException.NativeErrorCode | Should -Be 5057
     }
 
     # https://github.com/MicrosoftDocs/sql-docs/pull/9524
@@ -80,7 +80,7 @@ Describe 'as reported' {
         $failure[0].FullyQualifiedErrorId | Should -BeExactly "Move-ClusterGroup,$space.MoveClusterGroupCommand"
         $failure[0].CategoryInfo.Category | Should -Be 'NotSpecified'
         $failure[0].Exception.Message | Should -BeExactly "An error occurred while moving the clustered role 'Files'."
-        $failure[0].Exception.ErrorCode | Should -Be 5016
+        $failure[0].Exception.InnerException.NativeErrorCode | Should -Be 5016
     }
 
     # https://github.com/MicrosoftDocs/windowsserverdocs/issues/4187

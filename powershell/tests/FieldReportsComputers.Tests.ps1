@@ -90,8 +90,13 @@ Describe 'public reports on computers' {
         Get-Verdict N1, N2 | Should -BeLike '*ClusterApproved*'
     }
 
+    It 'validation and creation refuse a computer without the feature' {
+        Invoke-Computer set N3 --feature missing
+        "$(Get-Failure { Get-Verdict N1, N2, N3 })" | Should -BeLike '*Computer N3*feature*'
+        "$(Get-Failure { New-Cluster LAB -Node N1, N2, N3 })" | Should -BeLike '*Computer N3*feature*'
+    }
+
     It 'validation and creation fail for <Change>' -ForEach @(
-        @{ Change = 'set', 'N3', '--feature', 'missing'; Text = 'feature' }
         @{ Change = 'set', 'N3', '--release', '2016'; Text = '2016' }
         @{ Change = 'off', 'N3'; Text = 'switched off' }
     ) {
@@ -148,7 +153,8 @@ Describe 'public reports on computers' {
     It 'a computer that was evicted while off needs Clear-ClusterNode' {
         $null = New-Cluster LAB -Node N1, N2, N3
         Invoke-Computer off N3
-        "$(Get-Failure { Remove-ClusterNode N3 -Force })" | Should -BeLike '*Clear-ClusterNode*'
+        Remove-ClusterNode N3 -Force -WarningVariable said
+        "$said" | Should -BeLike '*Clear-ClusterNode*'
         Invoke-Computer on N3
         "$(Get-Failure { Add-ClusterNode N3 })" | Should -BeLike '*Clear-ClusterNode*'
         Clear-ClusterNode N3 -Force

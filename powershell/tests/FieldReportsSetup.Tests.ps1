@@ -65,7 +65,7 @@ Describe 'public reports' {
         $failure = Get-Failure { Add-ClusterNode NODE3 }
         $failure.FullyQualifiedErrorId | Should -BeExactly "Add-ClusterNode,$space.AddClusterNodeCommand"
         $failure.CategoryInfo.Category | Should -Be 'NotSpecified'
-        $failure.Exception.ErrorCode | Should -Be 53
+        $failure.Exception.InnerException.NativeErrorCode | Should -Be 53
     }
 
     # https://github.com/dsccommunity/FailoverClusterDsc/issues/185
@@ -84,7 +84,7 @@ Describe 'public reports' {
         Use-Folder
         $null = Add-VirtualClusterFault -Cluster LAB -Call Create -Phase ConfigureClusterAccount -ErrorCode 5
         $failure = Get-Failure { New-Cluster -Name LAB -Node NODE1.corp.example -StaticAddress 10.0.0.50 -NoStorage }
-        $failure.Exception.ErrorCode | Should -Be 5
+        $failure.Exception.InnerException.NativeErrorCode | Should -Be 5
         Get-Cluster * | Should -BeNullOrEmpty
     }
 
@@ -93,7 +93,7 @@ Describe 'public reports' {
     It 'adding a node times out if it never comes up' {
         New-Nodes $TestDrive 2 '{"timeouts": {"create_ms": 3000, "grace_ms": 100}}'
         $null = Add-VirtualClusterFault -Call Add -Phase NodeUp -DelayMilliseconds 3600000
-        (Get-Failure { Add-ClusterNode NODE3 }).Exception.ErrorCode | Should -Be 1460
+        (Get-Failure { Add-ClusterNode NODE3 }).Exception.InnerException.NativeErrorCode | Should -Be 1460
         (Get-ClusterNode).Name | Should -Be 'NODE1', 'NODE2'
     }
 
@@ -101,7 +101,7 @@ Describe 'public reports' {
     It 'where nodes cannot hear each other, only a cluster of one node forms' {
         New-Nodes $TestDrive 1 '{"timeouts": {"create_ms": 3000, "grace_ms": 100}}'
         $null = Add-VirtualClusterFault -Cluster NEW -Call Create -Phase NodeUp -DelayMilliseconds 3600000
-        (Get-Failure { New-Cluster NEW -Node M1, M2 -NoStorage }).Exception.ErrorCode | Should -Be 1460
+        (Get-Failure { New-Cluster NEW -Node M1, M2 -NoStorage }).Exception.InnerException.NativeErrorCode | Should -Be 1460
         (New-Cluster NEW -Node M1 -NoStorage -ErrorAction Stop).Name | Should -Be 'NEW'
     }
 
@@ -130,7 +130,7 @@ Describe 'public reports' {
         $env:CLUSAPI_RELEASE = '2022'
         $null = Test-Cluster NODE1, NODE2, NODE3 -WarningVariable said -WarningAction SilentlyContinue
         "$said" | Should -BeLike '*HadFailures*'
-        (Get-Failure { Add-ClusterNode NODE3 }).Exception.ErrorCode | Should -Be 5075
+        (Get-Failure { Add-ClusterNode NODE3 }).Exception.InnerException.NativeErrorCode | Should -Be 5075
         $env:CLUSAPI_RELEASE = '2019'
         $null = Test-Cluster NODE1, NODE2, NODE3 -WarningVariable said -WarningAction SilentlyContinue
         "$said" | Should -Not -BeLike '*HadFailures*'
@@ -146,14 +146,14 @@ Describe 'public reports' {
         (Get-ClusterNode -Cluster PRODUCTION-SQL-CLUSTER).Count | Should -Be 2
     }
 
-    It 'only strict mode lists a cluster whose account was kept: <_>' -ForEach 'true', 'false' {
-        Use-Folder "{`"instant`": true, `"strict`": $_}"
+    It 'Get-Cluster lists a destroyed cluster whose account was kept' {
+        Use-Folder '{"instant": true}'
         & (Join-Path (Get-Module FailoverClusters).ModuleBase clusctl) computer account STAGED --disabled
         foreach ($name in 'KEPT', 'CLEANED') {
             $null = New-Cluster $name -Node NODE1.corp.example -StaticAddress 10.0.0.50 -Force
             Remove-Cluster -Force -CleanupAD:($name -eq 'CLEANED')
         }
-        "$(Get-Cluster -Domain corp.example)" | Should -Be @{ true = 'KEPT'; false = '' }[$_]
+        "$(Get-Cluster -Domain corp.example)" | Should -Be KEPT
     }
 
     # https://github.com/dsccommunity/FailoverClusterDsc/issues/7
@@ -173,7 +173,7 @@ Describe 'public reports' {
         $env:CLUSAPI_ACCOUNT = 'CORP\install'
         $failure = Get-Failure { Get-ClusterResource }
         $failure.Exception.Message | Should -BeLike 'You do not have administrative privileges on the cluster.*'
-        $failure.Exception.ErrorCode | Should -Be 5
+        $failure.Exception.InnerException.NativeErrorCode | Should -Be 5
 
         $env:CLUSAPI_ACCOUNT = 'CORP\Administrator'
         Grant-ClusterAccess -User corp\install -ReadOnly
@@ -181,8 +181,8 @@ Describe 'public reports' {
         (Get-ClusterAccess install).IdentityReference | Should -BeExactly 'CORP\install'
         (Get-ClusterResource 'Cluster Name').State | Should -Be 'Online'
         (Get-CimInstance -Namespace root/MSCluster MSCluster_Cluster).Fqdn | Should -Be 'LAB.corp.example'
-        (Get-Failure { Stop-ClusterResource 'Cluster Name' }).Exception.ErrorCode | Should -Be 5
-        (Get-Failure { Stop-ClusterNode NODE2 }).Exception.ErrorCode | Should -Be 5
+        (Get-Failure { Stop-ClusterResource 'Cluster Name' }).Exception.InnerException.NativeErrorCode | Should -Be 5
+        (Get-Failure { Stop-ClusterNode NODE2 }).Exception.InnerException.NativeErrorCode | Should -Be 5
         (Get-ClusterNode).State | Should -Be 'Up', 'Up'
     }
 

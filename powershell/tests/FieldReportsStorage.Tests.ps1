@@ -79,10 +79,10 @@ Describe 'a running virtual machine' {
     # https://github.com/Azure/AzureLocal-Supportability/blob/HEAD/TSG/Update/Live-migration-fails-with-No-mapping-between-account-names-and-security-IDs.md
     It 'fails the drain with a <_> fault on the target' -ForEach 'Migrate', 'Start' {
         $null = Add-VirtualClusterFault 'Virtual Machine vm' -At $_ -Node NODE2 -ErrorCode 1332
-        $null = Suspend-ClusterNode NODE1 -Drain -Wait -WarningVariable warning -WarningAction SilentlyContinue
+        $null = Suspend-ClusterNode NODE1 -Drain -Wait -ErrorVariable failure -ErrorAction SilentlyContinue
         (Get-ClusterNode NODE1).DrainStatus | Should -Be 'Failed'
         Get-Place | Should -Be 'Online on NODE1'
-        "$warning" | Should -BeLike '*live migration of resource "Virtual Machine vm" to NODE2 failed*'
+        "$failure" | Should -BeLike '*live migration of resource "Virtual Machine vm" to NODE2 failed*'
     }
 
     It 'moves by a quick migration when a live one fails' {

@@ -29,14 +29,14 @@ Describe 'The fixture' {
         $cluster.AddGroup('Web', 'N1')
         $none = 'N1' | Where-Object { $_ -eq 'N9' }
         "$(Add-VirtualClusterFault Web -Node $none 3>&1)$($cluster.Warnings)" | Should -BeLike '*-Node has no effect*'
-        "$(Test-Cluster -Include @() -ReportName $TestDrive/report 3>&1)$($cluster.Warnings)" | Should -BeLike '*-Include has no effect*'
+        { Test-Cluster -Include @() } | Should -Throw "*'Include'*empty*"
     }
 
     It 'does not clear this computer for a piped name' {
         $cluster = New-VirtualClusterFixture -Instant -ComputerName N1
         { 'N3' | Clear-ClusterNode -Force -ErrorAction Stop } | Should -Throw '*is not a node*'
         Get-ClusterFaultDomain N3 | Clear-ClusterNode -Force
-        (Get-ClusterNode).Name | Should -Be 'N1', 'N2'
+        (Get-ClusterNode).State | Should -Be Up, Up, Down
     }
 
     It 'leaves its groups in a set that cannot be removed' {
@@ -71,15 +71,15 @@ Describe 'The fixture' {
     }
 
     It 'keeps a quarantined node down after Stop-ClusterNode' {
-        $cluster = New-VirtualClusterFixture -Instant -Strict -ComputerName N1
+        $cluster = New-VirtualClusterFixture -Instant -ComputerName N1
         $null = $cluster.Request('membership set', '{"nodes": [{"name": "N3", "service": "Started", "quarantined": true}]}')
         $null = Stop-ClusterNode N3
         $cluster.Advance('3h')
         $cluster.NodeState('N3') | Should -Be Down
     }
 
-    It 'evicts no node by Clear-ClusterNode in strict mode' {
-        $cluster = New-VirtualClusterFixture -Instant -Strict -ComputerName N1
+    It 'evicts no node by Clear-ClusterNode' {
+        $cluster = New-VirtualClusterFixture -Instant -ComputerName N1
         Clear-ClusterNode N3 -Force
         $cluster.NodeState('N3') | Should -Be Down
     }

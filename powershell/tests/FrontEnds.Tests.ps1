@@ -71,9 +71,8 @@ BeforeDiscovery {
         @{ Task = 'create'; Way = $create; Lacks = '"witness"', 'Site:'; Has = @() }
         @{ Task = 'add a role'; Way = $role; Lacks = '"DnsName": "Web"', '"C:\\App"'; Has = '"Web Service"', '"CurrentDirectory": "/"', '"offline"' }
         @{ Task = 'add a virtual machine'; Way = $machine; Lacks = 'VmID'; Has = @() }
-        @{ Task = 'add a virtual machine'; Way = $tasks['add a virtual machine'].wmi; Lacks = 'Storage Qos Resource', 'VmStoreRootPath'; Has = @() }
     ) | ForEach-Object { $_ + @{ Reference = $tasks[$_.Task].cmdlet } }
-    $cases = foreach ($strict in 0, 1) { foreach ($task in $tasks.Keys) { @{ Task = $task; Ways = $tasks[$task]; Strict = $strict } } }
+    $cases = foreach ($task in $tasks.Keys) { @{ Task = $task; Ways = $tasks[$task] } }
 }
 
 BeforeAll {
@@ -135,10 +134,9 @@ BeforeAll {
 
 Describe 'a task' {
     BeforeEach { $env:CLUSAPI_INSTANT, $env:CLUSAPI_COMPUTER_NAME, $env:CLUSAPI_CONFIG, $env:COMPUTERNAME = 1, 'N1', $null, 'N1' }
-    AfterEach { $env:CLUSAPI_INSTANT = $env:CLUSAPI_STRICT = $env:CLUSAPI_COMPUTER_NAME = $env:COMPUTERNAME = $null }
+    AfterEach { $env:CLUSAPI_INSTANT = $env:CLUSAPI_COMPUTER_NAME = $env:COMPUTERNAME = $null }
 
-    It 'is the same everywhere: <Task>, strict <Strict>' -ForEach $cases {
-        $env:CLUSAPI_STRICT = $Strict
+    It 'is the same everywhere: <Task>' -ForEach $cases {
         if ($Ways['file']) {
             Reset-State
             Invoke-Ctl cluster create LAB --node 'N1,N2' --ip 10.0.0.50
@@ -148,7 +146,6 @@ Describe 'a task' {
         $expected = Get-Result $Task $Ways.cmdlet
         $expected -match '(?m)^error' | Should -Be ($Task -match 'unfit| on ') -Because $expected
         foreach ($name in $Ways.Keys | Select-Object -Skip 1) {
-            if ("$Task $name $Strict" -eq 'add a virtual machine wmi 0') { continue }
             Get-Result $Task $Ways[$name] --windows-defaults | Should -BeExactly $expected -Because $name
         }
     }

@@ -12,10 +12,10 @@ Describe 'a script that restarts a SQL Server role' {
         New-Nodes $TestDrive 3 $threeDisks -WithDisks
         $null = Add-ClusterResourceType 'SQL Server' sqsrvres.dll
         $null = Add-ClusterResourceType 'SQL Server Agent' sqagtres.dll
-        $role = Add-ClusterServerRole SQL1 -StaticAddress 10.0.0.70 -Storage 'Cluster Disk 1'
+        $role = Add-ClusterServerRole SQL1 -StaticAddress 10.0.0.70 -Storage 'Cluster Disk 2'
         $role | Add-ClusterResource -Name 'SQL Server (SALES)' -ResourceType 'SQL Server' | Set-ClusterParameter InstanceName SALES -Create
         $null = $role | Add-ClusterResource -Name Agent -ResourceType 'SQL Server Agent'
-        Set-ClusterResourceDependency 'SQL Server (SALES)' '[SQL1] and [Cluster Disk 1]'
+        Set-ClusterResourceDependency 'SQL Server (SALES)' '[SQL1] and [Cluster Disk 2]'
         Set-ClusterResourceDependency Agent '[SQL Server (SALES)]'
         $null = $role | Start-ClusterGroup
         $script = "$PSScriptRoot/scripts/Restart-SqlRole.ps1"
@@ -30,7 +30,7 @@ Describe 'a script that restarts a SQL Server role' {
     It 'notices a server that does not come back' {
         (Get-ClusterResource 'SQL Server (SALES)').RestartAction = 0
         $null = Add-VirtualClusterFault -ResourceType 'SQL Server'
-        { & $script -Instance SALES -WarningAction SilentlyContinue } | Should -Throw 'SQL Server (SALES) is Failed*'
+        { & $script -Instance SALES } | Should -Throw "*starting the cluster resource 'SQL Server (SALES)'*"
     }
 }
 

@@ -89,18 +89,18 @@ $null = New-VirtualClusterFixture N1, N2 -Name $Name -ComputerName N1 -Instant
 try {
     $log = Get-ClusterLog -Node N1
     $null = (Test-Cluster), (Get-ClusterResourceDependencyReport -Group 'Cluster Group'), (Enable-ClusterS2D -Confirm:$false)
-    Invoke-Command N2 { Set-Content relative.txt 1; $null = (Get-ClusterLog), (New-TemporaryFile) }
+    Invoke-Command N2 { Set-Content relative.txt 1; $null = (Get-ClusterLog N2), (New-TemporaryFile) }
 }
 finally { Set-Content $PSScriptRoot/$Name '' }
 while (-not (Test-Path $PSScriptRoot/$Other)) { Start-Sleep -Milliseconds 50 }
-Get-Content $log -First 1 | Set-Content $PSScriptRoot/$Name.txt
+(Get-Content $log)[2] | Set-Content $PSScriptRoot/$Name.txt
 Remove-VirtualClusterFixture
 '@
         # The calling PowerShell keeps its own caches in the XDG folders.
         $variables = "HOME=$($folders[0])", "TMPDIR=$($folders[1])", "XDG_CACHE_HOME=$TestDrive", "XDG_DATA_HOME=$TestDrive", "XDG_CONFIG_HOME=$TestDrive"
         # Each process writes its result to a file, because the lines of two processes in one pipe can mix.
         env @variables sh -c '"$@" ONE TWO & "$@" TWO ONE; wait' sh $pwsh -NoProfile -File $TestDrive/files.ps1 | Should -BeNullOrEmpty
-        Get-Content $TestDrive/ONE.txt, $TestDrive/TWO.txt | Should -Be '[=== Cluster ONE ===]', '[=== Cluster TWO ===]'
+        Get-Content $TestDrive/ONE.txt, $TestDrive/TWO.txt | Should -Be ONE, TWO
         (Get-ChildItem $folders -Force).Name | Should -BeNullOrEmpty
     }
 }
@@ -169,7 +169,7 @@ Describe 'a state folder that is named with a variable' -Skip:$IsWindows -Tag 'n
         $script = '$null = New-Cluster LAB -Node N1; Get-ClusterLog | ForEach-Object FullName'
         env -u CLUSAPI_CONFIG PLACE=$TestDrive 'CLUSAPI_STATE_DIR=${PLACE}/own' CLUSAPI_COMPUTER_NAME=N1 $pwsh -NoProfile -Command $script |
             Should -BeLike "$TestDrive/own/computers/N1/*"
-        Get-Content (Get-ChildItem $TestDrive/own/computers/N1 -Recurse -Filter *luster.log) | Should -Contain (Get-Content $TestDrive/own/cluster.log)[0]
+        Get-Content -Raw (Get-ChildItem $TestDrive/own/computers/N1 -Recurse -Filter Cluster.log) | Should -BeLike '*cluster LAB was created*'
     }
 }
 

@@ -84,11 +84,11 @@ Describe 'among two clusters' {
         (Get-Cluster), (Get-Cluster .), (Get-Cluster localhost) | Should -Be 'OTHER', 'OTHER', 'OTHER'
         (Suspend-ClusterNode).Name | Should -Be 'M2'
         (Resume-ClusterNode).Cluster | Should -Be 'OTHER'
-        (Get-ClusterNode -Cluster LAB NODE3 | Stop-VirtualClusterNode | Start-ClusterNode).Cluster | Should -Be 'LAB'
+        (Get-ClusterNode -Cluster LAB NODE3 | Stop-ClusterNode | Start-ClusterNode).Cluster | Should -Be 'LAB'
     }
 
     It 'a stopped cluster is not taken for the other one, and the domain still has it' {
-        Block-VirtualClusterQuorum
+        Stop-Cluster -Force
         { Get-Cluster -ErrorAction Stop } | Should -Throw -ErrorId 'ClusterEndpointNotRegistered,*'
         (Get-Cluster -Domain example.com).Name | Should -Be 'LAB', 'OTHER'
         (Start-Cluster).Name | Should -Be 'OTHER'

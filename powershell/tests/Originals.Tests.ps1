@@ -78,9 +78,7 @@ Describe 'a replaced cmdlet' {
         } | Should -Be Installed, system, stub
     }
 
-    It 'needs -Wait for a timeout in strict mode' {
-        Remove-VirtualClusterFixture
-        $null = New-VirtualClusterFixture N1, N2, N3 -Strict
+    It 'needs -Wait for a timeout' {
         { Restart-Computer -ComputerName N2.invalid -Timeout 60 -ErrorAction Stop } | Should -Throw '*only with -Wait*'
     }
 }

@@ -88,16 +88,15 @@ Describe 'rules and sets' {
         Get-ClusterAffinityRule | Should -BeNullOrEmpty
     }
 
-    It 'a role waits for the sets that its own depends on' {
+    It 'a role starts the sets that its own depends on' {
         'Sql', 'Dns' | ForEach-Object { New-ClusterGroupSet "$_ set" -Group $_ | Set-ClusterGroupSet -StartupDelayTrigger Online }
         $null = New-ClusterGroupSet Apps -Group Web -Providers 'Sql set'
         (Add-ClusterGroupSetDependency Apps 'Dns set' -PassThru).ProviderNames | Sort-Object | Should -Be 'Dns set', 'Sql set'
         (Get-ClusterGroupSetDependency -DependentGroup Web).Name | Should -Be 'Dns set', 'Sql set'
         Get-ClusterGroupSetDependency -Provider 'Dns set' -ContainedGroup Web | Should -Be 'Apps'
         Remove-ClusterGroupSetDependency Apps 'Dns set'
-        (Start-ClusterGroup Web -Wait 0 -WarningAction SilentlyContinue).State | Should -Not -Be 'Online'
-        $null = Start-ClusterGroup Sql
         (Start-ClusterGroup Web).State | Should -Be 'Online'
+        (Get-ClusterGroup Sql, Dns).State | Should -Be 'Online', 'Offline'
     }
 
     It 'a set is made whole or not at all, and its roles outlive it' {

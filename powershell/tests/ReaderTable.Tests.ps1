@@ -8,7 +8,7 @@ Describe 'the readers on <Name>' -Skip:$IsWindows -Tag 'on Windows, the commands
         $WarningPreference = 'SilentlyContinue'
         $own = if ($File) { @((Get-Content $File -Raw | ConvertFrom-Json).nodes.PSObject.Properties.Name)[0] } else { 'N1' }
         $source = if ($File) { @{ Path = $File } } else { @{} }
-        $lab = New-VirtualClusterFixture @source -ComputerName $own -Instant -Strict
+        $lab = New-VirtualClusterFixture @source -ComputerName $own -Instant
         if (-not $File) { $null = Add-ClusterVirtualMachineRole Guest | Start-ClusterGroup }
         $other = (Get-ClusterNode | Where-Object Name -NE $own | Select-Object -First 2)[-1].Name
         $known = @{ Events = [System.Collections.Generic.List[string]]::new() }  # what the conditions have done

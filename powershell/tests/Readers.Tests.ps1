@@ -51,7 +51,7 @@ Describe 'the readers' -Skip:$IsWindows -Tag 'on Windows, the commands of the sy
         $null = Stop-VirtualClusterNode HV3
         & $read | Should -Be (, 'Warning' * 3)
         (Get-StorageJob -CimSession HVCLUSTER).JobState | Should -Contain Suspended
-        (Get-HealthFault).FaultType | Should -Be Microsoft.Health.FaultType.Server.Down
+        (Get-HealthFault).FaultType | Should -Be Microsoft.Health.FaultType.Server.Isolated
     }
 
     It 'give each node the events that it has seen' {

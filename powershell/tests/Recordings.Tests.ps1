@@ -83,26 +83,25 @@ Describe 'errors' {
     }
 }
 
-Describe 'with strict: <_>' -ForEach $true, $false {
-    BeforeAll { $isStrict = $_ }
-    BeforeEach { $null = New-VirtualClusterFixture N1, N2, N3 -Strict:$isStrict }
+Describe 'as on Windows' {
+    BeforeEach { $null = New-VirtualClusterFixture N1, N2, N3 }
     AfterEach { Remove-VirtualClusterFixture -WarningAction SilentlyContinue }
 
-    It 'a failed start by <Cmdlet> is an error, or else a warning' -ForEach @{ Cmdlet = 'Start-ClusterGroup' }, @{ Cmdlet = 'Start-ClusterResource' } {
+    It 'a failed start by <Cmdlet> is an error' -ForEach @{ Cmdlet = 'Start-ClusterGroup' }, @{ Cmdlet = 'Start-ClusterResource' } {
         $service = Add-ClusterGroup Web | Add-ClusterResource Web -ResourceType 'Generic Service'
         $service | Set-ClusterParameter ServiceName W3SVC
         $service.RestartAction = 0
         $null = Add-VirtualClusterFault Web -ErrorCode ERROR_PROCESS_ABORTED
-        $null = & $Cmdlet Web -ErrorAction SilentlyContinue -ErrorVariable failures -WarningAction SilentlyContinue -WarningVariable warnings
-        $failures.Count | Should -Be ([int] $isStrict)
-        "$failures$warnings" | Should -Match ERROR_PROCESS_ABORTED
+        $null = & $Cmdlet Web -ErrorAction SilentlyContinue -ErrorVariable failures
+        $failures.Count | Should -Be 1
+        "$failures" | Should -Match ERROR_PROCESS_ABORTED
     }
 
-    It 'the log has the format of Windows, or else that of the library' {
+    It 'the log has the format of Windows' {
         $file = (Get-ClusterLog N1 -Destination $TestDrive).FullName
         $lines = Get-Content $file
-        [IO.File]::ReadAllBytes($file)[0] -eq 0xFF | Should -Be $isStrict
-        "$($lines -like '`[===*' -replace '\W')" -eq 'Cluster Resources Groups Nodes Networks ClusterLogs' | Should -Be $isStrict
-        "$($lines -like '*was created*')" -match '^\w{8}\.\w{8}::\d{4}/\d\d/\d\d-[\d:]{8}\.\d{3} INFO  \[\w+\] cluster' | Should -Be $isStrict
+        [IO.File]::ReadAllBytes($file)[0] | Should -Be 0xFF
+        "$($lines -like '`[===*' -replace '\W')" | Should -Be 'Cluster Resources Groups Nodes Networks ClusterLogs'
+        "$($lines -like '*was created*')" | Should -Match '^\w{8}\.\w{8}::\d{4}/\d\d/\d\d-[\d:]{8}\.\d{3} INFO  \[\w+\] cluster'
     }
 }

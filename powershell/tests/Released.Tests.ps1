@@ -23,27 +23,6 @@ Describe 'one copy of the library' -Skip:$IsWindows -Tag 'needs the Linux librar
     }
 }
 
-Describe 'the names of 0.3.0' {
-    It 'include the type <Old>' -ForEach @(
-        @{ Old = 'QuorumType'; New = 'ClusterQuorumType' }
-        @{ Old = 'VmMigrationType'; New = 'VmMigrationType' }
-        @{ Old = 'ClusterCharacteristics'; New = 'ClusterResourceAndResourceTypeCharacteristics' }
-        @{ Old = 'ClusterGroupStatusInformation'; New = 'ClusterApplicationStatusInformation' }
-        @{ Old = 'ClusterEnableSharedVolumes'; New = 'ClusterSharedVolumesSetting' }
-        @{ Old = 'ClusterCloudPlatform'; New = 'ClusterCloudType' }
-        @{ Old = 'ClusterAccessControlType'; New = 'AccessControlType' }
-    ) {
-        ("$namespace.$Old" -as [type]).Name | Should -Be $New
-    }
-
-    It 'include no type in strict mode' -Skip:$IsWindows -Tag 'needs Linux: it starts PowerShell by its Linux name' {
-        Invoke-UnderRun '--strict' {
-            Import-Module FailoverClusters
-            'QuorumType', 'ClusterQuorumType' | Where-Object { "Microsoft.FailoverClusters.PowerShell.$_" -as [type] }
-        } | Should -Be ClusterQuorumType
-    }
-}
-
 Describe 'a test of 0.3.0' {
     BeforeEach { $cluster = New-VirtualClusterFixture -Instant }
     AfterEach { Remove-VirtualClusterFixture -WarningAction SilentlyContinue }
@@ -54,13 +33,5 @@ Describe 'a test of 0.3.0' {
         (Suspend-ClusterNode N2).State | Should -Be Paused
         $null = Add-VirtualClusterFault -Function PauseClusterNode
         { Suspend-ClusterNode N3 -ErrorAction Stop } | Should -Throw
-    }
-
-    It 'can give a duration in ticks, and gets a warning' {
-        $cluster.Advance([timespan]::FromHours(1).Ticks)
-        $null = $cluster.AddFault(@{ Function = 'OpenClusterGroup'; Delay = 20000 })
-        ($cluster.Request('clock show') | ConvertFrom-Json).advancedMs | Should -Be 3600000
-        ($cluster.Request('fault list') | ConvertFrom-Json).delayMs | Should -Be 2
-        "$($cluster.Warnings)" | Should -BeLike '*needs a unit*'
     }
 }

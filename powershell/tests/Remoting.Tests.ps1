@@ -5,9 +5,9 @@ BeforeAll {
     $account = [pscredential]::new('CORP\admin', [securestring]::new())
 }
 
-Describe 'remoting in strict mode' {
+Describe 'remoting' {
     BeforeAll {
-        $null = New-VirtualClusterFixture N1, N2, N3 -Name LAB -ComputerName N1 -Strict
+        $null = New-VirtualClusterFixture N1, N2, N3 -Name LAB -ComputerName N1
         $session = New-PSSession N2
     }
 
@@ -19,6 +19,16 @@ Describe 'remoting in strict mode' {
     It 'refuses a second hop: <_>' -ForEach @(
         { Stop-ClusterNode N3 }
         { Get-ClusterNode N3 | Remove-ClusterNode -Force }
+        { Start-ClusterNode N3 }
+        { Clear-ClusterNode N3 -Force }
+        { Add-ClusterNode N4 }
+        { Get-ClusterLog }
+        { Test-Cluster }
+        { Start-Cluster }
+        { Remove-Cluster -Force }
+        { New-Cluster OTHER -Node M1 -AdministrativeAccessPoint Dns }
+        { Add-ClusterScaleOutFileServerRole FS }
+        { Get-Cluster -Domain corp.example }
         { Invoke-Command N3 { 1 } }
         { Get-WindowsFeature -ComputerName N3 -Credential ([pscredential]::Empty) }
         { Get-CimInstance Win32_Service -ComputerName N3 }
@@ -63,13 +73,27 @@ Describe 'remoting in strict mode' {
     }
 }
 
-Describe 'remoting by default' {
-    BeforeEach { $null = New-VirtualClusterFixture N1, N2, N3 -Name LAB -ComputerName N1 }
+Describe 'a session without CredSSP' {
+    BeforeEach { $null = New-VirtualClusterFixture N1, N2, N3 -Name LAB -ComputerName N1 -Computers @{ ADMIN = @{} } }
     AfterEach { Remove-VirtualClusterFixture -WarningAction SilentlyContinue }
 
-    It 'only warns of a second hop' {
-        Invoke-Command N2 { "$((Stop-ClusterNode N3).State)" } | Should -Be Down
-        "$(Remove-VirtualClusterFixture 3>&1)" | Should -BeLike '*Stop-ClusterNode needs a second hop*'
+    It 'adds a virtual machine and clears its own node without a warning' {
+        $null = Invoke-Command N2 { Add-ClusterVirtualMachineRole -VMName Guest; Clear-ClusterNode -Force }
+        "$((Get-ClusterGroup Guest).GroupType) $((Get-ClusterNode N2).State)" | Should -Be 'VirtualMachine Down'
+        "$(Remove-VirtualClusterFixture 3>&1)" | Should -Not -BeLike '*second hop*'
+    }
+
+    It 'gets an advisory where no source shows the answer of Windows' {
+        Invoke-Command N2 {
+            $null = Get-ClusterNode -Cluster N3
+            $null = Get-ClusterLog N2
+            "$((Stop-ClusterNode N2).State)"
+        } | Should -Be Down
+        "$(Remove-VirtualClusterFixture 3>&1)" | Should -BeLike '*may fail Get-ClusterNode*may fail Get-ClusterLog*may fail Stop-ClusterNode*'
+    }
+
+    It 'does not reach a cluster from outside' {
+        { Invoke-Command ADMIN { Get-ClusterNode -Cluster LAB } } | Should -Throw '*second hop to LAB*'
     }
 
     It 'shows standard error as warnings, once, and keeps the session' {

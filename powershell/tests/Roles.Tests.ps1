@@ -30,10 +30,10 @@ Describe 'features' {
     }
 
     It 'a message queue needs a name and a disk, and its triggers follow it' {
-        $role = Add-ClusterServerRole Orders -StaticAddress 10.0.0.61 -Storage 'Cluster Disk 1'
+        $role = Add-ClusterServerRole Orders -StaticAddress 10.0.0.61 -Storage 'Cluster Disk 3'
         $queue = $role | Add-ClusterResource -Name Queue -ResourceType MSMQ | Add-ClusterResourceDependency -Provider Orders
         { $queue | Start-ClusterResource -ErrorAction Stop } | Should -Throw
-        $null = $queue | Add-ClusterResourceDependency -Provider 'Cluster Disk 1'
+        $null = $queue | Add-ClusterResourceDependency -Provider 'Cluster Disk 3'
         $triggers = $role | Add-ClusterResource -Name Triggers -ResourceType MSMQTriggers | Add-ClusterResourceDependency -Provider Queue
         ($triggers | Start-ClusterResource).State | Should -Be 'Online'
         Get-Content ($triggers | Get-ClusterResourceDependencyReport) -Raw | Should -Match '<td>Orders</td><td>Network Name</td>'
@@ -69,11 +69,12 @@ Describe 'features' {
     }
 
     It 'a cluster without an access point gets a name account' {
-        $cluster = New-Cluster BARE -Node B1 -AdministrativeAccessPoint None -NoStorage
+        $cluster = New-Cluster BARE -Node B1 -AdministrativeAccessPoint None -NoStorage -Force
         $cluster | New-ClusterNameAccount -Name BARE -ManagementPointNetworkType Distributed -ErrorAction Stop
         (Get-Cluster BARE).AdministrativeAccessPoint | Should -Be 'ActiveDirectoryAndDns'
+        $null = $cluster | Get-ClusterResource 'Cluster Name' | Stop-ClusterResource
         $cluster | Remove-ClusterNameAccount -ErrorAction Stop
-        (Get-Cluster BARE).AdministrativeAccessPoint | Should -Not -Be 'ActiveDirectoryAndDns'
+        (Get-Cluster B1).AdministrativeAccessPoint | Should -Not -Be 'ActiveDirectoryAndDns'
     }
 }
 

@@ -9,7 +9,7 @@ BeforeAll {
 Describe 'a script that patches a cluster' {
     BeforeEach {
         New-Lab $TestDrive
-        $null = Add-ClusterGroup Shop | Add-ClusterResource -Name ShopSvc -ResourceType 'Generic Service'
+        $null = Add-ClusterGroup Shop | Add-ClusterResource -Name ShopSvc -ResourceType 'Generic Service' | Set-ClusterParameter ServiceName Shop
         $null = Start-ClusterGroup Shop
         $null = Move-ClusterGroup Shop -Node NODE2
     }

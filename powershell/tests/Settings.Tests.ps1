@@ -2,8 +2,8 @@
 BeforeAll {
     Import-Module FailoverClusters
 
-    function New-TwoNodes([hashtable] $First, [hashtable] $Second = $First, [switch] $Strict, [hashtable] $More = @{}) {
-        New-VirtualClusterFixture -Node @() -ComputerName N1 -Instant -Strict:$Strict -Computers @{ N1 = $First; N2 = $Second }
+    function New-TwoNodes([hashtable] $First, [hashtable] $Second = $First, [hashtable] $More = @{}) {
+        New-VirtualClusterFixture -Node @() -ComputerName N1 -Instant -Computers @{ N1 = $First; N2 = $Second }
         $null = New-Cluster LAB -Node N1, N2 -StaticAddress 10.0.0.50 -NoStorage -Force -WarningAction SilentlyContinue @More
     }
 
@@ -26,17 +26,17 @@ Describe 'a setting' {
     }
 
     It 'adds the disks that only one node sees' {
-        $null = New-TwoNodes @{ disks = , '101' } @{ disks = , '201' } -Strict
+        $null = New-TwoNodes @{ disks = , '101' } @{ disks = , '201' }
         Get-ClusterAvailableDisk | Should -BeNullOrEmpty
         (Get-ClusterAvailableDisk -All | Add-ClusterDisk -ErrorAction Stop -WarningAction SilentlyContinue).State | Should -Be Online, Offline
     }
 
-    It 'ignores a network with DHCP, except in strict mode: <_>' -ForEach $false, $true {
+    It 'cannot ignore a network with DHCP, and says so' {
         $adapters = @{ Lan = @{ subnet = '10.0.0.0/24'; gateway = '10.0.0.1' }; Nat = @{ subnet = '10.0.2.0/24'; gateway = '10.0.2.2'; dhcp = $true } }
-        $lab = New-TwoNodes @{ adapters = $adapters } -Strict:$_ -More @{ IgnoreNetwork = '10.0.2.0/24' }
+        $lab = New-TwoNodes @{ adapters = $adapters } -More @{ IgnoreNetwork = '10.0.2.0/24' }
         $null = Add-ClusterServerRole WEB -StaticAddress 10.0.0.60 -IgnoreNetwork 10.0.2.0/24
-        Get-ClusterResource | Where-Object ResourceType -EQ 'IP Address' | Should -HaveCount $(if ($_) { 4 } else { 2 })
-        "$(Get-Advisory $lab)" -like '*10.0.2.0/24 has DHCP*' | Should -Be (-not $_)
+        Get-ClusterResource | Where-Object ResourceType -EQ 'IP Address' | Should -HaveCount 4
+        "$(Get-Advisory $lab)" | Should -BeLike '*10.0.2.0/24 has no effect*DHCP*'
     }
 
     It 'names the container of a cloud witness' {
@@ -50,7 +50,7 @@ Describe 'the witness' {
     AfterEach { Remove-VirtualClusterFixture }
 
     It 'stops on request, but not for a deletion that is refused' {
-        $null = New-TwoNodes @{} -Strict
+        $null = New-TwoNodes @{}
         $name = (Set-ClusterQuorum -FileShareWitness '\\files\votes').QuorumResource.Name
         { Remove-ClusterResource $name -Force -ErrorAction Stop } | Should -Throw
         (Get-ClusterResource $name).State | Should -Be Online
@@ -80,7 +80,7 @@ Describe 'a setting without an effect' {
         @{ Name = 'FailbackVMs'; Use = { Suspend-ClusterNode N2 | Resume-ClusterNode -FailbackVMs } }
         @{ Name = 'ReserveSpareNode'; Use = { New-ClusterAvailabilitySet -Name Set -FaultDomains 2 -UpdateDomains 2 -ReserveSpareNode $true } }
         @{ Name = 'Shallow'; Use = { Get-CimInstance MSCluster_Node -Namespace root/MSCluster -Shallow } }
-        @{ Name = 'PreventQuorum'; Use = { $lab.CutQuorum(); Start-ClusterNode N3 -PreventQuorum; $lab.RestoreQuorum() } }
+        @{ Name = 'PreventQuorum'; Use = { Stop-Cluster -Force; Start-ClusterNode N3 -PreventQuorum; $lab.RestoreQuorum() } }
     ) {
         @(Get-Warning $Use) -match "$Name.* has no effect" | Should -HaveCount 1
     }

@@ -1,4 +1,4 @@
-# The parameters of the cmdlets that validate, create and destroy, and the warnings of a default "clusctl run".
+# The parameters of the cmdlets that validate, create and destroy.
 
 BeforeAll {
     Import-Module FailoverClusters
@@ -16,8 +16,8 @@ BeforeAll {
     }
 }
 
-Describe 'setup in strict mode' {
-    BeforeEach { New-Nodes $TestDrive 3 '{"instant": true, "strict": true, "disks": [{"signature": 17}]}' }
+Describe 'setup' {
+    BeforeEach { New-Nodes $TestDrive 3 '{"instant": true, "disks": [{"signature": 17}]}' }
     AfterEach { $env:CLUSAPI_CONFIG = $null }
 
     It 'New-Cluster without an access point needs -Force, and warns of what has no effect' {
@@ -74,6 +74,12 @@ Describe 'setup in strict mode' {
         { Test-Cluster M1, M2 } | Should -Throw -ErrorId 'Test-Cluster,*'
     }
 
+    It 'Test-Cluster needs an administrator' {
+        $env:CLUSAPI_ACCOUNT = 'Users'
+        try { $failure = { Test-Cluster M1 } | Should -Throw -PassThru } finally { $env:CLUSAPI_ACCOUNT = $null }
+        "$failure" | Should -BeLike '*Validate as an administrator*'
+    }
+
     It 'Test-Cluster takes the named disks, and that of a role only with -Force' {
         Get-Verdict -Disk 17, '0x11' | Should -BeLike '*ClusterApproved*'
         Get-Verdict -Disk 17, 18 -Pool Nope | Should -BeLike "*'18' was not tested*'Nope' was not tested*Conditionally*"
@@ -84,7 +90,7 @@ Describe 'setup in strict mode' {
     }
 }
 
-Describe 'outside strict mode' {
+Describe 'with a cluster of its own' {
     It 'New-Cluster takes back the account that it has created' {
         New-Nodes $TestDrive 1 '{"instant": true}'
         { New-Cluster C2.corp.example -Node M1 -StaticAddress 10.0.0.50 } | Should -Throw
@@ -93,10 +99,10 @@ Describe 'outside strict mode' {
     }
 
     It 'a fixture shows an advisory, and does not fail' {
-        $null = New-VirtualClusterFixture -FailOnWarnings
-        $null = New-Cluster BARE -Node M1 -AdministrativeAccessPoint None
+        $null = New-VirtualClusterFixture -ComputerName ADMIN -FailOnWarnings
+        $null = Get-ClusterNode
         Remove-VirtualClusterFixture -WarningVariable said
-        "$said" | Should -BeLike 'Windows may fail New-Cluster*'
+        "$said" | Should -BeLike 'Windows may fail a cmdlet without -Cluster*'
     }
 
     It 'a test that stops at warnings does not stop at an advisory' {
@@ -105,18 +111,5 @@ Describe 'outside strict mode' {
         { Remove-VirtualClusterFixture -WarningAction Stop } | Should -Not -Throw
         $null = (New-VirtualClusterFixture).AddFault(@{ Function = 'EvictClusterNode' })
         { Remove-VirtualClusterFixture -WarningAction Stop } | Should -Throw '*EvictClusterNode*'
-    }
-
-    # The script restarts a simulated computer.
-    It 'clusctl run warns of each refusal of strict mode' -Skip:(-not $env:STAND_IN_CALLS) -Tag 'needs the namespaces of the script isolate' {
-        $ErrorActionPreference = 'Continue'
-        $program = (Get-Process -Id $PID).Path
-        $assembly = @("$PSHOME/pwsh.dll").Where({ [IO.Path]::GetFileNameWithoutExtension($program) -eq 'dotnet' })
-        $said = clusctl run --keep never --node 'N1,N2,N3' --ip 10.0.0.10/24 --as N1 '--' `
-            $program @assembly -NoProfile -NonInteractive -File $PSScriptRoot/Invoke-Carelessly.ps1 2>&1 | ForEach-Object { "$_" }
-        $clients = @('PowerShell'; if ($IsWindows -and $PSEdition -eq 'Core') { 'PowerShell 7 for Windows' })
-        $rules = Import-Csv $PSScriptRoot/../../tests/data/strict-warnings.tsv -Delimiter "`t" | Where-Object client -In $clients
-        $rules | Should -Not -BeNullOrEmpty
-        $rules.Where({ -not ($said -like "Warning: Windows *$($_.words)*") }).rule | Should -BeNullOrEmpty -Because "$said"
     }
 }

@@ -26,7 +26,7 @@ Describe 'stored faults' {
     It 'count down' {
         $fault = Add-VirtualClusterFault -Function MoveClusterGroupEx2 -ErrorCode 5023 -Times 2
         Move-ClusterGroup Web -ErrorAction SilentlyContinue -ErrorVariable refused
-        $refused[0].Exception.ErrorCode | Should -Be 5023
+        $refused[0].Exception.InnerException.NativeErrorCode | Should -Be 5023
         (Get-VirtualClusterFault $fault.Number).Times | Should -Be 1
     }
 
@@ -35,7 +35,7 @@ Describe 'stored faults' {
         $fault.ObjectName, $fault.Nth, $fault.Times | Should -Be 'Web', 2, 1
         $null = Move-ClusterGroup Web -ErrorAction Stop
         Move-ClusterGroup Web -ErrorAction SilentlyContinue -ErrorVariable refused
-        $refused[0].Exception.ErrorCode | Should -Be 5073
+        $refused[0].Exception.InnerException.NativeErrorCode | Should -Be 5073
     }
 
     It 'need no quorum' {

@@ -21,7 +21,7 @@ Describe 'tasks' {
     AfterEach { Remove-VirtualClusterFixture }
 
     It 'removes a new cluster with the groups of its release' {
-        $lab = New-Lab -Strict -Release 2025
+        $lab = New-Lab -Release 2025
         (Get-ClusterGroup).Name | Should -Contain 'User Manager Group'
         Remove-Cluster -Force
         $lab.Request('cluster list') | Should -Be '[]'
@@ -63,8 +63,8 @@ Describe 'tasks' {
         Get-Verdict A, B -Include $_ | Should -Not -BeLike '*ClusterApproved*'
     }
 
-    It 'gives a strict cluster of <Release> its restart period' -ForEach @{ Release = 2016; Period = 900000 }, @{ Release = 2022; Period = 600000 } {
-        $null = New-Lab -Strict -Release $Release
+    It 'gives a cluster of <Release> its restart period' -ForEach @{ Release = 2016; Period = 900000 }, @{ Release = 2022; Period = 600000 } {
+        $null = New-Lab -Release $Release
         (Get-ClusterResource 'Cluster Name').RestartPeriod | Should -Be $Period
     }
 }

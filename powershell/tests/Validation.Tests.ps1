@@ -77,9 +77,9 @@ Describe 'validation' {
         "$said" | Should -BeLike '*HadFailures*'
     }
 
-    It 'examines a stopped node of a running cluster in strict mode' {
+    It 'examines a stopped node of a running cluster' {
         Remove-VirtualClusterFixture
-        $lab = New-VirtualClusterFixture -Path $TestDrive/lab.json -ComputerName N1 -Instant -Strict
+        $lab = New-VirtualClusterFixture -Path $TestDrive/lab.json -ComputerName N1 -Instant
         $null = Stop-ClusterNode N3
         $null = Test-Cluster -Node N3 -Include 'List Nodes' -WarningVariable said
         "$said" | Should -BeLike '*ClusterConditionallyApproved*'

@@ -55,19 +55,16 @@ Describe 'a role that cannot leave its node' {
         $null = Start-ClusterGroup Web
     }
 
-    It 'draws a warning from the drain, and an error in strict mode' {
+    It 'fails the drain' {
         Set-ClusterOwnerNode -Resource WebSvc -Owners NODE1
-        $null = Suspend-ClusterNode NODE1 -Drain -Wait -WarningVariable warning -WarningAction SilentlyContinue
-        "$warning" | Should -BeLike '*"Web" stays on NODE1*'
-        Set-Content $env:CLUSAPI_CONFIG '{"strict": true}'
         $null = Suspend-ClusterNode NODE1 -Drain -Wait -ErrorVariable failure -ErrorAction SilentlyContinue
         "$failure" | Should -BeLike '*"Web" stays on NODE1*'
     }
 
-    It 'draws a warning from the move from which it comes back' {
+    It 'fails the move from which it comes back' {
         $null = Add-VirtualClusterFault WebSvc -Node NODE2
-        $null = Move-ClusterGroup Web NODE2 -WarningVariable warning -WarningAction SilentlyContinue
-        "$warning" | Should -BeLike '*back on its previous node*'
+        $null = Move-ClusterGroup Web NODE2 -ErrorVariable failure -ErrorAction SilentlyContinue
+        "$failure" | Should -BeLike '*back on its previous node*'
     }
 
     It 'draws a warning if the drain leaves it down' {

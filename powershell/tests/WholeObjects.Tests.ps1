@@ -57,7 +57,8 @@ Describe 'objects' {
     It 'of nodes tell why a drain has failed' {
         $role = Add-ClusterGroup Stuck | Move-ClusterGroup -Node NODE3
         $role.LockedFromMoving = 1
-        $node = Suspend-ClusterNode NODE3 -Drain -Wait
+        { Suspend-ClusterNode NODE3 -Drain -Wait -ErrorAction Stop } | Should -Throw
+        $node = Get-ClusterNode NODE3
         "$($node.DrainStatus) $($node.DrainErrorCode)" | Should -Be 'Failed 5960'
         ($node | Resume-ClusterNode).DrainErrorCode | Should -Be 0
     }

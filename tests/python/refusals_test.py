@@ -47,7 +47,7 @@ def control_dll(lab, code):
 
 class Quick(Refusals):
     def test_each_cause_has_a_test(self):
-        pester = (ROOT / "powershell/tests/Strict.Tests.ps1").read_text()
+        pester = (ROOT / "powershell/tests/Refusals.Tests.ps1").read_text()
         self.assertEqual(CAUSES, tested | set(map(int, re.findall(r"Row = (\d+)", pester))))
 
     def test_each_cluster_error_is_returned_or_has_a_reason_why_not(self):

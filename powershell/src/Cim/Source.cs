@@ -19,16 +19,12 @@ internal sealed class Source(string? computerName, string? cluster = null)
     {
         try
         {
-            Library.Prepare();
-            // For a cluster that has answered before, skip the check that its network name is online: it may have gone offline since.
-            return cluster is null ? AsThisComputer() : TestInterface.Directly(AsThisComputer);
+            return TestInterface.AsThisComputer(Request);
         }
         catch (Win32Failure failure)
         {
             throw CimException.Of(failure);
         }
-
-        Reply AsThisComputer() => Computer.NameToConnectAs is { } own ? TestInterface.ConnectAs(own, Request) : Request();
 
         Reply Request() => Engine.Request(operation, this, [("host", TestInterface.Resolve(ComputerName)), ("cluster", cluster), .. arguments], stop);
     }

@@ -22,7 +22,9 @@ public sealed class AddClusterNodeCommand : ClusterObjectCommand
     {
         if (Type != NodeType.Node) throw Errors.NotSupported("Add-ClusterNode -Type StorageNode");
         var hasAdded = false;
-        foreach (var name in Name?.Cast<string>().ToArray() ?? new[] { Computer.Node })
+        var names = Name?.Cast<string>().ToArray() ?? [Computer.Node];
+        SecondHop.CheckComputers(CommandName, names);
+        foreach (var name in names)
         {
             using var bar = new SetupBar(this, $"Adding the node {name}");
             try

@@ -11,8 +11,6 @@ namespace Microsoft.FailoverClusters.PowerShell;
 /// <summary>
 /// Checks for null and empty arguments, as parameters.tsv specifies. Otherwise an unset variable would count as an omitted parameter, and
 /// select the local node, the local cluster or all objects.
-/// Cmdlets that change something always reject such an argument. Read-only cmdlets reject it only in strict mode, which validation
-/// attributes could not express.
 /// </summary>
 internal static class ArgumentChecks
 {
@@ -36,22 +34,16 @@ internal static class ArgumentChecks
             var fault = entry.Contains(NotEmpty) ? "null or empty" : entry.Contains(NotNull) && values.Contains(null) ? "null" : null;
             if (fault is null) continue;
 
-            var reason = $"Cannot validate argument on parameter '{argument.Key}'. The argument is {fault}.";
-            var remedy = $"Give -{argument.Key} a value, or omit it.";
-            if (!OnlyReads(declared) || StrictMode.Selects("null-argument"))
-            {
-                return new ErrorRecord(new ParameterBindingException($"{reason} {remedy}"), "ParameterArgumentValidationError", ErrorCategory.InvalidData, null);
-            }
-
-            StrictMode.Warn(Win32.InvalidParameter, cmdlet, reason, remedy);
+            var message = $"Cannot validate argument on parameter '{argument.Key}'. The argument is {fault}. Give -{argument.Key} a value, or omit it.";
+            return new ErrorRecord(new ParameterBindingException(message), "ParameterArgumentValidationError", ErrorCategory.InvalidData, null);
         }
 
         return null;
     }
 
     /// <summary>
-    /// Records a warning for the test if -CimSession or -ComputerName is null or empty, as after a failed New-CimSession. Even strict mode
-    /// only warns, because Windows is not known to reject this for every command.
+    /// Records a warning for the test if -CimSession or -ComputerName is null or empty, as after a failed New-CimSession. This only warns,
+    /// because Windows is not known to reject this for every command.
     /// </summary>
     internal static void NoteNullComputer(string command, InvocationInfo call)
     {
@@ -64,9 +56,6 @@ internal static class ArgumentChecks
             }
         }
     }
-
-    // Returns whether a cmdlet is read-only. Test-ClusterResourceFailure is not, because it makes a resource fail.
-    private static bool OnlyReads(CmdletAttribute cmdlet) => cmdlet is { VerbName: "Get" } or { VerbName: "Test", NounName: "Cluster" };
 
     private static List<object?> Flatten(object? argument) => argument switch
     {

@@ -1,12 +1,9 @@
 using System.Collections.Specialized;
-using System.Linq;
 using System.Management.Automation;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-/// <summary>
-/// Implements Clear-ClusterNode. It also works without any cluster, so it connects only after finding that the computer is a node.
-/// </summary>
+/// <summary>Implements Clear-ClusterNode. It needs no running cluster, and never evicts a node.</summary>
 [Cmdlet(VerbsCommon.Clear, "ClusterNode", SupportsShouldProcess = true)]
 public sealed class ClearClusterNodeCommand : ClusterCommand
 {
@@ -42,19 +39,8 @@ public sealed class ClearClusterNodeCommand : ClusterCommand
 
     private void ClearNode(string name)
     {
+        SecondHop.CheckComputers(CommandName, [name]);
         if (Computer.IsOff(name)) throw new Win32Failure(Win32.ServerUnavailable, $"Computer {name} is switched off.");
-        if (!Computer.IsNode(name)) return;
-        var computer = Computer.Show(name);
-        var isPlainNode = computer.Member("description") is null && (Computer.RunsInCluster(name) || computer.Member("power") == "Off");
-        if (computer.Member("simulated") == "true" && (!isPlainNode || StrictMode.Selects("clear-evicts")))
-        {
-            TestInterface.RequestAsAccount(name, "computer clear", ("name", name));
-            return;
-        }
-
-        // Evict the node, because scripts for version 0.2.0 rely on that. On Windows, Clear-ClusterNode does not evict.
-        var connection = Connect(name);
-        var node = Kinds.Node.Find(connection, name) ?? throw Kinds.Node.NotFound(connection, name);
-        RemoveClusterNodeCommand.Evict(connection, node, Wait, null);
+        if (Computer.IsNode(name)) TestInterface.RequestAsAccount(name, "computer clear", ("name", name));
     }
 }

@@ -1,5 +1,6 @@
 using System;
 using System.Collections.Generic;
+using System.Linq;
 using System.Management.Automation;
 using System.Management.Automation.Host;
 using System.Threading;
@@ -25,6 +26,8 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
     /// <summary>Whether the cmdlet can connect to the cluster even when it runs on a node that is down or partitioned.</summary>
     private protected virtual bool WorksFromAnywhere => false;
 
+    private bool IsOfTest => CommandName.Contains("-VirtualCluster");
+
     public void Dispose()
     {
         Dispose(disposing: true);
@@ -49,7 +52,7 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
         using var place = CmdletPlace.Enter(MyInvocation);
         using var hold = Freshness.Hold(true);
         if (MyInvocation.ExpectingInput && ArgumentChecks.Refusal(this) is { } refusal) WriteError(refusal);
-        else if (Attempt("connecting", () => SecondHop.CheckCmdlet(CommandName))) Attempt($"running {CommandName}", Process);
+        else Attempt($"running {CommandName}", Process);
     }
 
     protected override void StopProcessing() => stopped.Set();
@@ -85,13 +88,10 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
     /// </summary>
     private protected Connection Connect(string? name)
     {
-        if (!connections.TryGetValue(name ?? string.Empty, out var connection))
-        {
-            connections[name ?? string.Empty] = connection = WorksFromAnywhere ? Connection.OpenFromAnywhere(name) : Connection.Open(name);
-            connection.Report = Fail;
-            if (Computer.IsMeantBy(name) && !CommandName.Contains("-VirtualCluster")) Workstation.AdviseOfFallback(CommandName, connection.Cluster.Label);
-        }
-
+        var connection = ConnectOnce(name);
+        if (!SecondHop.IsBlocked || IsOfTest || name is null || Computer.IsLocal(name)) return connection;
+        if (!connection.List(Listed.Nodes).Exists(node => Computer.IsLocal(node.Name))) SecondHop.Check(CommandName, name);
+        SecondHop.Advise(CommandName, $"The name {name} leads to another node of the cluster.");
         return connection;
     }
 
@@ -101,7 +101,7 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
     private protected Connection Reconnect(Cluster home)
     {
         var name = home.Address;
-        return connections.TryGetValue(name, out var connection) ? connection : TestInterface.Directly(() => Connect(name));
+        return connections.TryGetValue(name, out var connection) ? connection : TestInterface.Directly(() => ConnectOnce(name));
     }
 
     /// <summary>Returns a connection to the named cluster, or null if the cluster is not running.</summary>
@@ -134,6 +134,9 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
         if (string.IsNullOrEmpty(name)) throw Errors.NoObject();
         return kind.Find(connection, name!) ?? throw kind.NotFound(connection, name!);
     }
+
+    private protected static bool IsClusterName(string name) =>
+        TestInterface.Request(null, "cluster list").Elements().Any(each => name.Equals(each.Member("name"), StringComparison.OrdinalIgnoreCase));
 
     private protected static object? Unwrap(object? value) => value is PSObject wrapped ? wrapped.BaseObject : value;
 
@@ -168,20 +171,26 @@ public abstract partial class ClusterCommand : PSCmdlet, IDisposable
     /// </summary>
     private protected bool Confirmed(string target, string question, bool force) => ShouldProcess(target) && (force || Asks(question));
 
-    /// <summary>
-    /// Asks for a confirmation that Windows requires, but only in strict mode, because scripts for older versions expect no prompt.
-    /// Otherwise records a warning, and returns true.
-    /// </summary>
-    private protected bool ConfirmedStrictly(string reason)
-    {
-        Library.Prepare();
-        if (StrictMode.Selects("unconfirmed-setup")) return Asks($"{reason} Do you want to continue?");
-        StrictMode.Advise(CommandName, $"{reason} The cmdlet asks for confirmation.", "Add -Force to an unattended script.");
-        return true;
-    }
+    /// <summary>Asks the user to accept a consequence of the cmdlet. In a non-interactive session, writes an error instead.</summary>
+    private protected bool Accepts(string consequence) => Asks($"{consequence} Do you want to continue?");
+
+    /// <summary>Warns that a computer has kept its cluster configuration. No source shows that Windows' cmdlets fail for this.</summary>
+    private protected void WarnOfMissedCleanup(Win32Failure failure) => WriteWarning(failure.Explanation ?? Win32.Describe(failure.Code));
 
     /// <summary>Warns that the listed parameters, if the caller used them, have no effect in the simulation.</summary>
     private protected void WarnOfNoEffect(string why, params string[] parameters) => this.AdviseOfNoEffect(why, parameters);
+
+    private Connection ConnectOnce(string? name)
+    {
+        if (!connections.TryGetValue(name ?? string.Empty, out var connection))
+        {
+            connections[name ?? string.Empty] = connection = WorksFromAnywhere ? Connection.OpenFromAnywhere(name) : Connection.Open(name);
+            connection.Report = Fail;
+            if (Computer.IsMeantBy(name) && !IsOfTest) Workstation.AdviseOfFallback(CommandName, connection.Cluster.Label);
+        }
+
+        return connection;
+    }
 
     private bool Asks(string question)
     {

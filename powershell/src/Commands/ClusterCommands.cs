@@ -21,6 +21,7 @@ public sealed class GetClusterCommand : ClusterCommand
     private protected override void Process()
     {
         if (ClusterSet != null) throw Errors.NotSupported("Get-Cluster -ClusterSet");
+        if (Domain != null) SecondHop.CheckDirectory(CommandName);
         var pattern = Kinds.Pattern(Name ?? string.Empty);
         if (Domain != null)
         {
@@ -44,9 +45,8 @@ public sealed class GetClusterCommand : ClusterCommand
     {
         const int longest = 15;
         var all = TestInterface.Request(null, "cluster list").Elements().Select(item => (Name: item.Member("name")!, Domain: item.Member("domain"))).ToList();
-        var listsDestroyed = StrictMode.Selects("destroyed-clusters");
         all.AddRange(TestInterface.Send(string.Empty, "computer account", ("all", true)).Element("accounts")!.Elements()
-            .Where(left => left.Member("state") == "Enabled" ? left.Member("cluster") is null : listsDestroyed && left.Member("retired") == "true")
+            .Where(left => left.Member("state") == "Enabled" ? left.Member("cluster") is null : left.Member("retired") == "true")
             .Select(left => (Name: left.Member("name")!, Domain)).Where(left => !all.Exists(each => Same(each.Name, left.Name))).ToList());
         var asked = Computer.IsMeantBy(Name) ? null : Name!.Split('.')[0];
         foreach (var (name, domain) in all)
@@ -75,10 +75,22 @@ public sealed class RemoveClusterCommand : ClusterObjectCommand
     private protected override void Process(Connection connection, ClusterObject? input)
     {
         var name = connection.Cluster.Name;
+        SecondHop.CheckComputers(CommandName, connection.List(Listed.Nodes).Select(node => node.Name));
+        if (CleanupAD) SecondHop.CheckDirectory(CommandName);
+        SecondHop.AdviseOfNote(CommandName);
         if (!Confirmed(name, $"Are you sure you want to completely remove the cluster {name}?", Force)) return;
         using var progress = new SetupBar(this, $"Removing the cluster {name}");
-        Attempt($"removing the cluster '{name}'", () => Win32.Check(
-            ClusApi.DestroyCluster(connection.Handle, progress.Callback, IntPtr.Zero, CleanupAD ? 1 : 0)));
+        Attempt($"removing the cluster '{name}'", () =>
+        {
+            try
+            {
+                Win32.Check(ClusApi.DestroyCluster(connection.Handle, progress.Callback, IntPtr.Zero, CleanupAD ? 1 : 0));
+            }
+            catch (Win32Failure failure) when (failure.Code == Win32.BadNetworkPath && !IsClusterName(name))
+            {
+                WarnOfMissedCleanup(failure);
+            }
+        });
     }
 }
 
@@ -99,15 +111,20 @@ public sealed class StartClusterCommand : ClusterCommand
 
     private protected override bool WorksFromAnywhere => true;
 
-    private static bool IsClusterName(string name) =>
-        TestInterface.Request(null, "cluster list").Elements().Any(each => name.Equals(each.Member("name"), StringComparison.OrdinalIgnoreCase));
-
     private protected override void Process()
     {
         var running = TryConnect(Name);
-        if (running is null && Name != null && IsClusterName(Name.Split('.')[0]))
+        if (Name != null && IsClusterName(Name.Split('.')[0]))
         {
-            StrictMode.Refuse("offline-name", Win32.ServerUnavailable, CommandName, $"The cluster {Name} is stopped, so its name is offline.", "Specify the name of a node.");
+            if (running is null) throw new Win32Failure(Win32.ServerUnavailable, $"The cluster {Name} is stopped, so its name is offline. Specify the name of a node.");
+            Connection.Open(Name).Dispose(); // Unlike this cmdlet's own connection, an ordinary one fails if the name is offline.
+        }
+
+        if (SecondHop.IsBlocked)
+        {
+            var nodes = TestInterface.Request(running?.Cluster.Name ?? Name, "cluster show").Element("nodes")!.Elements();
+            SecondHop.CheckComputers(CommandName, nodes.Select(node => node.Member("name")!));
+            SecondHop.AdviseOfNote(CommandName);
         }
 
         var busy = Unsettled(running);

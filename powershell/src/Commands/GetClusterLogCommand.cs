@@ -68,27 +68,18 @@ public sealed class GetClusterLogCommand : ClusterObjectCommand
     {
         var folder = Destination is null ? DefaultFolders.Reports : GetUnresolvedProviderPathFromPSPath(Destination);
         if (!Directory.Exists(folder)) throw Errors.Argument($"The folder '{folder}' does not exist.");
-        var nodes = Node is null ? Kinds.Node.All(connection) : Targets(connection, null, Kinds.Node, Node);
-        var lines = Lines().ToList();
-        var asOnWindows = StrictMode.Selects("log-format") ? WindowsLog.Lines(SkipClusterState ? null : connection, lines).ToList() : null;
+        var nodes = (Node is null ? Kinds.Node.All(connection) : Targets(connection, null, Kinds.Node, Node)).ToList();
+        SecondHop.CheckComputers(CommandName, nodes.Select(node => node.Name));
+        SecondHop.AdviseOfNote(CommandName);
+        var lines = WindowsLog.Lines(SkipClusterState ? null : connection, Lines()).ToList();
         foreach (var node in nodes)
         {
-            var file = Destination is null && StrictMode.Selects("log-folder")
+            var file = Destination is null
                 ? Path.Combine(DefaultFolders.ReportsOf(node.Name) ?? Directory.CreateDirectory(Path.Combine(folder, $"{node.Name}_Reports")).FullName, "Cluster.log")
                 : Path.Combine(folder, $"{node.Name}_cluster.log");
-            if (asOnWindows != null) WindowsLog.Save(file, asOnWindows);
-            else File.WriteAllLines(file, State(connection, node).Concat(lines));
+            WindowsLog.Save(file, lines);
             WriteObject(new FileInfo(file));
         }
-    }
-
-    private IEnumerable<string> State(Connection connection, ClusterNode node)
-    {
-        if (SkipClusterState) yield break;
-        yield return $"[=== Cluster {connection.Cluster.Name} ===]";
-        yield return $"Node {node.Name}, id {node.Id}, {node.State}";
-        foreach (var group in Kinds.Group.All(connection)) yield return $"Group {group.Name}, {group.State} on {group.OwnerNode.Name}";
-        yield return "[=== Cluster Logs ===]";
     }
 
     private IEnumerable<string> Lines()

@@ -35,11 +35,11 @@ public abstract class GroupStateCommand : ClusterObjectCommand
                 using var handle = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, group.Key));
                 var goesOn = Win32.CheckStarted(Act(connection, handle));
                 // Check the outcome even of a move that was not pending, because the group may already be back on its old node.
-                var hasLeft = Goal == Goal.Moved && WaitForMove(connection, handle, Wait);
-                if (Goal != Goal.Moved && goesOn) WaitFor(connection, handle, Goal, Wait);
+                if (Goal == Goal.Moved) WaitForMove(connection, handle, Wait);
+                else if (goesOn) WaitFor(connection, handle, Goal, Wait);
                 if (Goal != Goal.Offline) connection.FollowRename();
                 var now = One(connection, Kinds.Group, group.Key);
-                if (hasLeft) WarnOfOtherOwner(connection, now, Destination);
+                WarnOfOtherOwner(connection, now, Destination);
                 WriteObject(now);
             });
         }
@@ -123,7 +123,7 @@ public abstract class MoveGroupCommand : GroupStateCommand
     internal static uint Move(Connection connection, GroupHandle group, string? node, uint flags, string? reason, byte[]? options = null)
     {
         using var memory = new NativeMemory();
-        using var target = node is null ? null : Win32.Check(ClusApi.OpenClusterNode(connection.Handle, node));
+        using var target = node is null ? null : connection.OpenNode(node);
         return ClusApi.MoveClusterGroupEx2(group, target ?? NodeHandle.None, flags, options is null ? IntPtr.Zero : memory.Array(options), (uint)(options?.Length ?? 0), reason);
     }
 }
@@ -158,14 +158,14 @@ public sealed class MoveClusterVirtualMachineRoleCommand : MoveGroupCommand
         (VirtualMachine.ResourceType, ClusterParameterType.UInt32, (object?)(uint)(MigrationType == VmMigrationType.Default ? VmMigrationType.Live : MigrationType)),
     });
 
-    private protected override void ReportFailedMove(Connection connection, GroupHandle group, Outcome outcome)
-    {
-        if (VirtualMachine.MigrationFailure(connection, One(connection, Kinds.Group, group.AskText(Control.GetId))) is { } failure) throw failure;
-        ReportStay(connection, outcome);
-    }
+    private protected override Exception? FailureOfMove(Connection connection, GroupHandle group) =>
+        VirtualMachine.MigrationFailure(connection, One(connection, Kinds.Group, group.AskText(Control.GetId)));
 
-    private protected override void Process(Connection connection, ClusterObject? input) =>
+    private protected override void Process(Connection connection, ClusterObject? input)
+    {
+        SecondHop.AdviseOfNote(CommandName);
         base.Process(connection, VirtualMachine.Find(connection, VMId) ?? input);
+    }
 
     private protected override uint Act(Connection connection, GroupHandle group) =>
         Cancel ? ClusApi.CancelClusterGroupOperation(group, 0) : base.Act(connection, group);
@@ -228,7 +228,7 @@ public sealed class RemoveClusterGroupCommand : ClusterObjectCommand
     {
         if (!RemoveResources && group.Resources(connection).Any())
         {
-            throw Errors.Refused($"Group '{group.Name}' is not empty. Please use -RemoveResources").WithStrictCode(Win32.NotEmpty);
+            throw Errors.Refused($"Group '{group.Name}' is not empty. Please use -RemoveResources").WithErrorCode(Win32.NotEmpty);
         }
 
         if (!Confirmed(group.Name, $"Are you sure you want to remove the clustered role '{group.Name}'?", Force)) return;

@@ -50,7 +50,7 @@ internal sealed class Kind<T> where T : ClusterObject
     }
 
     internal ClusterCmdletException NotFound(Connection connection, string name) =>
-        Errors.NotFound(Noun, name, connection.Cluster.Label).WithStrictCode(notFoundCode);
+        Errors.NotFound(Noun, name, connection.Cluster.Label).WithErrorCode(notFoundCode);
 
     internal IEnumerable<T> All(Connection connection) => all(connection).OrderBy(item => item.Label, StringComparer.OrdinalIgnoreCase);
 
@@ -94,7 +94,7 @@ internal static class Kinds
         Win32.NodeNotFound,
         (connection, name) =>
         {
-            using var node = Win32.Check(ClusApi.OpenClusterNode(connection.Handle, name));
+            using var node = connection.OpenNode(name);
             return new ClusterNode(connection.Cluster, node);
         },
         connection => Listing(connection, Listed.Nodes, Node!, byName: true));

@@ -39,6 +39,7 @@ public sealed class NewClusterNameAccountCommand : ClusterObjectCommand
 
     private protected override void Process(Connection connection, ClusterObject? input) => Attempt($"creating the name account '{Name}'", () =>
     {
+        if (!SecondHop.IsCredential(Credentials)) SecondHop.CheckDirectory(CommandName);
         using var memory = new NativeMemory();
         using var bar = new SetupBar(this, $"Creating the name account {Name}");
         var config = new NameAccountConfig
@@ -94,9 +95,10 @@ public sealed class RemoveClusterNameAccount : ClusterObjectCommand
 
     private protected override void Process(Connection connection, ClusterObject? input) => Attempt("removing the name account", () =>
     {
+        if (DeleteComputerObjects) SecondHop.CheckDirectory(CommandName);
         if (NewClusterNameAccountCommand.OnlineName(connection) is { } name)
         {
-            StrictMode.Refuse("online-name-account", Win32.ResourceOnline, CommandName, $"Resource \"{name.Name}\" is online.", "Take the cluster's name offline first." + StrictMode.CodeIsOurs);
+            throw new Win32Failure(Win32.ResourceOnline, $"Resource \"{name.Name}\" is online. Take the cluster's name offline first. (Windows' own code is unpublished.)");
         }
 
         Win32.Check(ClusApi.RemoveClusterNameAccount(connection.Handle, DeleteComputerObjects ? 1 : 0));

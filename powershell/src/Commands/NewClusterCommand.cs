@@ -53,15 +53,18 @@ public sealed class NewClusterCommand : ClusterCommand
 
     private protected override void Process()
     {
+        Library.Prepare();
+        SecondHop.CheckComputers(CommandName, Node?.Cast<string>() ?? []);
+        if (AdministrativeAccessPoint is not (AdminAccessPoint.None or AdminAccessPoint.Dns) && !SecondHop.IsCredential(Credentials)) SecondHop.CheckDirectory(CommandName);
+        SecondHop.AdviseOfNote(CommandName);
         // Windows asks for confirmation before it creates a cluster without an access point.
         // Source: github.com/git-cgallagher/ansible-collection-windows, lab notes on Windows Server 2022.
         var asks = AdministrativeAccessPoint == AdminAccessPoint.None && !Force;
-        if (asks && !ConfirmedStrictly($"The cluster {Name} will have no administrative access point.")) return;
+        if (asks && !Accepts($"The cluster {Name} will have no administrative access point.")) return;
         WarnOfNoEffect("the account is created in the domain of the nodes, without a logon", nameof(Credentials), nameof(Domain));
         using var bar = new SetupBar(this, $"Creating the cluster {Name}");
         try
         {
-            Library.Prepare();
             var created = TestInterface.Directly(() => new ClusterTask(null, this, bar).Run(
                 "cluster create", ("name", Name), ("nodes", Node ?? [Computer.Node]), ("addresses", StaticAddress), ("ignored", IgnoreNetwork),
                 ("accessPoint", (int)AdministrativeAccessPoint), ("nameType", (int)ManagementPointNetworkType), ("disks", !NoStorage), ("storageSpaces", S2D.IsPresent)));

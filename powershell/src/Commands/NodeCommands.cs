@@ -69,8 +69,8 @@ public sealed class SuspendClusterNodeCommand : NodeCommand
     private protected override void Act(Connection connection, ClusterNode node)
     {
         if (!ShouldProcess(node.Name)) return;
-        using var handle = Win32.Check(ClusApi.OpenClusterNode(connection.Handle, node.Name));
-        using var target = TargetNode is null ? null : Win32.Check(ClusApi.OpenClusterNode(connection.Handle, TargetNode));
+        using var handle = connection.OpenNode(node.Name);
+        using var target = TargetNode is null ? null : connection.OpenNode(TargetNode);
         var drain = Drain || ForceDrain || TargetNode != null;
         var flags = (ForceDrain ? 0 : StayOnError) | (AvoidPlacement ? NoPlacement : 0) | (RetryDrainOnFailure ? RetryOnFailure : 0);
         var drained = TargetNode != null && Wait ? GroupsOf(connection, node) : [];
@@ -79,8 +79,8 @@ public sealed class SuspendClusterNodeCommand : NodeCommand
         {
             // Report a failed drain only if groups remain on the node. Windows counts a drain as complete even if a moved group fails to
             // start.
-            if (GroupsOf(connection, node).Count > 0) ReportStay(connection, outcome);
-            else WriteWarning(outcome.Cause ?? Win32.Describe(outcome.Code));
+            if (GroupsOf(connection, node).Count > 0) throw outcome.AsFailure();
+            WriteWarning(outcome.Cause ?? Win32.Describe(outcome.Code));
         }
         else
         {
@@ -118,7 +118,7 @@ public sealed class ResumeClusterNodeCommand : NodeCommand
 
     private protected override void Act(Connection connection, ClusterNode node)
     {
-        using var handle = Win32.Check(ClusApi.OpenClusterNode(connection.Handle, node.Name));
+        using var handle = connection.OpenNode(node.Name);
         var flags = (FailbackStorage ? Storage : 0) | (FailbackVMs ? VirtualMachines : 0) | (FailbackPinnedVMsOnly ? PinnedOnly : 0);
         Win32.CheckStarted(ClusApi.ResumeClusterNodeEx2(handle, (int)Failback, flags, Reason));
         WriteAgain(connection, node);
@@ -152,22 +152,25 @@ public sealed class RemoveClusterNodeCommand : NodeCommand
 
     private protected override void Act(Connection connection, ClusterNode node)
     {
+        SecondHop.CheckNode(CommandName, node.Name);
         if (!Confirmed(node.Name, $"Are you sure you want to evict node {node.Name}?", Force)) return;
         var asks = !Force && !IgnoreStorageConnectivityLoss && connection.Cluster.S2DEnabled != 0;
-        if (asks && !ConfirmedStrictly($"Storage Spaces Direct will lose the storage of node {node.Name}.")) return;
+        if (asks && !Accepts($"Storage Spaces Direct will lose the storage of node {node.Name}.")) return;
         WarnOfNoEffect("simulated nodes have no drives of their own", nameof(CleanupDisks));
         var groups = GroupsOf(connection, node);
-        Evict(connection, node, Wait, Reason);
+        Evict(connection, node);
         WaitForGroups(connection, groups, Wait);
     }
 
-    internal static void Evict(Connection connection, ClusterNode node, int seconds, string? reason)
+    private void Evict(Connection connection, ClusterNode node)
     {
-        using var handle = Win32.Check(ClusApi.OpenClusterNode(connection.Handle, node.Name));
-        var limit = seconds == NoLimit ? uint.MaxValue : (uint)Math.Min(seconds * 1000L, uint.MaxValue - 1);
-        var status = ClusApi.EvictClusterNodeEx2(handle, limit, out var cleanup, reason);
-        var isOnlyLate = seconds != NoLimit && status == EvictedWithoutCleanup && (cleanup & 0xFFFF) == TimedOut;
-        if (!isOnlyLate) Win32.Check(status);
+        using var handle = connection.OpenNode(node.Name);
+        var limit = Wait == NoLimit ? uint.MaxValue : (uint)Math.Min(Wait * 1000L, uint.MaxValue - 1);
+        var status = ClusApi.EvictClusterNodeEx2(handle, limit, out var cleanup, Reason);
+        if (status == Win32.Success) return;
+        var failure = new Win32Failure(status, Outcome.LastCause());
+        if (status != EvictedWithoutCleanup || Kinds.Node.Find(connection, node.Name) != null) throw failure;
+        if (Wait == NoLimit || (cleanup & 0xFFFF) != TimedOut) WarnOfMissedCleanup(failure);
     }
 }
 
@@ -184,6 +187,7 @@ public sealed class StopClusterNodeCommand : NodeCommand
 
     private protected override void Act(Connection connection, ClusterNode node)
     {
+        SecondHop.CheckNode(CommandName, node.Name);
         if (!ShouldProcess(node.Name)) return;
         var groups = GroupsOf(connection, node);
         try

@@ -72,7 +72,7 @@ public sealed class SetClusterOwnerNodeCommand : ClusterObjectCommand
             var nodes = new List<NodeHandle>();
             try
             {
-                foreach (var name in names) nodes.Add(Win32.Check(ClusApi.OpenClusterNode(connection.Handle, name)));
+                foreach (var name in names) nodes.Add(connection.OpenNode(name));
                 using var handle = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, group.Key));
                 // The raw handles stay valid, because the finally block closes the nodes only after the call.
                 var list = nodes.Select(node => node.DangerousGetHandle()).ToArray();
@@ -97,7 +97,7 @@ public sealed class SetClusterOwnerNodeCommand : ClusterObjectCommand
 
             void Change(string name, Func<ResourceHandle, NodeHandle, uint> change)
             {
-                using var node = Win32.Check(ClusApi.OpenClusterNode(connection.Handle, name));
+                using var node = connection.OpenNode(name);
                 Win32.Check(change(handle, node));
             }
         });

@@ -19,6 +19,7 @@ public sealed class AddClusterResourceTypeCommand : ClusterObjectCommand
 
     private protected override void Process(Connection connection, ClusterObject? input) => Attempt($"creating the resource type '{Name}'", () =>
     {
+        SecondHop.AdviseOfNote(CommandName);
         const uint looksAliveMilliseconds = 5000, isAliveMilliseconds = 60000;
         Win32.Check(ClusApi.CreateClusterResourceType(connection.Handle, Name!, DisplayName ?? Name!, Dll!, looksAliveMilliseconds, isAliveMilliseconds));
         WriteObject(One(connection, Kinds.ResourceType, Name));

@@ -24,6 +24,9 @@ public abstract class RoleCommand : ClusterObjectCommand
     private protected override void Process(Connection connection, ClusterObject? input)
     {
         var name = Name ?? connection.Cluster.Name + Suffix;
+        // A role's name needs a computer account, unless the cluster uses only DNS.
+        if (SecondHop.IsBlocked && connection.Cluster.AdministrativeAccessPoint != AdminAccessPoint.Dns) SecondHop.CheckDirectory(CommandName);
+        SecondHop.AdviseOfNote(CommandName);
         Attempt($"creating the clustered role '{name}'", () =>
         {
             var role = Perform(connection, "role add", [("name", name), ("kind", (int)Type), ("wait", Wait == NoLimit ? null : Math.Max(Wait, 0)), .. Arguments(connection)]);

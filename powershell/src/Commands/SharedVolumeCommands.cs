@@ -120,7 +120,8 @@ public sealed class MoveClusterSharedVolumeCommand : ClusterObjectCommand
                 var group = One(connection, Kinds.Resource, volume.Key).OwnerGroup;
                 using var handle = Win32.Check(ClusApi.OpenClusterGroup(connection.Handle, group.Key));
                 Win32.CheckStarted(MoveGroupCommand.Move(connection, handle, Node, 0, Reason));
-                if (WaitForMove(connection, handle, Wait)) WarnOfOtherOwner(connection, group, Node);
+                WaitForMove(connection, handle, Wait);
+                WarnOfOtherOwner(connection, group, Node);
                 WriteObject(One(connection, Kinds.SharedVolume, volume.Key));
             });
         }

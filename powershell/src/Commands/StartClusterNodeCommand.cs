@@ -43,8 +43,9 @@ public sealed class StartClusterNodeCommand : ClusterObjectCommand
         {
             Attempt($"starting the cluster service on the node '{name}'", () =>
             {
+                SecondHop.CheckNode(CommandName, name);
                 var cluster = input?.Home.Label ?? Cluster ?? (Computer.IsNode(name) ? name : null);
-                if (TryConnect(cluster) is not { } connection) StartWithoutQuorum(cluster, name);
+                if (TryConnect(cluster) is not { } connection) StartWithoutQuorum(cluster, Computer.WithoutDomain(name));
                 else foreach (var node in Targets(connection, null, Kinds.Node, name)) Process(connection, node);
             });
         }

@@ -71,10 +71,10 @@ public sealed class TestClusterCommand : ClusterCommand
             return;
         }
 
-        if (IsGiven(nameof(Node)) && Node is not { Count: > 0 }) this.WriteAdvisory("-Node has no effect, because it is empty.");
-        if (IsGiven(nameof(Include)) && Include is not { Count: > 0 }) this.WriteAdvisory("-Include has no effect, because it is empty.");
         var connection = Unwrap(InputObject) is ClusterObject given ? Reconnect(given.Home) : Node is null || Cluster != null ? Connect(Cluster) : null;
-        if (!ShouldProcess(string.Join(", ", Node?.Cast<string>() ?? connection!.List(Listed.Nodes).Select(node => node.Name)))) return;
+        var computers = (Node?.Cast<string>() ?? connection!.List(Listed.Nodes).Select(node => node.Name)).ToList();
+        SecondHop.CheckComputers(CommandName, computers);
+        if (!ShouldProcess(string.Join(", ", computers))) return;
         var done = TestInterface.AsThisComputer(() => new ClusterTask(connection, this).Run("validate", request));
         var file = Save(done);
         ClusterTask.Texts(done.Element("unexamined")).ForEach(WriteWarning);

@@ -13,28 +13,22 @@ public abstract partial class ClusterCommand
     private protected bool WaitUntil(int seconds, Func<bool> done) => Poll.Until(done, seconds == NoLimit ? null : seconds, stopped.WaitHandle);
 
     /// <summary>
-    /// Waits until a group or resource is stable in the goal state, or cannot reach it. A failure is a warning, but in strict mode an error
-    /// for Start-ClusterGroup and Start-ClusterResource.
+    /// Waits until a group or resource is stable in the goal state, or cannot reach it. A failure is a warning, but an error for
+    /// Start-ClusterGroup and Start-ClusterResource.
     /// </summary>
     private protected void WaitFor(Connection connection, ObjectHandle handle, Goal goal, int seconds)
     {
         var outcome = Await(connection, handle, goal, seconds, rests: true);
         if (!outcome.IsHopeless) return;
         var cause = outcome.Cause ?? Win32.Describe(outcome.Code);
-        if (this is StartClusterResourceCommand or StartClusterGroupCommand)
-        {
-            StrictMode.Refuse("failed-start", outcome.Code, CommandName, cause, "Handle the error of a start that fails.");
-        }
-
+        if (this is StartClusterResourceCommand or StartClusterGroupCommand) throw new Win32Failure(outcome.Code, cause);
         WriteWarning(cause);
     }
 
-    /// <summary>Waits for a group's move. If the move fails, throws, or warns and returns false. A timeout returns true.</summary>
-    private protected bool WaitForMove(Connection connection, GroupHandle group, int seconds)
+    /// <summary>Waits for a group's move, and throws if the group stays on its node. A timeout is not an error.</summary>
+    private protected void WaitForMove(Connection connection, GroupHandle group, int seconds)
     {
-        if (Await(connection, group, Goal.Moved, seconds) is not { IsHopeless: true } outcome) return true;
-        ReportFailedMove(connection, group, outcome);
-        return false;
+        if (Await(connection, group, Goal.Moved, seconds) is { IsHopeless: true } outcome) throw FailureOfMove(connection, group) ?? outcome.AsFailure();
     }
 
     /// <summary>
@@ -43,11 +37,12 @@ public abstract partial class ClusterCommand
     private protected void WarnOfOtherOwner(Connection connection, ClusterGroup group, string? node)
     {
         if (node is null) return;
-        var warning = new ClusterTask(connection, this).Run("group check owner", ("group", group.Key), ("node", node)).Value;
+        var warning = new ClusterTask(connection, this).Run("group check owner", ("group", group.Key), ("node", Computer.WithoutDomain(node))).Value;
         if (warning.Length > 0) WriteWarning(warning);
     }
 
-    private protected virtual void ReportFailedMove(Connection connection, GroupHandle group, Outcome outcome) => ReportStay(connection, outcome);
+    /// <summary>Returns the cmdlet's own error for a failed move, or null to report the library's.</summary>
+    private protected virtual Exception? FailureOfMove(Connection connection, GroupHandle group) => null;
 
     /// <summary>
     /// Waits until a cluster object reaches the goal state, fails to, or the time is up, and returns the outcome. With
@@ -60,17 +55,6 @@ public abstract partial class ClusterCommand
             ("seconds", seconds == NoLimit ? null : Math.Max(seconds, 0)));
         GC.KeepAlive(handle);
         return new Outcome((uint)reply.Element("code"), reply.Member("cause") is { Length: > 0 } cause ? cause : null);
-    }
-
-    /// <summary>
-    /// Reports that a move or drain has left a group on its node. As on Windows, this throws in strict mode and in a real cluster.
-    /// Otherwise it only warns, because older tests expect the cmdlet to return.
-    /// </summary>
-    private protected void ReportStay(Connection connection, Outcome outcome)
-    {
-        if (StrictMode.SelectsFor("incomplete-move", connection.Cluster.Name)) throw outcome.AsFailure();
-        StrictMode.Warn(outcome.Code, CommandName, outcome.Cause ?? Win32.Describe(outcome.Code), "Handle the error of a role that stays on its node.");
-        WriteWarning($"{outcome.Cause ?? Win32.Describe(outcome.Code)} On Windows, and in strict mode, this is an error.");
     }
 
     /// <summary>Waits until each group is stable or deleted, or the cluster has stopped.</summary>

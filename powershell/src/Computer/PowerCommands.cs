@@ -97,14 +97,12 @@ public sealed partial class RestartComputerCommand : PowerCommand
     {
         if (!Wait && Array.Find([nameof(Timeout), nameof(For), nameof(Delay)], name => Given(name) != null) is { } needsWait)
         {
-            StrictMode.RefuseCommand("restart-without-wait", Win32.InvalidParameter, CommandName, "RestartComputerInvalidParameter",
-                $"-{needsWait} is valid only with -Wait.", "Add -Wait.");
+            throw Errors.Usage("RestartComputerInvalidParameter", $"-{needsWait} is valid only with -Wait. Add -Wait.");
         }
 
         if (Wait && computer.IsLocal)
         {
-            throw new ClusterCmdletException("CannotWaitLocalComputer", ErrorCategory.InvalidOperation,
-                $"Cannot wait for the local computer {computer.Name} to restart.");
+            throw Errors.Usage("CannotWaitLocalComputer", $"Cannot wait for the local computer {computer.Name} to restart.");
         }
 
         computer.Send("computer reboot", ("administrator", true));

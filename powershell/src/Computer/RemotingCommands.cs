@@ -102,7 +102,7 @@ public abstract class RemotingCommand : SystemCommand, IDynamicParameters
                 ("A session to an IP address needs explicit credentials.", "Add -Credential, or use the computer's name."),
             _ => ("", ""),
         };
-        if (reason.Length > 0) StrictMode.RefuseCommand("remoting-authentication", Win32.InvalidParameter, CommandName, errorId, reason, remedy);
+        if (reason.Length > 0) throw Errors.Usage(errorId, $"{reason} {remedy}");
     }
 
     // Returns whether the new session will have credentials for a second hop. Besides CredSSP, that includes SSH with a password, and a

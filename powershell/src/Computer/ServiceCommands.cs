@@ -193,13 +193,12 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
         foreach (var service in services.Where(each => ours.Any(pattern => Selects(pattern, each)))) ActUnlessFiltered(service);
     }
 
-    // Warns, or fails in strict mode, if the script uses -ComputerName and the built-in cmdlet lacks it, as in PowerShell 7 for Windows.
+    // Throws if the script uses -ComputerName and the built-in cmdlet lacks it, as in PowerShell 7 for Windows.
     // Linux has no service cmdlets, so the parameter is allowed there.
     private void CheckComputerNameExists()
     {
         if (!commandLine.Contains("ComputerName") || Original?.Parameters.ContainsKey("ComputerName") != false) return;
-        StrictMode.RefuseCommand("service-computer-name", Win32.InvalidParameter, CommandName, "NamedParameterNotFound",
-            $"{CommandName} has no parameter ComputerName in PowerShell 7.", "Use Invoke-Command, or Windows PowerShell.");
+        throw Errors.Usage("NamedParameterNotFound", $"{CommandName} has no parameter ComputerName in PowerShell 7. Use Invoke-Command, or Windows PowerShell.");
     }
 
     // Writes deserialized copies of the real machine's services. Live objects would let a script that has named a simulated computer change

@@ -50,16 +50,14 @@ internal sealed class SimulatedComputer
     /// <summary>Whether the computer has been switched off or rebooted since this snapshot was taken.</summary>
     internal bool HasShutDown => Send("computer status", ("boot", status.Member("boot"))).Member("shutdown") != null;
 
-    internal bool IsLocal => Same(Name, LocalName.Split('.')[0]) || Same(NetBiosName, LocalName);
+    internal bool IsLocal => Same(Name, Computer.OwnName.Split('.')[0]) || Same(NetBiosName, Computer.OwnName);
 
     /// <summary>
     /// Whether queries that are not simulated may fall back to the real machine. True only for the local computer, outside remote sessions.
     /// </summary>
     internal bool ExtendsHost => IsLocal && !InSession;
 
-    private static string LocalName => Variable("CLUSAPI_COMPUTER_NAME") ?? Computer.Name;
-
-    private static bool HasChosenName => Variable("CLUSAPI_COMPUTER_NAME") != null || !Same(LocalName, Environment.MachineName.Split('.')[0]);
+    private static bool HasChosenName => Variable("CLUSAPI_COMPUTER_NAME") != null || !Same(Computer.OwnName, Environment.MachineName.Split('.')[0]);
 
     /// <summary>
     /// Returns the simulated computer that answers to a name, or null if the name is a real computer's. A null name means the local
@@ -74,7 +72,7 @@ internal sealed class SimulatedComputer
         return null;
     }
 
-    internal static SimulatedComputer Read(string? name) => new(Computer.IsMeantBy(name) ? LocalName : name!);
+    internal static SimulatedComputer Read(string? name) => new(Computer.IsMeantBy(name) ? Computer.OwnName : name!);
 
     internal static bool Same(string? a, string? b) => string.Equals(a, b, StringComparison.OrdinalIgnoreCase);
 

@@ -50,7 +50,7 @@ public abstract class SystemCommand : PSCmdlet
     private protected SimulatedComputer LogOn(SimulatedComputer computer)
     {
         var hasOwn = SecondHop.IsCredential(Given("Credential")) || (Given("CertificateThumbprint") ?? Given("HostName")) != null;
-        if (!computer.IsLocal && !hasOwn) SecondHop.Check(CommandName);
+        if (!computer.IsLocal && !hasOwn) SecondHop.Check(CommandName, computer.Name);
         return computer;
     }
 

@@ -15,6 +15,12 @@ internal static class Advisories
         }
     }
 
+    /// <summary>
+    /// Records for the end of the test that Windows may fail a cmdlet. <paramref name="remedy"/> must not name a specific cluster object.
+    /// </summary>
+    internal static void Record(string cmdlet, string reason, string remedy) =>
+        _ = TestInterface.TrySend("warning add", ("code", 0), ("call", cmdlet), ("reason", reason), ("remedy", remedy), ("advisory", true));
+
     internal static void WriteAdvisory(this PSCmdlet cmdlet, string text)
     {
         if (!cmdlet.MyInvocation.BoundParameters.TryGetValue("WarningAction", out var chosen)) chosen = cmdlet.GetVariableValue("WarningPreference");

@@ -29,12 +29,11 @@ public sealed class ClusterCmdletException : Exception
         Category = category;
         Code = code;
         Explanation = explanation;
-        if (code != 0) HResult = ToHResult(code);
-        ErrorCode = code != 0 && StrictMode.Selects("cmdlet-error-code") ? HResult : unchecked((int)code);
+        WithErrorCode(code);
         Cause = code == 0 ? null : Win32.Describe(code);
     }
 
-    /// <summary>The Win32 error of the failed API call, or 0. In strict mode, it is the corresponding HRESULT, as on Windows.</summary>
+    /// <summary>The HRESULT of the Win32 error, as on Windows, or 0.</summary>
     public int ErrorCode { get; private set; }
 
     /// <summary>The plain Win32 error code, or 0. Unlike <see cref="ErrorCode"/>, it is never converted to an HRESULT.</summary>
@@ -56,15 +55,10 @@ public sealed class ClusterCmdletException : Exception
     /// <summary>The library's detailed explanation of which object failed, where and why. May be null.</summary>
     internal string? Explanation { get; }
 
-    /// <summary>
-    /// In strict mode, sets ErrorCode to the HRESULT of a Win32 error, for a failure that the cmdlet detected without the API. Otherwise
-    /// ErrorCode stays 0, which older scripts may expect. Returns this exception.
-    /// </summary>
-    internal ClusterCmdletException WithStrictCode(uint code)
+    /// <summary>Sets ErrorCode to the HRESULT of a Win32 error, without adding that error's text. Returns this exception.</summary>
+    internal ClusterCmdletException WithErrorCode(uint code)
     {
-        if (code != 0 && StrictMode.Selects("cmdlet-error-code")) ErrorCode = HResult = ToHResult(code);
+        if (code != 0) ErrorCode = HResult = unchecked((int)(code > ushort.MaxValue ? code : 0x80070000 | code));
         return this;
     }
-
-    private static int ToHResult(uint code) => unchecked((int)(code > ushort.MaxValue ? code : 0x80070000 | code));
 }

@@ -41,6 +41,9 @@ internal static class Errors
 
     internal static ClusterCmdletException Refused(string message, uint code = 0) => new ClusterCmdletException(null, ErrorCategory.InvalidOperation, message, code);
 
+    /// <summary>Creates the error with which a system cmdlet of Windows rejects a combination of parameters.</summary>
+    internal static ClusterCmdletException Usage(string id, string message) => new ClusterCmdletException(id, ErrorCategory.InvalidOperation, message);
+
     internal static ClusterCmdletException NotFound(string noun, string name, string cluster, uint code = 0) => new ClusterCmdletException(
         "ClusterObjectNotFound", ErrorCategory.ObjectNotFound, $"The {noun} '{name}' was not found in the cluster '{cluster}'.", code);
 

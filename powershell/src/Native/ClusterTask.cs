@@ -49,7 +49,7 @@ internal sealed class ClusterTask(Connection? connection, PSCmdlet? cmdlet = nul
 
     private static Exception FailureOf(TaskError kind, uint code, string cause, string subject) => kind switch
     {
-        TaskError.Argument => Errors.Argument(cause).WithStrictCode(code),
+        TaskError.Argument => Errors.Argument(cause).WithErrorCode(code),
         TaskError.Refused => Errors.Refused(cause, code),
         TaskError.NotFound => new ClusterCmdletException("ClusterObjectNotFound", ErrorCategory.ObjectNotFound, cause, code),
         TaskError.Cancelled => new PipelineStoppedException(),

@@ -24,6 +24,9 @@ internal static class Computer
     /// </summary>
     internal static string Node => ChosenName ?? "localhost";
 
+    /// <summary>The name of the simulated computer that this process runs on: CLUSAPI_COMPUTER_NAME, or else <see cref="Name"/>.</summary>
+    internal static string OwnName => Environment.GetEnvironmentVariable("CLUSAPI_COMPUTER_NAME") is { Length: > 0 } chosen ? chosen : Name;
+
     internal static string? ChosenName => Environment.GetEnvironmentVariable("COMPUTERNAME") is { Length: > 0 } name ? name : null;
 
     /// <summary>
@@ -34,6 +37,15 @@ internal static class Computer
 
     internal static bool IsMeantBy(string? name) =>
         name is null or "" or "." or "127.0.0.1" or "::1" || string.Equals(name, "localhost", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Shortens a known computer's full DNS name to the name that its node has. Returns any other name unchanged.</summary>
+    internal static string WithoutDomain(string name) =>
+        name.Contains(".") && Uri.CheckHostName(name) != UriHostNameType.IPv4 && Answering(name) is { } status && status.Member("kind") == "Computer"
+            ? status.Member("name")!
+            : name;
+
+    /// <summary>Returns whether a name or address leads to the local computer.</summary>
+    internal static bool IsLocal(string name) => IsMeantBy(name) || NameOf(name).Equals(NameOf(OwnName), StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Returns whether a computer is a member of a cluster, even of one without quorum.</summary>
     internal static bool IsNode(string name) => StateOf(name) > NotConfigured;
@@ -61,6 +73,12 @@ internal static class Computer
             return false; // The lookup fails if the name is an IP address, or if the real cluster's machines are unreachable.
         }
     }
+
+    // Returns the status of the computer that answers to a name or address, or null if the library does not know the name.
+    private static XElement? Answering(string name) =>
+        TestInterface.TrySend("computer status", ("name", name)) is { } status && status.Member("known") == "true" ? status : null;
+
+    private static string NameOf(string name) => Answering(name)?.Member("name") ?? name.Split('.')[0];
 
     private static uint StateOf(string name)
     {

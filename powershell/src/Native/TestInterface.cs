@@ -91,8 +91,8 @@ internal static class TestInterface
     }
 
     /// <summary>
-    /// Runs an action without the strict-mode checks that clusctl also skips: a cluster's network name need not be online, and a node can
-    /// be added right after the cluster's creation.
+    /// Runs an action without four checks that clusctl also skips: of an offline network name, of CreateCluster's COM apartment, of the
+    /// pause before AddClusterNode, and of the roles at DestroyCluster. Wrap only the call that needs the exemption.
     /// </summary>
     internal static T Directly<T>(Func<T> action) => While("connect directly", Json.WriteObject(), action);
 

@@ -4,7 +4,7 @@ namespace Microsoft.FailoverClusters.PowerShell;
 
 /// <summary>
 /// Warns when a cmdlet without -Cluster runs on a computer that is not a node. Windows would fail, but the simulation uses the only
-/// existing cluster. Tests rely on that fallback in every mode, so the warning never fails a test.
+/// existing cluster. Tests rely on that fallback, so the warning never fails a test.
 /// </summary>
 internal static class Workstation
 {
@@ -19,13 +19,13 @@ internal static class Workstation
     /// </summary>
     internal static void AdviseOfFallback(string cmdlet, string cluster)
     {
-        var name = Environment.GetEnvironmentVariable("CLUSAPI_COMPUTER_NAME") is { Length: > 0 } chosen ? chosen : Computer.Name;
+        var name = Computer.OwnName;
         var situation = (Environment.GetEnvironmentVariable("CLUSAPI_STATE_DIR"), name, cluster);
         if (lastChecked == situation) return;
         lastChecked = situation;
         var status = TestInterface.TrySend("computer status", ("name", name));
         if (status?.Member("simulated") != "true" || status.Member("service") != "Disabled") return;
-        StrictMode.Advise(AnyCmdlet, $"{cmdlet} used {cluster}, the only cluster, but this computer is not one of its nodes.",
+        Advisories.Record(AnyCmdlet, $"{cmdlet} used {cluster}, the only cluster, but this computer is not one of its nodes.",
             "Add -Cluster, or run the script on a node with --as or the fixture's computer name.");
     }
 }

@@ -98,7 +98,7 @@ public sealed class ClusterNode : ClusterObject
         base.Update();
     }
 
-    internal override IControlled Open(Connection connection) => Win32.Check(ClusApi.OpenClusterNode(connection.Handle, Label));
+    internal override IControlled Open(Connection connection) => connection.OpenNode(Label);
 
     private protected override void ReadAgain(Connection connection, IControlled target) => Read((NodeHandle)target);
 

@@ -122,6 +122,9 @@ internal sealed class Connection : IDisposable
         }
     }
 
+    /// <summary>Opens a node by its ID, its name or its full DNS name.</summary>
+    internal NodeHandle OpenNode(string name) => Win32.Check(ClusApi.OpenClusterNode(Handle, Computer.WithoutDomain(name)));
+
     /// <summary>Returns this connection's shared object for the named node. The node's properties are loaded on first use.</summary>
     internal ClusterNode Node(string name)
     {

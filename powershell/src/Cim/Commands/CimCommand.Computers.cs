@@ -79,7 +79,7 @@ public abstract partial class CimCommand
         var names = ((Given("ComputerName") ?? Given("CimSession")) as object?[] ?? []).Select(Unwrap).OfType<string>();
         try
         {
-            if (names.Any(name => SimulatedComputer.Find(name) is { IsLocal: false })) SecondHop.Check(CommandName);
+            if (names.Select(SimulatedComputer.Find).FirstOrDefault(each => each is { IsLocal: false }) is { } other) SecondHop.Check(CommandName, other.Name);
         }
         catch (ClusterCmdletException refusal)
         {

@@ -1,4 +1,4 @@
-# Public reports of ordinary tasks, in strict mode. Each test expects what its reporter saw on Windows.
+# Public reports of ordinary tasks. Each test expects what its reporter saw on Windows.
 
 BeforeAll {
     Import-Module FailoverClusters
@@ -21,8 +21,8 @@ BeforeAll {
 
 AfterAll { $env:CLUSAPI_CONFIG = $null }
 
-Describe 'public reports in strict mode' {
-    BeforeEach { New-Nodes $TestDrive 3 '{"strict": true, "instant": true, "disks": [{"signature": 1}]}' -WithDisks }
+Describe 'public reports' {
+    BeforeEach { New-Nodes $TestDrive 3 '{"instant": true, "disks": [{"signature": 1}]}' -WithDisks }
 
     # https://github.com/dsccommunity/FailoverClusterDsc/issues/28
     It 'all groups can be searched for a resource by its name' {
@@ -91,7 +91,7 @@ Describe 'public reports in strict mode' {
 
     # https://github.com/MicrosoftDocs/windowsserverdocs/issues/3050
     It 'in Azure a cluster gets a distributed name instead of its static address' {
-        New-Nodes $TestDrive 2 '{"strict": true, "cloud": "azure", "release": 2019}'
+        New-Nodes $TestDrive 2 '{"cloud": "azure", "release": 2019}'
         (Get-ClusterResource).ResourceType.Name | Should -Be 'Distributed Network Name', 'Storage QoS Policy Manager'
     }
 
