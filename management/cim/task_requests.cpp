@@ -65,9 +65,8 @@ Json answer_validation(const Request& it) {
   const ValidationRequest request{it.texts("nodes"), it.texts("included"), it.texts("ignored"),
                                   it.texts("disks"), it.texts("pools"),    it.flag("force")};
   const Validation done =
-      it.flag("list")
-          ? Validation{{}, list_tests(request)}
-          : validate(it.caller, it.arguments.contains("handle") ? std::optional(it.cluster()) : std::nullopt, request);
+      it.flag("list") ? Validation{{}, list_tests(request)}
+                      : validate(it.arguments.contains("handle") ? std::optional(it.cluster()) : std::nullopt, request);
   Json tests = Json::array();
   for (const TestResult& each : done.results)
     tests.push_back({{"category", each.category},

@@ -103,9 +103,6 @@ std::vector<PlannedResource> plan_windows_addresses(const Handle& cluster, const
   if (planned.empty())
     refuse_argument(
         "No network is left for the address of the role. Give it a static address, or ignore fewer networks.");
-  // Disable NetBIOS on new IPv4 address resources, as Windows Server does since 2016 (KB4556018).
-  for (PlannedResource& each : planned)
-    if (each.type == "IP Address") each.settings.emplace_back("EnableNetBIOS", "0");
   return planned;
 }
 

@@ -204,7 +204,7 @@ std::vector<TestResult> list_tests(const ValidationRequest& request) {
   return all;
 }
 
-Validation validate(const Caller&, std::optional<Handle> cluster, const ValidationRequest& request) {
+Validation validate(std::optional<Handle> cluster, const ValidationRequest& request) {
   Validation done{request.nodes};
   if (cluster && done.nodes.empty()) done.nodes = sorted_names(cluster->list(CLUSTER_ENUM_NODE));
   if (done.nodes.empty()) refuse_argument("Name the nodes or the cluster to validate.");

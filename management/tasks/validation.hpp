@@ -38,6 +38,6 @@ std::vector<TestResult> list_tests(const ValidationRequest& request);
 
 // Runs the selected tests. Throws for node names that CreateCluster would refuse. If `cluster` is unset and a requested
 // computer belongs to a cluster, validates that cluster, including its other running nodes.
-Validation validate(const Caller& caller, std::optional<Handle> cluster, const ValidationRequest& request);
+Validation validate(std::optional<Handle> cluster, const ValidationRequest& request);
 
 }  // namespace clus::tasks

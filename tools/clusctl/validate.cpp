@@ -48,7 +48,7 @@ int validate_cluster(const Call& call) {
   // find the nodes' cluster, which also works without quorum.
   const bool opens = request.nodes.empty() || (!call.cluster.empty() && cluster_without_quorum(call.cluster).empty());
   const auto cluster = opens ? std::optional(open_cluster(call.cluster)) : std::nullopt;
-  const tasks::Validation done = tasks::validate(task_caller(), cluster, request);
+  const tasks::Validation done = tasks::validate(cluster, request);
   for (const std::string& each : done.unexamined) warn(each);
   if (call.has("--json"))
     print_json({{"nodes", done.nodes}, {"verdict", done.verdict()}, {"tests", records_of_tests(done.results)}});
