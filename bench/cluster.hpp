@@ -13,6 +13,7 @@
 
 #include "clusapi.h"
 #include "clusapi/remove_tree.hpp"
+#include "clusapi/testing.h"
 
 namespace clus::bench {
 
@@ -51,6 +52,18 @@ class StateFolder : public Folder {
   StateFolder() { use_state(path()); }
 };
 
+// Gives a new Generic Application the properties without which it does not start. Returns its handle.
+inline HRESOURCE startable(HRESOURCE application) {
+  const HKEY key = GetClusterResourceKey(application, KEY_READ);
+  HKEY parameters = nullptr;
+  ClusterRegOpenKey(key, CLUSAPI_TEXT("Parameters"), KEY_ALL_ACCESS, &parameters);
+  for (const PCWSTR name : {CLUSAPI_TEXT("CommandLine"), CLUSAPI_TEXT("CurrentDirectory")})
+    ClusterRegSetValue(parameters, name, REG_SZ, reinterpret_cast<const BYTE*>(CLUSAPI_TEXT(".")), 2 * sizeof(WCHAR));
+  ClusterRegCloseKey(parameters);
+  ClusterRegCloseKey(key);
+  return application;
+}
+
 // A CREATE_CLUSTER_CONFIG with its texts; every one has names of its own.
 class Request {
  public:
@@ -71,7 +84,15 @@ class Request {
   Request& operator=(const Request&) = delete;
 
   const Text& first_node() const { return nodes_.front(); }
-  HCLUSTER create(PCLUSTER_SETUP_PROGRESS_CALLBACK callback = nullptr) { return CreateCluster(&config_, callback, nullptr); }
+  HCLUSTER create(PCLUSTER_SETUP_PROGRESS_CALLBACK callback = nullptr) {
+    if (config_.cNodes <= 64) return CreateCluster(&config_, callback, nullptr);
+    HCLUSTEST session = nullptr;  // only the test kit may have more nodes
+    ClusapiTestOpen(CLUSAPI_TEST_VERSION, nullptr, nullptr, &session);
+    ClusapiTestRequest(session, nullptr, "connect as", nullptr, nullptr);
+    const HCLUSTER cluster = CreateCluster(&config_, callback, nullptr);
+    ClusapiTestClose(session);
+    return cluster;
+  }
 
  private:
   Text name_;

@@ -89,8 +89,8 @@ class Busy {
     HGROUP group = made(CreateClusterGroup(cluster_.get(), wide(name).c_str()), "CreateClusterGroup");
     std::vector<HRESOURCE> resources;
     for (int i = 0; i < kResources; ++i)
-      resources.push_back(made(CreateClusterResource(group, wide(name + " resource " + std::to_string(i)).c_str(),
-                                                     wide("Generic Application").c_str(), 0), "CreateClusterResource"));
+      resources.push_back(startable(made(CreateClusterResource(group, wide(name + " resource " + std::to_string(i)).c_str(),
+                                                     wide("Generic Application").c_str(), 0), "CreateClusterResource")));
     for (int i = kResources / 2; i < kResources; ++i)
       check(AddClusterResourceDependency(resources[static_cast<std::size_t>(i)], resources[static_cast<std::size_t>(i - kResources / 2)]),
             "AddClusterResourceDependency");

@@ -13,6 +13,7 @@ import resource
 import subprocess
 import sys
 import time
+import uuid
 from typing import Any, Callable, Iterator, NamedTuple
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "python"))
@@ -98,6 +99,8 @@ def set_up(scene: Scene) -> None:
         group = scene.opened(api.CreateClusterGroup(cluster, f"Guest {number}"))
         settings, machine = (scene.opened(api.CreateClusterResource(group, f"{kind} {number}", kind, 0))
                              for kind in ("Virtual Machine Configuration", "Virtual Machine"))
+        for each in settings, machine:
+            properties.write(api, each, {"VmID": str(uuid.UUID(int=number))}, private=True)
         scene.check(api.AddClusterResourceDependency(machine, settings))
         scene.check(api.OnlineClusterGroup(group, nodes[number % scene.nodes]))
 

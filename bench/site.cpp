@@ -60,8 +60,8 @@ class Program {
     for (int i = 0; i < groups * resources; ++i) {
       if (i % resources == 0)
         all.push_back(made(CreateClusterGroup(cluster, wide("Group " + std::to_string(i)).c_str())));
-      CloseClusterResource(
-          made(CreateClusterResource(all.back(), resource_name(i).c_str(), CLUSAPI_TEXT("Generic Application"), 0)));
+      CloseClusterResource(startable(
+          made(CreateClusterResource(all.back(), resource_name(i).c_str(), CLUSAPI_TEXT("Generic Application"), 0))));
     }
     return all;
   }

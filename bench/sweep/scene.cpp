@@ -35,7 +35,7 @@ PCWSTR Scene::all_of(const char* stem) {
 
 HGROUP Scene::group(const char* name) {
   HGROUP made = CreateClusterGroup(cluster, wide(name).c_str());
-  HRESOURCE resource = CreateClusterResource(made, wide(name).c_str(), kApplication, 0);
+  HRESOURCE resource = startable(CreateClusterResource(made, wide(name).c_str(), kApplication, 0));
   return resource && CloseClusterResource(resource) ? made : nullptr;
 }
 
@@ -49,6 +49,7 @@ std::vector<HGROUP> Scene::groups(const char* stem) {
 std::vector<HRESOURCE> Scene::resources(HGROUP group, const char* stem, PCWSTR type) {
   std::vector<HRESOURCE> all(n);
   prepare([&](int i) { return all[i] = CreateClusterResource(group, name(stem, i), type, 0); });
+  if (Text(type) == kApplication) prepare([&](int i) { return startable(all[i]); });
   return all;
 }
 

@@ -2,7 +2,6 @@
 
 BeforeAll {
     Import-Module FailoverClusters
-    $namespace = 'Microsoft.FailoverClusters.PowerShell'
 
     function Invoke-UnderRun([string[]] $Options, [scriptblock] $Script) {
         Set-Content "$TestDrive/script.ps1" $Script

@@ -19,9 +19,9 @@ std::uintptr_t calling_thread() {
 #endif
 }
 
-PlayedComputers::Role::Role(PlayedComputers& all, std::optional<std::string> computer) : all_(all) {
+PlayedComputers::Role::Role(PlayedComputers& all, std::optional<std::string> computer, bool is_staging) : all_(all) {
   const std::lock_guard lock(all.mutex_);
-  entry_ = all.entries_.insert(all.entries_.begin(), Entry{calling_thread(), std::move(computer)});
+  entry_ = all.entries_.insert(all.entries_.begin(), Entry{calling_thread(), std::move(computer), is_staging});
   all.has_entries_ = true;
 }
 
@@ -36,6 +36,14 @@ std::optional<std::string> PlayedComputers::of_this_thread() {
   for (const Entry& entry : entries_)
     if (entry.thread == calling_thread() && entry.computer) return entry.computer;
   return std::nullopt;
+}
+
+bool PlayedComputers::is_staging() {
+  if (!has_entries_) return false;
+  const std::lock_guard lock(mutex_);
+  for (const Entry& entry : entries_)
+    if (entry.thread == calling_thread() && entry.is_staging) return true;
+  return false;
 }
 
 bool PlayedComputers::is_direct() {

@@ -19,6 +19,7 @@ class PlayedComputers {
   struct Entry {
     std::uintptr_t thread = 0;
     std::optional<std::string> computer;
+    bool is_staging = false;
   };
 
  public:
@@ -26,7 +27,7 @@ class PlayedComputers {
   // through no node; nullopt keeps the thread's computer. Either marks the thread as a tool (see is_direct()).
   class Role {
    public:
-    Role(PlayedComputers& all, std::optional<std::string> computer);
+    Role(PlayedComputers& all, std::optional<std::string> computer, bool is_staging = false);
     ~Role();
     Role(const Role&) = delete;
     Role& operator=(const Role&) = delete;
@@ -43,8 +44,11 @@ class PlayedComputers {
   // clusters by their stored names, even if these are offline, and may destroy a cluster that has roles.
   bool is_direct();
 
-  // Returns whether this thread runs on no computer, as only the test kit does. See model::Context::is_staging.
-  bool is_staging() { return has_entries_ && of_this_thread() == ""; }
+  // Returns whether this thread runs on no computer, as only the test kit does.
+  bool is_of_test_kit() { return of_this_thread() == ""; }
+
+  // Returns whether the test kit is staging a cluster on this thread. See model::Context::is_staging.
+  bool is_staging();
 
  private:
   Mutex mutex_;

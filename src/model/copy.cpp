@@ -18,6 +18,7 @@
 #include "model/state/objects/objects.hpp"
 #include "model/state/resources/dll_rows.hpp"
 #include "model/state/resources/order_rows.hpp"
+#include "model/state/resources/start_rules.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {
@@ -60,6 +61,17 @@ Result<std::string> mark_as_simulated(store::Kv& row) {
     cluster->remove(name);
   row.value = encode(*cluster);
   return cluster->text(value::kName);
+}
+
+// Keeps the resources of a real cluster exempt from the rules of a simulated start.
+void mark_as_placeholders(CopiedRows& rows, const std::string& cluster_id) {
+  const std::string prefix = keys::run_resources(cluster_id);
+  for (store::Kv& each : rows) {
+    auto row = each.key.starts_with(prefix) ? decode(each.value) : std::nullopt;
+    if (!row) continue;
+    row->set_number(kPlaceholder, 1);
+    each.value = encode(*row);
+  }
 }
 
 Status write_copied_rows(store::Store& target, CopiedRows rows) {
@@ -147,6 +159,7 @@ Status copy_store(store::Store& source, store::Store& target) {
 Status copy_cluster(store::Store& source, const std::string& cluster_id, Context target) {
   auto rows = read_rows_to_copy(source, cluster_id);
   if (!rows) return rows.error();
+  if (is_real(decode(rows->back().value).value_or(Record{}))) mark_as_placeholders(*rows, cluster_id);
   const auto name = mark_as_simulated(rows->back());
   if (!name) return name.error();
   const WaitingResources waiting = waiting_resources_in(*rows, cluster_id);

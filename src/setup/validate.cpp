@@ -93,8 +93,8 @@ std::optional<WrongNode> find_wrong_node(const std::vector<std::string>& nodes, 
   return std::nullopt;
 }
 
-Error check_node_count(std::size_t nodes, bool is_staging) {
-  const std::size_t most = is_staging ? kMaxNodes : kMaxSupportedNodes;
+Error check_node_count(std::size_t nodes, bool is_of_test_kit) {
+  const std::size_t most = is_of_test_kit ? kMaxNodes : kMaxSupportedNodes;
   return nodes <= most ? Error::None : refuse(Error::TooManyNodes, "cNodes", "more than " + std::to_string(most) + " nodes; name fewer");
 }
 

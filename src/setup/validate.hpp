@@ -46,7 +46,7 @@ inline constexpr std::size_t kMaxSupportedNodes = 64;   // of a Windows cluster;
 Error refuse(Error error, const std::string& member, const std::string& reason);
 
 // TooManyNodes. Asked before their names are read.
-Error check_node_count(std::size_t nodes, bool is_staging);
+Error check_node_count(std::size_t nodes, bool is_of_test_kit);
 
 // Returns the first name that is invalid, repeated, or that of the cluster. Validation asks this, too.
 struct WrongNode {

@@ -223,6 +223,7 @@ HRESOURCE create_resource(HGROUP group, std::string_view name, std::string_view 
       {"Generic Application", {"CommandLine", "app.exe"}}, {"Generic Application", {"CurrentDirectory", "."}},
       {"Generic Service", {"ServiceName", "app"}},         {"Generic Script", {"ScriptFilepath", "app.vbs"}},
       {"Physical Disk", {"DiskPath", "disk"}},             {"File Share Witness", {"SharePath", R"(\\fs\witness)"}},
+      {"Virtual Machine Configuration", {"VmID", "0f8fad5b-d9cb-469f-a165-70867728950e"}},
       {"Cloud Witness", {"AccountName", "account"}},       {"Virtual Machine", {"VmID", "0f8fad5b-d9cb-469f-a165-70867728950e"}}};
   if (!resource || !kRequired.contains(type)) return resource;
   HKEY parameters = nullptr;
@@ -236,14 +237,14 @@ HRESOURCE create_resource(HGROUP group, std::string_view name, std::string_view 
   return resource;
 }
 
-Staging::Staging() {
+AsTestKit::AsTestKit() {
   HCLUSTEST session = nullptr;
   EXPECT_EQ(ClusapiTestOpen(CLUSAPI_TEST_VERSION, nullptr, nullptr, &session), kSuccess);
   EXPECT_EQ(ClusapiTestRequest(session, nullptr, "connect as", nullptr, nullptr), kSuccess);
   session_ = session;
 }
 
-Staging::~Staging() { ClusapiTestClose(static_cast<HCLUSTEST>(session_)); }
+AsTestKit::~AsTestKit() { ClusapiTestClose(static_cast<HCLUSTEST>(session_)); }
 
 bool wait_until(const std::function<bool()>& reached, int limit_ms) {
   using namespace std::chrono;

@@ -144,13 +144,13 @@ bool wait_until(const std::function<bool()>& reached, int limit_ms = 10'000);
 // Creates a resource that can start: a generic one, a virtual machine and a disk get the properties that they require.
 HRESOURCE create_resource(HGROUP group, std::string_view name, std::string_view type);
 
-// While this object exists, the thread is the test kit, which may stage more than a program can create.
-class Staging {
+// While this object exists, the thread is the test kit, which may create over 64 nodes and destroy roles.
+class AsTestKit {
  public:
-  Staging();
-  ~Staging();
-  Staging(const Staging&) = delete;
-  Staging& operator=(const Staging&) = delete;
+  AsTestKit();
+  ~AsTestKit();
+  AsTestKit(const AsTestKit&) = delete;
+  AsTestKit& operator=(const AsTestKit&) = delete;
 
  private:
   void* session_;

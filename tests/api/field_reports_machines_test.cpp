@@ -140,6 +140,7 @@ TEST_F(Machine, a_queued_move_waits_for_the_lock) {
 }
 
 TEST_F(Machine, a_lock_fails_a_drain_but_not_a_failover) {
+  set(role_, "ResiliencyPeriod", 0);
   lock();
   drain();
   EXPECT_EQ(shown(), "Online on N1");

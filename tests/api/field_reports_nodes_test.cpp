@@ -231,7 +231,10 @@ TEST_F(LostNodes, the_third_loss_quarantines_a_node_until_that_is_cleared) {
   EXPECT_EQ(status_of("N3"), DWORD{NodeStatusNormal});
 }
 
-TEST_F(LostNodes, no_node_is_quarantined_unless_that_is_asked_for) { EXPECT_EQ(flap("N3", 5), kSuccess); }
+TEST_F(LostNodes, a_node_that_fails_three_times_is_quarantined) {
+  EXPECT_EQ(flap("N3", 2), kSuccess);
+  EXPECT_EQ(flap("N3", 1), DWORD{ERROR_CLUSTER_NODE_QUARANTINED});
+}
 
 TEST_F(LostNodes, a_chosen_release_has_quarantine) {
   ASSERT_EQ(destroy(cluster_), kSuccess);

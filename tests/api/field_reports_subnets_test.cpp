@@ -20,6 +20,7 @@ class TwoSites : public ControlTest {
     east_ = new_address("East IP", "10.1.0.20", "East");
     west_ = new_address("West IP", "10.2.0.20", "West");
     name_ = new_resource(role_, "Name", "Network Name");
+    EXPECT_EQ(of(name_, CLUSCTL_RESOURCE_SET_PRIVATE_PROPERTIES, list({text("Name", "ROLE")})).error, kSuccess);
     depend_on("[East IP] or [West IP]");
   }
 

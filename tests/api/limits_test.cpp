@@ -85,6 +85,11 @@ class Sizes : public ControlTest {
   }
   DWORD cluster_name(std::size_t n) { return create(std::string(n, 'c'), {"M1"}) ? kSuccess : GetLastError(); }
   DWORD nodes(std::size_t n) { return create("C2", numbered("M", n)) ? kSuccess : GetLastError(); }
+  DWORD nodes_of_kit(std::size_t n) {
+    kit_.emplace();
+    return nodes(n);
+  }
+  std::optional<AsTestKit> kit_;
   DWORD addresses(std::size_t n) {
     Request request("C2", {"M1"}, std::vector<Address>(n, {"10.0.0.10", 24}));
     return create(request) ? kSuccess : GetLastError();
@@ -223,7 +228,8 @@ const SizeRow kSizeRows[] = {
     {"any_other_text", &Sizes::text_of_a_caller, 1'024, kNoName, "more than 1,024 characters"},
     {"dependency_expression", &Sizes::expression, 32'767, kNoName, "more than 32,767 characters"},
     {"name_of_a_cluster", &Sizes::cluster_name, 63, kNoName, "more than 63 characters"},
-    {"nodes_of_a_create", &Sizes::nodes, 16'000, ERROR_CLUSTER_TOO_MANY_NODES, "more than 16000 nodes", Tried::Past},
+    {"nodes_of_a_create", &Sizes::nodes, 64, ERROR_CLUSTER_TOO_MANY_NODES, "more than 64 nodes"},
+    {"nodes_of_the_test_kit", &Sizes::nodes_of_kit, 16'000, ERROR_CLUSTER_TOO_MANY_NODES, "more than 16000 nodes", Tried::Past},
     {"addresses_of_a_create", &Sizes::addresses, 1'024, kWrong, "cIpEntries: more than 1024", Tried::Past},
     {"configuration_file", &Sizes::configuration, kMebibyte, ERROR_BAD_CONFIGURATION, "than 1 MiB", Tried::Embedded},
     {"rows_of_a_change", &Sizes::rows, 16'383, kTooMuch, "writes more than 16,384 rows", Tried::Past},

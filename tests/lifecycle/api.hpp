@@ -54,7 +54,7 @@ inline HCLUSTER create(const Api& api, std::string_view name, const Names& nodes
   for (const auto& node : nodes) texts.push_back(wide(node));
   std::vector<PCWSTR> pointers;
   for (const auto& text : texts) pointers.push_back(text.c_str());
-  CLUSTER_IP_ENTRY address = {CLUSAPI_TEXT("10.1.2.3"), 24};
+  CLUSTER_IP_ENTRY address = {CLUSAPI_TEXT("10.1.0.0"), 16};  // a lease, so that the name of each cluster comes online
   CREATE_CLUSTER_CONFIG config = {};
   config.dwVersion = CLUSAPI_VERSION;
   config.lpszClusterName = cluster.c_str();

@@ -80,7 +80,7 @@ static void look_round(HCLUSTER cluster) {
 static void run_a_group(HCLUSTER cluster) {
   HCHANGE port = CreateClusterNotifyPort((HCHANGE)INVALID_HANDLE_VALUE, cluster, CLUSTER_CHANGE_RESOURCE_STATE, 17);
   HGROUP group = CreateClusterGroup(cluster, L"Old group");
-  HRESOURCE resource = CreateClusterResource(group, L"Old service", L"Generic Service", 0);
+  HRESOURCE resource = CreateClusterResource(group, L"Old service", L"File Server", 0);
   WCHAR name[64];
   DWORD_PTR key = 0;
   DWORD filter = 0, size = 64, online = OnlineClusterGroup(group, NULL);

@@ -191,7 +191,8 @@ class ModelTest : public testing::Test {
   WatchedStore store_{*opened_.store};
   CountedRandom random_;
   StoppedClock clock_;
-  Context context_{store_, random_, clock_};
+  // Stages, so that a resource starts without its required properties.
+  Context context_{.store = store_, .random = random_, .clock = clock_, .is_staging = true};
 };
 
 inline Address v4(const std::string& text, const std::string& network) { return {text, network, 24, false, false}; }

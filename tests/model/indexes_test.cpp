@@ -94,7 +94,7 @@ class Indexes : public ModelTest {
 
   const std::string id_ = make(plan_of("C", {"N1", "N2", "N3"})).cluster_id;
   ReleasedWriter released_store_{store_};
-  const Context released_{released_store_, random_, clock_};
+  const Context released_{.store = released_store_, .random = random_, .clock = clock_, .is_staging = true};
   std::map<const Index*, std::set<std::string>> seen_;
   int count_ = 0;
 };
@@ -315,6 +315,7 @@ TEST_F(AmongManySets, every_index_equals_a_scan_after_random_changes_by_any_writ
         },
         [&] { values.set_number("GroupType", node + 1), write("Groups\\" + groups_.back()); },
         [&] { values.set_text("Name", word), write("Resources\\" + first); },
+        [&] { values.set_text("DnsName", word), write("Resources\\" + first + "\\Parameters"); },
         [&] { values.set_text("Type", word), write("Resources\\" + second); },
         [&] { values.set_text(first, "[" + second + "]"), write(kResourceDependencies); },
         [&] { values.set_text(one, "[" + other + "]"), write(kGroupDependencies); },

@@ -53,14 +53,15 @@ class Addresses(Requests):
         self.ask("computer set", name="New", **on(0, address="10.0.0.7"))
         self.assertEqual([("Off", errors.ERROR_BAD_NETPATH)], self.problems("Off", "New"))
 
-    def test_the_address_of_a_gateway_gives_an_advisory_and_that_of_a_running_computer_a_warning(self):
+    def test_the_address_of_a_gateway_or_of_a_running_computer_does_not_start(self):
         self.create()
         for name, power, number in ("Up", "On", 21), ("Off", "Off", 22):
             self.ask("computer set", name=name, power=power, **on(0, address=f"10.0.0.{number}", gateway="10.0.0.1"))
-        for number, kind, patterns in [(1, "advisories", ["gateway of computer .* 10.0.0.1"]), (22, "warnings", []),
-                                       (21, "warnings", ["Computer Up has the address 10.0.0.21"])]:
-            self.assertEqual(0, self.api.OnlineClusterResource(self.address(f"IP{number}", f"10.0.0.{number}")))
-            self.told(*patterns, kind=kind)
+        for number, cause in (1, "gateway of computer .* 10.0.0.1"), (22, ""), (21, "Up has the address 10.0.0.21"):
+            code = self.api.OnlineClusterResource(self.address(f"IP{number}", f"10.0.0.{number}"))
+            self.assertEqual(errors.ERROR_RESOURCE_FAILED if cause else 0, code)
+            if cause:
+                self.assertRegex(self.api.error(code).cause, cause)
 
     def test_a_newcomer_is_compared_with_the_existing_cluster(self):
         self.ask("computer set", name="N1", release=2019, domain="corp.example", **on(0, gateway="10.0.0.1"))

@@ -56,7 +56,7 @@ class Lab(unittest.TestCase):
         return 0 if self.api.AddClusterNode(self.handle, name, self.callback(), None) else self.api.error().winerror
 
     def evict(self, name):
-        return self.api.EvictClusterNode(self.api.OpenClusterNode(self.handle, name))
+        return self.api.EvictClusterNodeEx(self.api.OpenClusterNode(self.handle, name), 60000, None)
 
     def nodes(self):
         return {each["name"]: each["state"] for each in self.lab.json("node", "list")}

@@ -107,7 +107,7 @@ class Harm(Explored):
             "ask('fault add', kind='function', name='OfflineClusterGroup', lostReply=True, times=1)",
             ("OfflineClusterGroup(group('Db')) != 0", True),
             "CloseClusterGroup(CreateClusterGroup(cluster(), 'Own'))",
-            "CloseClusterResource(CreateClusterResource(group('Own'), 'Mine', 'Generic Service', 0))",
+            "CloseClusterResource(CreateClusterResource(group('Own'), 'Mine', 'File Server', 0))",
             ("OnlineClusterGroup(group('Own'), None)", 0), ("OfflineClusterGroup(group('Own'))", 0),
             cluster={**CLUSTER, "groups": {**CLUSTER["groups"], "Web": web}}))
 
@@ -140,7 +140,7 @@ class Harm(Explored):
                           ("unready-node", 3): ["It shuts down N3 while N2 is shutting down."],
                           ("lost-quorum", 3): ["It shuts down N3, so the cluster loses its quorum."]},
                          self.harm("ask('fault add', kind='resource', name='App', at='stop', delayMs=170000)",
-                                   REBOOT % "N2", REBOOT % "N3",
+                                   REBOOT % "N2", REBOOT % "N3", options=[],
                                    cluster={**CLUSTER, "properties": {"DynamicQuorum": 0}}))
 
 

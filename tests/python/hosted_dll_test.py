@@ -70,7 +70,7 @@ class Hosted(Requests):
     def test_the_end_of_a_host_is_told_with_its_node_and_fails_its_resources(self):
         self.host()
         self.start()
-        self.assertEqual(errors.ERROR_PROCESS_ABORTED, self.control(DO, b"exit")[0])
+        self.assertEqual(errors.ERROR_EXCEPTION_IN_RESOURCE_CALL, self.control(DO, b"exit")[0])
         self.reach(FAILED, FAILED)
         self.warns("N2: The resource host of ", "ended with status 3 during ResourceControl")
         self.prints('N2: Resource "S" failed with ERROR_PROCESS_ABORTED')

@@ -10,6 +10,8 @@ from clusapi import errors
 from clusapi.testing import Cluster
 
 INVALID = errors.ERROR_INVALID_PARAMETER
+REQUIRED = {"Generic Service": {"ServiceName": "svc"},
+            "Virtual Machine": {"VmID": "0f8fad5b-d9cb-469f-a165-70867728950e"}}
 
 
 class Requests(unittest.TestCase):
@@ -112,6 +114,7 @@ class Requests(unittest.TestCase):
         api = self.api
         parent = api.OpenClusterGroup(self.lab.handle, group) or api.CreateClusterGroup(self.lab.handle, group)
         resource = api.CreateClusterResource(parent, name, kind, 0)
+        private = private or REQUIRED.get(kind)
         if private:
             clusapi.properties.write(api, resource, private, private=True)
         return parent, resource

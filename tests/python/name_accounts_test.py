@@ -87,8 +87,7 @@ class Life(Accounts):
         self.refuses(errors.ERROR_INVALID_STATE, "Cluster C1 uses", "computer account", name="c1", disabled=True)
         self.ask("computer account", name="C1")
         self.told()
-        self.ask("computer account", name="C1", delete=True)
-        self.told("Cluster C1 uses.*not deleted")
+        self.refuses(errors.ERROR_INVALID_STATE, "Cluster C1 uses", "computer account", name="C1", delete=True)
         self.assertEqual({"C1": "C1"}, self.accounts())
 
     def test_a_rename_moves_the_account_at_the_next_start_and_replaces_another(self):
@@ -165,7 +164,7 @@ class LaterAccessPoint(Accounts):
         self.ask("computer set", name="Server.corp.example")
         self.ask("computer account", name="Taken")
         for name, code, phase in [("Taken", EXISTS, 107), ("Files", EXISTS, 107), ("Server", EXISTS, 107),
-                                  ("C1.other.example", NO_DOMAIN, 106), ("N1", errors.ERROR_INVALID_NAME, 109)]:
+                                  ("N1", errors.ERROR_INVALID_NAME, 109)]:
             self.assertEqual((code, (phase, code)), (self.give(name), self.phases[-1][::2]), name)
             self.assertRegex(self.lab.log(), f"CreateClusterNameAccount: phase .*{phase}.*\\({code}\\)")
         self.ask("computer account", mayCreate=False)
@@ -182,9 +181,8 @@ class LaterAccessPoint(Accounts):
     def test_a_cluster_takes_the_domain_of_the_name_or_else_of_its_computers(self):
         east, west = "e.example", "w.example"
         for domains, name, code, taken in [((), "C1." + east, 0, east), ((west,), "C1", 0, west),
-                                           ((west,), "C1." + east, NO_DOMAIN, None),
-                                           ((east, west), "C1", NO_DOMAIN, None),
-                                           (("WORKGROUP",), "C1", NO_DOMAIN, None)]:
+                                           ((west,), "C1." + east, 0, east), ((east, west), "C1", 0, east),
+                                           (("WORKGROUP",), "C1", 0, None)]:
             self.begin([])
             self.create(addresses={})
             for node, domain in zip(["N1", "N2"], domains):

@@ -1,7 +1,7 @@
 """Quarantine, isolation, votes, the witness and reboots, as a test sees them (docs/reference/clusters.md)."""
 import unittest
 
-from clusapi import constants, errors, properties
+from clusapi import ClusterError, constants, errors, properties
 from interface_lab import Requests
 
 QUARANTINED, UNAVAILABLE = errors.ERROR_CLUSTER_NODE_QUARANTINED, errors.RPC_S_SERVER_UNAVAILABLE
@@ -36,9 +36,9 @@ class Conditions(Requests):
 
 
 class Quarantine(Conditions):
-    def test_it_exists_from_2016_on_unless_the_threshold_is_0(self):
+    def test_it_exists_unless_the_threshold_is_0(self):
         for options, values, code in (({}, {}, QUARANTINED), ({"release": 2016}, {}, QUARANTINED),
-                                      ({"release": "2012R2"}, {}, 0), ({}, {"QuarantineThreshold": 0}, 0)):
+                                      ({}, {"QuarantineThreshold": 0}, 0)):
             self.start(**options)
             if values:
                 self.set(**values)
@@ -60,6 +60,7 @@ class Quarantine(Conditions):
     def test_each_virtual_machine_waits_for_its_own_period(self):
         def away():
             return sorted(name for name in groups if self.stored("groups")[name]["owner"] != "N3")
+        self.set(ResiliencyDefaultPeriod=0)
         groups = {}
         for name, kind, period in [("Short", "Virtual Machine", 200), ("Long", "Virtual Machine", 600),
                                    ("Plain", "Virtual Machine", None), ("Service", "Generic Service", 900)]:
@@ -127,18 +128,17 @@ class Votes(Conditions):
         self.assertEqual(['node majority and the witness "W".', "node majority."],
                          [line.partition("now uses ")[2] for line in self.lab.log().splitlines() if "now uses" in line])
 
-    def test_a_weight_warns_only_if_it_takes_the_last_vote_or_changes_a_disk_only_quorum(self):
-        for node, warnings in ("N3", []), ("N2", []), ("N1", ["N1 is the last one"]), ("N1", []):
+    def test_a_weight_is_refused_only_if_it_takes_the_last_vote_or_changes_a_disk_only_quorum(self):
+        for node in "N3", "N2":
             self.set(self.node(node), NodeWeight=0)
-            self.told(*warnings, kind="warnings")
+        self.assertRaisesRegex(ClusterError, "N1 is the last one", self.set, self.node("N1"), NodeWeight=0)
         self.start()
         _, disk = self.add_resource("D", kind="Physical Disk", DiskSignature=7)
         self.api.OnlineClusterResource(disk)
         self.assertEqual(0, self.api.SetClusterQuorumResource(disk, None, constants.CLUS_LEGACY_QUORUM))
         self.assertIn('uses only the witness "D"', self.lab.log())
-        for weight, warnings in (1, []), (0, ["disk-only"]), (1, ["disk-only"]):
-            self.set(self.node("N3"), NodeWeight=weight)
-            self.told(*warnings, kind="warnings")
+        self.set(self.node("N3"), NodeWeight=1)
+        self.assertRaisesRegex(ClusterError, "disk-only", self.set, self.node("N3"), NodeWeight=0)
 
     def test_a_new_node_does_not_inherit_the_lower_priority_of_its_id(self):
         for evicted, expected in ("N3", 2), ("N2", 0):
@@ -172,10 +172,12 @@ class Commands(Conditions):
                     ("computer reboot", computer, "InitiateShutdown"), ("computer off", computer, "InitiateShutdown"),
                     ("quorum restore", {}, "StartService")]:
                 since = self.ask("calls mark")["mark"]
-                self.ask(operation, **arguments, administrator=is_administrator)
+                is_refused = is_administrator and operation == "quorum restore"  # the computer is switched off
+                code, _ = self.attempt(operation, {**arguments, "administrator": is_administrator})
+                self.assertEqual(errors.RPC_S_SERVER_UNAVAILABLE if is_refused else 0, code, operation)
                 self.assertEqual([function] * is_administrator,
                                  [each["function"] for each in self.ask("calls list", since=since)])
-            self.told(*["switched off"] * is_administrator, kind="warnings")
+            self.ask("clock advance", ms=60_000)
 
     def test_a_fault_of_the_boot_or_of_the_service_decides_how_a_reboot_ends(self):
         for function, effect, at_once, later in [

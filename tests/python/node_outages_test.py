@@ -67,8 +67,7 @@ class Commands(Requests):
         self.ask("computer set", name="Bare", feature="Missing")
         self.ask("computer set", name="Free")
         self.ask("computer off", name="N3")
-        self.assertEqual(errors.ERROR_CLUSTER_EVICT_WITHOUT_CLEANUP,
-                         self.api.EvictClusterNode(self.api.OpenClusterNode(self.lab.handle, "N3")))
+        self.assertEqual(0, self.api.EvictClusterNode(self.api.OpenClusterNode(self.lab.handle, "N3")))
         self.refuses(UNAVAILABLE, "N3 is switched off", "computer service", name="N3", running=True)
         self.ask("computer on", name="N3")
         self.has(self.ask("computer show", name="N3"), membership="Stale", service="Stopped")

@@ -215,8 +215,8 @@ class Providers(RolesLab):
             self.do("ClusterAddGroupToGroupSet", "Set", group)
         self.do("AddClusterGroupToGroupSetDependency", "G", "Set")
         self.lab.hold("Slow")
-        for group in "PG":
-            self.do("OnlineClusterGroup", group, None)
+        self.do("OnlineClusterGroup", "P", None)
+        self.do("OnlineClusterResource", "A")
         self.answers(self.outcome("G"), NOT_ONLINE, 'waits for group set "Set"', '"Idle"')
         self.set("Set", StartupCount=1)
         self.answers(self.outcome("G"), PENDING, 'waits for group set "Set"', '"Slow" is coming online')

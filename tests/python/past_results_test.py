@@ -7,7 +7,7 @@ from clusapi import HCHANGE, NOTIFY_FILTER_AND_TYPE, constants, errors
 from rules_lab import Lab
 
 ROLE = "role create Web --service W3SVC", "group online Web N1"
-MACHINE = "resource create VM --group G --type 'Virtual Machine'", "resource set VM RestartAction=0"
+MACHINE = "resource create VM --group G --type 'Virtual Machine' --placeholders", "resource set VM RestartAction=0"
 SAVED, OFF = 32769, 3
 
 

@@ -98,7 +98,7 @@ class Names(ThreeNodes):
         self.lab.ctl("group", "online", "Files", "N1", "--wait")
         self.assertEqual(["N1", "Role"], self.status("N3", "name", "kind"))
         self.assertEqual([True] * 3, self.verdicts_on("N3"))
-        self.assertEqual([True] * 3, self.verdicts_on("N3.example.org"))
+        self.assertEqual([True, False, False], self.verdicts_on("N3.example.org"))
 
     def test_a_name_stays_simulated_while_nothing_answers(self):
         self.begin(instant=True)

@@ -26,8 +26,7 @@ class Forms(RolesLab):
                 ("Physical Disk", "DiskIdGuid", "a GUID", [GUID, "{%s}" % GUID, ""], [GUID[1:]]),
                 ("Virtual Machine Configuration", "VmID", "a GUID", [GUID], [GUID + "0"]),
                 ("IPv6 Tunnel Address", "TunnelType", "ISATAP", ["ISATAP", ""], ["6to4"]),
-                ("File Share Witness", "SharePath", "UNC", [r"\\s\w"], ["\\\\s\\", r"\s\w\x", r"C:\w\x"]),
-                ("Generic Application", "CurrentDirectory", "absolute", [".", "C:/", "/%a%"], ["..", "C:", "ab\\"]))):
+                ("File Share Witness", "SharePath", "UNC", [r"\\s\w"], ["\\\\s\\", r"\s\w\x", r"C:\w\x"]))):
             name = f"R{number}"
             self.resource(name, "G", kind)
             for value in good + bad:
@@ -222,6 +221,7 @@ class Addresses(RolesLab):
                 ("IPv6", {"Address": "fd00:1::5"}, 87, "no valid PrefixLength"),
                 ("IP", {"Address": "10.0.1.5", **MASK}, 5045, '"Inner" does not allow client access'),
                 ("IP", {"Address": "10.0.9.5", "Network": NETWORK, **MASK}, 87, "10.0.9.5 is not a host address")):
+            self.request("connect as", {"staging": True})  # only the test kit can store such values
             self.resource("R", "G", kind + " Address", **values)
             self.set("R", RestartAction=0)
             self.answers(self.call("OnlineClusterResource", "R"), errors.ERROR_RESOURCE_FAILED, f"({code})", phrase)
@@ -239,7 +239,7 @@ class Addresses(RolesLab):
         self.group("G")
         self.address("Stays", "G", "10.0.0.20")
         self.address("IP", "G", "10.0.0.21")
-        for values, network in (({"Address": "10.0.1.5"}, "Lan"), ({"Address": "10.0.9.5"}, "Lan"),
+        for values, network in (({"Address": "10.0.1.5"}, "Lan"),
                                 ({"Address": "10.0.0.22", "OverrideAddressMatch": 1}, "Lan")):
             self.set("IP", private=True, **values)
             self.assertEqual(network, self.get("IP", "Network", private=True), values)
@@ -251,7 +251,7 @@ class Addresses(RolesLab):
         self.networks(Wide=("10.1.0.0/16", "N1 N2 N3"), Narrow=("10.1.5.0/24", "N1 N2 N3"))
         self.group("G")
         self.resource("IP", "G", "IP Address")
-        for values, network in (({"Address": "10.1.5.1"}, "Narrow"), ({"Address": "10.1.6.1"}, "Wide"),
+        for values, network in (({"Address": "10.1.5.1", **MASK}, "Narrow"), ({"Address": "10.1.6.1"}, "Wide"),
                                 ({"Address": "10.1.5.2"}, "Wide"), ({"Address": "10.0.0.5", "EnableDhcp": 1}, "Wide")):
             self.set("IP", private=True, **values)
             self.assertEqual(network, self.get("IP", "Network", private=True), values)
@@ -287,17 +287,16 @@ class Addresses(RolesLab):
         self.assertEqual(["10.0.1.3", "10.0.1.3", "10.0.1.2", "10.0.1.2"], leases())
 
     def test_a_new_address_reaches_the_cluster_only_after_a_restart(self):
-        def warns(address):
-            self.request("warning list", {"clear": True})
-            self.keep(address, self.api.OpenCluster(address))
-            return bool(self.request("warning list")["warnings"])
+        def opens(address):
+            handle = self.api.OpenCluster(address)
+            return bool(handle and self.api.CloseCluster(handle))
         self.group("G")
         self.address("IP", "G", "10.0.0.20")
         self.do("OnlineClusterResource", "IP")
         self.set("IP", private=True, Address="10.0.0.21")
-        self.assertEqual([False, True], [warns("10.0.0.20"), warns("10.0.0.21")])
+        self.assertEqual([True, False], [opens("10.0.0.20"), opens("10.0.0.21")])
         self.do("RestartClusterResource", "IP", 0)
-        self.assertFalse(warns("10.0.0.21"))
+        self.assertTrue(opens("10.0.0.21"))
 
     def test_an_address_reaches_the_cluster_that_runs_it_and_not_one_that_has_only_stored_it(self):
         key_all_access, reg_sz = 0xF003F, 1

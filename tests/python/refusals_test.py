@@ -100,8 +100,8 @@ class Quick(Refusals):
 
     @cause(5934, nodes=[f"N{number}" for number in range(1, 64)])
     def test_the_65th_node(self, lab):
-        lab.run("node add N64")
-        return lab.code("node add N65")
+        self.assertTrue(lab.api.AddClusterNode(lab.handle, "N64", None, None))
+        return lab.code_of(lab.api.AddClusterNode(lab.handle, "N65", None, None))
 
     @cause(5936)
     def test_a_leftover_computer_account(self, lab):

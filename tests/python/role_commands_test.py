@@ -331,9 +331,9 @@ class Retries(RolesLab):
             self.answers(self.call("DeleteClusterResource", resource), INVALID_STATE)
             self.do(*((function, group, *rest) if function else ("PauseClusterNodeEx", "N2", True, 0, None)))
             self.answers(self.outcome(group, "SETTLED"), 0 if function else FAILED)
-        self.advance(HOUR - 10 * MINUTE)
+        self.advance(5 * MINUTE)
         self.answers(self.outcome("G3", "SETTLED"), FAILED)
-        self.advance(10 * MINUTE)
+        self.advance(5 * MINUTE)
         self.answers(self.outcome("G3", "SETTLED"), 0)
 
     def test_a_start_by_command_or_a_retry_gives_the_restarts_back(self):

@@ -13,8 +13,9 @@ class StartOrder(RolesLab):
     has_delays = True
 
     def waiting(self, group, resource):
-        self.answers(self.call("OnlineClusterGroup", group, None), PENDING)
-        self.assertEqual("Offline", self.state(resource))
+        """Starts the group's resource, which starts no other group."""
+        self.answers(self.call("OnlineClusterResource", resource), PENDING)
+        self.assertEqual("Offline", self.state(resource), group)
 
     def test_a_waiting_group_starts_with_each_change_that_frees_it(self):
         for number, change in enumerate((

@@ -48,7 +48,7 @@ class Player:
         return code
 
     def set_private(self):
-        name = self.random.choice(list(self.types))
+        name = self.random.choice(list(self.types)[1:])  # a new name would rename the cluster
         values = {key: self.random.choice(all) for key, all in VALUES[self.types[name]].items()
                   if self.random.random() < 0.8}
         properties.write(self.api, self.any("Resource", [name]), values, private=True)

@@ -149,8 +149,7 @@ class Accounts(Lab):
     def test_one_in_use_is_known_by_its_short_name(self):
         self.create(name="SqlFailoverCluster")
         self.assertRaisesRegex(ClusterError, "uses this account", self.accounts, "SqlFailoverClus", "--disabled")
-        self.assertEqual(["SQLFAILOVERCLUS"], list(self.accounts("SqlFailoverClus", "--delete")))
-        self.assertIn("not deleted", self.advisories())
+        self.assertRaisesRegex(ClusterError, "uses this account", self.accounts, "SqlFailoverClus", "--delete")
 
     def test_destroying_a_cluster_without_quorum_deletes_it(self):
         self.accounts("C1", "--disabled")

@@ -144,7 +144,7 @@ class Faults(unittest.TestCase):
         properties.write(self.api, providers, {"StartupSetting": constants.GROUPSET_READY_SETTING_DELAY,
                                                "StartupDelay": 3600})
         late = self.api.CreateClusterGroup(self.cluster.handle, "Late")
-        self.api.CreateClusterResource(late, "Late", constants.CLUS_RESTYPE_NAME_GENSVC, 0)
+        self.api.CreateClusterResource(late, "Late", "File Server", 0)
         self.assertEqual(0, self.api.ClusterAddGroupToGroupSet(providers, self.group))
         self.assertEqual(0, self.api.AddClusterGroupToGroupSetDependency(late, providers))
         self.assertEqual(errors.ERROR_SUCCESS, self.api.OnlineClusterGroup(late, None))

@@ -155,9 +155,10 @@ class Calls(WithWeb):
         self.assertEqual("", warnings_at_end(self.cluster))
 
     def test_what_windows_would_fail_and_late_settings_are_told(self):
-        self.assertEqual(0, self.api.DestroyCluster(self.cluster.handle, None, None, True))
+        self.cluster.request("warning add", {"code": 5, "call": "A", "reason": "B.", "remedy": "C."})
+        self.api.CloseClusterGroup(self.group)
         os.environ["CLUSAPI_INSTANT"] = "0"
-        self.assertRegex(warnings_at_end(self.cluster), "Windows would fail DestroyCluster.*\nCLUSAPI_INSTANT changed")
+        self.assertRegex(warnings_at_end(self.cluster), "Windows would fail A .*\nCLUSAPI_INSTANT changed")
 
     def test_connect_as_lasts(self):
         self.cluster.node_down("N2")

@@ -174,12 +174,21 @@ class ImpossibleSetups(Refusals):
 
 class Defaults(unittest.TestCase):
     def test_new_resources_have_those_of_the_release(self):
-        for release, expected in ("2012R2", (2, 900000)), ("2016", (0, 900000)), ("2022", (0, 600000)):
+        for release, expected in ("2016", (0, 900000)), ("2022", (0, 600000)):
             with self.subTest(release), Lab(release=release) as lab:
                 lab.configure("IP Address", "")
                 for name in "Cluster IP Address", "R":
                     self.assertEqual(expected, (lab.json("resource", "get", name, "--private")["EnableNetBIOS"],
                                                 lab.json("resource", "get", name)["RestartPeriod"]))
+
+    def test_a_cluster_of_2012_r2_has_netbios_and_no_quarantine(self):
+        with Lab([], name="C1") as lab:
+            nodes = {name: {"version": "6.3.9600"} for name in ("N1", "N2", "N3")}
+            (lab.folder / "file.json").write_text(json.dumps({"name": "C1", "nodes": nodes, "groups": {"G": {}}}))
+            lab.ctl("apply", str(lab.folder / "file.json"))
+            lab.configure("IP Address", "")
+            self.assertEqual(2, lab.json("resource", "get", "R", "--private")["EnableNetBIOS"])
+            lab.run(*["node down N3", "node up N3"] * 3)
 
 
 class Names(Refusals):

@@ -122,7 +122,7 @@ TEST_F(Evict, takes_the_node_out_and_frees_it) {
 TEST_F(Evict, the_last_node_stays) {
   ASSERT_EQ(evict(3, "N3").status, Error::None);
   ASSERT_EQ(evict(2, "N2").status, Error::None);
-  EXPECT_EQ(evict(1, "N1").status, Error::CantEvictActiveNode);
+  EXPECT_EQ(to_win32(evict(1, "N1").status), 5939U);
   EXPECT_EQ(members(id_), "1 N1 Up");
 }
 

@@ -73,8 +73,16 @@ class StoredCluster:
             then = corrected(line, then)
             self.assertEqual(known_part(json.loads(self.clusctl(line)), then), then, "clusctl " + line)
 
+    def add_required_properties(self):
+        """The release started its resources without them."""
+        for names, settings in (("'Web App' 'Web Log' Job", "CommandLine=a CurrentDirectory=."),
+                                ("'Web Cache'", "ServiceName=a"), ("'Web Disk'", "DiskSignature=1")):
+            for name in shlex.split(names):
+                self.clusctl(f"resource set '{name}' --private {settings}")
+
     def test_can_be_changed(self):
-        self.clusctl("resource create New --group Web --type 'Generic Application' --needs 'Web App'")
+        self.add_required_properties()
+        self.clusctl("resource create New --group Web --type 'Generic Application' --needs 'Web App' --placeholders")
         self.clusctl("resource online New --wait")
         self.clusctl("group move Web N1 --wait")
         self.expect_group("Web", "Online", "N1")
@@ -95,6 +103,7 @@ class Folder(StoredCluster, unittest.TestCase):
         (self.state / "cluster.db").chmod(0o600)
 
     def test_nodes_come_and_go(self):
+        self.add_required_properties()
         self.clusctl("node up N5 --wait")
         self.clusctl("node add N6")
         self.clusctl("node down N2 --wait")

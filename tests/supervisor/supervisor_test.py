@@ -126,7 +126,7 @@ class Hosted(Folder):
         soon(lambda: sum(line.endswith("PHASE2") for line in self.diary("type")) == 3)
         self.add("Single")
         self.ctl("group online G --wait")
-        self.assertEqual(self.control("Single", CRASH)[0], 1067)
+        self.assertEqual(self.control("Single", CRASH)[0], 5930)
         soon(lambda: self.diary("Single").count("N1 Online") == 2)
 
     def test_the_dll_hears_of_each_change_also_if_it_is_undone_at_once(self):
@@ -177,7 +177,7 @@ class Hosted(Folder):
             self.add(name, settings)
         self.ctl("group online G --wait")
         apart = self.process_of("Apart")
-        self.assertEqual(self.control("A", CRASH)[0], 1067)
+        self.assertEqual(self.control("A", CRASH)[0], 5930)
         self.assertEqual(self.control("A", ECHO)[0], 0)
         soon(lambda: [self.diary(name).count("N1 Online") for name in ("A", "B", "Apart")] == [2, 2, 1])
         self.assertEqual(self.process_of("Apart"), apart)

@@ -32,9 +32,20 @@ static HRESOURCE make_resource(HGROUP group, const char *name, PCWSTR type) {
   return resource;
 }
 
+static void set_private(HRESOURCE resource, PCWSTR name, PCWSTR value, DWORD size) {
+  HKEY key = GetClusterResourceKey(resource, KEY_READ), parameters;
+  check("ClusterRegOpenKey", (DWORD)ClusterRegOpenKey(key, CLUSAPI_TEXT("Parameters"), KEY_ALL_ACCESS, &parameters));
+  check("ClusterRegSetValue", (DWORD)ClusterRegSetValue(parameters, name, REG_SZ, (const BYTE *)value, size));
+  ClusterRegCloseKey(parameters);
+  ClusterRegCloseKey(key);
+}
+#define SET_PRIVATE(resource, name, value) set_private(resource, CLUSAPI_TEXT(name), CLUSAPI_TEXT(value), sizeof CLUSAPI_TEXT(value))
+
 static HRESOURCE make_application(HGROUP group, const char *group_name, const char *what) {
   char *name = format_text("%s %s", group_name, what);
   HRESOURCE resource = make_resource(group, name, CLUSAPI_TEXT("Generic Application"));
+  SET_PRIVATE(resource, "CommandLine", "app.exe");
+  SET_PRIVATE(resource, "CurrentDirectory", ".");
   free(name);
   return resource;
 }
@@ -44,6 +55,7 @@ static void make_witness(HCLUSTER cluster, const char *name) {
   HRESOURCE witness;
   if (!group) check("CreateClusterGroup", GetLastError());
   witness = make_resource(group, name, CLUSAPI_TEXT("File Share Witness"));
+  SET_PRIVATE(witness, "SharePath", "\\\\fs\\witness");
   check("OnlineClusterGroupEx", OnlineClusterGroupEx(group, NULL, CLUSAPI_GROUP_ONLINE_SYNCHRONOUS, NULL, 0));
   check("SetClusterQuorumResource", SetClusterQuorumResource(witness, NULL, CLUS_HYBRID_QUORUM));
   CloseClusterResource(witness);

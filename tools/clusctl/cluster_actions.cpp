@@ -63,6 +63,7 @@ int create_cluster(const Call& call) {
 int destroy_cluster(const Call& call) {
   // An empty name, as from an unset variable, would open this computer's cluster.
   if (call.word(0).empty()) throw WrongUsage{"NAME is empty", call.command->words};
+  const FromAnywhere anywhere(FromAnywhere::Purpose::Staging);  // lets the cluster have roles, and nodes that are down
   if (call.has("--force")) {
     try {
       Session().request("cluster discard", call.word(0));
@@ -72,7 +73,6 @@ int destroy_cluster(const Call& call) {
     }
   }
   const Handle cluster = open_cluster(call.word(0));
-  const FromAnywhere anywhere;  // lets DestroyCluster destroy a cluster with roles
   check(DestroyCluster(cluster.cluster(), nullptr, nullptr, TRUE));
   return kDone;
 }

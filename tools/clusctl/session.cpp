@@ -48,9 +48,9 @@ Json Session::request(const char* operation, const std::string& cluster, const J
   throw refusal_of(error);
 }
 
-FromAnywhere::FromAnywhere() {
+FromAnywhere::FromAnywhere(Purpose purpose) {
   if (!has_test_interface()) return;
-  session_.emplace().request("connect as");
+  session_.emplace().request("connect as", {}, {{"staging", purpose == Purpose::Staging}});
 }
 
 }  // namespace clusctl

@@ -39,11 +39,14 @@ class Session {
 };
 
 // While this object exists, the thread connects to clusters from outside instead of through a particular node, so
-// clusctl works even if that node is down. The thread may also stage more than a program can create, such as 100 nodes
-// or a placeholder resource. The destructor may overwrite the last error.
+// clusctl works even if that node is down. The thread may also create more than 64 nodes.
+// The destructor may overwrite the last error.
 class FromAnywhere {
  public:
-  FromAnywhere();
+  // With Staging, the thread may also stage what a program cannot create, such as a placeholder resource, and cleans up
+  // computers that are down.
+  enum class Purpose { Access, Staging };
+  explicit FromAnywhere(Purpose purpose = Purpose::Access);
 
  private:
   std::optional<Session> session_;

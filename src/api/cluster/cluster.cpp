@@ -44,7 +44,7 @@ setup::CreateRequest without_name(setup::CreateRequest request) {
 Result<void*> create(const CREATE_CLUSTER_CONFIG* config, Naming naming, const setup::Progress& progress) {
   auto engine = process().engine();
   if (!engine) return engine.error();
-  auto request = read_config(config, (*engine)->played_computers().is_staging());
+  auto request = read_config(config, (*engine)->played_computers().is_of_test_kit());
   if (!request) return request.error();
   advise_of_ignored_members((*engine)->config().warnings(), *config, naming == Naming::None);
   for (std::string& node : request->nodes) node = (*engine)->node_name(node);
@@ -56,7 +56,7 @@ Result<void*> create(const CREATE_CLUSTER_CONFIG* config, Naming naming, const s
   if (!domain) return domain.error();
   request->default_domain = *domain;
   request->is_of_tool = (*engine)->played_computers().is_direct();
-  request->is_supplied = (*engine)->played_computers().is_staging();
+  request->is_supplied = (*engine)->played_computers().is_of_test_kit();
   setup::Environment environment = (*engine)->setup();
   environment.is_administrator = is_administrator(setup::domain_of_request(*request));
   const auto link = setup::make_link((*engine)->setup());

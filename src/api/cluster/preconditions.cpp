@@ -56,7 +56,7 @@ Status check_age(engine::Engine& engine, const model::ClusterView& view) {
 }
 
 Status check_room_for_node(engine::Engine& engine, const model::ClusterView& view) {
-  if (view.nodes.size() < setup::kMaxSupportedNodes || engine.played_computers().is_staging()) return {};
+  if (view.nodes.size() < setup::kMaxSupportedNodes || engine.played_computers().is_of_test_kit()) return {};
   return Violation{model::refusal::kClusterIsFull,
                    "Cluster " + view.name + " has " + std::to_string(view.nodes.size()) + " nodes.",
                    "Use at most 64. Only clusctl can make a larger cluster."}.refuse();

@@ -257,8 +257,8 @@ Result<Json> tell_revision(const TestRequest& request) {
 }
 
 Result<Json> connect_as(const TestRequest& request) {
-  request.session.roles[{engine::calling_thread(), false}] =
-      std::make_unique<engine::PlayedComputers::Role>(request.engine().played_computers(), request.text("computer"));
+  request.session.roles[{engine::calling_thread(), false}] = std::make_unique<engine::PlayedComputers::Role>(
+      request.engine().played_computers(), request.text("computer"), request.flag("staging"));
   return empty_reply({});
 }
 
@@ -283,7 +283,8 @@ Result<Json> check_scenario(const TestRequest& request) {
 ///   faults. Pending and real resources restart in it at once
 /// - configuration show: the configured `release`, with `name`, `version` and `functionalLevel`, or null; and `strict`
 /// - connect as: until the session closes, the calling thread [connects](clusters.md#connections) as if it ran on that
-///   computer. Without `computer`, its connections depend on no node
+///   computer. Without `computer`, its connections depend on no node.
+///   With `staging`, the thread may [stage](apply.md#staging) what a program cannot create
 /// - store buffer: after `store buffer`, changes through the process's other handles stay in memory until `store flush`
 ///   writes them. The state folder must be new, and no other handle may be open during either request. With `existing`,
 ///   `store buffer` accepts a used folder; create exactly one cluster, and expect `store flush` to fail if another
@@ -320,7 +321,7 @@ Operations cluster_operations() {
           {"cluster show", {{"with", Type::Texts}, {"id", Type::Text}, {"advance", Type::Flag}}, show_cluster},
           {"cluster copy", {{"folder", Type::Text, true}}, copy_to_folder},
           {"configuration show", {}, show_configuration},
-          {"connect as", {{"computer", Type::Text}}, connect_as},
+          {"connect as", {{"computer", Type::Text}, {"staging", Type::Flag}}, connect_as},
           {"store buffer", {{"existing", Type::Flag}}, buffer_store},
           {"store flush", {}, flush_store},
           {"store folder", {}, tell_folder},

@@ -216,6 +216,12 @@ struct LeavingComputer {
 // computer, or if the computer is unreachable, and so keeps its cluster configuration.
 bool keeps_facts(const LeavingComputer& leaving) { return leaving.computer.is_described || !leaving.is_reached; }
 
+// Returns a leaving computer that is reached if it is on and connected. The test kit also reaches any computer that no
+// test has described, so that `clusctl cluster destroy` leaves nothing of an ordinary cluster.
+LeavingComputer leaving_computer(Transaction& tx, const Computer& computer, bool is_connected) {
+  return {computer, (is_connected && !computer.is_off) || (tx.context().is_staging && !computer.is_described)};
+}
+
 // Returns the simulated computers of a cluster's nodes, each with its reachability. As a shortcut, returns none if all
 // nodes are up and no computer has a stored row.
 std::vector<LeavingComputer> leaving_computers(Transaction& tx, const std::string& cluster_id) {
@@ -233,7 +239,7 @@ std::vector<LeavingComputer> leaving_computers(Transaction& tx, const std::strin
     const ComputerStatus status = inventory.status(key.text("NodeName"));
     if (status.cluster_id != cluster_id || status.node == 0) continue;
     const bool is_connected = member == nodes.end() || membership::are_connected(node, *member);
-    all.push_back({status.computer, is_connected && !status.computer.is_off});
+    all.push_back(leaving_computer(tx, status.computer, is_connected));
   }
   return all;
 }
@@ -349,13 +355,13 @@ Cleanup part_with_computer(Transaction& tx, const std::string& cluster_id, std::
   if (facts_in(tx.read(keys::run_node(cluster_id, number)).value_or(Record{}), number).is_cleared)
     return Cleanup::ByName;
   const ComputerStatus status = Inventory(tx).status(name);
-  const bool is_reached = !status.computer.is_off && is_reachable(tx, cluster_id, number);
+  const LeavingComputer leaving = leaving_computer(tx, status.computer, is_reachable(tx, cluster_id, number));
   remember_former_node(tx, name, status.computer.booted_ms);
   // Any program can overwrite NodeName in the registry, so the name may stand for a computer outside this cluster.
   if (status.cluster_id != cluster_id) return Cleanup::Possible;
-  if (keeps_facts({status.computer, is_reached})) write_leaving(tx, cluster_id, {status.computer, is_reached});
+  if (keeps_facts(leaving)) write_leaving(tx, cluster_id, leaving);
   finish_shutdown(tx, status);
-  return is_reached ? Cleanup::Possible : Cleanup::Impossible;
+  return leaving.is_reached ? Cleanup::Possible : Cleanup::Impossible;
 }
 
 void part_with_computers(Transaction& tx, const std::string& cluster_id, bool is_rollback) {

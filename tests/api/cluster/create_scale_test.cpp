@@ -28,7 +28,7 @@ TEST_F(CreateMany, sixty_four_nodes_are_allowed_and_one_more_is_not) {
 }
 
 TEST_F(CreateMany, sixty_five_nodes_are_allowed_for_the_test_kit) {
-  const Staging staging;
+  const AsTestKit kit;
   const Cluster cluster = create("C1", numbered("N", 65));
   ASSERT_NE(cluster, nullptr) << GetLastError();
   EXPECT_EQ(listed(cluster, CLUSTER_ENUM_NODE).size(), 65U);
@@ -36,7 +36,7 @@ TEST_F(CreateMany, sixty_five_nodes_are_allowed_for_the_test_kit) {
 
 TEST_F(CreateMany, a_thousand_slow_nodes_take_as_long_as_one) {
   configure(R"({"timeouts": {"grace_ms": 60000}, "scenario": {"nodes": {"*": {"phase": 105, "delay_ms": 300}}}})");
-  const Staging staging;
+  const AsTestKit kit;
   const auto begin = std::chrono::steady_clock::now();
   Recorder recorder;
   const Cluster cluster = create("C1", numbered("N", 1000), &recorder);
@@ -52,7 +52,7 @@ TEST_F(CreateMany, a_thousand_nodes_of_which_half_fail_leave_nothing) {
   std::string faults;
   for (const auto& node : numbered("N", 500)) faults += (faults.empty() ? "\"" : ", \"") + node + R"(": {"phase": 105, "status": 1066})";
   configure(R"({"scenario": {"nodes": {)" + faults + "}}}");
-  const Staging staging;
+  const AsTestKit kit;
   EXPECT_EQ(create("C1", numbered("N", 1000)), nullptr);
   EXPECT_EQ(GetLastError(), 1066U);
   expect_nothing_left("C1", {"N1", "N500", "N501", "N1000"});

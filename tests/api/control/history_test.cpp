@@ -75,7 +75,7 @@ TEST_F(HistoryControls, tell_how_often_a_group_and_a_resource_may_still_fail) {
   EXPECT_EQ(of_group().Info.dwFailoverPeriodRemaining, 6u) << "hours";
   EXPECT_EQ(of_app().dwVersion, DWORD{RESOURCE_FAILURE_INFO_VERSION_1});
   EXPECT_EQ(of_app().Info.dwRestartAttemptsRemaining, 2u);
-  EXPECT_EQ(of_app().Info.dwRestartPeriodRemaining, 900u) << "seconds";
+  EXPECT_EQ(of_app().Info.dwRestartPeriodRemaining, 600u) << "seconds";
   ASSERT_EQ(FailClusterResource(app_.get()), kSuccess);
   EXPECT_EQ(of_app().Info.dwRestartAttemptsRemaining, 1u);
   EXPECT_EQ(of_group().Info.dwFailoverAttemptsRemaining, 3u);
@@ -128,7 +128,7 @@ TEST_F(HistoryControls, tell_what_a_group_waits_for) {
   const Resource of_first = new_resource(first, "1"), of_second = new_resource(second, "2");
   ASSERT_EQ(AddClusterGroupDependency(second.get(), first.get()), kSuccess);
   EXPECT_EQ(status_of(second), 0u) << "it is not to start";
-  ASSERT_EQ(OnlineClusterGroup(second.get(), nullptr), kPending);
+  ASSERT_EQ(OnlineClusterResource(of_second.get()), kPending);
   EXPECT_EQ(status_of(second), std::uint64_t{CLUSGRP_STATUS_WAITING_TO_START | CLUSGRP_STATUS_WAITING_FOR_DEPENDENCIES});
   ASSERT_EQ(OnlineClusterGroup(first.get(), nullptr), kSuccess);
   EXPECT_EQ(status_of(second), 0u);

@@ -63,6 +63,7 @@ std::pair<std::vector<ToldV2>, Content> heard_in(const EventRow& row, const Play
   const auto listen_to = [&](HANDLE handle) { register_for(row, port.get(), handle, is_key); };
   Scene scene{world, [&] { listen_to(world.cluster()); }, listen_to};
   Content content = play.play(scene);
+  const AsTestKit may_destroy_roles;
   if (!scene.keeps_cluster) done(DestroyCluster(world.cluster(), nullptr, nullptr, FALSE));
   return {row.kind == 1 ? heard_by_first_kind(port.get()) : heard_by(port.get()), std::move(content)};
 }

@@ -330,7 +330,7 @@ TEST_F(GroupOperation, wrong_and_read_only_handles_are_refused) {
 
 TEST_F(GroupOperation, after_the_cluster_was_destroyed_is_refused) {
   make();
-  const Group group = new_group("Web");
+  const Group group(OpenClusterGroup(cluster_.get(), wide("Available Storage").c_str()));
   ASSERT_EQ(destroy(cluster_), kSuccess);
   EXPECT_EQ(OnlineClusterGroup(group.get(), nullptr), DWORD{RPC_S_SERVER_UNAVAILABLE});
   EXPECT_EQ(DeleteClusterGroup(group.get()), DWORD{RPC_S_SERVER_UNAVAILABLE});
@@ -343,7 +343,7 @@ TEST_F(GroupOperation, waits_for_the_group_it_depends_on) {
   const Group database = new_group("Database"), web = new_group("Web");
   const Resource data = new_resource(database, "Data"), app = new_resource(web, "App");
   ASSERT_EQ(AddClusterGroupDependency(web.get(), database.get()), kSuccess);
-  EXPECT_EQ(OnlineClusterGroup(web.get(), nullptr), kPending);
+  EXPECT_EQ(OnlineClusterResource(app.get()), kPending);
   EXPECT_EQ(state(app), ClusterResourceOffline);
   EXPECT_EQ(OnlineClusterGroup(database.get(), nullptr), kSuccess);
   EXPECT_TRUE(wait_until([&] { return state(app) == ClusterResourceOnline; }));

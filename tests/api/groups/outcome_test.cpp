@@ -60,7 +60,7 @@ TEST_F(Outcomes, a_wait_for_a_group_that_nobody_starts_ends_at_once) {
   const Group data = new_group("Data");
   const Resource disk = new_resource(data, "Disk");
   ASSERT_EQ(AddClusterGroupDependency(web_.get(), data.get()), kSuccess);
-  ASSERT_EQ(OnlineClusterGroup(web_.get(), nullptr), kPending);
+  ASSERT_EQ(OnlineClusterResource(app_.get()), kPending);
   expect_told(ClusapiGetOutcome(web_.get(), CLUSAPI_GOAL_ONLINE), ERROR_RESOURCE_NOT_ONLINE, "for group \"Data\"");
   EXPECT_EQ(ClusapiGetOutcome(web_.get(), CLUSAPI_GOAL_SETTLED), kSuccess);
   ASSERT_EQ(OnlineClusterGroup(data.get(), nullptr), kSuccess);

@@ -13,10 +13,10 @@ class WaitingGroup : public RunningTest {
     app_ = new_resource(web_, "App");
     disk_ = new_resource(data_, "Disk");
   }
-  // Web waits for Data, which is offline.
+  // Web waits for Data, which is offline. The start of a resource starts no other group.
   void make_web_wait() {
     ASSERT_EQ(AddClusterGroupDependency(web_.get(), data_.get()), kSuccess);
-    ASSERT_EQ(OnlineClusterGroup(web_.get(), nullptr), kPending);
+    ASSERT_EQ(OnlineClusterResource(app_.get()), kPending);
     ASSERT_EQ(state(web_), ClusterGroupOffline);
   }
   void keep_apart() {
@@ -51,6 +51,7 @@ TEST_F(WaitingGroup, starts_when_what_kept_the_other_from_being_online_is_delete
 }
 
 TEST_F(WaitingGroup, is_not_waited_for_when_nothing_of_it_goes_on) {
+  (void)new_resource(data_, "Name without an address", "Network Name");
   make_web_wait();
   EXPECT_EQ(OnlineClusterGroupEx(web_.get(), nullptr, CLUSAPI_GROUP_ONLINE_SYNCHRONOUS, nullptr, 0), kPending);
 }

@@ -428,7 +428,7 @@ TEST_F(Telling, of_a_resource_that_comes_online_to_one_who_only_polls) {
   configure(R"({"timeouts": {"online_ms": 50}})");
   const Cluster cluster = make();
   const Group group(CreateClusterGroup(cluster.get(), wide("Web").c_str()));
-  const Resource resource(CreateClusterResource(group.get(), wide("App").c_str(), wide("Generic Application").c_str(), 0));
+  const Resource resource(create_resource(group.get(), "App", "Generic Application"));
   const Port port = port_on(cluster, CLUSTER_CHANGE_GROUP_STATE);
   ASSERT_EQ(OnlineClusterResource(resource.get()), DWORD{ERROR_IO_PENDING});
   EXPECT_EQ(next(port), (Told{0, 1, CLUSTER_CHANGE_GROUP_STATE, "Web"})) << "pending";

@@ -200,6 +200,8 @@ struct Case {
   bool online;
 };
 
+constexpr DWORD kOnNoNetwork = ERROR_CLUSTER_NETWORK_NOT_FOUND_FOR_IP;
+
 TEST_F(Addresses, that_cannot_work_are_refused_or_never_come_online) {
   make({{"10.0.1.100", 24}, {"10.0.2.100", 24}});
   Request request("C2", {"M1"}, {{"10.0.1.101", 24}});
@@ -222,17 +224,17 @@ TEST_F(Addresses, that_cannot_work_are_refused_or_never_come_online) {
        kWrong,
        false},
       {"loopback", {{"Address", "127.0.0.1"}, {"SubnetMask", kMask}, {"Network", kNetwork}}, kWrong, false},
-      {"the_network", {{"Address", "10.0.1.0"}, {"SubnetMask", kMask}, {"Network", kNetwork}}, kSuccess, false},
-      {"broadcast", {{"Address", "10.0.1.255"}, {"SubnetMask", kMask}, {"Network", kNetwork}}, kSuccess, false},
+      {"the_network", {{"Address", "10.0.1.0"}, {"SubnetMask", kMask}, {"Network", kNetwork}}, kWrong, false},
+      {"broadcast", {{"Address", "10.0.1.255"}, {"SubnetMask", kMask}, {"Network", kNetwork}}, kWrong, false},
       {"of_another_subnet", {{"Address", "10.0.2.50"}, {"SubnetMask", kMask}, {"Network", kNetwork}}, kSuccess, false},
-      {"of_no_subnet", {{"Address", "10.9.9.9"}, {"SubnetMask", kMask}, {"Network", kNetwork}}, kSuccess, false},
-      {"without_mask", {{"Address", "10.0.1.52"}, {"Network", kNetwork}}, kSuccess, false},
+      {"of_no_subnet", {{"Address", "10.9.9.9"}, {"SubnetMask", kMask}, {"Network", kNetwork}}, kOnNoNetwork, false},
+      {"without_mask", {{"Address", "10.0.1.52"}, {"Network", kNetwork}}, kWrong, false},
       {"with_a_mask_that_is_none",
        {{"Address", "10.0.1.52"}, {"SubnetMask", "255.0.255.0"}, {"Network", kNetwork}},
        kWrong,
        false},
       {"without_network", {{"Address", "10.0.1.52"}, {"SubnetMask", kMask}}, kSuccess, true},
-      {"on_no_network", {{"Address", "10.77.0.52"}, {"SubnetMask", kMask}}, kSuccess, false},
+      {"on_no_network", {{"Address", "10.77.0.52"}, {"SubnetMask", kMask}}, kOnNoNetwork, false},
       {"on_a_network_that_is_not_there",
        {{"Address", "10.0.1.52"}, {"SubnetMask", kMask}, {"Network", "LAN"}},
        kNoNetwork,
@@ -275,9 +277,9 @@ TEST_F(Addresses, of_resources_come_online_once_at_a_time) {
 TEST_F(Addresses, outside_the_subnet_need_their_override) {
   make({{"10.0.1.100", 24}});
   const Resource address = new_resource(new_group("G"), "A", "IP Address");
-  ASSERT_EQ(set(address, fixed("169.254.1.1", "255.255.0.0")), kSuccess);
-  EXPECT_FALSE(comes_online(address));
+  EXPECT_EQ(set(address, fixed("169.254.1.1", "255.255.0.0")), kOnNoNetwork);
   ASSERT_EQ(set(address, {number("OverrideAddressMatch", 1)}), kSuccess);
+  ASSERT_EQ(set(address, fixed("169.254.1.1", "255.255.0.0")), kSuccess);
   EXPECT_TRUE(comes_online(address));
 }
 
@@ -324,8 +326,7 @@ TEST_F(Addresses, that_are_none_leave_a_network_any_role_but_that_of_the_last_on
   EXPECT_EQ(set_role("Cluster Network 1", ClusterNetworkRoleNone), DWORD{ERROR_CLUSTER_LAST_INTERNAL_NETWORK});
   EXPECT_EQ(set_role("Cluster Network 1", ClusterNetworkRoleInternalUse), kSuccess);
   const Resource address = new_resource(new_group("G"), "A", "IP Address");
-  ASSERT_EQ(set(address, fixed("192.0.2.50")), kSuccess);
-  EXPECT_FALSE(comes_online(address)) << "the network has no clients";
+  EXPECT_EQ(set(address, fixed("192.0.2.50")), DWORD{ERROR_CLUSTER_INVALID_NETWORK}) << "the network has no clients";
 }
 
 TEST_F(Addresses, follow_the_name_of_their_network) {

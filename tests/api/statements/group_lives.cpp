@@ -243,8 +243,8 @@ constexpr Statement kGroupLives[] = {
        const auto set = [&](const std::vector<model::ListedProperty>& properties) {
          return World::control(app, CLUSCTL_RESOURCE_SET_COMMON_PROPERTIES, World::list(properties));
        };
-       EXPECT_EQ(set({World::number("RetryPeriodOnFailure", 899'999)}), DWORD{ERROR_INVALID_DATA});
-       EXPECT_EQ(set({World::number("RetryPeriodOnFailure", 900'000)}), kSuccess);
+       EXPECT_EQ(set({World::number("RetryPeriodOnFailure", 599'999)}), DWORD{ERROR_INVALID_DATA});
+       EXPECT_EQ(set({World::number("RetryPeriodOnFailure", 600'000)}), kSuccess);
        EXPECT_EQ(set({World::number("RetryPeriodOnFailure", 1'000), World::number("RestartPeriod", 1'000)}), kSuccess);
      }},
 

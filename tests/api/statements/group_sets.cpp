@@ -27,9 +27,9 @@ struct Waiting {
     EXPECT_EQ(OnlineClusterGroup(data, nullptr), kSuccess);
     EXPECT_EQ(OfflineClusterResource(far_one), kSuccess);
     EXPECT_EQ(OfflineClusterResource(top), kSuccess);
-    world.resource(web);
+    const HRESOURCE app = world.resource(web);
     EXPECT_EQ(AddClusterGroupDependencyEx(web, data, wide("why").c_str()), kSuccess);
-    EXPECT_EQ(OnlineClusterGroup(web, nullptr), kPending);
+    EXPECT_EQ(OnlineClusterResource(app), kPending);
   }
   bool starts() const {
     return wait_until([this] { return state(web) == ClusterGroupOnline; });

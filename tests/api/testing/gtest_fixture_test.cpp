@@ -74,11 +74,11 @@ struct GtestFixtureWithoutWarnings : GtestFixture {
 };
 
 TEST_F(GtestFixtureWithoutWarnings, shows_an_advisory_and_does_not_fail) {
-  Ctl({"cluster", "create", "C2.corp.example", "--node=M1", "--ip=10.9.0.9/24"});
-  Ctl({"computer", "account", "C2", "--delete"});
+  Ctl({"resource", "create", "App", "--group=Cluster Group", "--type=Generic Application", "--set=CommandLine=a",
+       "--set=CurrentDirectory=app"});
   testing::internal::CaptureStderr();
   TearDown();
-  EXPECT_NE(testing::internal::GetCapturedStderr().find("C2 uses this account"), std::string::npos);
+  EXPECT_NE(testing::internal::GetCapturedStderr().find("CurrentDirectory takes"), std::string::npos);
   EXPECT_EQ(Warnings(), Words());
 }
 

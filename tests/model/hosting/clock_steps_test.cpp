@@ -15,7 +15,7 @@ class ClockSetBack : public ModelTest {
     clock_.now_ms = 2 * kHour;
     cluster_ = make(plan_of("C1", {"N1", "N2"})).cluster_id;
     group_ = *create_group(slow(), cluster_, "Web", 9'999, 1);
-    EXPECT_TRUE(static_cast<bool>(create_resource(slow(), cluster_, group_, "App", "Generic Service", false)));
+    EXPECT_TRUE(static_cast<bool>(create_resource(context_, cluster_, group_, "App", "Generic Service", false)));
   }
   Context slow() { return {store_, random_, clock_, &slow_}; }
   GroupState state_after(Millis ms) {

@@ -248,6 +248,9 @@ TEST_P(NetworkDownAtRandom, clearing_all_faults_brings_the_cluster_back) {
   std::vector<std::string> names;
   for (unsigned i = 1; i <= 2 + GetParam() % 4; ++i) names.push_back("N" + std::to_string(i));
   set_up(plan_with(names, 2));
+  Record without_quarantine;
+  without_quarantine.set_number("QuarantineThreshold", 0);
+  set({ObjectKind::Cluster, {}}, true, without_quarantine);
   if (GetParam() % 3 == 0) add_witness_on(1);
   const std::string whole = nodes();
   for (int step = 0; step < 30; ++step) {

@@ -15,8 +15,8 @@ begin() { does cluster create C1 --node N1,N2 --node N3; }
 # The group of the README: two resources, of which one needs the other, on N1 and back there by itself.
 make_web() {
   does group create Web --owner N1
-  does resource create 'Web Disk' --group Web --type 'Generic Application'
-  does resource create 'Web App' --group Web --type 'generic application' --needs 'Web Disk'
+  does resource create 'Web Disk' --group Web --type 'Generic Application' --placeholders
+  does resource create 'Web App' --group Web --type 'generic application' --placeholders --needs 'Web Disk'
   does group set Web AutoFailbackType=1
   does group online Web N1 --wait
 }
@@ -36,6 +36,9 @@ state_of_6cacc0e_opens_whole() {
   expect_line '^  Large +REG_BINARY +78 78 '
   prints 10.0.0.254 interface get 'N1 - Ethernet' Address      # which that library did not give
   prints N1 --cluster 10.0.0.254 node get N1 NodeName
+  ctl health
+  expect_out 'Resource "Web App" would fail at its next start'
+  for each in 'Web Disk' 'Web App'; do ctl resource set "$each" --private CommandLine=app CurrentDirectory=.; done
   does group move Web N2 --wait
   ctl group show Web
   expect_line '^  Owner +N2$'
@@ -168,7 +171,7 @@ properties_are_shown_and_set() {
 
 witness_and_majority_are_set() {
   begin
-  does resource create Share --group 'Cluster Group' --type 'File Share Witness'
+  does resource create Share --group 'Cluster Group' --type 'File Share Witness' --placeholders
   fails 'ERROR_RESOURCE_NOT_ONLINE (5004)' quorum witness Share
   does resource start Share --wait
   does quorum witness Share
@@ -199,7 +202,7 @@ change_that_takes_too_long_is_told() {
   configure '{"timeouts": {"online_ms": 60000}}'
   begin
   does group create Web
-  does resource create App --group Web --type 'Generic Application'
+  does resource create App --group Web --type 'Generic Application' --placeholders
   ctl group online Web --wait --timeout 50
   expect_code 2
   expect_err '50 ms'

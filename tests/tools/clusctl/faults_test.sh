@@ -14,7 +14,7 @@ emulator=("${@:3}")
 begin() {
   does cluster create C1 --node N1,N2,N3
   does group create Web --owner N1
-  does resource create App --group Web --type 'Generic Service'
+  does resource create App --group Web --type 'Generic Service' --placeholders
   does resource set App RestartAction=0
 }
 
@@ -276,7 +276,7 @@ terminate_that_fails_keeps_the_group() {
 
 drain_reports_a_failed_live_migration() {
   begin_online
-  does resource create VM --group Web --type "Virtual Machine"
+  does resource create VM --group Web --type "Virtual Machine" --placeholders
   does group online Web --wait
   prints 1 fault add --resource VM --at migrate --error 1332
   fails 'live migration of resource "VM"' node pause N1 --drain --wait
@@ -336,7 +336,8 @@ wait_after_a_fault_that_costs_the_quorum_succeeds() {
 add_of_an_isolated_node_names_the_fault() {
   begin_online
   prints 1 fault add --network 'Cluster Network 1' --node N3
-  does node evict N3
+  fails 'computer clear N3' node evict N3
+  does computer clear N3
   fails 'Fault 1' node add N3
 }
 

@@ -66,7 +66,7 @@ health_warns_of_lost_redundancy() {
   succeeds node down N3
   reports 1 'Node N3 is down.' 'The cluster loses quorum if N'
   succeeds node up N3 --wait
-  succeeds resource create Share --group 'Cluster Group' --type 'File Share Witness'
+  succeeds resource create Share --group 'Cluster Group' --type 'File Share Witness' --placeholders
   succeeds resource online Share --wait
   succeeds quorum witness Share
   reports 0

@@ -50,7 +50,7 @@ node_that_a_scenario_refuses_has_matched() {
 resource_that_comes_and_goes_in_a_run_has_matched() {
   configure '{"scenario": {"resources": {"App": {"status": 31}, "Ap": {"status": 31}}}}'
   ctl run --node N1 -- sh -ec "'$clusctl' group create G
-    '$clusctl' resource create App --group G --type 'Generic Application'
+    '$clusctl' resource create App --group G --type 'Generic Application' --placeholders
     '$clusctl' resource delete App"
   expect_code 0
   expect_err '"Ap" has matched no resource so far; did you mean "App"?'

@@ -13,7 +13,7 @@ emulator=("${@:3}")
 begin() {
   does cluster create C1 --node N1,N2,N3
   does group create Web
-  does resource create App --group Web --type 'Generic Service'
+  does resource create App --group Web --type 'Generic Service' --placeholders
 }
 
 times_out() {
@@ -113,7 +113,7 @@ instant_group_tries_all_nodes_in_one_call() {
   export CLUSAPI_INSTANT=1
   does cluster create C1 --node N1,N2,N3,N4,N5,N6,N7
   does group create Web --owner N1,N2,N3,N4,N5,N6,N7
-  does resource create App --group Web --type 'Generic Service'
+  does resource create App --group Web --type 'Generic Service' --placeholders
   does resource set App RestartDelay=170000
   prints 1 fault add --resource App --node N1,N2,N3,N4,N5,N6
   ctl group online Web N1

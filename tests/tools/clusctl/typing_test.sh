@@ -69,7 +69,7 @@ what_get_prints_is_set_as_the_same_value() {
 
 option_that_is_set_to_false_is_off() {
   begin
-  does resource create App --group Role --type 'Generic Service'
+  does resource create App --group Role --type 'Generic Service' --placeholders
   for no in false No 0; do fails ERROR_DIR_NOT_EMPTY group delete Role "--force=$no"; done
   refused "$clusctl" group delete Role --force=maybe
   does group delete Role --force=true

@@ -19,13 +19,13 @@ succeeds() {
 begin() {
   succeeds cluster create C1 --node N1,N2,N3
   succeeds group create Web
-  succeeds resource create App --group Web --type 'Generic Service'
+  succeeds resource create App --group Web --type 'Generic Service' --placeholders
 }
 
 wait_names_the_resource_that_has_failed() {
   begin
   succeeds resource create Address --group Web --type 'IP Address'
-  succeeds resource set Address --private Address=10.0.0.20 SubnetMask=255.255.255.0
+  succeeds resource set Address --private Address=10.0.0.20 SubnetMask=255.255.255.0 OverrideAddressMatch=1
   succeeds resource set Address RestartDelay=1
   fails 'Resource "Address" failed to come online on N' group online Web --wait
   expect_err 'It has no Network.'

@@ -60,7 +60,8 @@ Applier::Applier(HCLUSTER cluster, const Object& wanted, ApplyOptions options)
       left_over_(left_over(wanted, present_)) {}
 
 void Applier::run() {
-  const std::optional<FromAnywhere> staging = is_of_file() ? std::make_optional<FromAnywhere>() : std::nullopt;
+  const std::optional<FromAnywhere> staging =
+      is_of_file() ? std::make_optional<FromAnywhere>(FromAnywhere::Purpose::Staging) : std::nullopt;
   try {
     all_steps();
   } catch (const Failure& failed) {

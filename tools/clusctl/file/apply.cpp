@@ -102,11 +102,11 @@ void create(Object file, ApplyOptions options, bool has_windows_defaults = false
   const tasks::Handle cluster = form(file);
   const auto take_back = [&] {
     if (options.is_preflight) return;
+    const FromAnywhere anywhere(FromAnywhere::Purpose::Staging);
     try {
       Session().request("cluster discard", file.name);
       if (keeps_account) Session().request("computer account", {}, {{"name", file.name}, {"disabled", true}});
     } catch (const Failure&) {  // "cluster discard" refuses a cluster that has quorum
-      const FromAnywhere anywhere;
       DestroyCluster(cluster.cluster(), nullptr, nullptr, keeps_account ? FALSE : TRUE);
     }
   };

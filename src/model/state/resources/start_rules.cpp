@@ -16,8 +16,6 @@
 namespace clus::model {
 namespace {
 
-constexpr char kPlaceholder[] = "Placeholder";  // a flag in the resource's run-time row
-
 // Applies the rules to one resource.
 struct Start {
   Transaction& tx;

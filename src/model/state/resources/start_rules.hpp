@@ -13,6 +13,8 @@
 
 namespace clus::model {
 
+inline constexpr char kPlaceholder[] = "Placeholder";  // a flag in the resource's run-time row
+
 // Returns whether the resource with this ID is online, or is coming online.
 using IsRunning = std::function<bool(const std::string& resource_id)>;
 
