@@ -159,7 +159,7 @@ Status copy_store(store::Store& source, store::Store& target) {
 Status copy_cluster(store::Store& source, const std::string& cluster_id, Context target) {
   auto rows = read_rows_to_copy(source, cluster_id);
   if (!rows) return rows.error();
-  if (is_real(decode(rows->back().value).value_or(Record{}))) mark_as_placeholders(*rows, cluster_id);
+  if (decode(rows->back().value).value_or(Record{}).find(value::kOfMachines)) mark_as_placeholders(*rows, cluster_id);
   const auto name = mark_as_simulated(rows->back());
   if (!name) return name.error();
   const WaitingResources waiting = waiting_resources_in(*rows, cluster_id);

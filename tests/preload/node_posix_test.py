@@ -90,7 +90,7 @@ class Power(unittest.TestCase):
         self.assertEqual(program.returncode, status)
 
     def test_every_shutdown_kills_however_short_it_is(self):
-        for lines in (["node down N2", "node up N2"], ["computer reboot N2"], ["computer reinstall N2"],
+        for lines in (["node down N2", "node up N2"], ["computer reboot N2 --wait"], ["computer reinstall N2"],
                       ["computer off N2", "computer on N2", "computer set N2 --reset"]):
             program = self.start("N2")
             boot = computer_status(name="N2")["boot"]
@@ -100,7 +100,7 @@ class Power(unittest.TestCase):
             self.check_end(program, 137)
 
     def test_program_outlives_its_service_its_node_and_other_computers(self):
-        clusctl("computer", "reboot", "N2")
+        clusctl("computer", "reboot", "N2", "--wait")
         program = self.start("N2")
         for line in "computer reboot N3", "node down N2 --graceful", "node up N2", "node evict N2":
             clusctl(*line.split())

@@ -129,8 +129,11 @@ static bool is_up(HCLUSTER cluster, PCWSTR name) {
 
 static bool create_lab(void) {
   PCWSTR nodes[] = {CLUSAPI_TEXT("L1"), CLUSAPI_TEXT("L2"), CLUSAPI_TEXT("L3")};
-  CREATE_CLUSTER_CONFIG config = {
-      .dwVersion = CLUSAPI_VERSION, .lpszClusterName = CLUSAPI_TEXT("Lab"), .cNodes = 3, .ppszNodeNames = nodes};
+  CREATE_CLUSTER_CONFIG config = {.dwVersion = CLUSAPI_VERSION,
+                                  .lpszClusterName = CLUSAPI_TEXT("Lab"),
+                                  .cNodes = 3,
+                                  .ppszNodeNames = nodes,
+                                  .managementPointType = CLUSTER_MGMT_POINT_TYPE_CNO};
   HCLUSTER cluster = has("check") ? OpenCluster(config.lpszClusterName) : CreateCluster(&config, NULL, NULL);
   if (!cluster) return false;
   bool is_complete = true;

@@ -16,7 +16,7 @@ begin() {
   does group create Role
 }
 
-service() { does resource create --group Role --type 'Generic Service' "$@"; }
+service() { does resource create --group Role --type 'Generic Service' --placeholders "$@"; }
 
 eviction_without_clean_up_says_what_is_left() {
   begin

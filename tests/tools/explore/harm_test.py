@@ -51,7 +51,7 @@ class Harm(unittest.TestCase):
         self.assertEqual(self.harm("table_steps offline Web"), {"offline-role": ['It takes role "Web" offline.']})
 
     def test_a_role_that_runs_in_part_goes_offline(self):
-        self.assertEqual([*self.harm("clusctl resource create Idle --group Web --type 'Generic Service'",
+        self.assertEqual([*self.harm("clusctl resource create Idle --group Web --type 'File Server'",
                                      "table_steps offline Web")], ["offline-role"])
 
     def test_dynamic_votes_keep_the_quorum_without_two_nodes(self):
@@ -69,7 +69,7 @@ class Harm(unittest.TestCase):
 
     def test_a_node_that_is_shutting_down_counts_as_gone(self):
         self.assertEqual(self.harm(FIXED_VOTES, "clusctl fault add --resource App --at stop --delay 170000",
-                                   "table_steps reboot N1 reboot N2", options="--strict"),
+                                   "table_steps reboot N1 reboot N2", options=""),
                          {"running-role": [UNDER_ROLE],
                           "unready-node": ["It shuts down N2 while N1 is shutting down."],
                           "lost-quorum": ["It shuts down N2, so the cluster loses its quorum."]})

@@ -168,7 +168,7 @@ class Actions(Case):
         page.shows("#groups tr", "Web Offline")
         page.click("#quorum", "Bring all up")
         page.shows("#groups tr", "Web Online")
-        self.served.ctl("resource create Share --group 'Cluster Group' --type 'File Share Witness'")
+        self.served.ctl("resource create Share --group 'Cluster Group' --type 'File Share Witness' --placeholders")
         self.served.ctl("resource online Share --wait")
         self.served.ctl("quorum witness Share")
         page.shows("#quorum", "The witness Share has no vote")

@@ -27,7 +27,7 @@ cluster = api.OpenCluster(sys.argv[1])
 nodes = [api.OpenClusterNode(cluster, "N%d" % (number + 1)) for number in range(int(sys.argv[2]))]
 for number in range(int(sys.argv[3])):
     group = api.CreateClusterGroup(cluster, "VM %d" % number)
-    resource = api.CreateClusterResource(group, "App %d" % number, "Generic Application", 0)
+    resource = api.CreateClusterResource(group, "App %d" % number, "File Server", 0)
     assert resource and api.OnlineClusterGroup(group, nodes[number % len(nodes)]) == 0
     api.CloseClusterResource(resource)
     api.CloseClusterGroup(group)
@@ -84,8 +84,8 @@ class Served(contextlib.ExitStack):
         """C1 has three nodes. Its group Web is online on N1, and there App needs Disk."""
         self.ctl("cluster create C1 --node N1,N2,N3 --ip 10.0.0.10/24")
         self.ctl("group create Web --owner N1,N2")
-        self.ctl("resource create Disk --group Web --type 'Generic Application'")
-        self.ctl("resource create App --group Web --type 'Generic Service' --needs Disk")
+        self.ctl("resource create Disk --group Web --type 'Generic Application' --placeholders")
+        self.ctl("resource create App --group Web --type 'Generic Service' --needs Disk --placeholders")
         self.ctl("group online Web N1 --wait")
 
     def make_large_cluster(self, nodes, groups):

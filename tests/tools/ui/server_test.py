@@ -231,7 +231,7 @@ class Following(Case):
         self.served.make_web_cluster()
         self.served.start()
         follower = Follower(self.served)
-        for line in ("group create New", "resource create R --group New --type 'Generic Service'",
+        for line in ("group create New", "resource create R --group New --type 'Generic Service' --placeholders",
                      "group online New N3", "group offline Web", "group move Web N3",
                      "resource move App New", "group rename New Old", "node evict N3",
                      "node pause N1 --drain", "cluster rename C9", "node down N2"):

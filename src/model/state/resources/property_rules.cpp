@@ -7,7 +7,6 @@
 #include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
-#include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/common_properties.hpp"
 #include "model/state/objects/private_values.hpp"
 #include "model/state/resources/resource_rows.hpp"
@@ -124,6 +123,10 @@ struct RequiredProperties {
 
 }  // namespace
 
+bool has_requirements(Transaction& tx, const std::string& cluster_id) {
+  return tx.read(keys::cluster(cluster_id)).value_or(Record{}).number(value::kOfMachines) == 0;
+}
+
 std::optional<Violation> violation_of_change(Transaction& tx, const std::string& cluster_id, const Record& resource,
                                              const Record& before, const Record& after) {
   const StandardType* const type = find_standard_type(resource.text("Type"));
@@ -146,9 +149,8 @@ std::optional<Violation> violation_of_change(Transaction& tx, const std::string&
       return Violation{Error::InvalidParameter, reason, remedy + kCodeIsOurs};
     tx.context().warnings.advise("a change of private properties", reason, remedy);  // a relative folder may work
   }
-  // The runner of a real cluster has defaults that Windows lacks, such as for CurrentDirectory.
-  return type->is_checked_as_set && changes_requirement && !is_real(tx, cluster_id) ? required.violation()
-                                                                                    : std::nullopt;
+  return type->is_checked_as_set && changes_requirement && has_requirements(tx, cluster_id) ? required.violation()
+                                                                                            : std::nullopt;
 }
 
 std::optional<Violation> missing_requirement(Transaction& tx, const std::string& cluster_id, const StandardType& type,

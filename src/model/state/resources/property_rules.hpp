@@ -15,6 +15,10 @@ namespace clus::model {
 std::optional<Violation> violation_of_change(Transaction& tx, const std::string& cluster_id, const Record& resource,
                                              const Record& before, const Record& after);
 
+// Returns whether a cluster's resources must have the properties that Windows requires. A cluster of machines is exempt,
+// because its runners have defaults that Windows lacks, and judge their own starts.
+bool has_requirements(Transaction& tx, const std::string& cluster_id);
+
 // Returns the required private property or Network Name dependency that a resource with these `values` lacks, if any.
 std::optional<Violation> missing_requirement(Transaction& tx, const std::string& cluster_id, const StandardType& type,
                                              const std::string& resource_id, const Record& values);

@@ -6,7 +6,6 @@
 #include "model/state/computers/access_names.hpp"
 #include "model/state/computers/contradictions.hpp"
 #include "model/state/groups/group_rows.hpp"
-#include "model/state/nodes/shifts.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/resources/identity.hpp"
 #include "model/state/resources/property_rules.hpp"
@@ -99,7 +98,7 @@ std::optional<Violation> broken_rule(Transaction& tx, const std::string& cluster
   const StandardType* const known = find_standard_type(type);
   if (known == nullptr || known->required.empty()) return std::nullopt;
   auto violation = Start{tx, cluster_id, resource_id, is_running}.violation(*known);
-  return violation && !is_real(tx, cluster_id) ? violation : std::nullopt;
+  return violation && has_requirements(tx, cluster_id) ? violation : std::nullopt;
 }
 
 }  // namespace

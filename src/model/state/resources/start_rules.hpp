@@ -1,6 +1,6 @@
 #pragma once
 // Decides whether a simulated resource could come online on Windows: it has its required properties, and its name,
-// address, disk or share is not taken. A real cluster is exempt, because its runners judge their own starts.
+// address, disk or share is not taken. A cluster of machines is exempt.
 //
 // A *placeholder* is a resource that the test kit has staged although the resource breaks these rules. A placeholder
 // starts anyway and hinders no other resource, until its private properties are corrected.

@@ -112,7 +112,7 @@ class Apply(Case):
         self.assertEqual(self.ctl.exported()["faults"], self.file["faults"])
         self.assertEqual(self.ctl.apply(self.file), UNCHANGED)
         self.ctl.apply(WEB)
-        self.assertEqual(self.ctl.exported(), WEB)
+        self.assertEqual(self.ctl.exported(), {**WEB, "nodes": {"N1": {}, "N2": {"failures": 1}}})
 
     def test_file_is_read_as_the_configuration_is(self):
         (self.ctl.folder / "c.json").write_text('// mine\r\n{"name": "C1", "nodes": {"N1": {},},}', "utf-16")

@@ -16,20 +16,17 @@ class Nodes(Case):
             self.ctl("node", "down", "N3")
             self.ctl.run("node", "up", "N3")
 
-    def test_a_default_in_a_file_turns_quarantine_on_and_is_exported(self):
+    def test_a_file_has_quarantine_whether_or_not_it_names_the_default(self):
         self.ctl.apply(WITH_QUARANTINE)
-        self.assertEqual(self.ctl.exported()["properties"], WITH_QUARANTINE["properties"])
-        self.assertEqual(self.ctl.apply(WITH_QUARANTINE), UNCHANGED)
+        self.assertEqual(self.ctl.exported(), PLAIN)
+        self.assertEqual([self.ctl.apply(each) for each in (WITH_QUARANTINE, PLAIN)], [UNCHANGED] * 2)
         self.lose_three_times()
         self.assertEqual(self.states(), ["Up", "Up", "Quarantined"])
         self.ctl("node", "up", "N3", "--clear-quarantine")
         self.assertEqual(self.states(), ["Up", "Up", "Up"])
 
-    def test_a_file_without_the_property_turns_quarantine_off(self):
-        self.ctl.apply(WITH_QUARANTINE)
-        self.lose_three_times()
-        self.ctl.apply(PLAIN)
-        self.assertNotIn("properties", self.ctl.exported())
+    def test_a_threshold_of_0_turns_quarantine_off(self):
+        self.ctl.apply({**PLAIN, "properties": {"QuarantineThreshold": 0}})
         self.lose_three_times()
         self.assertEqual(self.states(), ["Up", "Up", "Up"])
 
@@ -98,12 +95,6 @@ class Nodes(Case):
                                "majority")):
             self.assertIn(message, self.ctl.run("apply", self.ctl.save({**PLAIN, **more})).stderr)
         self.assertEqual(self.ctl.shown("cluster", "list"), [])
-
-    def test_the_quarantine_of_a_configured_release_is_exported(self):
-        self.ctl.environment["CLUSAPI_RELEASE"] = "2019"
-        self.ctl.apply(PLAIN)
-        self.assertEqual(self.ctl.apply(PLAIN), UNCHANGED)
-        self.assertEqual(self.ctl.exported()["properties"]["QuarantineThreshold"], 3)
 
     def test_a_wait_for_a_down_node_needs_no_quorum(self):
         self.ctl.apply(PLAIN)

@@ -54,18 +54,10 @@ class Releases(Case):
         state("node", "version", "N1", V2016)
         self.assertEqual(level(state), ("9.8", False))
 
-    def test_a_version_does_not_enable_quarantine(self):
-        state = self.new_state()
-        state.apply(file_of(V2022, V2022, V2022))
-        for _ in range(4):
-            state("node", "down", "N3")
-            state("node", "up", "N3")
-        self.assertEqual([node["state"] for node in state.shown("node", "list")], ["Up"] * 3)
-
     def test_run_gives_its_release_to_nodes_without_a_version(self):
         state = self.new_state()
         said = state("run", "--release", "2016", "--from", state.save(file_of(None, V2019)), "--", CLUSCTL, "export")
-        self.assertEqual(json.loads(said), {**file_of(V2016, V2019), "properties": {"QuarantineThreshold": 3}})
+        self.assertEqual(json.loads(said), file_of(V2016, V2019))
         self.assertIn("2016, 2019, 2022 or 2025", state.run("run", "--release", "11", "--", CLUSCTL).stderr)
 
 

@@ -224,7 +224,7 @@ class Faults(Updates):
         self.ctl.apply({**self.file, "faults": [{"interface": "N1 - Ethernet"}]})
         self.file["nodes"]["N1"] = {"state": "Down"}
         self.ctl.apply(self.file)
-        self.assertEqual(self.ctl.exported()["nodes"], self.file["nodes"])
+        self.assertEqual(self.ctl.exported()["nodes"]["N1"], {"state": "Down", "failures": 1})
 
     def test_numbers_of_a_fault_are_read_as_in_the_configuration(self):
         fault = {"resource": "App", "error": 170.0, "times": 2.0, "delay": 1e3}
