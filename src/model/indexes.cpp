@@ -69,7 +69,9 @@ Terms identity_terms(const Record& key) {
   if (!same_folded(key.name, "Parameters")) return terms;
   for (const char* property : {"Name", "DnsName"})
     if (std::string name = netbios_name(key.text(property)); !name.empty()) terms.push_back(std::move(name));
-  if (const auto guid = plain_guid(key.text("DiskIdGuid"))) terms.push_back(*guid);
+  for (const char* property : {"DiskIdGuid", "VmID"})
+    if (const auto guid = plain_guid(key.text(property))) terms.push_back(*guid);
+  if (const std::string path = key.text("DiskPath"); !path.empty()) terms.push_back(fold_case(path));
   if (const std::uint32_t signature = key.number("DiskSignature")) terms.push_back(std::to_string(signature));
   return terms;
 }

@@ -60,7 +60,7 @@ extern const Index kRulesByGroup;     // indexes affinity rules by the IDs of th
 extern const Index kSetsByGroup;      // indexes group sets by member ID, and by being global or having remote providers
 inline constexpr char kGlobal[] = "global", kWaitsElsewhere[] = "elsewhere";
 
-// Indexes the Parameters keys of resources by their network names and disk IDs. Other resources may share a term.
+// Indexes the Parameters keys of resources by their network names, and the IDs of their disks and virtual machines.
 extern const Index kParametersByIdentity;
 
 // Reverse dependency indexes: they map a provider's ID to the dependency expressions that name it. Only expressions

@@ -1,5 +1,6 @@
 #include "cluster_fixture.hpp"
 
+#include <atomic>
 #include <chrono>
 #include <cstdlib>
 #include <iterator>
@@ -219,17 +220,19 @@ std::vector<std::string> listed(const Node& node, DWORD types) {
 
 HRESOURCE create_resource(HGROUP group, std::string_view name, std::string_view type) {
   const HRESOURCE resource = CreateClusterResource(group, wide(name).c_str(), wide(type).c_str(), 0);
-  static const std::multimap<std::string_view, std::pair<const char*, const char*>> kRequired{
+  static std::atomic<unsigned> count{100'000'000};
+  const std::string guid = "0f8fad5b-d9cb-469f-a165-000" + std::to_string(++count);
+  const std::multimap<std::string_view, std::pair<const char*, std::string>> required{
       {"Generic Application", {"CommandLine", "app.exe"}}, {"Generic Application", {"CurrentDirectory", "."}},
       {"Generic Service", {"ServiceName", "app"}},         {"Generic Script", {"ScriptFilepath", "app.vbs"}},
-      {"Physical Disk", {"DiskPath", "disk"}},             {"File Share Witness", {"SharePath", R"(\\fs\witness)"}},
-      {"Virtual Machine Configuration", {"VmID", "0f8fad5b-d9cb-469f-a165-70867728950e"}},
-      {"Cloud Witness", {"AccountName", "account"}},       {"Virtual Machine", {"VmID", "0f8fad5b-d9cb-469f-a165-70867728950e"}}};
-  if (!resource || !kRequired.contains(type)) return resource;
+      {"Physical Disk", {"DiskPath", guid}},               {"File Share Witness", {"SharePath", R"(\\fs\witness)"}},
+      {"Cloud Witness", {"AccountName", "account"}},       {"Virtual Machine", {"VmID", guid}},
+      {"Virtual Machine Configuration", {"VmID", guid}}};
+  if (!resource || !required.contains(type)) return resource;
   HKEY parameters = nullptr;
   EXPECT_EQ(ClusterRegOpenKey(Key(GetClusterResourceKey(resource, KEY_READ)).get(), wide("Parameters").c_str(), KEY_ALL_ACCESS, &parameters), LONG{0});
   const Key closes(parameters);
-  for (auto [each, end] = kRequired.equal_range(type); each != end; ++each) {
+  for (auto [each, end] = required.equal_range(type); each != end; ++each) {
     const Text value = wide(each->second.second);
     ClusterRegSetValue(parameters, wide(each->second.first).c_str(), REG_SZ, reinterpret_cast<const BYTE*>(value.c_str()),
                        static_cast<DWORD>((value.size() + 1) * sizeof(WCHAR)));

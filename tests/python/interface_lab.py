@@ -3,6 +3,7 @@ import contextlib
 import ctypes
 import json
 import unittest
+import uuid
 import warnings
 
 import clusapi.properties
@@ -10,8 +11,11 @@ from clusapi import errors
 from clusapi.testing import Cluster
 
 INVALID = errors.ERROR_INVALID_PARAMETER
-REQUIRED = {"Generic Service": {"ServiceName": "svc"},
-            "Virtual Machine": {"VmID": "0f8fad5b-d9cb-469f-a165-70867728950e"}}
+
+
+def required_by(kind):
+    """Returns private properties with which a resource of that type can start."""
+    return {"Generic Service": {"ServiceName": "svc"}, "Virtual Machine": {"VmID": str(uuid.uuid4())}}.get(kind)
 
 
 class Requests(unittest.TestCase):
@@ -114,7 +118,7 @@ class Requests(unittest.TestCase):
         api = self.api
         parent = api.OpenClusterGroup(self.lab.handle, group) or api.CreateClusterGroup(self.lab.handle, group)
         resource = api.CreateClusterResource(parent, name, kind, 0)
-        private = private or REQUIRED.get(kind)
+        private = private or required_by(kind)
         if private:
             clusapi.properties.write(api, resource, private, private=True)
         return parent, resource

@@ -6,7 +6,7 @@ import warnings
 import clusapi
 from clusapi import ClusterError, constants, errors, properties
 from clusapi.testing import Cluster
-from interface_lab import REQUIRED
+from interface_lab import required_by
 
 NETWORK = "Cluster Network 1"
 MINUTE = 60_000
@@ -58,8 +58,8 @@ class RolesLab(unittest.TestCase):
         self.keep(name, self.api.CreateClusterResource(self.at[group], name, kind, 0))
         if needs:
             self.do("SetClusterResourceDependencyExpression", name, needs)
-        if private or kind in REQUIRED:
-            self.set(name, private=True, **(private or REQUIRED[kind]))
+        if values := private or required_by(kind):
+            self.set(name, private=True, **values)
 
     def address(self, name, group, address, network=NETWORK):
         self.resource(name, group, "IP Address", Address=address, SubnetMask="255.255.255.0", Network=network)

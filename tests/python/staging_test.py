@@ -50,6 +50,21 @@ class Placeholders(unittest.TestCase):
             lab.run("resource offline R")
             self.assertEqual(clusapi.errors.ERROR_INVALID_DATA, lab.start())
 
+    def test_a_program_cannot_give_one_a_disk_that_is_taken(self):
+        with Lab() as lab:
+            stage(lab, S=DISK, R={"type": "Physical Disk", "properties": {"RestartAction": 0}})
+            write(lab, "R", DiskSignature=7)
+            lab.run("resource offline R")
+            self.assertEqual(clusapi.errors.ERROR_OBJECT_ALREADY_EXISTS, lab.start())
+
+    def test_a_name_that_a_computer_of_its_file_has_is_one(self):
+        name = {"type": "Distributed Network Name", "private": {"Name": "PC"}}
+        with Lab([], name="C1") as lab:
+            apply(lab, json.dumps({"name": "C1", "nodes": {"N1": {}, "N2": {}}, "computers": {"PC": {}},
+                                   "groups": {"G": {"resources": {"R": name}}}}))
+            lab.run("group move G")
+            self.assertEqual("Online", lab.state("group", "G"))
+
     def test_a_correct_resource_of_a_file_is_none(self):
         with Lab() as lab:
             stage(lab, R={**DISK, "offline": True, "properties": {"RestartAction": 0}})

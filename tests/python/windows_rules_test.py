@@ -111,7 +111,7 @@ class Properties(Refusals):
 
 
 class ImpossibleSetups(Refusals):
-    def test_a_name_or_disk_is_online_once(self):
+    def test_a_name_disk_or_virtual_machine_is_online_once(self):
         def act(lab):
             lab.configure(kind, first)
             lab.run("group create H", f"resource create S --group {group} --type '{kind}'",
@@ -127,6 +127,7 @@ class ImpossibleSetups(Refusals):
                 (name, "DnsName=fifteen-letters-a", "DnsName=fifteen-letters-b", taken),
                 (name, "DnsName=fifteen-letters-a Name=A", "DnsName=fifteen-letters-b Name=B", 0),
                 (disk, "DiskSignature=7", "DiskSignature=7", taken), (disk, "DiskSignature=7", "DiskSignature=8", 0),
+                (disk, "DiskPath=a", "DiskPath=A", taken), ("Virtual Machine", "VmID=" + GUID, "VmID=" + GUID, taken),
                 (disk, "DiskIdGuid=" + GUID, f"DiskIdGuid={{{GUID.upper()}}}", taken)):
             for group in "GH":
                 with self.subTest(first, second=second, group=group):
@@ -150,6 +151,14 @@ class ImpossibleSetups(Refusals):
             return lab.configure("Distributed Network Name", "DnsName=" + name) or lab.start()
         for name in "c1", "C2":
             self.check(act, errors.ERROR_CLUSTER_CANT_CREATE_DUP_CLUSTER_NAME)
+
+    def test_a_renamed_cluster_does_not_share_the_name_of_a_running_role(self):
+        def act(lab):
+            self.assertEqual(0, lab.configure("Distributed Network Name", "DnsName=SQL") or lab.start())
+            lab.run("cluster rename SQL", "resource offline 'Cluster Name'")
+            lab.name = "N1"
+            return lab.start("Cluster Name")
+        self.check(act, errors.ERROR_OBJECT_ALREADY_EXISTS)
 
     def test_a_witness_cannot_use_a_share_of_a_node(self):
         self.check(lambda lab: lab.configure("File Share Witness", r"'SharePath=\\n2.corp.example\w'") or lab.start(),

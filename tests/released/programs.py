@@ -105,13 +105,8 @@ def compiled_programs() -> Iterator[Program]:
 
 
 def dotnet_programs(pwsh: str, pester: str) -> Iterator[Program]:
-    # The set-up of most tests needs the step `required-property` of the upgrade page.
-    yield script("pester", """
-        sed -i -E "s/(Svc|each) -ResourceType 'Generic Service'/& | Set-ClusterParameter ServiceName Placeholder/" \\
-          powershell/tests/{Cluster,Script.Tests}.ps1
-        "$1" -NoProfile -NonInteractive -File powershell/tests/Invoke-Tests.ps1 -Pester "$2" \\
-          -Module "$PSModulePath/FailoverClusters"
-        """, pwsh, pester)
+    yield script("pester", '"$1" -NoProfile -NonInteractive -File powershell/tests/Invoke-Tests.ps1 -Pester "$2" '
+                           '-Module "$PSModulePath/FailoverClusters"', pwsh, pester)
     # Our package never enters the cache, because each build has the same version.
     yield script("xunit", """
         PYTHONPATH=$1/packaging python3 -B -c "$2" "$PWD/build/packages" "$CLUS_PREFIX"

@@ -29,8 +29,7 @@ void advise_of_ignored_members(const Warnings& warnings, const CREATE_CLUSTER_CO
   if (is_cnoless && config.cIpEntries != 0)
     warnings.advise(call, "pIpEntries has no effect: the cluster gets no access point.", "Set cIpEntries to 0.");
   if (resource_type_in(config) == CLUSTER_MGMT_POINT_RESTYPE_AUTO) return;
-  if (is_cnoless || config.fEmptyCluster ||
-      (config.cIpEntries == 0 && number_of(config.managementPointType) == CLUSTER_MGMT_POINT_TYPE_NONE))
+  if (is_cnoless || config.fEmptyCluster || number_of(config.managementPointType) == CLUSTER_MGMT_POINT_TYPE_NONE)
     warnings.advise(call, "managementPointResType has no effect: the cluster gets no access point.", "Set it to 0.");
 }
 

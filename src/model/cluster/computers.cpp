@@ -16,7 +16,6 @@
 #include "model/state/nodes/node_facts.hpp"
 #include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/node_rows.hpp"
-#include "model/state/refusals.hpp"
 
 namespace clus::model {
 namespace {

@@ -406,10 +406,10 @@ Status set_properties(Context context, const std::string& cluster_id, const Targ
       if (const Error error = objection(tx, cluster_id, target, *key, before, record, common); error != Error::None) return error;
       if (common && target.kind == ObjectKind::Network) follow_metric(record, *key, *values);
       tx.write(at, record);
-      if (!common && target.kind == ObjectKind::Resource) update_placeholder(tx, cluster_id, key->name);
       const bool later = !common || sets(*values, "SeparateMonitor");      // it begins with the next start
       stored = stored || (later && is_active(tx, cluster_id, target));
     }
+    if (!common && target.kind == ObjectKind::Resource) update_placeholder(tx, cluster_id, key->name, before, record);
     Effects effects;
     for (const Value& value : *values) effects.note(common ? path_of(target) : private_path(target), value.name);
     if (const Status allowed = effects.check(tx, cluster_id); !allowed) return allowed;

@@ -17,8 +17,10 @@
 #include "difference.hpp"
 #include "files.hpp"
 #include "merge.hpp"
+#include "model/state/resources/standard_types.hpp"
 #include "outcome.hpp"
 #include "preflight.hpp"
+#include "property_list/property_list.hpp"
 #include "reader.hpp"
 #include "releases.hpp"
 #include "survey.hpp"
@@ -84,11 +86,26 @@ tasks::Handle form(const Object& file) {
   }
 }
 
+// Describes the file's computers, and then stages each name and address again. One that a computer contradicts becomes a
+// placeholder only when its private properties are set, for which an empty list is enough.
+void finish_computers(const Object& file) {
+  describe_computers(file);
+  const auto cluster = file.computers.empty() || file.nodes.empty() ? std::nullopt : try_open_cluster(file.name);
+  if (!cluster) return;
+  const FromAnywhere staging(FromAnywhere::Purpose::Staging);
+  walk(file, [&](const Object& each, const Object&) {
+    const bool has_identity = clus::model::is_name_type(each.type) || clus::model::is_address_type(each.type);
+    if (each.sort == Sort::Resource && each.place.line != 0 && has_identity)
+      check(Opened(cluster->cluster(), Sort::Resource, each.name)
+                .send(CLCTL_SET_PRIVATE_PROPERTIES, clus::property_list::write_property_list({})));
+  });
+}
+
 void update(const Object& wanted, ApplyOptions options) {
   const Progress progress("Updating the cluster");
   prepare_computers(wanted);
   if (wanted.present) Applier(open_cluster(wanted.name).cluster(), wanted, options).run();
-  describe_computers(wanted);
+  finish_computers(wanted);
 }
 
 // Creates the cluster that a file describes. An error rolls the cluster back, but a timeout leaves it in place.
@@ -115,7 +132,7 @@ void create(Object file, ApplyOptions options, bool has_windows_defaults = false
     merge(file, present, Rest::IsOfCreate);
     prestage_own_account(file);
     Applier(cluster.cluster(), file, options).run();
-    describe_computers(file);
+    finish_computers(file);
     if (has_windows_defaults) tasks::complete_cluster(task_caller(), cluster);
   } catch (const Mistake&) {
     take_back();

@@ -1,5 +1,9 @@
 #include "model/state/resources/start_rules.hpp"
 
+#include <algorithm>
+#include <utility>
+
+#include "base/guid_text.hpp"
 #include "base/text.hpp"
 #include "model/keys.hpp"
 #include "model/names.hpp"
@@ -53,7 +57,6 @@ struct Start {
         return Violation{Error::ClusterNameExists, "The network name " + name + " belongs to a cluster.",
                          "Choose another name."};
     }
-    if (row.find(value::kCore)) return std::nullopt;  // the cluster's own name never yields to a role
     const std::string holder = rival([&](const Record& other) {
       const NamesOfResource names = names_in_parameters(running_parameters(tx, cluster_id, other.name));
       return is_name_type(other.text("Type")) &&
@@ -65,14 +68,16 @@ struct Start {
                      "Choose another name, or take that resource offline."};
   }
 
-  std::optional<Violation> of_disk() const {
+  // `id_in` returns what identifies the disk or virtual machine in a resource's private properties.
+  template <class IdIn>
+  std::optional<Violation> of_device(const char* type, const std::string& noun, const IdIn& id_in) const {
     const std::string holder = rival([&](const Record& other) {
-      return same_name(other.text("Type"), kDiskType) &&
-             disk_id(running_parameters(tx, cluster_id, other.name)) == disk_id(values);
+      return same_name(other.text("Type"), type) &&
+             id_in(tx.read(keys::reg_parameters(cluster_id, other.name)).value_or(Record{})) == id_in(values);
     });
     if (holder.empty()) return std::nullopt;
-    return Violation{Error::ObjectAlreadyExists, "The disk belongs to resource \"" + holder + "\".",
-                     "Choose another disk, or delete one of the two resources."};
+    return Violation{Error::ObjectAlreadyExists, "The " + noun + " belongs to resource \"" + holder + "\".",
+                     "Choose another " + noun + ", or delete one of the two resources."};
   }
 
   std::optional<Violation> of_share() const {
@@ -88,7 +93,13 @@ struct Start {
       return values.number("EnableDhcp") == 0 ? violation_of_address(tx, values.text("Address")) : std::nullopt;
     if (auto missing = missing_requirement(tx, cluster_id, type, id, values)) return missing;
     if (is_name_type(type.name)) return of_name();
-    if (same_name(type.name, kDiskType)) return of_disk();
+    if (same_name(type.name, kDiskType))
+      return of_device(kDiskType, "disk", [](const Record& of) {
+        const auto disk = disk_id(of);
+        return std::pair(disk, disk ? std::string() : fold_case(of.text("DiskPath")));
+      });
+    if (same_name(type.name, kVirtualMachineTypeName))
+      return of_device(type.name, "virtual machine", [](const Record& of) { return plain_guid(of.text("VmID")); });
     return same_name(type.name, "File Share Witness") ? of_share() : std::nullopt;
   }
 };
@@ -99,6 +110,15 @@ std::optional<Violation> broken_rule(Transaction& tx, const std::string& cluster
   if (known == nullptr || known->required.empty()) return std::nullopt;
   auto violation = Start{tx, cluster_id, resource_id, is_running}.violation(*known);
   return violation && has_requirements(tx, cluster_id) ? violation : std::nullopt;
+}
+
+bool changes_required_property(const std::string& type, const Record& before, const Record& after) {
+  const StandardType* const known = find_standard_type(type);
+  const auto changes = [&](const char* name) {
+    return name != nullptr && (before.text(name) != after.text(name) || before.number(name) != after.number(name));
+  };
+  return known != nullptr &&
+         std::ranges::any_of(known->required, [&](const AnyOf& names) { return std::ranges::any_of(names, changes); });
 }
 
 }  // namespace
@@ -112,15 +132,18 @@ std::optional<Violation> violation_of_start(Transaction& tx, const std::string& 
   return violation;
 }
 
-void update_placeholder(Transaction& tx, const std::string& cluster_id, const std::string& resource_id) {
+void update_placeholder(Transaction& tx, const std::string& cluster_id, const std::string& resource_id,
+                        const Record& before, const Record& after) {
   const std::string key = keys::run_resource(cluster_id, resource_id);
   auto row = tx.read(key);
   const bool was_placeholder = row && row->find(kPlaceholder);
   if (!row || (!was_placeholder && !tx.context().is_staging)) return;
   const std::string type = tx.read(keys::reg_resource(cluster_id, resource_id)).value_or(Record{}).text("Type");
   const auto may_run = [](const std::string&) { return true; };
-  if (broken_rule(tx, cluster_id, resource_id, type, may_run).has_value() == was_placeholder) return;
-  put_number(*row, kPlaceholder, was_placeholder ? 0 : 1);
+  const bool is_placeholder = (tx.context().is_staging || !changes_required_property(type, before, after)) &&
+                              broken_rule(tx, cluster_id, resource_id, type, may_run);
+  if (is_placeholder == was_placeholder) return;
+  put_number(*row, kPlaceholder, is_placeholder ? 1 : 0);
   tx.write(key, *row);
 }
 

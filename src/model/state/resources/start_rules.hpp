@@ -3,7 +3,7 @@
 // address, disk or share is not taken. A cluster of machines is exempt.
 //
 // A *placeholder* is a resource that the test kit has staged although the resource breaks these rules. A placeholder
-// starts anyway and hinders no other resource, until its private properties are corrected.
+// starts anyway and hinders no other resource, until a program changes one of its required properties.
 #include <functional>
 #include <optional>
 #include <string>
@@ -23,7 +23,8 @@ std::optional<Violation> violation_of_start(Transaction& tx, const std::string& 
                                             const std::string& resource_id, const std::string& type,
                                             const IsRunning& is_running);
 
-// Marks or unmarks a resource as a placeholder, after its private properties were written.
-void update_placeholder(Transaction& tx, const std::string& cluster_id, const std::string& resource_id);
+// Marks or unmarks a resource as a placeholder, after its private properties went from `before` to `after`.
+void update_placeholder(Transaction& tx, const std::string& cluster_id, const std::string& resource_id,
+                        const Record& before = {}, const Record& after = {});
 
 }  // namespace clus::model
