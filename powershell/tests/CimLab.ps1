@@ -42,3 +42,9 @@ function Invoke-Fresh([string] $Script) {
     }
     finally { $shell.Dispose() }
 }
+
+# PowerShell 7 for Windows lacks Get-Service -ComputerName.
+function Get-ServiceOn([string] $Name, [string] $ComputerName) {
+    if ($IsWindows) { [pscustomobject] @{ Name = $Name; PSComputerName = $ComputerName } | Get-Service }
+    else { Get-Service $Name -ComputerName $ComputerName }
+}

@@ -13,12 +13,6 @@ BeforeAll {
         $cluster
     }
 
-    # PowerShell 7 for Windows lacks -ComputerName.
-    function Get-ServiceOn([string] $Name, [string] $ComputerName) {
-        if ($IsWindows) { [pscustomobject] @{ Name = $Name; PSComputerName = $ComputerName } | Get-Service }
-        else { Get-Service $Name -ComputerName $ComputerName }
-    }
-
     function Get-Answer([scriptblock] $Ask) {
         try { "$(& $Ask)" } catch { if ("$_" -match 'RPC server is unavailable|RPC_S_SERVER_UNAVAILABLE') { 'unreachable' } else { "$_" } }
     }

@@ -26,7 +26,7 @@ Describe 'a fixture' {
     It 'simulates its computers, although the module was imported outside a test' {
         $env:CLUSAPI_STATE_DIR = $null
         Invoke-Fresh ('$null = New-VirtualClusterFixture A, B; (Get-Command Restart-Computer, Invoke-Command).Source; ' +
-            '(Get-Service ClusSvc -ComputerName B.invalid).Status; Remove-VirtualClusterFixture') |
+            '([pscustomobject] @{ Name = ''ClusSvc''; PSComputerName = ''B.invalid'' } | Get-Service).Status; Remove-VirtualClusterFixture') |
             Should -Be FailoverClusters.Computer, FailoverClusters.Computer, Running
     }
 }
@@ -45,7 +45,7 @@ Describe 'a simulated computer' {
     It 'stops and starts its node with the service' {
         Stop-Service ClusSvc -WhatIf
         Get-State NODE1 | Should -Be Up
-        $service = Get-Service ClusSvc -ComputerName NODE2 | Stop-Service -PassThru
+        $service = Get-ServiceOn ClusSvc NODE2 | Stop-Service -PassThru
         "$($service.Status) $(Get-State NODE2) $(Get-State NODE1)" | Should -Be 'Stopped Down Up'
         Stop-Service $service
         [pscustomobject]@{ ComputerName = 'NODE2' } | Set-Service ClusSvc -StartupType Automatic -Status Running
@@ -58,10 +58,10 @@ Describe 'a simulated computer' {
     It 'gets a disabled service with the feature, which a node cannot lose' {
         Invoke-Clusctl computer set NEW --feature missing
         (Get-WindowsFeature failover* -ComputerName NEW).InstallState | Should -Be Available
-        { Get-Service ClusSvc -ComputerName NEW } | Should -Throw '*Cannot find any service*'
+        { Get-ServiceOn ClusSvc NEW } | Should -Throw '*Cannot find any service*'
         (1, 2 | ForEach-Object { Add-WindowsFeature Failover-Clustering, RSAT-Clustering -ComputerName NEW }).ExitCode |
             Should -Be Success, NoChangeNeeded
-        { Get-Service ClusSvc -ComputerName NEW | Start-Service } | Should -Throw '*disabled*'
+        { Get-ServiceOn ClusSvc NEW | Start-Service } | Should -Throw '*disabled*'
         (Uninstall-WindowsFeature Failover-Clustering -ComputerName NEW).ExitCode | Should -Be Success
         { Uninstall-WindowsFeature Failover-Clustering } | Should -Throw '*belongs to a cluster*'
     }
@@ -88,7 +88,7 @@ Describe 'a simulated computer' {
     It 'answers nothing while it is off' {
         Stop-Computer -ComputerName NODE3.invalid
         Get-State NODE3 | Should -Be Down
-        { Get-Service ClusSvc -ComputerName NODE3 } | Should -Throw '*switched off*'
+        { Get-ServiceOn ClusSvc NODE3 } | Should -Throw '*switched off*'
         { Get-WindowsFeature -ComputerName NODE3 } | Should -Throw '*switched off*'
         { Restart-Computer -ComputerName NODE3.invalid } | Should -Throw -ErrorId 'RestartcomputerFailed,*'
         { Get-CimInstance Win32_Service -ComputerName NODE3 } | Should -Throw '*switched off*'
@@ -98,14 +98,14 @@ Describe 'a simulated computer' {
 
     It 'stays simulated after its node or cluster is removed' {
         Remove-ClusterNode NODE3 -Force
-        (Get-Service ClusSvc -ComputerName NODE3.invalid).StartType | Should -Be Disabled
+        (Get-ServiceOn ClusSvc NODE3.invalid).StartType | Should -Be Disabled
         Remove-Cluster -Force
-        (Get-Service ClusSvc -ComputerName NODE2.invalid).StartType | Should -Be Disabled
+        (Get-ServiceOn ClusSvc NODE2.invalid).StartType | Should -Be Disabled
     }
 
     It 'answers to the name of its cluster while it owns the core group' {
         $null = Move-ClusterGroup 'Cluster Group' NODE2
-        Set-Service ClusSvc -ComputerName LAB -Status Stopped
+        if ($IsWindows) { Get-ServiceOn ClusSvc LAB | Set-Service -Status Stopped } else { Set-Service ClusSvc -ComputerName LAB -Status Stopped }
         (Get-ClusterNode NODE2).State | Should -Be Down
     }
 

@@ -159,7 +159,7 @@ Describe 'a session' -Skip:(-not $env:STAND_IN_CALLS) -Tag 'needs the namespaces
         }
 
         It 'does not hand out a service of the host under the name of the cluster' {
-            $service = Get-Service Spooler -ComputerName LAB
+            $service = [pscustomobject] @{ Name = 'Spooler'; PSComputerName = 'LAB' } | Get-Service
             $service.Status | Should -Be Running
             { $service | Stop-Service -ErrorAction Stop } | Should -Throw '*CLUSAPI_ALLOW_ON_HOST=Stop-Service*'
             Get-HostState | Should -Be $before

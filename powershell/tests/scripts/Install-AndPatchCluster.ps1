@@ -20,7 +20,7 @@ New-Cluster -Name $Name -Node $Nodes -StaticAddress $Address -NoStorage | Out-Nu
 foreach ($node in Get-ClusterNode -Cluster $Name) {
     $node | Suspend-ClusterNode -Drain -Wait | Out-Null
     Restart-Computer -ComputerName $node.Name -Force -Wait -For PowerShell -Timeout 600
-    (Get-Service -Name ClusSvc -ComputerName $node.Name).WaitForStatus('Running', '00:05:00')
+    Invoke-Command $node.Name { (Get-Service -Name ClusSvc).WaitForStatus('Running', '00:05:00') }
     while ((Get-ClusterNode -Cluster $Name -Name $node.Name).State -ne 'Paused') { Start-Sleep -Seconds 1 }
     "${node}: $((Resume-ClusterNode -Cluster $Name -Name $node.Name -Failback Immediate).State)"
 }
