@@ -295,7 +295,7 @@ words_behind_two_dashes_are_names() {
 
 killed_at_work_leaves_a_cluster_that_works() {
   begin
-  does cluster set QuarantineThreshold=0
+  ctl cluster set QuarantineThreshold=0
   local i verb pid
   for ((i = 0; i < 40; ++i)); do
     if ((i % 2)); then verb=up; else verb=down; fi
