@@ -169,7 +169,8 @@ Describe 'The fixture' {
     It 'runs on a workstation' {
         $null = New-VirtualClusterFixture -ComputerName ADMIN -Computers @{ ADMIN = @{} }
         { Get-ClusterNode -ErrorAction Stop } | Should -Throw
-        (Get-ClusterNode -Cluster C1).Count | Should -Be 3
+        { Suspend-ClusterNode -Cluster C1 -ErrorAction Stop } | Should -Throw
+        (Get-ClusterNode -Cluster C1).State | Should -Be Up, Up, Up
         Remove-VirtualClusterFixture 3>&1 | Should -BeNullOrEmpty
         $null = New-VirtualClusterFixture -ComputerName ADMIN -FailOnWarnings
         (Get-ClusterNode).Count | Should -Be 3

@@ -18,6 +18,7 @@
 #include "model/cluster/outage.hpp"
 #include "model/names.hpp"
 #include "model/state/addresses/addresses.hpp"
+#include "model/state/computers/computer.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "setup/recover.hpp"
 #include "setup/scenario.hpp"
@@ -175,6 +176,7 @@ const model::NodeView* Engine::find_node(const model::ClusterView& view, const s
   const auto address = parse_ip(computer);
   if (const model::NodeView* named = address ? nullptr : view.find(computer)) return named;
   if (is_own_name(computer)) {
+    if (const auto is_described = model::is_described(model(), own_name()); is_described && *is_described) return view.find(own_name());
     const auto local = model::local_cluster(model(), own_name());
     return local && *local == view.id ? local_node(view) : nullptr;
   }

@@ -78,7 +78,7 @@ class Engine {
   const model::NodeView* local_node(const model::ClusterView& view) const;
 
   // The node that a computer is: by its name, its NetBIOS name or an address. This computer is a node of the local cluster
-  // by any of its names. Null: it is none of this cluster.
+  // by any of its names, unless a test has described this computer and it has not joined. Null: it is none of this cluster.
   const model::NodeView* find_node(const model::ClusterView& view, const std::string& computer);
 
  private:
