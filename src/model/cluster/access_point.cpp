@@ -193,7 +193,8 @@ AccountSearch search_name_account(Transaction& tx, const std::string& cluster_id
 // CreateClusterNameAccount says that the nodes need not be members of that domain.
 std::string domain_with(Transaction& tx, const std::string& cluster_id, const AccessPoint& wanted) {
   const Warnings& warnings = tx.context().warnings;
-  const std::string present = domain_of_cluster(tx, cluster_id), domain = present.empty() ? wanted.domain : present;
+  std::string domain = domain_of_cluster(tx, cluster_id);
+  if (domain.empty()) domain = wanted.domain;
   if (!wanted.domain.empty() && !same_folded(wanted.domain, domain))
     warnings.advise_of_no_effect("The domain in lpszClusterName", "the cluster has another one");
   const bool is_of_machines = tx.read(keys::cluster(cluster_id)).value_or(Record{}).number(value::kOfMachines) != 0;
