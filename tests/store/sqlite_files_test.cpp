@@ -213,6 +213,12 @@ TEST_F(StateFiles, that_a_killed_program_has_left_are_checked_for_damage_and_lef
   EXPECT_TRUE(bytes_of(left / "cluster.db") == damaged);
 }
 
+TEST_F(StateFiles, with_a_key_that_damage_made_equal_to_another_are_refused) {
+  commit(*open().store, {.then = {Put{"needle1", "1"}, Put{"needle2", "2"}}});
+  overwrite(database_, static_cast<std::streamoff>(bytes_of(database_).find("needle1")), "needle2");
+  EXPECT_EQ(refusal(), Error::DatabaseCorrupt);
+}
+
 TEST_F(StateFiles, begin_anew_when_the_database_was_deleted_whatever_is_left_of_it) {
   std::string log;
   {

@@ -2,6 +2,7 @@
 // object would silently vanish. Compares the rows with the change log, which also has every key as it was written.
 #include <algorithm>
 #include <map>
+#include <optional>
 
 #include "store/sqlite/tables.hpp"
 
@@ -42,9 +43,14 @@ void Reader::compare_with_log() {
   std::map<Revision, std::vector<Row>> written;
   // ORDER BY scans the keys through the same b-tree as normal reads.
   Statement rows(database_, "SELECT key, create_rev, mod_rev, version FROM kv ORDER BY key");
-  for (Query row(rows); row.step();)
-    if (row.integer(2) >= oldest)
-      written[row.integer(2)].push_back({Bytes(row.blob(0)), row.integer(1), row.integer(3)});
+  std::optional<Bytes> previous;
+  for (Query row(rows); row.step();) {
+    // A changed key can equal another one that its revision wrote, which the log would confirm.
+    if (previous && row.blob(0) <= *previous)
+      fail(Error::DatabaseCorrupt, "The database is damaged: its keys are out of order");
+    previous = row.blob(0);
+    if (row.integer(2) >= oldest) written[row.integer(2)].push_back({*previous, row.integer(1), row.integer(3)});
+  }
   Statement log(database_, "SELECT changes FROM log WHERE rev = ?1");
   for (const auto& [revision, found] : written) {
     Query entry(log, revision);
