@@ -64,6 +64,23 @@ inline HRESOURCE startable(HRESOURCE application) {
   return application;
 }
 
+// Makes a call as the test kit, which may create over 64 nodes and destroy roles.
+auto as_test_kit(const auto& call) {
+  HCLUSTEST session = nullptr;
+  ClusapiTestOpen(CLUSAPI_TEST_VERSION, nullptr, nullptr, &session);
+  ClusapiTestRequest(session, nullptr, "connect as", nullptr, nullptr);
+  const auto result = call();
+  ClusapiTestClose(session);
+  return result;
+}
+
+// Destroys a cluster, also one with roles.
+inline DWORD destroy_with_roles(HCLUSTER cluster) {
+  const auto call = [&] { return DestroyCluster(cluster, nullptr, nullptr, FALSE); };
+  const DWORD error = call();
+  return error == ERROR_NONCORE_GROUPS_FOUND ? as_test_kit(call) : error;
+}
+
 // A CREATE_CLUSTER_CONFIG with its texts; every one has names of its own.
 class Request {
  public:
@@ -85,13 +102,8 @@ class Request {
 
   const Text& first_node() const { return nodes_.front(); }
   HCLUSTER create(PCLUSTER_SETUP_PROGRESS_CALLBACK callback = nullptr) {
-    if (config_.cNodes <= 64) return CreateCluster(&config_, callback, nullptr);
-    HCLUSTEST session = nullptr;  // only the test kit may have more nodes
-    ClusapiTestOpen(CLUSAPI_TEST_VERSION, nullptr, nullptr, &session);
-    ClusapiTestRequest(session, nullptr, "connect as", nullptr, nullptr);
-    const HCLUSTER cluster = CreateCluster(&config_, callback, nullptr);
-    ClusapiTestClose(session);
-    return cluster;
+    const auto call = [&] { return CreateCluster(&config_, callback, nullptr); };
+    return config_.cNodes <= 64 ? call() : as_test_kit(call);
   }
 
  private:
@@ -102,7 +114,7 @@ class Request {
 };
 
 inline void destroy(HCLUSTER cluster) {
-  const DWORD error = DestroyCluster(cluster, nullptr, nullptr, FALSE);
+  const DWORD error = destroy_with_roles(cluster);
   CloseCluster(cluster);
   if (error != ERROR_SUCCESS) throw std::runtime_error("DestroyCluster: " + std::to_string(error));
 }

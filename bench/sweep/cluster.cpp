@@ -12,6 +12,7 @@ void many_clusters(Scene& s) {
         PCWSTR node = s.name("Host", i);
         CREATE_CLUSTER_CONFIG config = {};
         config.dwVersion = CLUSAPI_VERSION;
+        config.managementPointType = i % 2 ? CLUSTER_MGMT_POINT_TYPE_CNO : CLUSTER_MGMT_POINT_TYPE_NONE;
         config.lpszClusterName = s.name("C", i);
         config.cNodes = 1;
         config.ppszNodeNames = &node;

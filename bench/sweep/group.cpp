@@ -90,10 +90,7 @@ void chain_of_groups(Scene& s) {
   s.each("AddClusterGroupDependency", [&](int i) {
     return i % 2 ? AddClusterGroupDependency(all[i], below(i)) : AddClusterGroupDependencyEx(all[i], below(i), kReason);
   });
-  s.each("OnlineClusterGroup, which waits", [&](int i) { return online(all[i]); });
-  s.once("ClusapiGetOutcome of the last",
-         [&] { return holds(ClusapiGetOutcome(all.back(), CLUSAPI_GOAL_ONLINE) != 0); });
-  s.once("start the first, and all follow", [&] { return online(first) | is_online(all.back()); });
+  s.once("start the last, and all before it", [&] { return online(all.back()) | is_online(first); });
   s.each("OfflineClusterGroup", [&](int i) { return OfflineClusterGroup(all[i]); });
   s.each("RemoveClusterGroupDependency", [&](int i) {
     return i % 2 ? RemoveClusterGroupDependency(all[i], below(i))

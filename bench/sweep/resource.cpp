@@ -39,6 +39,7 @@ void many_resources(Scene& s) {
     return all[i] = i % 2 ? CreateClusterResource(groups[i], s.name("Q", i), kApplication, 0)
                           : CreateClusterResourceEx(groups[i], s.name("Q", i), kApplication, 0, kReason);
   });
+  s.prepare([&](int i) { return startable(all[i]); });
   s.each("SetClusterResourceName", [&](int i) {
     return i % 2 ? SetClusterResourceName(all[i], s.name("R", i))
                  : SetClusterResourceNameEx(all[i], s.name("R", i), kReason);
@@ -88,6 +89,7 @@ void fan_of_resources(Scene& s) {
   s.each(
       "CreateClusterResource",
       [&](int i) { return all[i] = CreateClusterResource(group, s.name("R", i), kApplication, 0); }, grows::kList);
+  s.prepare([&](int i) { return startable(all[i]); });
   s.each(
       "one depends on all", [&](int i) { return AddClusterResourceDependency(one, all[i]); }, grows::kList);
   s.once("list what it needs", [&] { return list_ties(s, one); });

@@ -10,7 +10,7 @@ Scene::Scene(int count, Clock clock) : n(count), cluster(Request(3).create()), c
 }
 
 Scene::~Scene() {
-  DestroyCluster(cluster, nullptr, nullptr, FALSE);
+  destroy_with_roles(cluster);
   CloseCluster(cluster);
 }
 
