@@ -44,6 +44,7 @@ HCLUSTER form(PCWSTR name, PCWSTR node, PCLUSTER_SETUP_PROGRESS_CALLBACK callbac
   CREATE_CLUSTER_CONFIG config = {};
   config.dwVersion = CLUSAPI_VERSION;
   config.lpszClusterName = name;
+  config.managementPointType = CLUSTER_MGMT_POINT_TYPE_CNO;
   config.cNodes = 1;
   config.ppszNodeNames = &node;
   return CreateCluster(&config, callback, nullptr);

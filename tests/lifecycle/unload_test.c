@@ -98,6 +98,7 @@ static HCLUSTER create(const Api *api) {
   memset(&config, 0, sizeof config);
   config.dwVersion = CLUSAPI_VERSION;
   config.lpszClusterName = CLUSAPI_TEXT("guest");
+  config.managementPointType = CLUSTER_MGMT_POINT_TYPE_CNO;
   config.cNodes = 3;
   config.ppszNodeNames = nodes;
   return api->create(&config, NULL, NULL);

@@ -90,7 +90,7 @@ class Basics(Case):
         self.open()
         self.served.ctl("group create", group)
         for name in resources:
-            self.served.ctl("resource create --type 'Generic Application' --group", group, "--", name)
+            self.served.ctl("resource create --type 'Generic Application' --placeholders --group", group, "--", name)
         self.served.ctl("resource dependencies", resources[0], "--add=" + resources[1])
         self.served.ctl("group set", group, "Description=" + value)
         self.served.ctl("fault add --at stop --delay 1 --resource", resources[0])

@@ -60,7 +60,8 @@ class RandomCluster:
         kind = self.one(["Own", "Generic Service", "Physical Disk", "Physical Disk", "IP Address",
                          "File Share Witness"])
         self.resources[name] = group = self.one(self.groups)
-        self.ctl("resource", "create", name, "--group", group, "--type", kind)
+        placeholders = ["--placeholders"] if kind in ("Generic Service", "File Share Witness") else []
+        self.ctl("resource", "create", name, "--group", group, "--type", kind, *placeholders)
         if kind == "Physical Disk":
             self.ctl("resource", "set", name, "--private", f"DiskSignature={next(self.hosts)}")
             self.may("resource", "drive", name, self.one("DEF"))
