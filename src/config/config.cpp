@@ -325,6 +325,9 @@ std::optional<Problem> fill(const Environment& environment, Config& config, std:
     if (config.engine == Engine::Clusnode) {
       if (auto problem = find_daemon(environment, *file, config.clusnode)) return problem;
     }
+  } else if (!environment.state_dir && environment.is_windows_node) {
+    return Problem{"This computer is a node of a Windows cluster, which the clusapi.dll in " + environment.library_folder +
+                   " cannot manage. Delete that copy. To simulate clusters here, set CLUSAPI_STATE_DIR or CLUSAPI_CONFIG."};
   }
   if (auto problem = apply_instant(environment, config)) return problem;
   if (auto problem = apply_switch("CLUSAPI_STRICT", environment.strict, config.strict)) return problem;

@@ -104,6 +104,7 @@ struct Environment {
   std::optional<std::string> release{};        // CLUSAPI_RELEASE, stronger than the file's "release"
   std::optional<std::string> strict{};         // CLUSAPI_STRICT: "1" or "0", stronger than the file's "strict"
   std::string library_folder{};                // may have a clusapi.json; empty: unknown, or not needed
+  bool is_windows_node = false;                // this computer belongs to a Windows cluster; false if not needed
 };
 Environment system_environment();
 

@@ -62,6 +62,25 @@ std::optional<std::string> machine_root() {
   return "Z:\\";
 }
 
+// The key Cluster is loaded only while the cluster service runs, so the installation state is read, too. Its value 2
+// means "configured". A preloaded process on a simulated computer would find the simulated keys instead.
+bool is_windows_node() {
+  constexpr DWORD kConfigured = 2;
+  if (variable(L"CLUSAPI_COMPUTER_NAME")) return false;
+  HKEY key = nullptr;
+  if (RegOpenKeyExW(HKEY_LOCAL_MACHINE, L"Cluster", 0, READ_CONTROL, &key) == ERROR_SUCCESS) {
+    RegCloseKey(key);
+    return true;
+  }
+  if (RegOpenKeyExW(HKEY_LOCAL_MACHINE, LR"(SOFTWARE\Microsoft\Windows NT\CurrentVersion\Cluster Server)", 0,
+                    KEY_QUERY_VALUE | KEY_WOW64_64KEY, &key) != ERROR_SUCCESS)
+    return false;
+  DWORD state = 0, cb = sizeof state;
+  RegGetValueW(key, nullptr, L"ClusterInstallationState", RRF_RT_REG_DWORD, nullptr, &state, &cb);
+  RegCloseKey(key);
+  return state == kConfigured;
+}
+
 #define CLUS_VARIABLE(name) L##name
 
 #else
@@ -92,6 +111,8 @@ std::string default_state_dir() {
 }
 
 std::optional<std::string> machine_root() { return "/"; }
+
+bool is_windows_node() { return false; }
 
 #define CLUS_VARIABLE(name) name
 
@@ -157,7 +178,9 @@ Environment system_environment() {
           variable(CLUS_VARIABLE("CLUSAPI_CONFIG")), variable(CLUS_VARIABLE("CLUSAPI_STATE_DIR")), default_state_dir(),
           variable(CLUS_VARIABLE("CLUSAPI_LOG")), machine_root(), variable(CLUS_VARIABLE("CLUSAPI_INSTANT")), home(),
           variable(CLUS_VARIABLE("CLUSAPI_RELEASE")), variable(CLUS_VARIABLE("CLUSAPI_STRICT"))};
-  if (!found.config_file && !found.state_dir) found.library_folder = library_folder();
+  if (found.config_file || found.state_dir) return found;
+  found.library_folder = library_folder();
+  found.is_windows_node = is_windows_node();
   return found;
 }
 

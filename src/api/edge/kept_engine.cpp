@@ -53,8 +53,8 @@ std::optional<std::string> fingerprint_of(const std::optional<std::string>& path
 // Returns the settings that a new engine would depend on, or nothing if the engine must not be cached.
 std::optional<EngineInputs> inputs_of(const config::Environment& environment) {
   // A structured binding, so that adding a member to Environment breaks the build until the member is handled here.
-  // `library` is irrelevant when `folder` is set.
-  const auto& [file, folder, default_folder, console, machine_root, instant, home, release, strict, library] =
+  // `library` and `is_node` are irrelevant when `folder` is set.
+  const auto& [file, folder, default_folder, console, machine_root, instant, home, release, strict, library, is_node] =
       environment;
   if (!folder || !has_inherited_folder_under_wine()) return {};
   // Only test that the database exists: opening it would leak a descriptor in wineserver.
