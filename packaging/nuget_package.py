@@ -23,9 +23,7 @@ def _files(installations: Sequence[Installation]) -> Files:
             files[f"licenses/{each.runtime}/{name}" if name == NOTICES else name] = file
         files.update(each.samples(""))
         files.update(tree(each.prefix / "include", "build/native/include/"))
-        # Omit the WMI libraries. A build would copy our mi.dll beside the user's program, where it would hide Windows'.
-        files.update({f"runtimes/{each.runtime}/native/{file.name}": file for file in each.binaries()
-                      if file.stem not in ("mi", "clusapi-cim")})
+        files.update({f"runtimes/{each.runtime}/native/{file.name}": file for file in each.binaries()})
         files.update({f"build/native/lib/{each.processor}/{file.name}": file for file in each.prefix.glob("lib/*.lib")})
     return files
 

@@ -11,7 +11,7 @@ from manylinux import BASELINE, unmet_needs  # noqa: E402
 
 NUGET = ["*.nupkg"] if shutil.which("dotnet") else []
 RUNTIME = ["clusapi.dll", "resutils.dll", "clusapi-net.dll", "clusctl.exe", "clushost.exe", "clusapi_preload.dll",
-           "cluspreload.exe"]
+           "cluspreload.exe", "mi.dll", "clusapi-cim.dll"]
 
 
 class Contents(Consumer):
@@ -56,8 +56,6 @@ class Contents(Consumer):
             with zipfile.ZipFile(package(pattern)) as archive:
                 listed = "\n".join(archive.namelist())
             self.assertEqual([name for name in RUNTIME if f"{folder}/{name}" not in listed], [], (pattern, folder))
-            for name in ("mi.dll", "clusapi-cim.dll"):
-                self.assertEqual(f"{folder}/{name}" in listed, pattern not in NUGET, (pattern, folder, name))
 
     def test_the_zip_has_the_comparison_without_the_job_that_forms_a_cluster(self):
         def files(folder):

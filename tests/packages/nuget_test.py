@@ -114,6 +114,24 @@ class NuGet(Consumer):
         for version in "7.3", "9.0":
             self.dotnet("build", project, "-warnaserror", "-p:OutputType=Library", "-p:LangVersion=" + version)
 
+    def test_libraries_flow_only_into_dependent_tests(self):
+        for framework in "net48", "net10.0":
+            with self.subTest(framework):
+                library, program = (self.folder / framework / name / f"{name}.csproj" for name in ("library", "program"))
+                for project in library, program:
+                    project.parent.mkdir(parents=True)
+                    project.write_text(FRAMEWORK_PROJECT.replace("net48", framework))
+                self.dotnet("build", library)
+                self.assertTrue(list(self.folder.glob("out/**/clusapi.dll")))
+                program.write_text(program.read_text().replace("</Project>", f"""<!-- clusapi comes with this project. -->
+                    <ItemGroup><ProjectReference Include="{library}" /></ItemGroup></Project>"""))
+                for is_test in False, True:
+                    shutil.rmtree(self.folder / "out")
+                    self.dotnet("publish", program, f"-p:IsTestProject={is_test}", "--source", PACKAGES)
+                    found = {file.name.lower() for file in self.folder.glob("out/**/*clus*")}
+                    self.assertEqual({"clusapi.dll", "clusctl.exe"} <= found if is_test else found, is_test or set())
+                shutil.rmtree(self.folder / "out")
+
     def test_runtime_without_binaries_fails_the_build(self):
         said = self.dotnet("build", self.framework_project(), "-p:RuntimeIdentifier=win-arm64", status=1)
         self.assertIn("no binaries for win-arm64", said)
