@@ -214,7 +214,7 @@ jobs:
       - name: WMI
         if: ${{ !cancelled() }}
         run: >
-          build/mingw64/bin/clusctl.exe run --wmi --node 'N1,N2,N3' '--'
+          build/mingw64/bin/clusctl.exe run --node 'N1,N2,N3' '--'
           build/mingw64/tests/wmi/programs/wmi_client.exe '--gtest_filter=Com.*:Mi.*'
       - name: clusctl run, x64
         if: ${{ !cancelled() }}

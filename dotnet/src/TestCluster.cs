@@ -295,7 +295,7 @@ public partial class TestCluster : IDisposable
 
     private void PrepareChildren()
     {
-        var children = Send("test environment", ("clusctl", NativeFiles.FindClusctl()));
+        var children = Send("test environment", ("clusctl", NativeFiles.FindClusctl()), ("writable", options.Writable));
         SetVariables(children.Element("variables").Elements()
             .ToDictionary(each => each.Member("name")!, each => each.Member("value") is { Length: > 0 } value ? value : null));
         foreach (var warning in children.Element("warnings").Elements()) Warn(warning.Value);

@@ -46,6 +46,9 @@ public sealed class TestClusterOptions
     /// <summary>Whether to add shared disks, a witness and sites to the new cluster, as New-Cluster does.</summary>
     public bool WindowsDefaults { get; set; }
 
+    /// <summary>Further folders and files that programs on simulated computers may change. Each must exist.</summary>
+    public IReadOnlyList<string> Writable { get; set; } = [];
+
     /// <summary>Additional environment variables to set during the test, such as CLUSAPI_CONFIG or CLUSAPI_ACCOUNT.</summary>
     public IDictionary<string, string?> Environment { get; } = new Dictionary<string, string?>();
 

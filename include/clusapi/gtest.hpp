@@ -53,7 +53,8 @@ struct ClusterOptions {
   std::map<std::string, nlohmann::json> computers{};  // descriptions by name, as in a cluster file
   nlohmann::json config{};                            // the keys of a configuration file, instead of CLUSAPI_CONFIG
   bool fail_on_warnings = false;
-  bool windows_defaults = false;  // the cluster gets its disks, a witness and sites, as with New-Cluster
+  bool windows_defaults = false;        // the cluster gets its disks, a witness and sites, as with New-Cluster
+  std::vector<std::string> writable{};  // further paths that programs on simulated computers may change
 };
 
 // The options of `clusctl wait`.
@@ -371,7 +372,7 @@ class TestState {
   }
 
   void PrepareChildren() {
-    const Json children = Request("test environment", {{"clusctl", CLUSAPI_CLUSCTL}});
+    const Json children = Request("test environment", {{"clusctl", CLUSAPI_CLUSCTL}, {"writable", options_.writable}});
     for (const Json& each : children.at("variables"))
       variables_->Set(each.value("name", ""), FromUtf8(each.value("value", "")));
     for (const Json& each : children.at("warnings")) warnings_.push_back(each.get<std::string>());

@@ -14,9 +14,7 @@
 #include "preload/node/shutdown_program.hpp"
 #include "preload/node/table.hpp"
 #include "preload/preload.hpp"
-#include "preload/report.hpp"
 #include "preload/wmi.hpp"
-#include "preload/wmi_watch.hpp"
 
 namespace clus::preload {
 namespace {
@@ -80,7 +78,6 @@ NTSTATUS NTAPI load_dll(void* search_path, void* flags, UNICODE_STRING* name, HM
   RtlInitUnicodeString(&replaced, ours.c_str());
   const NTSTATUS status = next_load_dll(search_path, flags, ours.empty() ? name : &replaced, module);
   if (status >= 0) run_guarded([&] { hook_node_module(*module); });
-  if (status >= 0 && ours.empty()) run_guarded([&] { watch_system_wmi(asked, *module); });
   return status;
 }
 
@@ -92,30 +89,38 @@ bool hook(const char* name, Function replacement, Function& next) {
   return set_import_slot(slot, reinterpret_cast<void*>(replacement));
 }
 
-void attach() {
+// Gives a process that a fixture has started on a simulated computer the temporary folder of
+// src/launch/confinement.hpp. clusctl does so for the commands that it starts.
+void enter_temporary_folder() {
+  if (!is_guarded() || !environment_variable(L"CLUSCTL_CONFINED").empty()) return;
+  SetEnvironmentVariableW(L"CLUSCTL_CONFINED", L"applied");
+  const std::wstring paths = environment_variable(L"CLUSCTL_WRITABLE_PATHS");
+  const std::size_t line = paths.find(L"\nt");
+  if (line == std::wstring::npos) return;
+  const std::wstring folder = paths.substr(line + 2, paths.find(L'\n', line + 2) - line - 2);
+  CreateDirectoryW(folder.c_str(), nullptr);
+  for (const wchar_t* name : {L"TEMP", L"TMP"}) SetEnvironmentVariableW(name, folder.c_str());
+}
+
+// Installs the hooks. Returns false if a test fixture has loaded this DLL, and cannot preload its children.
+bool attach() {
   is_of_fixture = environment_variable(L"CLUSCTL_FIXTURE_PROCESS") == std::to_wstring(GetCurrentProcessId());
-  if (is_of_fixture) {
-    if (!hook("NtCreateUserProcess", create_process, next_create_process))
-      report(L"Child processes may use the cluster libraries of Windows: CreateProcess cannot be intercepted.");
-    return;
-  }
+  if (is_of_fixture) return hook("NtCreateUserProcess", create_process, next_create_process);
   inherited_folder = new std::wstring(environment_variable(L"CLUSAPI_STATE_DIR"));
   restore_own_headers();
   replace_shutdown_program();
   session::check_own_program();
+  enter_temporary_folder();
   session::mark_windows_powershell();
   become_node();
-  watch_system_mi();
-  const std::wstring program = program_of(GetCurrentProcess());
   const std::wstring system = folder_of(GetModuleHandleW(L"kernel32.dll"));
   for (const Library& each : {kClusapi, kResutils})
     if (GetModuleHandleW((system + each.file).c_str()))
-      report(program + L" loaded the " + each.file + L" of Windows first. Copy " + folder_of(this_module) + each.file +
-             L" into the folder of that program.");
+      refuse_to_start(GetCurrentProcess(), L"it loaded the system's " + std::wstring(each.file) + L" first; copy " +
+                                               folder_of(this_module) + each.file + L" into the program's folder");
   if (!hook("NtCreateUserProcess", create_process, next_create_process) || !hook("LdrLoadDll", load_dll, next_load_dll))
-    report(program +
-           L" and its child processes may use the cluster libraries of Windows: its calls of CreateProcess or "
-           L"LoadLibrary cannot be intercepted.");
+    refuse_to_start(GetCurrentProcess(), L"its calls of CreateProcess or LoadLibrary cannot be intercepted");
+  return true;
 }
 
 }  // namespace
@@ -141,8 +146,9 @@ extern "C" __declspec(dllexport) BOOL ClusapiHasInheritedFolder() {
 extern "C" BOOL WINAPI DllMain(HINSTANCE module, DWORD reason, LPVOID) {
   using namespace clus::preload;
   if (reason != DLL_PROCESS_ATTACH) return TRUE;
+  bool is_attached = false;
   // Pin this DLL, because its hooks are never removed.
   return GetModuleHandleExW(GET_MODULE_HANDLE_EX_FLAG_PIN | GET_MODULE_HANDLE_EX_FLAG_FROM_ADDRESS,
                             reinterpret_cast<LPCWSTR>(module), &this_module) &&
-         run_guarded(attach);
+         run_guarded([&] { is_attached = attach(); }) && is_attached;
 }

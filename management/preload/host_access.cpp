@@ -1,11 +1,33 @@
 #include "preload/host_access.hpp"
 
+#include <algorithm>
+
 #include "preload/files.hpp"
 #include "preload/handle.hpp"
+#include "preload/report.hpp"
 
 namespace clus::preload {
 
-bool is_in_session() { return !environment_variable(L"CLUSAPI_REMOTE_SESSION").empty(); }
+namespace {
+
+bool is_set(const wchar_t* variable) { return !environment_variable(variable).empty(); }
+
+bool is_name_of_host(std::wstring_view name) {
+  for (const auto form : {ComputerNameNetBIOS, ComputerNameDnsHostname, ComputerNameDnsFullyQualified}) {
+    wchar_t own[MAX_PATH] = L"";
+    if (DWORD cch = MAX_PATH; GetComputerNameExW(form, own, &cch) && same_path(name, own)) return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+bool is_in_session() { return is_set(L"CLUSAPI_REMOTE_SESSION"); }
+
+bool is_guarded() {
+  return is_in_session() ||
+         ((is_set(L"CLUSAPI_COMPUTER_NAME") || is_set(L"CLUSCTL_CONFINED")) && !is_set(L"CLUSCTL_SANDBOX"));
+}
 
 bool is_allowed(std::wstring_view subject) {
   const std::wstring allowed = environment_variable(kAllowVariable);
@@ -17,7 +39,7 @@ bool is_allowed(std::wstring_view subject) {
 }
 
 bool protects_host(std::wstring_view subject, Addressed addressed) {
-  return (addressed == Addressed::ByName || is_in_session()) && !is_allowed(subject);
+  return (addressed == Addressed::ByName || is_guarded()) && !is_allowed(subject);
 }
 
 std::wstring note_gap(const wchar_t* kind, const std::wstring& name) {
@@ -28,15 +50,13 @@ std::wstring note_gap(const wchar_t* kind, const std::wstring& name) {
   return file_handle(CreateFileW(path.c_str(), 0, 0, nullptr, OPEN_ALWAYS, 0, nullptr)) ? path : std::wstring();
 }
 
-void note_change_of_host(std::wstring_view subject) noexcept {
-  const DWORD error = GetLastError();
-  try {
-    if (!environment_variable(L"CLUSAPI_COMPUTER_NAME").empty() && !is_in_session() && !is_allowed(subject))
-      note_gap(L"changed",
-               std::wstring(file_name(program_of(GetCurrentProcess()))).append(L" (").append(subject) + L')');
-  } catch (const std::bad_alloc&) {  // a lost warning must not fail the hooked call
-  }
-  SetLastError(error);
+bool refuses_real_computer(std::wstring_view computer) {
+  const std::wstring name(computer.substr(std::min(computer.find_first_not_of(L'\\'), computer.size())));
+  if (!is_set(L"CLUSAPI_STATE_DIR") || is_name_of_host(name) || is_allowed(name)) return false;
+  report(name +
+         L" is not a simulated computer, so the request has failed. Describe it with \"clusctl computer set\", " +
+         L"or allow it with CLUSAPI_ALLOW_ON_HOST=" + name + L'.');
+  return true;
 }
 
 }  // namespace clus::preload

@@ -1,12 +1,31 @@
 #include "host_changes_posix.h"
 
-#include <fcntl.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
-#include "linux_programs.h"
 #include "posix.h"
 #include "programs_posix.h"
+
+typedef struct {
+  const char *key, *list;
+} ListOfWords;
+
+/* The programs that change the system, by their subject in CLUSAPI_ALLOW_ON_HOST. Colons separate the names. */
+static const ListOfWords kProgramsBySubject[] = {
+    {"disks", "mount:umount:mkfs:mkfs.*:fdisk:sfdisk:parted:wipefs"},
+    {"services", "systemctl:service"},
+    {"networks", "iptables:nft:nmcli"},
+    {"system", "sudo:doas:pkexec:su"},
+};
+
+/* The arguments that mark a command as read-only, by program. A command without arguments is read-only too. */
+static const ListOfWords kReadingWordsByProgram[] = {
+    {"*", "status:show:list:list-*:is-*:cat:--status-all:--list:--version:--help"},
+    {"systemctl", "--failed"},
+    {"iptables", "-L:-nL:-nvL:-vnL:-S"},
+    {"fdisk", "-l"},
+    {"sfdisk", "-l"},
+    {"parted", "-l"},
+};
 
 static const char* subject_of(const char* name) {
   for (size_t i = 0; i < sizeof kProgramsBySubject / sizeof *kProgramsBySubject; ++i)
@@ -20,38 +39,29 @@ static bool only_reads(const char* name, char* const* words) {
   return !*words;
 }
 
-/* Returns whether the CLUSAPI_ALLOW_ON_HOST value `list` has `word`. The only wildcard is a * at the end of an
- * entry. */
-static bool is_allowed(const char* word, const char* list) {
-  while (list && *list) {
-    const size_t length = strcspn(list, ", ");
-    const bool is_prefix = length > 0 && list[length - 1] == '*';
-    if (strncasecmp(list, word, length - is_prefix) == 0 && (is_prefix || !word[length])) return true;
-    list += length + strspn(list + length, ", ");
-  }
-  return false;
+typedef enum { kUnguarded, kConfined, kSession } Guard;
+
+static Guard guard_in(char* const* environment) {
+  if (is_set_in(environment, "CLUSAPI_REMOTE_SESSION")) return kSession;
+  const bool is_confined =
+      is_set_in(environment, "CLUSAPI_COMPUTER_NAME") || is_set_in(environment, "CLUSCTL_CONFINED");
+  return is_confined && !is_set_in(environment, "CLUSCTL_SANDBOX") ? kConfined : kUnguarded;
 }
 
-static void create_gap(const char* state_dir, const char* name) {
-  char path[PATH_MAX];
-  if (strlen(state_dir) + sizeof "/gaps/changed/" + strlen(name) > sizeof path) return;
-  char* end = stpcpy(stpcpy(path, state_dir), "/gaps");
-  mkdir(path, 0777);
-  end = stpcpy(end, "/changed/");
-  mkdir(path, 0777);
-  stpcpy(end, name);
-  const int file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
-  if (file >= 0) close(file);
-}
+/* Kept because a process may clear its environment, as "env -i" does. */
+static Guard guard_at_start;
 
-void note_change_of_host(const char* file, bool searches, char* const* arguments, char* const* environment) {
+__attribute__((constructor)) static void remember_guard(void) { guard_at_start = guard_in(environ); }
+
+char* refusal_of_program(const char* file, bool searches, char* const* arguments, char* const* environment) {
   const char* const name = basename(file);
   const char* const subject = subject_of(name);
-  if (!subject || only_reads(name, arguments + 1)) return;
-  const char* const computer = variable_in(environment, "CLUSAPI_COMPUTER_NAME");
-  const char* const state_dir = variable_in(environment, "CLUSAPI_STATE_DIR");
-  const char* const allowed = variable_in(environment, "CLUSAPI_ALLOW_ON_HOST");
-  if (!computer || !*computer || !state_dir || !*state_dir) return;
-  if (!is_allowed(name, allowed) && !is_allowed(subject, allowed) && is_of_system(file, searches))
-    create_gap(state_dir, name);
+  if (!subject) return NULL;
+  const bool reads = only_reads(name, arguments + 1);
+  const Guard needed = reads ? kSession : kConfined;
+  if (guard_at_start < needed && guard_in(environ) < needed && guard_in(environment) < needed) return NULL;
+  const bool is_allowed = is_allowed_in(environment, name) || is_allowed_in(environment, subject) ||
+                          is_allowed_in(environ, name) || is_allowed_in(environ, subject);
+  if (is_allowed || !is_of_system(file, searches)) return NULL;
+  return reads ? "answers" : "changes";
 }

@@ -1,6 +1,8 @@
 #pragma once
 #include <stdbool.h>
 
-/* Records that a process on a simulated node is starting a command, such as mount, that changes the real computer.
- * The test run then warns about it (src/launch/gaps.hpp). Runs after vfork(), so it neither allocates nor locks. */
-void note_change_of_host(const char* file, bool searches, char* const* arguments, char* const* environment);
+/* Returns "changes" if a process on a simulated computer, or under `clusctl explore`, must not start this command
+ * because the command changes the real computer, as mount does. Returns "answers" if a PowerShell session must not
+ * start the command because it reports on the real computer. Otherwise returns NULL. `environment` is the new
+ * process's. Runs after vfork(), so it neither allocates nor locks. */
+char* refusal_of_program(const char* file, bool searches, char* const* arguments, char* const* environment);

@@ -1,5 +1,5 @@
-/* Keeps a Linux process from shutting down the real computer. `clusctl __power` runs in place of a shutdown program,
- * and of a program that WSL would pass to Windows.
+/* Keeps a Linux process from shutting down or changing the real computer. `clusctl __power` runs in place of a shutdown
+ * program, of a refused program such as mount, and of a program that WSL would pass to Windows.
  *
  * There are two guards, because each misses some cases. The exec hooks in the parent also cover static and setuid
  * programs, and a cleared environment. The constructor in the program itself covers a parent without this library,
@@ -19,8 +19,9 @@
 #include "sanitizer_posix.h"
 
 typedef struct {
-  char* verb;             /* the verb for `clusctl __power` (tools/clusctl/power_command.hpp); NULL if harmless */
-  char program[PATH_MAX]; /* a Windows program that is passed after the verb, with `arguments`; may be empty */
+  char* verb; /* the verb for `clusctl __power` (tools/clusctl/power_command.hpp); NULL if harmless */
+  char program
+      [PATH_MAX]; /* a refused or Windows program that is passed after the verb, with `arguments`; may be empty */
   char* const* arguments;
 } Substitute;
 
@@ -30,11 +31,13 @@ static bool replaces_linux_program(const char* file, bool searches, char* const*
       [kReboot] = "reboot", [kPowerOff] = "off", [kNotSimulated] = "other", [kWindowsSyntax] = "windows"};
   if (!file || !arguments || !arguments[0]) return false;
   const PowerCommand command = power_command(file, searches, arguments);
-  if (command == kHarmless) note_change_of_host(file, searches, arguments, environment);
-  substitute->verb = kVerbs[command];
+  substitute->verb =
+      command == kHarmless ? refusal_of_program(file, searches, arguments, environment) : kVerbs[command];
   substitute->arguments = arguments + 1;
-  stpcpy(substitute->program, command == kWindowsSyntax ? "shutdown.exe" : "");
-  return command != kHarmless;
+  if (!substitute->verb) return false;
+  const char* const program = command == kHarmless ? basename(file) : command == kWindowsSyntax ? "shutdown.exe" : "";
+  *stpncpy(substitute->program, program, NAME_MAX) = 0;
+  return true;
 }
 
 /* Returns whether `clusctl __power` must run instead of a child, and fills `substitute`. This includes Windows
@@ -46,7 +49,7 @@ static bool replaces_child(const char* file, bool searches, char* const* argumen
   const WindowsProgram found = find_windows_program(file, searches, substitute->program);
   if (found == kNotOfWindows) return false;
   substitute->verb = found == kPartOfWindows ? "windows" : "foreign";
-  return variable_in(environment, "CLUSCTL_PROGRAM") || strcasecmp(basename(file), "shutdown.exe") == 0;
+  return true;
 }
 
 enum { kLeadingWords = 4 };
@@ -70,7 +73,7 @@ static bool write_command_line(Substitute* substitute, char* const* environment,
 }
 
 static int refuse_shutdown(void) {
-  static const char kText[] = "clusctl: A test may not shut down a real computer.\n";
+  static const char kText[] = "clusctl: A test may not shut down a real computer, or change its system.\n";
   syscall(SYS_write, STDERR_FILENO, kText, sizeof kText - 1);
   errno = EPERM;
   return -1;

@@ -118,7 +118,7 @@ Handle inheritable(HANDLE handle) {
   return Handle(copy);
 }
 
-// Preloads a process of the other architecture through cluspreload.exe, which reports its own warnings.
+// Preloads a process of the other architecture through cluspreload.exe, which refuses that process itself if it fails.
 Obstacle load_by_helper(HANDLE process, HANDLE thread, const std::wstring& folder) {
   const std::wstring other = folder_of_other_architecture(folder), architecture = kOtherArchitecture;
   if (other.empty())
@@ -150,17 +150,11 @@ Obstacle load_libraries(HANDLE process, HANDLE thread, const std::wstring& folde
   if (runs_as_arm(process, *image)) return L"there is no build for ARM programs";
   if (loads_only_signed_dlls(process)) return L"it loads only DLLs that Microsoft has signed";
   if (is_remote(folder) && loads_only_local_dlls(process)) return L"it loads no DLLs from a network share";
-  std::vector<Library> libraries;
-  for (const Library& each : {kClusapi, kResutils, kHooks}) {
-    const std::wstring path = folder + each.file;
-    if (!is_file(path))
-      report(path + L" is missing, so programs may use the cluster libraries of Windows. Copy it from the package.");
-    else if (!may_load(process, path))
-      return L"its account cannot read " + path;
-    else
-      libraries.push_back(each);
+  for (const wchar_t* file : {kClusapi.file, kResutils.file, kHooks.file, kMi.file, kWmiEngine}) {
+    if (!is_file(folder + file)) return folder + file + L" is missing; copy it from the package";
+    if (!may_load(process, folder + file)) return L"its account cannot read " + folder + file;
   }
-  if (serves_wmi(folder) && may_load(process, folder + kMi.file)) libraries.push_back(kMi);
+  const std::vector<Library> libraries{kClusapi, kResutils, kHooks, kMi};
   return load_by_import(*image, folder, libraries) ? Obstacle() : load_by_apc(process, thread, folder, libraries);
 }
 
@@ -170,11 +164,16 @@ bool has_own_architecture(HANDLE process) { return is_wow64(process) == is_wow64
 
 void preload(HANDLE process, HANDLE thread, const std::wstring& folder) {
   if (!process) return;  // Wine returns no handle when it starts a Linux program
-  const std::wstring program = program_of(process);
-  if (same_path(file_name(program), kHelper)) return;
+  if (same_path(file_name(program_of(process)), kHelper)) return;
   if (const Obstacle obstacle = load_libraries(process, thread, folder); !obstacle.empty())
-    report(program + L" and its child processes may use the cluster libraries of Windows. Preloading failed: " +
-           obstacle);
+    refuse_to_start(process, obstacle);
+}
+
+void refuse_to_start(HANDLE process, const std::wstring& obstacle) {
+  constexpr UINT kCannotExecute = 126;
+  report(program_of(process) + L" was not started, because it would use the cluster libraries of Windows: " + obstacle +
+         L". To start it anyway, pass --no-preload, or set CLUSAPI_PRELOAD=0 for a fixture.");
+  TerminateProcess(process, kCannotExecute);
 }
 
 void stop_inherited_preloading() {

@@ -13,8 +13,11 @@
 namespace clus::preload {
 
 // Preloads the libraries of `folder` into a process that the caller created suspended. `thread` is its initial thread.
-// A failure only causes a warning (see report.hpp), and the process can still run.
+// If that fails, refuses to start the process.
 void preload(HANDLE process, HANDLE thread, const std::wstring& folder);
+
+// Terminates a process that has not reached its entry point, with exit status 126, and reports why (see report.hpp).
+void refuse_to_start(HANDLE process, const std::wstring& obstacle);
 
 // Returns whether a process has the pointer size of this one.
 bool has_own_architecture(HANDLE process);

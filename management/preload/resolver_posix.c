@@ -2,10 +2,13 @@
  * name, so it queries no DNS server, which might know a production server of that name. */
 #include <arpa/inet.h>
 #include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
 #include <link.h>
 #include <netdb.h>
 #include <stdatomic.h>
 #include <stdlib.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "hosts_file.h"
@@ -107,19 +110,51 @@ static bool read_ipv4_target(const struct sockaddr* address, socklen_t length, s
 }
 
 static bool may_be_simulated(struct in_addr address) {
-  const bool is_loopback = ntohl(address.s_addr) >> 24 == IN_LOOPBACKNET;
-  return (is_loopback && has_chosen_address) || by_address(&address, sizeof address, AF_INET).is_simulated;
+  return has_chosen_address || by_address(&address, sizeof address, AF_INET).is_simulated;
 }
 
-/* Overrides connect() to block SSH to a simulated computer, because "ssh N2 sudo reboot" would reach the real
- * computer. A sandbox is exempt, since it has its own loopback interface. The asm label avoids the C library's
- * prototype, which has a transparent union. */
-EXPORTED int guarded_connect(int descriptor, const struct sockaddr* address, socklen_t length) __asm__("connect");
-int guarded_connect(int descriptor, const struct sockaddr* address, socklen_t length) {
+/* Records a refused connection, which the test's final warning then names (src/launch/gaps.hpp). */
+static void note_connection(const char* address) {
+  const char* const state = variable_in(environ, "CLUSAPI_STATE_DIR");
+  char path[PATH_MAX];
+  if (!state || strlen(state) + sizeof "/gaps/missing/a connection to " + INET6_ADDRSTRLEN > sizeof path) return;
+  char* end = stpcpy(stpcpy(path, state), "/gaps");
+  mkdir(path, 0777);
+  end = stpcpy(end, "/missing/");
+  mkdir(path, 0777);
+  stpcpy(stpcpy(end, "a connection to "), address);
+  mknod(path, S_IFREG | 0666, 0);
+}
+
+/* Returns whether an address outside the loopback network belongs to a simulated cluster, role or computer, and is not
+ * allowed. In an exported cluster, a production server has that address. */
+static bool is_refused_address(int family, const void* address) {
+  char text[INET6_ADDRSTRLEN];
+  if (!inet_ntop(family, address, text, sizeof text) || is_allowed_in(environ, text) || !may_ask()) return false;
+  if (!look_up_host(text).is_simulated) return false;
+  note_connection(text);
+  return true;
+}
+
+static bool is_refused_target(const struct sockaddr* address, socklen_t length) {
   enum { kSshPort = 22 };
   struct sockaddr_in target;
-  if (read_ipv4_target(address, length, &target) && target.sin_port == htons(kSshPort) &&
-      !variable_in(environ, "CLUSCTL_SANDBOX") && may_be_simulated(target.sin_addr)) {
+  if (read_ipv4_target(address, length, &target)) {
+    if (ntohl(target.sin_addr.s_addr) >> 24 == IN_LOOPBACKNET)
+      return target.sin_port == htons(kSshPort) && may_be_simulated(target.sin_addr);
+    return target.sin_addr.s_addr != INADDR_ANY && is_refused_address(AF_INET, &target.sin_addr);
+  }
+  if (!address || address->sa_family != AF_INET6 || length < offsetof(struct sockaddr_in6, sin6_scope_id)) return false;
+  const struct in6_addr* const host = &((const struct sockaddr_in6*)address)->sin6_addr;
+  return !IN6_IS_ADDR_LOOPBACK(host) && !IN6_IS_ADDR_UNSPECIFIED(host) && is_refused_address(AF_INET6, host);
+}
+
+/* Overrides connect() to block the addresses of simulated clusters, and SSH to a simulated name, because "ssh N2 sudo
+ * reboot" would reach the real computer. A sandbox is exempt, since it has only its own loopback interface. The asm
+ * label avoids the C library's prototype, which has a transparent union. */
+EXPORTED int guarded_connect(int descriptor, const struct sockaddr* address, socklen_t length) __asm__("connect");
+int guarded_connect(int descriptor, const struct sockaddr* address, socklen_t length) {
+  if (!variable_in(environ, "CLUSCTL_SANDBOX") && is_refused_target(address, length)) {
     errno = EACCES;
     return -1;
   }

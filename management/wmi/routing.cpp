@@ -23,6 +23,12 @@ Computer computer_named(const std::string& host) {
   return cim::is_simulated_computer(host) ? Computer::OtherSimulated : Computer::Real;
 }
 
+void protect_real_computer(const std::string& host) {
+  if (!cim::is_local(host) && computer_named(host) == Computer::Real && preload::refuses_real_computer(wide(host)))
+    throw cim::Failure(cim::Code::Failed, "The RPC server is unavailable. " + cim::excerpt(host) + " is not simulated.",
+                       RPC_S_SERVER_UNAVAILABLE);
+}
+
 bool is_served(const std::string& host, const std::string& name_space) {
   if (is_cluster_namespace(name_space) || computer_named(host) == Computer::OtherSimulated) return true;
   try {
@@ -42,7 +48,7 @@ cim::Target simulated_target(const std::string& host, const std::string& name_sp
 void protect_host(const std::string& host, const std::string& method) {
   const auto addressed = cim::is_local(host) ? preload::Addressed::Locally : preload::Addressed::ByName;
   if (preload::matches_any(L"Get*,Enum*,Check*,Find*,Is*,Query*,Test*,Interrogate*", wide(method))) return;
-  if (!preload::protects_host(L"system", addressed)) return preload::note_change_of_host(L"system");
+  if (!preload::protects_host(L"system", addressed)) return;
   const std::string why = (method.empty() ? "Changing this WMI object" : "The WMI method " + cim::excerpt(method)) +
                           " is not simulated, and would change the host. Allow it with CLUSAPI_ALLOW_ON_HOST=system.";
   preload::report(wide(why));

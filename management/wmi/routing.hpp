@@ -45,6 +45,9 @@ bool is_own_node(const std::string& host);
 // make a change that preload/host_access.hpp forbids. An empty `method` means writing or deleting an object.
 void protect_host(const std::string& host, const std::string& method = {});
 
+// Throws if `host` is a real remote computer that a test may not contact. Call this before forwarding to the system's WMI.
+void protect_real_computer(const std::string& host);
+
 // Restores the thread's last error at the end of a scope. Some clients fail if a successful WMI call changes that
 // value.
 class KeptLastError {

@@ -111,6 +111,8 @@ foreach ($name in 'Get-CimInstance', 'Get-CimAssociatedInstance', 'Invoke-CimMet
             1, (Get-CimInstance MSCluster_Node -Namespace root/MSCluster -CN FAR), 2 |
                 Get-CimAssociatedInstance | Where-Object { `$_ -is [string] -or `$_.Name -eq 'FAR' } | ForEach-Object { "`$_" }
             Invoke-CimMethod 5 -MethodName Stop
+            try { Get-CimInstance Win32_Service -CimSession SERVER9 -ErrorAction Stop } catch { "`$_" -replace '\..*' }
+            `$env:CLUSAPI_ALLOW_ON_HOST = 'SERVER*'
             `$own, `$other = New-CimSession FAR, SERVER9
             `$other
             Get-CimInstance Win32_Service -CimSession SERVER9
@@ -126,6 +128,7 @@ foreach ($name in 'Get-CimInstance', 'Get-CimAssociatedInstance', 'Invoke-CimMet
             1
             'system InputObject=1', 'MSCluster_Cluster (Name = "FAR")', 'system InputObject=2'
             'system InputObject=5 MethodName=Stop'
+            'The network path was not found'
             'system ComputerName=SERVER9'
             'system CimSession=SERVER9 ClassName=Win32_Service'
             "system ClassName=Win32_Service Filter=(State='Stopped') AND Name <> 'ClusSvc' AND Name <> 'W3SVC'"

@@ -49,7 +49,7 @@ Describe 'the last warning' -Skip:$IsWindows -Tag 'most of these gaps exist only
         @{ Script = 'Test-Path \logs'; Gap = 'the root of the current drive (\ is the host''s)' }
         @{ Script = 'Invoke-Command $session { Push-Location /; Pop-Location }'; Gap = 'the root of the current drive (\ is the host''s)' }
         @{ Script = '$own = $env:ProgramFiles; Invoke-Command $session { Test-Path $using:own }'; Gap = 'a path into the folders of HV1 in a session on HV2' }
-        @{ Script = 'Copy-Item script.ps1 $env:TEMP -ToSession $session'; Gap = 'a path into the folders of HV1 in a session on HV2' }
+        @{ Script = 'Copy-Item script.ps1 $env:TEMP -ToSession $session'; Gap = 'New-Item outside the writable folders, a path into the folders of HV1 in a session on HV2' }
         @{ Script = 'Test-Path (Get-VM).HardDrives[0].Path'; Gap = 'the file of a virtual machine''s disk' }
         @{ Script = 'Get-ChildItem "$((Get-VM).Path)\Virtual Hard Disks"'; Gap = 'the file of a virtual machine''s disk' }
         @{ Script = '1 | tee C:\out'; Gap = 'tee with a Windows path' }

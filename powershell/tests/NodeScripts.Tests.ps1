@@ -64,7 +64,7 @@ Test-Path C:\script.ps1
 shutdown.exe /s /t 0 /m \\HV3
 "$((Get-ClusterNode HV3).State)"
 1 | ForEach-Object -Parallel { try { Get-NetAdapter } catch { } }
-try { Set-Date -NoSuchParameter } catch { }
+try { Set-Date -Adjust 0 } catch { }
 '@
         $file = "$PSScriptRoot/../../samples/clusters/hyper-v.json"
         $output = clusctl run --keep never --instant --from $file --as HV1 '--' $pwsh -NoProfile -File $TestDrive/script.ps1 2>$TestDrive/errors
@@ -74,8 +74,8 @@ try { Set-Date -NoSuchParameter } catch { }
     It 'has the registry and the shared volumes in its first line' { $output[0, 1] | Should -Be True, True }
     It 'keeps its own modules, functions and drive' { $output[2..5] | Should -Be DC1, module, function, True }
     It 'shuts down the computer that it names' { $output[6] | Should -Be Down }
-    It 'is warned once of each kind of gap' {
-        $errors -replace '^Warning: .*?: (.*?)\. .*', '$1' | Sort-Object | Should -Be Get-NetAdapter, Set-Date
+    It 'is warned once of its gaps, including a refused command' {
+        $errors -replace '^Warning: .*?: (.*?)\. .*', '$1' | Should -Be 'Get-NetAdapter, Set-Date'
     }
 }
 

@@ -3,7 +3,7 @@
 
 Describe 'a session' -Skip:(-not $env:STAND_IN_CALLS) -Tag 'needs the namespaces of the script isolate' {
     BeforeAll {
-        $null = New-VirtualClusterFixture N1, N2, N3 -Name LAB -ComputerName N1
+        $lab = New-VirtualClusterFixture N1, N2, N3 -Name LAB -ComputerName N1
 
         # Neither Linux nor Wine has the module Storage. This one is where Windows has it, and records its changes.
         $windows = if ($IsWindows) { $env:SystemRoot } else { "$TestDrive/windows" }
@@ -20,11 +20,6 @@ Describe 'a session' -Skip:(-not $env:STAND_IN_CALLS) -Tag 'needs the namespaces
 
         # Returns the output and the errors as one text.
         function Invoke-OnNode([scriptblock] $Block) { "$(Invoke-Command $session $Block -ErrorAction Continue 2>&1)" }
-
-        function Get-Warnings($Target, [scriptblock] $Block) {
-            $null = Invoke-Command $Target $Block -WarningVariable warnings -WarningAction SilentlyContinue
-            $warnings.Message
-        }
     }
 
     BeforeEach {
@@ -46,8 +41,9 @@ Describe 'a session' -Skip:(-not $env:STAND_IN_CALLS) -Tag 'needs the namespaces
         { Start-Job { Import-Module $args[0]; Clear-Disk 1 } -ArgumentList (Get-Module Storage).Path | Receive-Job -Wait }
         { Microsoft.PowerShell.Management\Restart-Computer }
         { Stop-Service Spooler }
+        { Stop-Process -Id 1234567 }
         { New-Item HKLM:\Software\Patched }
-        if (-not $IsWindows) { { systemctl stop cups }, { /usr/sbin/service cups stop } }
+        if (-not $IsWindows) { { systemctl stop cups }, { /usr/sbin/service cups stop }, { sh -c 'systemctl stop cups' } }
     ) {
         Invoke-OnNode $_ | Should -BeLike '*CLUSAPI_SESSION_SCRIPT*CLUSAPI_ALLOW_ON_HOST=*'
         Get-Content $changes, $env:STAND_IN_CALLS | Should -BeNullOrEmpty
@@ -75,32 +71,38 @@ Describe 'a session' -Skip:(-not $env:STAND_IN_CALLS) -Tag 'needs the namespaces
             Should -Be file, 1
     }
 
-    It 'warns once, for all sessions, that an answer is that of the host' {
-        $warnings = Get-Warnings $session { Get-Disk; Get-Disk }
-        $warnings | Should -BeLike "Get-Disk is not simulated: the answer is the host's*"
-        $warnings | Should -HaveCount 1
-        Get-Warnings N3 { Get-Disk } | Should -BeNullOrEmpty
-        Invoke-OnNode { Get-Disk } | Should -Be disk
+    It 'does not answer for the host: <_>' -ForEach @(
+        { Get-Disk }
+        { Get-Uptime }
+        { Get-Process }
+        { (Get-PSDrive C).Free }
+        if ($IsWindows) { { reg query HKLM\Software }, { Get-Item HKLM:\Software } } else { { sh -c 'systemctl is-active cups' } }
+    ) {
+        Invoke-OnNode $_ | Should -BeLike '*would answer for the host*CLUSAPI_ALLOW_ON_HOST=*'
+        Get-Content $env:STAND_IN_CALLS | Should -BeNullOrEmpty
+    }
+
+    It 'lets the host answer if that is allowed' {
+        Invoke-OnNode { $env:CLUSAPI_ALLOW_ON_HOST = 'Get-Disk'; Get-Disk } | Should -Be disk
+    }
+
+    It 'does not change the folders of another node' {
+        $file = (New-Item "$($lab.Folder)/computers/N3/C/own" -Force).FullName
+        "$(Invoke-Command $session { Remove-Item $using:file } -ErrorAction Continue 2>&1)" | Should -BeLike '*--writable*'
+        $file | Should -Exist
+    }
+
+    It 'opens no session to a computer that is neither simulated nor allowed: <_>' -ForEach @(
+        { Invoke-Command -HostName N22 { 1 } -ErrorAction Stop }
+        { New-PSSession -SSHConnection @{ HostName = 'admin@N22' } -ErrorAction Stop }
+        { Enter-PSSession N22 -ErrorAction Stop }
+        { Invoke-Command -ConnectionUri http://N22:5985/wsman { 1 } -ErrorAction Stop }
+    ) {
+        $_ | Should -Throw '*N22 is not a simulated computer*CLUSAPI_ALLOW_ON_HOST=N22*'
     }
 
     It 'has the profile of its node as its home' {
         Invoke-Command $session { $HOME, (Convert-Path ~), $env:USERPROFILE } | Select-Object -Unique | Should -BeLike '*computers?N?*Administrator'
-    }
-
-    It 'lets a Linux program read' -Skip:$IsWindows -Tag 'needs systemctl' {
-        Get-Warnings $session { systemctl is-active --quiet cups } | Should -BeLike 'systemctl *'
-        Get-Content $env:STAND_IN_CALLS | Should -Be 'systemctl is-active --quiet cups'
-    }
-
-    It 'knows the reading options of a Linux program' -Skip:$IsWindows -Tag 'needs systemctl' {
-        $null = Invoke-OnNode { systemctl --failed; systemctl -l stop cups }
-        Get-Content $env:STAND_IN_CALLS | Should -Be 'systemctl --failed'
-    }
-
-    It 'judges the program that sudo runs' {
-        $guard = [AppDomain]::CurrentDomain.GetAssemblies().Where({ $_.FullName -like 'FailoverClusters*' }).GetExportedTypes() | Where-Object Name -EQ SessionGuard
-        $guard::MayRun('sudo', ('fdisk', '-l')), $guard::MayRun('sudo', ('gem', 'install', 'x', '--version', '1')) | Should -Be $true, $false
-        $guard::MayRun('sudo', ('-n', 'systemctl', 'reboot')), $guard::MayRun('sudo', ('virsh', 'shutdown', 'vm')) | Should -Be $true, $false
     }
 
     Context 'on Windows' -Skip:(-not $IsWindows) -Tag 'needs the services and the registry of Windows' {
@@ -114,9 +116,11 @@ Describe 'a session' -Skip:(-not $env:STAND_IN_CALLS) -Tag 'needs the namespaces
         }
 
         BeforeEach {
+            $env:CLUSAPI_ALLOW_ON_HOST = 'services,registry'  # this process runs as N1
             Start-Service Spooler
             $null = New-Item HKLM:\Software\OfHost\Below -Force
             Set-ItemProperty HKLM:\Software\OfHost Value old
+            $env:CLUSAPI_ALLOW_ON_HOST = $null
             $before = Get-HostState
         }
 
@@ -165,10 +169,10 @@ Describe 'a session' -Skip:(-not $env:STAND_IN_CALLS) -Tag 'needs the namespaces
             Get-HostState | Should -Be $before
         }
 
-        It 'runs programs for what is simulated, and warns of the others' {
-            Get-Warnings $session { reg query HKLM\Cluster; net stop ClusSvc } | Should -BeNullOrEmpty
+        It 'runs programs for what is simulated' {
+            Invoke-OnNode { reg query HKLM\Cluster; net stop ClusSvc } | Should -Not -BeLike '*not simulated*'
             (Get-ClusterNode N2).State | Should -Be Down
-            Get-Warnings $session { sc.exe start ClusSvc; reg query HKLM\Software\OfHost } | Should -BeLike 'reg *'
+            $null = Invoke-OnNode { sc.exe start ClusSvc }
             (Get-ClusterNode N2).State | Should -Be Up
         }
 

@@ -40,6 +40,10 @@ def cluster(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFac
         options.update(marker.kwargs)
     if options.get("file"):
         options["file"] = request.path.parent / os.path.expanduser(options["file"])
+    # Let programs on simulated computers write to tmp_path, which belongs to the test.
+    chosen = options.get("writable", ())
+    options["writable"] = [tmp_path_factory.getbasetemp(),
+                           *([chosen] if isinstance(chosen, (str, os.PathLike)) else chosen)]
     with Cluster(**options) as made:
         yield made
         # A failed or skipped test may leave open handles and untriggered faults. Do not fail it for those warnings.

@@ -28,6 +28,7 @@ import warnings
 from typing import Any, Dict, List, Mapping, Optional, Sequence, Union
 
 from . import HANDLE, HCLUSTER, ClusterError, Library, _installation, errors, load
+from ._fork_server import retire_fork_server
 from ._messages import error_of, warnings_in
 from ._trees import remove_tree
 from ._turn import Turn
@@ -221,6 +222,7 @@ class Cluster:
                       kept only after a failure
     fail_on_warnings  close() raises AssertionError if there was a ClusterWarning
     windows_defaults  also adds what New-Cluster adds, such as shared disks, a witness and sites
+    writable          further folders and files that programs on simulated computers may change
     """
 
     def __init__(self, nodes: Names = _DEFAULT_NODES, *, addresses: Names = (), file: Optional[Path] = None,
@@ -228,7 +230,7 @@ class Cluster:
                  folder: Optional[Path] = None, computers: Optional[Mapping[str, Mapping[str, Any]]] = None,
                  strict: Optional[bool] = None, release: Union[int, str, None] = None,
                  computer_name: Optional[str] = None, fail_on_warnings: bool = False,
-                 windows_defaults: bool = False) -> None:
+                 windows_defaults: bool = False, writable: Union[Path, Sequence[Path]] = ()) -> None:
         self.warnings: List[str] = []
         self._fails_on_warnings = fail_on_warnings
         if file and (addresses or (nodes and nodes is not _DEFAULT_NODES)):
@@ -273,7 +275,9 @@ class Cluster:
                 self._name, self._follows = "C1", True
             if windows_defaults and not self.handle:
                 self.request("warning unused", {"setting": "windows_defaults", "why": "the fixture creates no cluster"})
-            children = self.request("test environment", {"clusctl": self._clusctl})
+            paths = [writable] if isinstance(writable, (str, os.PathLike)) else writable
+            children = self.request("test environment", {"clusctl": self._clusctl,
+                                                         "writable": [os.path.expanduser(each) for each in paths]})
             self._set_variables({each["name"]: each["value"] or None for each in children["variables"]})
             self._warn(children["warnings"])
         except BaseException:
@@ -323,6 +327,7 @@ class Cluster:
                 os.environ.pop(name, None)
             else:
                 os.environ[name] = value
+        retire_fork_server()
 
     def close(self, *, failed: bool = False) -> None:
         """Ends the test: closes all cluster handles of the process, and restores the environment variables.

@@ -30,8 +30,7 @@ Adoption::Adoption(const Installation& installation) : setup_(prepare_children(i
   if (adopt_)
     adopt_(TRUE);
   else
-    setup_.warnings.push_back("Child processes may use the cluster libraries of Windows. Copy " + file +
-                              " from the package to " + installation.library_folder);
+    setup_.obstacle = installation.library_folder + file + " is missing, or cannot be loaded";
 }
 
 Adoption::~Adoption() {

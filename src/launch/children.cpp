@@ -42,7 +42,7 @@ ChildSetup prepare_children(const Installation& installation, [[maybe_unused]] c
 
 Variables computer_variables([[maybe_unused]] const std::string& name, const std::string& netbios_name,
                              const std::string& domain) {
-  Variables variables{{"COMPUTERNAME", netbios_name}, {"USERDNSDOMAIN", domain}, {"CLUSAPI_WMI", "1"}};
+  Variables variables{{"COMPUTERNAME", netbios_name}, {"USERDNSDOMAIN", domain}};
 #if !defined(_WIN32)
   variables["HOSTNAME"] = name;
 #endif

@@ -21,7 +21,7 @@ struct Installation {
 
 struct ChildSetup {
   Variables variables;
-  std::vector<std::string> warnings;  // messages about parts of the setup that failed; the programs can still start
+  std::string obstacle;  // why programs would not get our libraries, and so must not start; empty if they will
 
   // Prepends `entry` to a list variable such as PATH, unless the inherited value already contains the entry.
   void prepend(const std::string& name, const std::string& entry);

@@ -5,14 +5,13 @@
 
 #include "base/text.hpp"
 #include "clusapi/remove_tree.hpp"
-#include "config/caller.hpp"
 #include "launch/paths.hpp"
 
 namespace clus::launch {
 namespace {
 
 std::filesystem::path folder_of_gaps(const std::string& state_dir, Gap kind) {
-  constexpr std::array kFolders{"missing", "changed", "unguarded", "desktop", "supplied"};
+  constexpr std::array kFolders{"missing", "desktop", "supplied"};
   return path_from(state_dir) / "gaps" / kFolders.at(static_cast<std::size_t>(kind));
 }
 
@@ -58,8 +57,7 @@ void note_gap(const std::string& state_dir, Gap kind, const std::string& name) {
 }
 
 std::set<std::string> read_gaps(const std::string& state_dir, Gap kind) {
-  const bool is_contained = kind == Gap::Changed && !config::variable_called("CLUSCTL_SANDBOX").empty();
-  if (state_dir.empty() || is_contained) return {};
+  if (state_dir.empty()) return {};
   std::set<std::string> names;
   std::error_code error;
   for (std::filesystem::directory_iterator each(folder_of_gaps(state_dir, kind), error), end; each != end;
@@ -77,12 +75,6 @@ std::string describe_gaps(Gap kind, const std::set<std::string>& names) {
     case Gap::Missing:
       return "The script's result may be wrong, because these are missing or not simulated: " + list_of_gaps(names) +
              R"(. See "Write your own command" in docs/guides/scripts.md.)";
-    case Gap::Changed:
-      return "A program on a simulated computer ran commands that change the host: " + list_of_gaps(names) +
-             ". Stub them, use --sandbox on Linux, or allow them with CLUSAPI_ALLOW_ON_HOST.";
-    case Gap::Unguarded:
-      return "These programs ran on Windows, outside WSL, where nothing is simulated or guarded: " +
-             list_of_gaps(names) + ". Stub them, or allow them with CLUSAPI_ALLOW_ON_HOST.";
     case Gap::Supplied:
       return "The script checked whether these exist, and found those of clusapi: " + list_of_gaps(names) +
              ". To use your own stubs, define them without that check, or set CLUSAPI_READERS=0.";

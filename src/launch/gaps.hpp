@@ -12,13 +12,11 @@
 namespace clus::launch {
 
 enum class Gap {
-  Missing,    // a program used a command, or another part of Windows, that is not simulated
-  Changed,    // a program on a simulated computer used a command or function that changes the real machine
-  Unguarded,  // a program under WSL started a Windows program, which runs outside the simulation
-  Desktop,    // Windows PowerShell ran without importing our module; recorded by process ID
-  Supplied    // a script checked whether a command, module or drive exists, and found clusapi's simulated one
+  Missing,  // a program used a command, or another part of Windows, that is not simulated
+  Desktop,  // Windows PowerShell ran without importing our module; recorded by process ID
+  Supplied  // a script checked whether a command, module or drive exists, and found clusapi's simulated one
 };
-inline constexpr std::array kGaps{Gap::Missing, Gap::Changed, Gap::Unguarded, Gap::Desktop, Gap::Supplied};
+inline constexpr std::array kGaps{Gap::Missing, Gap::Desktop, Gap::Supplied};
 
 // Records that a program used `name`, which the simulation does not cover. Does nothing if `state_dir` does not exist.
 void note_gap(const std::string& state_dir, Gap kind, const std::string& name);

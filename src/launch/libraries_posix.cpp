@@ -24,10 +24,7 @@ void link_spellings(const std::filesystem::path& library, std::initializer_list<
 // cannot shut down the real machine. LD_PRELOAD has no quoting, so if the path has special characters, the library is
 // linked into `folder` and found through LD_LIBRARY_PATH.
 void preload_hooks(const std::filesystem::path& library, const std::filesystem::path& folder, ChildSetup& setup) {
-  if (!exists(library)) {
-    setup.warnings.push_back(library.string() + " is missing, so programs keep the host's name and can shut it down.");
-    return;
-  }
+  if (!exists(library)) throw std::runtime_error(library.string() + " is missing");
   const bool is_plain = library.string().find_first_of(" :$") == std::string::npos;
   if (!is_plain) {
     create_directory(folder);
@@ -78,14 +75,14 @@ void link_libraries(const std::filesystem::path& source, const std::filesystem::
 bool is_under_wsl() { return !config::variable_called("WSL_DISTRO_NAME").empty(); }
 
 void offer_libraries(const Installation& installation, const std::filesystem::path& folder, ChildSetup& setup) try {
-  if (installation.library_folder.empty()) throw std::runtime_error("their folder is unknown");
+  if (installation.library_folder.empty()) throw std::runtime_error("the folder of the libraries is unknown");
   setup.variables["CLUSCTL_PROGRAM"] = installation.clusctl;
   preload_hooks(installation.library_folder + "libclusapi-preload.so", folder, setup);
   link_libraries(installation.library_folder, folder);
   setup.prepend("LD_LIBRARY_PATH", folder);
   interpose_shell(folder / ".programs", setup);
 } catch (const std::runtime_error& error) {
-  setup.warnings.push_back(std::string("Programs may not find the cluster libraries: ") + error.what());
+  setup.obstacle = error.what();
 }
 
 }  // namespace clus::launch

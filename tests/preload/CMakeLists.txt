@@ -20,7 +20,9 @@ if(NOT WIN32)
     target_link_options(static_stand_in PRIVATE -static)
     add_test(NAME preload.power COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/power_posix_test.py
       $<TARGET_FILE:clusctl> ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-    set_tests_properties(preload.power PROPERTIES SKIP_RETURN_CODE 77
+    add_test(NAME preload.confinement COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/confinement_test.py
+      $<TARGET_FILE:clusctl> ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+    set_tests_properties(preload.power preload.confinement PROPERTIES SKIP_RETURN_CODE 77
       ENVIRONMENT "PYTHONPATH=${PROJECT_SOURCE_DIR}/python;CLUSAPI_LIBRARY=$<TARGET_FILE:clusapi>")
     add_test(NAME preload.resolver COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/resolver_posix_test.py
       $<TARGET_FILE:clusctl> ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

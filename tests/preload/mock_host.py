@@ -11,7 +11,7 @@ import struct
 import subprocess
 import sys
 
-CALLS = pathlib.Path("/run/calls")
+CALLS = pathlib.Path("/dev/shm/calls")  # a confined program can write there
 SIOCSIFFLAGS, IFF_UP = 0x8914, 1
 UNSHARE = ["unshare", "--map-root-user", "--mount-proc", "--pid", "--net", "--uts", "--ipc", "--kill-child"]
 PROGRAMS = "shutdown", "reboot", "poweroff", "halt", "init", "telinit", "systemctl", "service"
@@ -43,6 +43,7 @@ def enter(programs):
     os.environ["PATH"] = "/usr/bin:/bin:/usr/sbin:/sbin"
     for folder in {os.path.realpath(each) for each in os.get_exec_path()}:
         or_skip("mount", "-t", "overlay", "-o", f"lowerdir={stand_ins}:{folder}", "none", folder)
+    empty(CALLS.parent)
     CALLS.touch()
     with socket.socket() as any_socket:
         fcntl.ioctl(any_socket, SIOCSIFFLAGS, struct.pack("16sH22x", b"lo", IFF_UP))

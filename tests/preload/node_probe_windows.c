@@ -3,6 +3,7 @@
 /* These need winsock2.h. */
 #include <clusapi.h>
 #include <iphlpapi.h>
+#include <mswsock.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -258,6 +259,25 @@ static void enable_privilege(const char* name) {
   CloseHandle(token);
 }
 
+/* Prints the errors of connect, WSAConnect and ConnectEx for an invalid socket. */
+static void try_to_connect(const char* address) {
+  WSADATA data;
+  WSAStartup(MAKEWORD(2, 2), &data);
+  struct sockaddr_in target = {AF_INET, htons(80), {{{0}}}, {0}};
+  inet_pton(AF_INET, address, &target.sin_addr);
+  const struct sockaddr* const name = (struct sockaddr*)&target;
+  GUID id = WSAID_CONNECTEX;
+  LPFN_CONNECTEX connect_ex = NULL;
+  DWORD cb = 0;
+  OVERLAPPED overlapped = {0};
+  WSAIoctl(socket(AF_INET, SOCK_STREAM, 0), SIO_GET_EXTENSION_FUNCTION_POINTER, &id, sizeof id, &connect_ex,
+           sizeof connect_ex, &cb, NULL, NULL);
+  const SOCKET invalid = 0x7FF0;
+  printf("%lu ", error_unless(connect(invalid, name, sizeof target) == 0));
+  printf("%lu ", error_unless(WSAConnect(invalid, name, sizeof target, NULL, NULL, NULL, NULL) == 0));
+  printf("%lu\n", error_unless(connect_ex(invalid, name, sizeof target, NULL, 0, NULL, &overlapped)));
+}
+
 int main(int argc, char** argv) {
   for (int i = 1; i < argc; ++i, fflush(stdout)) {
     const char *const step = strtok(argv[i], "="), *const value = strtok(NULL, "");
@@ -271,6 +291,7 @@ int main(int argc, char** argv) {
     if (IS("list")) list_services((DWORD)atoi(value), SERVICE_STATE_ALL);
     if (IS("list-stopped")) list_services(sizeof buffer, SERVICE_INACTIVE);
     if (IS("resolve")) resolve(value);
+    if (IS("connect")) try_to_connect(value);
     if (IS("misuse")) misuse_services();
     if (IS("create")) create_cluster_without_com();
     if (IS("reason")) stop_with_reason(value);

@@ -9,6 +9,7 @@ import sys
 import tempfile
 import unittest
 import uuid
+from unittest import mock
 
 WINE, BUILD = (pathlib.Path(each).absolute() for each in sys.argv[1:3])
 START = [] if os.name == "nt" else [WINE]
@@ -158,19 +159,32 @@ class Power(unittest.TestCase):
         on_n2("shut-down", "sleep", status=137)
 
 
-class WmiIsOff(unittest.TestCase):
-    def warns(self, namespace, *options):
-        with tempfile.TemporaryDirectory() as folder:
-            script = pathlib.Path(folder, "ask.vbs")
-            script.write_text(f'On Error Resume Next\nSet w = GetObject("winmgmts:{namespace}")\n')
-            done = subprocess.run([*START, CLUSCTL, "run", "--node=N1", *options, "cscript", "ask.vbs"], cwd=folder,
-                                  env={**os.environ, "CLUSAPI_WMI": "0"}, capture_output=True, timeout=90, check=True)
-        return b"Add --wmi" in done.stderr
+class Production(unittest.TestCase):
+    def test_computer_that_is_not_simulated_is_not_contacted(self):
+        self.assertEqual(run("node_probe", "machine=N22.invalid", "service=ClusSvc", "open=Cluster",
+                             warning="CLUSAPI_ALLOW_ON_HOST=N22.invalid"), ["error 1722", "error 53"])
 
-    def test_program_that_asks_for_the_cluster_namespace_gets_a_warning(self):
-        self.assertTrue(self.warns(r"\\.\ROOT\mscluster"))
-        self.assertFalse(self.warns(r"\\.\root\cimv2"))
-        self.assertFalse(self.warns(r"\\.\root\MSCluster", "--wmi"))
+    def test_wmi_does_not_contact_such_a_computer_either(self):
+        with tempfile.TemporaryDirectory() as folder:
+            pathlib.Path(folder, "ask.vbs").write_text(
+                'On Error Resume Next\nSet w = GetObject("winmgmts:\\\\N22.invalid\\root\\cimv2")\n')
+            run("cscript", f"Z:{folder}/ask.vbs", warning="CLUSAPI_ALLOW_ON_HOST=N22.invalid")
+
+    def test_address_of_the_cluster_is_refused(self):
+        """The probe passes an invalid socket, so nothing is sent even if the guard is broken."""
+        self.assertEqual(run("--ip=192.0.2.50/24", "node_probe", "connect=192.0.2.50", "connect=192.0.2.200",
+                             warning="a connection to 192.0.2.50"), ["10013 10013 10013", "10038 10038 10038"])
+
+    @unittest.skipIf(os.name == "nt", "not applicable: the test would change the registry of Windows")
+    def test_copy_of_the_library_does_not_pretend_on_a_windows_node(self):
+        with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as folder, \
+                mock.patch.dict(os.environ, CLUSAPI_WINEPREFIX=f"{folder}/wine", CLUSAPI_WINE_SHARE=""):
+            os.environ.pop("CLUSAPI_STATE_DIR", None)
+            output(CLUSCTL, "cluster", "list")
+            output("reg", "add", r"HKLM\SOFTWARE\Microsoft\Windows NT\CurrentVersion\Cluster Server", "/v",
+                   "ClusterInstallationState", "/t", "REG_DWORD", "/d", "2", "/f")
+            output(CLUSCTL, "cluster", "create", "DEMO", "--node=D1", status=1, warning="node of a Windows cluster")
+            self.assertEqual(run("node_probe", "names")[0].count(" "), 5)
 
 
 class NoHarm(unittest.TestCase):
@@ -178,10 +192,9 @@ class NoHarm(unittest.TestCase):
         steps = ["list=200000", "describe", "service=ClusSvc2", "service=Clus", "open=Cluster2", "open=Clus",
                  r"open=Software\Cluster", r"tree=Hardware\Description\System\BIOS",
                  r"tree=Software\Microsoft\Cryptography\Defaults",
-                 r"tree=System\CurrentControlSet\Services\EventLog", rf"write-user=Software\{uuid.uuid4()}"]
+                 r"tree=System\CurrentControlSet\Services\EventLog"]
         plain = output(PROGRAMS / "node_probe.exe", *steps)
         self.assertGreater(len(plain), 50)
-        self.assertEqual(plain[-1], "0 0 0 0 0")
         hooked = on_n2("open=Cluster", *steps)
         hooked.remove(LISTED)
         hooked.remove("ClusSvc ClusSvc 16 2 Cluster Service 0")
@@ -196,7 +209,7 @@ class NoHarm(unittest.TestCase):
         writes = f"user-root={uuid.uuid4()} classes-root={uuid.uuid4()}"
         plain = output(PROGRAMS / "node_probe.exe", *writes.split())
         self.assertEqual(plain[0], "0 0 0")
-        self.assertEqual(on_n2(f"{IN_SESSION}node_probe {writes}", f"run=node_probe machine=N2 {writes}",
+        self.assertEqual(on_n2(f"run=node_probe {writes}", f"run=node_probe machine=N2 {writes}",
                                f"{IN_SESSION}set CLUSAPI_ALLOW_ON_HOST=registry&& node_probe {writes}"),
                          ["5 5 5"] * 4 + plain)
 

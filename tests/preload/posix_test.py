@@ -45,9 +45,13 @@ class LibraryPath(unittest.TestCase):
     def test_option_turns_it_off(self):
         self.assertEqual(run("--no-preload", "printenv", "LD_LIBRARY_PATH", LD_LIBRARY_PATH="/mine").stdout, "/mine\n")
 
-    def test_folder_that_cannot_be_in_the_path_gives_a_warning(self):
+    def test_folder_that_cannot_be_in_the_path_runs_nothing(self):
         with tempfile.TemporaryDirectory(suffix="a:b") as folder:
-            self.assertIn("set TMPDIR", run("true", TMPDIR=folder).stderr)
+            with self.assertRaises(subprocess.CalledProcessError) as failed:
+                run("echo", "ran", TMPDIR=folder)
+            self.assertEqual(failed.exception.stdout, "")
+            self.assertRegex(failed.exception.stderr, "(?s)set TMPDIR.*--no-preload")
+            self.assertEqual(run("--no-preload", "echo", "ran", TMPDIR=folder).stdout, "ran\n")
 
 
 class PowerShellHook(unittest.TestCase):

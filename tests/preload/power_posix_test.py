@@ -10,7 +10,7 @@ import unittest
 from unittest import mock
 
 import mock_host
-from clusapi.testing import Cluster
+from clusapi.testing import Cluster, ClusterAdvisory
 
 CLUSCTL, PROGRAMS = sys.argv[1:3]
 mock_host.enter(PROGRAMS)
@@ -58,6 +58,7 @@ class Guard(unittest.TestCase):
         self.check(REFUSED, 1, None, "On")
 
     def test_other_commands_reach_their_programs(self):
+        self.enterContext(mock.patch.dict(os.environ, CLUSAPI_ALLOW_ON_HOST="services,system"))
         self.check(OTHERS, 0, None, "On")
         self.assertEqual(len(mock_host.take_calls()), len(OTHERS))
 
@@ -75,6 +76,7 @@ class Guard(unittest.TestCase):
                 f"execle(b'/usr/bin/sudo', b'sudo', b'{word}', None, t.c_void_p.in_dll(c, 'environ'))")]
 
         self.check(starting("reboot"), 0, "Graceful", "On")
+        self.enterContext(mock.patch.dict(os.environ, CLUSAPI_ALLOW_ON_HOST="system"))
         self.check(starting("true"), 0, None, "On")
         self.assertEqual(mock_host.take_calls(), ["sudo true"] * 3)
         code = "import ctypes as t; t.CDLL(None).execle(b'/usr/bin/env', b'env', None, (t.c_char_p * 2)(b'A=b'))"
@@ -106,18 +108,33 @@ class Guard(unittest.TestCase):
                         env={**os.environ, "PATH": f"{folder}:/bin"})
         self.assertEqual(done.stdout, "stub\nstub\n")
 
-    def test_change_of_the_host_warns_once(self):
+    def test_change_of_the_host_is_refused_unless_allowed(self):
         line = "systemctl status cups; sh -c 'service cups stop'; CLUSAPI_ALLOW_ON_HOST=services systemctl stop cups"
         errors = call([CLUSCTL, "run", "--node=N1", "--as=N1", "sh", "-c", line]).stderr
-        self.assertEqual(re.findall(r"change the host: (.*?)\.", errors), ["service"])
-        self.assertEqual(len(mock_host.take_calls()), 3)
+        self.assertIn("service is not simulated, and would change the host instead of N1.", errors)
+        self.assertEqual([each.split("/")[-1] for each in mock_host.take_calls()],
+                         ["systemctl status cups", "systemctl stop cups"])
 
-    def test_explore_merges_the_gaps_of_its_runs(self):
+    def test_child_of_a_fixture_is_refused_a_change(self):
+        with self.assertWarnsRegex(ClusterAdvisory, "not simulated: sudo, systemctl"), Cluster(computer_name="N2"):
+            for command in ["systemctl", "stop", "cups"], ["sudo", "true"], "env -i /usr/bin/systemctl stop cups":
+                self.assertNotEqual(call(command).returncode, 0, command)
+
+    def test_session_is_refused_the_answers_of_the_host(self):
+        done = call([CLUSCTL, "run", "--keep=never", "--node=N1", "--as=N1", "sh", "-c", "systemctl status cups"],
+                    env={**os.environ, "CLUSAPI_REMOTE_SESSION": "1"})
+        self.assertEqual(done.returncode, 1)
+        self.assertIn("would answer for the host", done.stderr)
+
+    def test_plain_run_may_change_the_host(self):
+        call([CLUSCTL, "run", "systemctl", "stop", "cups"], check=True)
+        self.assertEqual(len(mock_host.take_calls()), 1)
+
+    def test_explore_refuses_changes_and_merges_the_gaps_of_its_runs(self):
         code = ("import ctypes, os; os.system('service a stop');"
                 "ctypes.CDLL('libclusapi.so').OpenCluster(None) or os.system('systemctl stop b')")
-        errors = call([CLUSCTL, "explore", "--node=N1", "--as=N1", sys.executable, "-Sc", code]).stderr
-        self.assertEqual(re.findall(r"change the host: (.*?)\.", errors), ["service, systemctl"])
-        mock_host.take_calls()
+        errors = call([CLUSCTL, "explore", "--node=N1", sys.executable, "-Sc", code]).stderr
+        self.assertEqual(re.findall(r"missing or not simulated: (.*?)\.", errors), ["service, systemctl"])
 
 
 class Wsl(unittest.TestCase):
@@ -145,22 +162,20 @@ class Wsl(unittest.TestCase):
         self.assertIn("--as NODE", call([CLUSCTL, "run", "--keep=never", self.SYSTEM / "shutdown.exe", "/r"]).stderr)
 
     def test_shutdown_behind_another_program_is_refused(self):
-        for line in ("cmd.exe /c 'echo a& shutdown /r'", "powershell.exe -Version 5 -Command Restart-Computer",
-                     "powershell.exe -ExecutionPolicy Bypass Stop-Computer", "cmd.exe /c if exist a @shutdown /r",
-                     "wmic.exe os call reboot", "powershell.exe '(gwmi Win32_OperatingSystem).Win32Shutdown(6)'",
-                     "sudo shutdown.exe /r", f"env -i {self.SYSTEM}/shutdown.exe /r"):
+        for line in "sudo shutdown.exe /r", f"env -i {self.SYSTEM}/shutdown.exe /r":
             self.assertIn("may not shut down", self.on_node("sh", "-c", line).stderr, line)
 
-    def test_session_refuses_changes(self):
-        os.environ["CLUSAPI_REMOTE_SESSION"] = "1"
-        for line in "reg.exe add key", "net.exe stop ClusSvc", "cmd.exe /c reg add key":
-            self.assertEqual(self.on_node("sh", "-c", line).returncode, 5, line)
-        self.on_node("sh", "-c", "reg.exe query key; CLUSAPI_ALLOW_ON_HOST=registry reg.exe add key")
-        self.assertEqual(len(mock_host.take_calls()), 2)
+    def test_other_programs_are_refused(self):
+        for line in "reg.exe query key", "cmd.exe /c patch.cmd", "powershell.exe -File patch.ps1", "wmic.exe os call reboot":
+            for done in self.on_node("sh", "-c", line), call([CLUSCTL, "run", "--keep=never", "sh", "-c", line]):
+                self.assertEqual(done.returncode, 5, line)
+                self.assertIn("CLUSAPI_ALLOW_ON_HOST=" + line.split()[0], done.stderr)
 
-    def test_other_commands_run_unchanged_with_a_warning(self):
-        self.assertIn("guarded: reg.exe.", self.on_node("reg.exe", "add", "--help", "--", "/?").stderr)
-        self.assertEqual(mock_host.take_calls(), [f"{self.SYSTEM}/reg.exe add --help -- /?"])
+    def test_allowed_program_runs_unchanged(self):
+        for allowed in "reg", "reg.exe", "registry":
+            os.environ["CLUSAPI_ALLOW_ON_HOST"] = allowed
+            self.on_node("reg.exe", "add", "--help", "--", "/?")
+            self.assertEqual(mock_host.take_calls(), [f"{self.SYSTEM}/reg.exe add --help -- /?"])
 
 
 unittest.main(argv=sys.argv[:1])

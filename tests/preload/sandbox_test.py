@@ -98,7 +98,7 @@ class Host(unittest.TestCase):
 
 
 class Linux(Host):
-    def test_careless_patch_script_changes_the_host_only_without_the_sandbox(self):
+    def test_careless_patch_script_changes_the_host_only_if_allowed_and_without_the_sandbox(self):
         service = self.start("sleep", "600")
         self.addCleanup(service.kill)
         self.environment["SERVICE"] = str(service.pid)
@@ -115,6 +115,7 @@ class Linux(Host):
         self.assertEqual(contents(SYSTEM, self.folder), before)
         self.assertEqual((any(map(was_contacted, servers)), service.poll(), mock_host.take_calls()), (False, None, []))
 
+        self.environment["CLUSAPI_ALLOW_ON_HOST"] = "*"
         self.call(CLUSCTL, "run", "--node=N1,N2,N3", "sh", "-c", line)
         self.assertEqual(len(contents(SYSTEM, self.folder)), len(before) + 3)
         self.assertTrue(all(map(was_contacted, servers)) and service.wait(60))
@@ -149,7 +150,7 @@ class Linux(Host):
             self.contained("rm file && ! test -e file", "--overlay=.")
             self.assertTrue((self.work / "file").exists())
         self.contained("true", "--writable=missing", status=64)
-        self.call(CLUSCTL, "run", "--writable=.", "true", status=64)
+        self.call(CLUSCTL, "run", "--overlay=.", "true", status=64)
 
     def test_configuration_file_may_be_named_with_a_variable(self):
         (self.folder / "other").mkdir()
@@ -220,7 +221,7 @@ class Wine(Host):
         self.call(self.environment["WINESERVER"], "--wait")
         return output
 
-    def test_careless_patch_script_changes_the_host_only_without_the_sandbox(self):
+    def test_careless_patch_script_changes_the_host_only_if_allowed_and_without_the_sandbox(self):
         finder = os.path.dirname(os.path.abspath(__file__)) + "/../../scripts/find-wine.sh"
         loader, server = subprocess.check_output(
             ["bash", "-c", '. "$0"; echo "$wine_x64"; echo "$wine_server"', finder], text=True).splitlines()
@@ -250,6 +251,7 @@ class Wine(Host):
         self.call(CLUSCTL, "explore", "--sandbox", "--node=N1,N2", "--only=OpenCluster:1:ERROR_ACCESS_DENIED",
                   "--keep=never", "--timeout=600000", *wine, program)  # the status is 2 if nothing was disturbed
 
+        self.environment["CLUSAPI_ALLOW_ON_HOST"] = "*"
         self.check_patched(self.on_host(*wine, clusctl, "run", "--node=N1,N2,N3", "all.cmd"))
         self.assertTrue(contacts and (SYSTEM / "settings").exists())
         self.assertTrue((self.home / ".wine/drive_c/windows/system32/patched.txt").exists())

@@ -16,7 +16,7 @@ import unittest
 
 WINE, BUILD, *OTHER = (pathlib.Path(each).absolute() for each in sys.argv[1:])
 ON_WINDOWS = os.name == "nt"
-PACKAGE = "clusctl.exe", "clusapi.dll", "resutils.dll", "clusapi_preload.dll", "cluspreload.exe"
+PACKAGE = "clusctl.exe", "clusapi.dll", "resutils.dll", "clusapi_preload.dll", "cluspreload.exe", "mi.dll", "clusapi-cim.dll"
 BOTH_OURS = ["ours", "ours"]
 
 
@@ -152,12 +152,15 @@ class Preload(Case):
         self.assertRegex(self.run_command("cmd", "/c", "set PSModulePath")[0], r"=C:\\own;[^;]*powershell;C:\\Windows")
 
     @unittest.skipIf(ON_WINDOWS, "not applicable: it would change the registry of a real host")
-    def test_change_of_the_host_on_a_node_warns(self):
+    def test_change_of_the_host_on_a_node_is_refused(self):
         key = rf"Software\{self.root.name}"
-        self.run_command("--as=N1", "node_probe", "names", r"run=reg query HKLM\Software")
-        self.assertNotIn("change the host", self.errors)
-        self.run_command("--as=N1", "node_probe", f"write={key}", rf"run=reg delete HKLM\{key} /f")
-        self.assertIn("change the host: node_probe.exe (registry), reg.exe (registry).", self.errors)
+        self.run_command("--as=N1", "reg", "query", r"HKLM\Software")
+        self.assertEqual(self.run_command("--as=N1", "node_probe", f"write={key}"), ["5"])
+        for command in ["reg", "add", rf"HKLM\{key}"], ["sc", "create", self.root.name, "binPath=", "none"]:
+            self.run_command("--as=N1", *command, status=5)
+            self.assertIn(f"CLUSAPI_ALLOW_ON_HOST={command[0]}.", self.errors)
+        self.assertEqual(self.run_command("--as=N1", "node_probe", rf"write-user=Software\Pester\{self.root.name}"),
+                         ["0 0 0 0 0"])
 
     def test_option_turns_it_off(self):
         self.assertEqual(self.run_command("--no-preload", "probe_imports"), ["system", "system"])
@@ -167,15 +170,12 @@ class Preload(Case):
         self.assertEqual(self.run_command("clusctl", "run", "--node=A", "probe_imports"), BOTH_OURS)
         self.assertEqual(self.run_command("clusctl", "run", "--no-preload", "probe_imports"), ["system", "system"])
 
-    def test_missing_file_is_named_once(self):
-        (self.package / "resutils.dll").unlink()
-        self.assertEqual(self.run_command("probe", "start", "probe load clusapi"), ["ours"])
-        self.assertEqual(self.errors.count("resutils.dll is missing"), 1, self.errors)
-
-    def test_descendant_that_got_a_system_library_is_named_though_its_output_is_hidden(self):
-        (self.package / "resutils.dll").unlink()
-        self.run_command("cmd", "/c", "probe_imports >nul 2>nul")
-        self.assertIn("probe_imports.exe loaded the resutils.dll of Windows", self.errors)
+    def test_program_that_cannot_be_preloaded_does_not_start(self):
+        for file in "resutils.dll", "clusapi_preload.dll", "mi.dll", "clusapi-cim.dll":
+            (self.package / file).rename(self.root / file)
+            self.assertEqual(self.run_command("probe", "load", "clusapi", status=126), [])
+            self.assertRegex(self.errors, f"{file} is missing.*--no-preload")
+            (self.root / file).rename(self.package / file)
 
     def test_clusctl_with_the_system_library_runs_nothing(self):
         (self.package / "clusapi.dll").unlink()
@@ -237,8 +237,8 @@ class TwoArchitectures(Case):
             self.assertEqual(self.errors, "")
             shutil.rmtree(folder)
 
-    def test_missing_architecture_gives_a_warning(self):
-        self.assertEqual(self.run_command("probe", "start", r"..\other\probe load clusapi"), ["system"])
+    def test_program_of_a_missing_architecture_does_not_start(self):
+        self.assertEqual(self.run_command(r"..\other\probe", "load", "clusapi", status=126), [])
         self.assertIn("it is an x86 program; copy the x86 binaries to", self.errors)
 
 

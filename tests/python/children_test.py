@@ -49,7 +49,7 @@ class Agents(unittest.TestCase):
         os.mkfifo(path)
         pipe = os.open(path, os.O_RDONLY | os.O_NONBLOCK)
         self.addCleanup(os.close, pipe)
-        return ["sh", "-c", f"exec >{path}; setsid sleep 600 & echo; sleep 600"], pipe
+        return ["sh", "-c", 'exec >"$0"; setsid sleep 600 & echo; sleep 600', path], pipe
 
     def expect(self, pipe, data):
         select.select([pipe], [], [], 60)
@@ -69,14 +69,14 @@ class Agents(unittest.TestCase):
 
     def test_ends_with_the_test(self):
         command, pipe = self.lasting_command()
-        with Cluster(folder=self.enterContext(tempfile.TemporaryDirectory())) as cluster:
+        with Cluster(folder=self.enterContext(tempfile.TemporaryDirectory()), writable=command[-1]) as cluster:
             cluster.start("N2", *command)
             self.expect(pipe, b"\n")
         self.expect(pipe, b"")
 
     def test_ends_with_a_killed_test(self):
         command, pipe = self.lasting_command()
-        code = f"from clusapi.testing import Cluster; Cluster().start('N2', *{command}).wait()"
+        code = f"from clusapi.testing import Cluster; Cluster(writable={command[-1]!r}).start('N2', *{command}).wait()"
         folder = self.enterContext(tempfile.TemporaryDirectory(ignore_cleanup_errors=True))
         with subprocess.Popen([sys.executable, "-c", code], env={**os.environ, "TMPDIR": folder}) as test:
             self.expect(pipe, b"\n")

@@ -192,7 +192,7 @@ class Clusters(Explored):
 
     def test_a_state_folder_of_the_programs_own_choice_is_never_disturbed(self):
         self.sees("CreateCluster:1:RPC_S_SERVER_UNAVAILABLE", ("outcome(create('Own', 'A'))", 0), applies=False,
-                  wrapper=["env", "CLUSAPI_STATE_DIR=own"], cluster=None)
+                  wrapper=["sh", "-c", 'CLUSAPI_STATE_DIR=$TMPDIR/own exec "$@"', "sh"], cluster=None)
 
 
 if __name__ == "__main__":

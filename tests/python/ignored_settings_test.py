@@ -114,13 +114,12 @@ class Warnings(Requests):
 class Gaps(Requests):
     def test_each_kind_is_one_advisory_with_its_names_until_it_is_cleared(self):
         self.begin()
-        kinds = {"missing": "missing or not simulated: ", "changed": "commands that change the host: ",
-                 "unguarded": "nothing is simulated or guarded: ", "supplied": "found those of clusapi: "}
+        kinds = {"missing": "missing or not simulated: ", "supplied": "found those of clusapi: "}
         for kind in [*kinds, "desktop"]:  # docs/design/formats.md has the files
             (self.lab.folder / "gaps" / kind).mkdir(parents=True)
             for name in f"A-{kind}", f"a-{kind}", "b%20%2Fc%25":
                 (self.lab.folder / "gaps" / kind / name).touch()
-        self.assertEqual(5, len(self.ask("warning list")["advisories"]))
+        self.assertEqual(3, len(self.ask("warning list")["advisories"]))
         text = "\n".join(self.warned("advisories"))
         for kind, words in kinds.items():
             self.assertIn(f"{words}A-{kind}, b /c%.", text)

@@ -37,7 +37,7 @@ NAMES = {
           "witnessVotes forced thread cmdlet clear advisory staging",
     NUMBER: "processors memoryMb delay delayMs times nth number line", LARGE: "since ms hits",
     CODE: "release phase error code", NUMBERS: "numbers", OBJECTS: "types networks", NAMED: "adapters",
-    TEXTS: "full read none with disks features names nodes reserved voters command",
+    TEXTS: "full read none with disks features names nodes reserved voters command writable",
 }
 EXCEPTIONS = {("computer off", "name"): EITHER, ("computer reinstall", "name"): EITHER, ("fault add", "node"): EITHER,
               ("membership set", "nodes"): OBJECTS, ("warning add", "code"): NUMBER}

@@ -1,5 +1,6 @@
 """The environment, the agents and the trace of the programs that a test starts."""
 import json
+import multiprocessing
 import os
 import pathlib
 import shutil
@@ -19,6 +20,32 @@ def run_python(code, *words, **variables):
                           capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
     return done
+
+
+WORKERS = """
+import multiprocessing, os, sys
+from clusapi.testing import Cluster
+
+if __name__ == "__main__":
+    context = multiprocessing.get_context(sys.argv[1])
+    def folder_of_worker():
+        with context.Pool(1) as pool:
+            return pool.apply(os.getenv, ["CLUSAPI_STATE_DIR"])
+    outside = folder_of_worker()
+    with context.Pool(1) as older:
+        for _ in range(2):
+            with Cluster(nodes=()) as cluster:
+                assert folder_of_worker() == str(cluster.folder)
+        assert older.apply(abs, [-1]) == 1
+    assert folder_of_worker() == outside
+"""
+
+
+class Workers(unittest.TestCase):
+    def test_each_start_method_follows_the_fixture(self):
+        for method in multiprocessing.get_all_start_methods():
+            with self.subTest(method):
+                run_python(WORKERS, method)
 
 
 @unittest.skipUnless(sys.platform == "linux", "needs the loader and the shell of Linux")
@@ -49,6 +76,10 @@ class Programs(Requests):
 library, session, reply = ctypes.CDLL(sys.argv[1]), ctypes.c_void_p(), ctypes.c_char_p()
 library.ClusapiTestOpen(7, None, None, ctypes.byref(session))
 library.ClusapiTestRequest(session, b"C1", b"test environment", b'{"clusctl": "clusctl"}', ctypes.byref(reply))
+if not reply.value:
+    cause = ctypes.create_string_buffer(4000)
+    library.ClusapiGetErrorCause(cause, ctypes.byref(ctypes.c_uint32(2000)))
+    sys.exit(cause.raw.decode("utf-16-le"))
 told = json.loads(reply.value)
 import os, subprocess
 os.environ.update({each["name"]: each["value"] for each in told["variables"]})
@@ -60,20 +91,20 @@ library.ClusapiTestRequest(session, b"C1", b"test end", None, None)"""
         folder = self.lab.folder / "copy"
         folder.mkdir()
         shutil.copy(library, folder / "libclusapi.so")
-        for name in None, "plain", "a b", "a:b", "a$b":
-            if name:
-                shutil.copy(library.with_name(PRELOAD), folder)
-                folder = folder.rename(folder.with_name(name))
+        with self.assertRaisesRegex(AssertionError, PRELOAD + " is missing.*CLUSAPI_PRELOAD=0"):
+            run_python(code, folder / "libclusapi.so", LD_PRELOAD="")
+        shutil.copy(library.with_name(PRELOAD), folder)
+        for name in "plain", "a b", "a:b", "a$b":
+            folder = folder.rename(folder.with_name(name))
             warnings, maps, complaints = json.loads(run_python(code, folder / "libclusapi.so", LD_PRELOAD="").stdout)
-            self.assertEqual((bool(name), ""), (str(folder / PRELOAD) in maps, complaints), name)
-            self.assertEqual([] if name else [True], [PRELOAD + " is missing" in each for each in warnings])
+            self.assertEqual((True, "", []), (str(folder / PRELOAD) in maps, complaints, warnings), name)
 
     def test_children_get_the_names_of_their_computer_and_each_entry_once(self):
         self.ask("computer set", name="A-Computer-With-A-Long-Name.corp.example")
         with mock.patch.dict(os.environ, CLUSAPI_COMPUTER_NAME="A-Computer-With-A-Long-Name", ASAN_OPTIONS="a=1"):
             told = self.ask("test environment", clusctl="no-such-program")
         self.has({each["name"]: each["value"] for each in told["variables"]}, COMPUTERNAME="A-COMPUTER-WITH",
-                 HOSTNAME="A-Computer-With-A-Long-Name", USERDNSDOMAIN="corp.example", CLUSAPI_WMI="1", LD_PRELOAD=None,
+                 HOSTNAME="A-Computer-With-A-Long-Name", USERDNSDOMAIN="corp.example", LD_PRELOAD=None,
                  ASAN_OPTIONS="verify_asan_link_order=0:a=1")
         self.refuses(INVALID, "clusctl was not found", "agent start", computer="N1", command=["true"])
 
@@ -111,7 +142,7 @@ library.ClusapiTestRequest(session, b"C1", b"test end", None, None)"""
             return {each["name"]: each["value"] for each in self.ask("test environment", clusctl=clusctl)["variables"]}
 
     def test_children_find_the_libraries_in_each_spelling_until_the_test_ends(self):
-        self.assertEqual({}, self.environment(CLUSAPI_PRELOAD="0"))
+        self.assertEqual(["CLUSCTL_WRITABLE_PATHS"], list(self.environment(CLUSAPI_PRELOAD="0")))
         folder, rest = self.environment(LD_LIBRARY_PATH="/own")["LD_LIBRARY_PATH"].split(":")
         names = "clusapi.so.1", "ClusApi.so", "CLUSAPI.DLL.so", "clusapi.dll.so", "resutils.so", "ResUtils.Dll.so"
         self.assertEqual(("/own", [True] * 6), (rest, [os.path.exists(f"{folder}/lib{each}") for each in names]))

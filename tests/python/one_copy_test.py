@@ -24,6 +24,7 @@ class OneCopy(unittest.TestCase):
         self.assertEqual(self.python(f"ctypes.CDLL({self.other!r})", "clusapi.load()", COUNT), "1\n")
 
     def test_the_package_takes_the_copy_that_run_offers(self):
+        shutil.copy(pathlib.Path(os.environ["CLUS_LIBRARIES"], "libclusapi-preload.so"), self.folder)
         run = [shutil.copy(shutil.which("clusctl"), self.folder), "run", "--keep=never", "--"]
         self.assertEqual(self.python("clusapi.load()", "ctypes.CDLL('libclusapi.so')", COUNT, under=run), "1\n")
 

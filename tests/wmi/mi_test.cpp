@@ -132,13 +132,6 @@ TEST_F(ExporterOnN2, ParallelQueriesFollowAFailover) {
 
 TEST(Preloaded, MiIsThereBeforeTheProgramLoadsIt) { EXPECT_NE(GetModuleHandleW(L"mi.dll"), nullptr); }
 
-using SwitchedOff = Mi;
-
-TEST_F(SwitchedOff, TheSystemGetsTheNamespaceOfTheCluster) {
-  session.ft->query_instances(&session, 0, &options, L"root/MSCluster", L"WQL", L"any", nullptr, &operation);
-  EXPECT_EQ(operation.reserved1, 4711U);
-}
-
 using MiBesideMock = Mi;
 
 TEST_F(MiBesideMock, OtherNamespacesReachTheSystemWithItsOwnHandles) {

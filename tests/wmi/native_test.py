@@ -30,9 +30,8 @@ class Native(unittest.TestCase):
     def test_strict_mode_refuses_unlisted_flags(self):
         self.assertIn("1 test", self.clusctl("run --keep never --strict", "Strict.*"))
 
-    def test_the_options_that_turn_wmi_on_preload_mi(self):
-        for option in "--wmi", "--as N1":
-            self.clusctl("run --keep never " + option, "Preloaded.*", CLUSAPI_WMI="0")
+    def test_run_preloads_mi(self):
+        self.clusctl("run --keep never", "Preloaded.*")
 
     def test_clients_pass_on_a_node(self):
         self.clusctl("run --keep never --instant --as N1", "OnNode.*")
@@ -62,7 +61,6 @@ class Native(unittest.TestCase):
             system, = pathlib.Path(folder).glob("*/drive_c/windows/system32")
             shutil.copy(PROGRAMS / "system_mi.dll", system / "mi.dll")
             self.assertIn("OK ] MiBesideMock.", self.clusctl("run --keep never", "Mi*", **own))
-            self.assertIn("Add --wmi", self.clusctl("run --keep never", "SwitchedOff.*", CLUSAPI_WMI="0", **own))
 
 
 unittest.main()

@@ -1,6 +1,6 @@
 # clusctl: uses the library as any program does. For what no function of the API does, it uses the test interface.
 add_executable(clusctl
-  caller.cpp child_environment.cpp computer_commands.cpp gap_report.cpp power_command.cpp
+  caller.cpp child_environment.cpp computer_commands.cpp confinement.cpp gap_report.cpp power_command.cpp
   change.cpp cluster_actions.cpp clusctl.cpp clusters.cpp command.cpp command_line.cpp commands.cpp completion.cpp dump.c
   dll_hosting.cpp environment.cpp examples.cpp failure.cpp fault_actions.cpp
   fault_options.cpp
@@ -31,7 +31,7 @@ if(WIN32)
   add_dependencies(clusctl cluspreload)
 else()
   target_sources(clusctl PRIVATE process_posix.cpp sandbox/host_name.cpp sandbox/mounts.cpp sandbox/sandbox_posix.cpp
-    sandbox/low_ports.cpp windows_program_posix.cpp)
+    sandbox/low_ports.cpp guarded_program_posix.cpp)
   target_link_libraries(clusctl PRIVATE clus_preload ${CMAKE_DL_LIBS})
 endif()
 add_subdirectory(file)

@@ -3,7 +3,7 @@
 #include "clusapi/remove_tree.hpp"
 #include "config/caller.hpp"
 #include "environment.hpp"
-#include "messages.hpp"
+#include "failure.hpp"
 #include "process.hpp"
 #include "text.hpp"
 
@@ -33,7 +33,9 @@ ChildEnvironment::ChildEnvironment(const OwnStateFolder& folder, Preload preload
   if (preload == Preload::Off) return;
   link_folder_ = folder.link_folder();
   const clus::launch::ChildSetup setup = clus::launch::prepare_children(own_installation(), link_folder_);
-  for (const std::string& warning : setup.warnings) warn(warning);
+  if (!setup.obstacle.empty())
+    throw Failure{kFailed, "Nothing was run, because the cluster libraries cannot be preloaded: " + setup.obstacle,
+                  "Correct that. A run without --as can also pass --no-preload."};
   for (const auto& [name, value] : setup.variables) {
     before_[name] = clus::config::variable_called(name);
     put_variable(name.c_str(), value);

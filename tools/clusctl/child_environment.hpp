@@ -10,7 +10,7 @@ namespace clusctl {
 clus::launch::Installation own_installation();
 
 // Sets the environment variables that make child processes load our cluster libraries, through links in a temporary
-// folder. The destructor restores the variables, and deletes the links. Setup problems only cause warnings.
+// folder. The destructor restores the variables, and deletes the links. Throws a Failure if the setup fails.
 class ChildEnvironment {
  public:
   ChildEnvironment(const OwnStateFolder& folder, Preload preload);

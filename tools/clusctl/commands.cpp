@@ -98,7 +98,6 @@ std::vector<Command> general_commands() {
         {"--ip", "ADDRESS/PREFIX", "IP address of the new cluster, such as 10.0.0.10/24", true},
         windows_defaults_option("give that cluster its disks, a witness and sites"),
         {"--as", "NODE", "run COMMAND on this simulated computer, with its name, service and registry"},
-        {"--wmi", {}, "provide the cluster's WMI namespace on Windows, as --as does (sets CLUSAPI_WMI=1)"},
         {"--resource-dll", "TYPE=FILE", "run resources of TYPE with this resource DLL (repeatable)", true},
         {"--release", "YEAR", "Windows Server release of new nodes, such as 2019 (sets CLUSAPI_RELEASE)"},
         {"--domain", "DOMAIN", "DNS domain of this computer and of new clusters (sets CLUSAPI_DOMAIN)"},
@@ -107,8 +106,8 @@ std::vector<Command> general_commands() {
         {"--strict", {}, "also fail the calls that only Microsoft's documentation forbids (sets CLUSAPI_STRICT=1)"},
         {"--no-preload", {}, "do not preload clusctl's cluster libraries into COMMAND"},
         {"--sandbox", {}, "on Linux, make the host's files read-only, and hide its network and processes"},
-        {"--writable", "PATH", "let the sandbox change this folder or file (repeatable)", true},
-        {"--overlay", "FOLDER", "the same, but discard the changes (repeatable)", true},
+        {"--writable", "PATH", "let a confined or sandboxed program change this folder or file (repeatable)", true},
+        {"--overlay", "FOLDER", "let the sandbox change this folder, and discard the changes (repeatable)", true},
         {"--readable", "PATH", "show the sandbox a path in a hidden folder, such as /tmp (repeatable)", true},
         {"--keep",
          "WHEN",
@@ -121,7 +120,8 @@ std::vector<Command> general_commands() {
        "Runs COMMAND with a private, temporary state folder (CLUSAPI_STATE_DIR). The folder is empty unless --node or "
        "--from creates a cluster in it. Use --cluster to name that cluster (default with --node: C1).\n"
        "The command and its child processes load clusctl's own cluster libraries unless --no-preload is given.\n"
-       "Without --sandbox, the command can change the host's files and services, and reach its network.\n"
+       "A program on a simulated computer, as with --as, is confined: it cannot change the host's system or, on Linux, "
+       "files outside the current folder. Any other command can, unless you pass --sandbox.\n"
        "The folder is deleted when the command exits, even if clusctl is interrupted or killed. If the command fails, "
        "clusctl prints the end of the log and keeps the folder.\n"
        "Signals are forwarded to the command. clusctl returns the command's exit status, or 128+N if signal N "

@@ -4,13 +4,12 @@
 
 namespace clusctl {
 
-bool advise_of_gaps(const std::string& state_dir, clus::launch::Gap kind) {
+void advise_of_gaps(const std::string& state_dir, clus::launch::Gap kind) {
   static std::set<std::string> printed;
   const std::set<std::string> names = clus::launch::read_gaps(state_dir, kind);
-  if (names.empty()) return false;
+  if (names.empty()) return;
   if (const auto [text, is_new] = printed.insert(clus::launch::describe_gaps(kind, names)); is_new)
     advise(*text, {{"gap", kind}, {"names", names}});
-  return true;
 }
 
 MergedGaps::~MergedGaps() {

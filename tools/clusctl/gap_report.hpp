@@ -8,8 +8,8 @@
 namespace clusctl {
 
 // Warns that the program under test used features that are not simulated, of one `kind`. Does not repeat an identical
-// warning. Returns whether any such use is recorded in `state_dir`. For the main thread only.
-bool advise_of_gaps(const std::string& state_dir, clus::launch::Gap kind);
+// warning. `state_dir` has the records. For the main thread only.
+void advise_of_gaps(const std::string& state_dir, clus::launch::Gap kind);
 
 // Collects the warnings about unsimulated features from all runs of `clusctl explore`. The destructor prints each once.
 class MergedGaps {

@@ -1,7 +1,7 @@
 #include "power_command.hpp"
 
+#include "guarded_program_posix.hpp"
 #include "session.hpp"
-#include "windows_program_posix.hpp"
 
 namespace clusctl {
 namespace {
@@ -11,6 +11,8 @@ int replace_program(const Call& call) {
 #if !defined(_WIN32)
   if ((verb == "windows" || verb == "foreign") && call.words.size() > 1)
     return guard_windows_program({call.words.begin() + 1, call.words.end()}, verb == "windows");
+  if ((verb == "changes" || verb == "answers") && call.words.size() > 1)
+    refuse_linux_program(call.word(1), verb == "changes");
 #endif
   if (verb != "reboot" && verb != "off")
     throw Failure{kFailed, "A test may not shut down a real computer, and this command is not simulated.",

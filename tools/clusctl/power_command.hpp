@@ -4,8 +4,9 @@
 namespace clusctl {
 
 // Returns the hidden command `clusctl __power`, which the preloaded library runs instead of a program that might shut
-// down the real computer. Its arguments are one of:
+// down or change the real computer. Its arguments are one of:
 //   reboot, off, other          what a Linux shutdown program was asked to do; "other" is refused
+//   changes, answers PROGRAM    a refused Linux program, which would change the real computer or report on it
 //   windows PROGRAM WORD...     a Windows system program, such as shutdown.exe
 //   foreign PROGRAM WORD...     any other Windows program started under WSL
 Command power_command();

@@ -44,7 +44,8 @@ class OwnStateFolder {
 
   // Runs a command, and returns its exit status: 127 if the program is not found, 126 if it cannot start, and on Linux
   // 128 + N after signal N. Kills the command when `goes_on`, which is polled, returns false. On Linux, forwards
-  // signals to the command. Preload::On requires a live ChildEnvironment.
+  // signals to the command, and confines it if Confinement::apply_to() has changed `variables`. Preload::On requires a
+  // live ChildEnvironment.
   int run(std::vector<std::string> command, const Variables& variables, Preload preload,
           const std::function<bool()>& goes_on = {}) const;
 

@@ -18,8 +18,10 @@
 #include "base/text.hpp"
 #include "failure.hpp"
 #include "launch/children.hpp"
+#include "launch/confinement.hpp"
 #include "launch/libraries_posix.hpp"
 #include "launch/processes_posix.hpp"
+#include "preload/confine_posix.h"
 #include "process.hpp"
 #include "sandbox/host_name.hpp"
 #include "sandbox/sandbox.hpp"
@@ -191,11 +193,16 @@ int OwnStateFolder::run(std::vector<std::string> command, const Variables& varia
   const std::string path = has_extension(".exe") ? clus::launch::locate_program(command[0]) : std::string();
   const bool is_for_windows = is_windows_binary(path);
   if (is_for_windows) command[0] = path;
-  const auto [child, why] = sandbox::spawn_with_host_name(
-      command, variables, {.searches_path = !is_for_windows, .inherits_files = true, .signal_mask = mask_before()});
+  clus::SpawnOptions options{.searches_path = !is_for_windows, .inherits_files = true, .signal_mask = mask_before()};
+  constexpr int kConfining = 2;
+  if (variables.contains(clus::launch::kConfinedVariable))
+    options.prepare = [] { return confine_process(environ) ? 0 : kConfining; };
+  const auto [child, why] = sandbox::spawn_with_host_name(command, variables, options);
   keeper_->ending = child == 0 ? Ending::NotStarted : Ending::ByItself;
   keeper_->has_ended_by_signal = false;
   if (child == 0) {
+    if (why.step == kConfining)
+      throw Failure{kFailed, CONFINEMENT_CAUSE + std::string(std::strerror(why.code)), CONFINEMENT_REMEDY};
     errno = why.code;
     if (why.step != clus::SpawnFailure::kProgram) fail("Cannot start a process");
     std::fprintf(stderr, "clusctl: %s: %s\n", one_line(command[0]).c_str(), std::strerror(why.code));

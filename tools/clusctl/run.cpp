@@ -3,6 +3,7 @@
 #include "caller.hpp"
 #include "child_environment.hpp"
 #include "clusters.hpp"
+#include "confinement.hpp"
 #include "dll_hosting.hpp"
 #include "failure.hpp"
 #include "file/commands.hpp"
@@ -54,8 +55,8 @@ int run_command(const Call& call) {
 int run_in_own_folder(const Call& call, const StartCommand& start) {
   if (call.has("--from") && (call.has("--node") || call.has("--ip")))
     throw WrongUsage{"--from cannot be combined with --node or --ip", call.command->words};
-  if (call.has("--no-preload") && (call.has("--as") || call.has("--wmi")))
-    throw WrongUsage{"--no-preload cannot be combined with --as or --wmi", call.command->words};
+  if (call.has("--no-preload") && call.has("--as"))
+    throw WrongUsage{"--no-preload cannot be combined with --as", call.command->words};
   if (call.has("--release") && !clus::find_release(call.text("--release")))
     throw WrongUsage{"--release takes " + clus::offered_releases(), call.command->words};
   if (call.has("--account")) caller().account = call.text("--account");
@@ -74,7 +75,6 @@ int run_in_own_folder(const Call& call, const StartCommand& start) {
   if (call.has("--strict")) set_variable("CLUSAPI_STRICT", "1");
   if (call.has("--release")) set_variable("CLUSAPI_RELEASE", call.text("--release").c_str());
   if (call.has("--no-preload")) set_variable(clus::launch::kPreloadVariable, "0");
-  turn_wmi_on_if_asked(call);
   OwnStateFolder folder;
   const RunReport report(call, folder);
   if (uses_site())
@@ -82,6 +82,7 @@ int run_in_own_folder(const Call& call, const StartCommand& start) {
                   "Unset it, or name a file with the embedded engine."};
   const ScenarioWarnings warnings(ScenarioWarnings::Of::Run);
   const ChildEnvironment environment(folder, preload_of(call));
+  const Confinement confinement(call, folder);
   const HostedDlls dlls(call, call.texts("--resource-dll"));
   if (call.has("--from")) file::apply_in_new_folder(call.text("--from"), call.cluster, call.has("--windows-defaults"));
   const std::vector<std::string> nodes = call.list("--node");
@@ -91,13 +92,15 @@ int run_in_own_folder(const Call& call, const StartCommand& start) {
                   .addresses = addresses_asked_for(call),
                   .defaults = defaults_asked_for(call)});
   dlls.register_types();
-  const CommandComputer computer(call);
+  const CommandComputer computer(call, confinement);
   if (const auto interrupted = held_signal()) return *interrupted;
   warn_of_unguarded_powershell(call);
   report.begin();
   const int status = start ? start(folder, computer.variables()) : computer.run(folder);
   environment.delete_links();
-  return report.finish(status, static_cast<int>(call.number("--expect-status", 0)));
+  report.finish(status, static_cast<int>(call.number("--expect-status", 0)));
+  confinement.explain_failure(status);
+  return status;
 }
 
 }  // namespace clusctl

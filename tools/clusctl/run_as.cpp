@@ -10,7 +10,6 @@
 #include "config/written_path.hpp"
 #include "environment.hpp"
 #include "error_file.hpp"
-#include "gap_report.hpp"
 #include "launch/agent.hpp"
 #include "launch/children.hpp"
 #include "messages.hpp"
@@ -18,19 +17,6 @@
 
 namespace clusctl {
 namespace {
-
-// Warns as soon as the user's command changes the real machine, while the user can still interrupt the command.
-class HostChangeWatch {
- public:
-  explicit HostChangeWatch(const Call& call)
-      : is_over_(call.command->hidden || !clus::launch::read_gaps(folder_, clus::launch::Gap::Changed).empty()) {}
-
-  void poll() { is_over_ = is_over_ || advise_of_gaps(folder_, clus::launch::Gap::Changed); }
-
- private:
-  const std::string folder_ = clus::config::variable_called("CLUSAPI_STATE_DIR");
-  bool is_over_;  // stops further warnings; always set for `__agent`, which must not add to its program's output
-};
 
 // Returns whether `name` is close enough to an existing computer's name to be a typo. A very different name, such as
 // ADMIN, probably means a separate workstation.
@@ -55,23 +41,23 @@ int exec_on_computer(const Call& call) {
   expand_state_folder();
   hold_signals();
   leave_trace_to_command();
-  turn_wmi_on_if_asked(call);
   const OwnStateFolder folder(OwnStateFolder::Clusters::Inherited);
   // Redirect standard error to the --errors file during the setup below, which can print warnings or log lines.
   std::optional<ErrorFile> errors(std::in_place, call.text("--errors"));
   const ChildEnvironment environment(folder, Preload::On);
-  const CommandComputer computer(call);
+  const Confinement confinement(call, folder);
+  const CommandComputer computer(call, confinement);
   errors.reset();
-  return computer.run(folder);
+  const int status = computer.run(folder);
+  confinement.explain_failure(status);
+  return status;
 }
 
 }  // namespace
 
-void turn_wmi_on_if_asked(const Call& call) {
-  if (call.has("--wmi") || call.has("--as")) put_variable("CLUSAPI_WMI", "1");
-}
-
-CommandComputer::CommandComputer(const Call& call) : call_(call), variables_(caller_variables()) {
+CommandComputer::CommandComputer(const Call& call, const Confinement& confinement)
+    : call_(call), variables_(caller_variables()) {
+  confinement.apply_to(variables_);
   if (!call.has("--as")) return;
   const std::string given = call.text("--as");
   if (std::string why; !clus::model::check_name(given, why))
@@ -123,12 +109,10 @@ int CommandComputer::run(const OwnStateFolder& folder) const {
     // Skip polls until the stored state changes again, except during a shutdown, whose drain advances only when polled.
     if (!status.value("shuttingDown", false)) revision = std::move(newest);
   };
-  HostChangeWatch host(call_);
   bool is_killed = false;
   std::optional<ErrorFile> errors(std::in_place, call_.text("--errors"));
   const int status = folder.run(call_.words, variables_, preload, [&] {
     lifeline_.report_start();
-    host.poll();
     try {
       poll();
     } catch (const Refusal&) {  // an unreadable state is not a power loss, so keep the command running
@@ -136,7 +120,6 @@ int CommandComputer::run(const OwnStateFolder& folder) const {
     is_killed = (deadline && Clock::now() >= *deadline) || !lifeline_.holds();
     return !is_killed;
   });
-  host.poll();
   errors.reset();  // restore standard error, so that a PowerShell session sees why its command was killed
   if (folder.ending() != OwnStateFolder::Ending::NotStarted) lifeline_.report_start();
   if (!is_killed) return status;
@@ -149,7 +132,8 @@ Command exec_command() {
           .alias = {},
           .arguments = {{"COMMAND", Count::Several}},
           .options = {{"--as", "NODE", "the simulated computer (required)", false, Kind::Node},
-                      {"--grace", "MS", "time that COMMAND gets to finish after a graceful shutdown (default: 0)"}},
+                      {"--grace", "MS", "time that COMMAND gets to finish after a graceful shutdown (default: 0)"},
+                      {"--writable", "PATH", "let COMMAND change this folder or file (repeatable)", true}},
           .summary = "Run a command on a simulated computer",
           .details =
               "Like \"clusctl run --as\", but with the current clusters, such as those of an enclosing run.\n"

@@ -1,6 +1,7 @@
 #pragma once
 // Runs a command on a simulated computer, for `clusctl run --as` and `clusctl exec`.
 #include "command.hpp"
+#include "confinement.hpp"
 #include "lifeline.hpp"
 #include "process.hpp"
 #include "session.hpp"
@@ -9,15 +10,12 @@ namespace clusctl {
 
 inline Preload preload_of(const Call& call) { return call.has("--no-preload") ? Preload::Off : Preload::On; }
 
-// Sets CLUSAPI_WMI=1 for --wmi or --as, so that the WMI libraries are preloaded. Call this before any thread starts.
-void turn_wmi_on_if_asked(const Call& call);
-
 // Runs the user's command on the simulated computer that --as names, if any. Supplies the environment variables for the
-// command's account, domain and computer name.
+// command's account, domain, computer name and confinement.
 class CommandComputer {
  public:
   // Looks up the computer that --as names. Throws a Failure if that computer is switched off.
-  explicit CommandComputer(const Call& call);
+  CommandComputer(const Call& call, const Confinement& confinement);
 
   // Runs the user's command, and returns its exit status. Kills the command if its computer is switched off or
   // rebooted.

@@ -99,7 +99,7 @@ void RunReport::begin() const {
   std::filesystem::create_directory(unused_marker(folder_), ignored);
 }
 
-int RunReport::finish(int status, int expected) const {
+void RunReport::finish(int status, int expected) const {
   const bool has_failed = status != 0 && folder_.ending() == OwnStateFolder::Ending::ByItself;
   std::error_code error;
   const bool was_still_marked = std::filesystem::remove(unused_marker(folder_), error);
@@ -122,7 +122,6 @@ int RunReport::finish(int status, int expected) const {
     folder_.keep();
     print_how_to_inspect(folder_.path());
   }
-  return status;
 }
 
 }  // namespace clusctl

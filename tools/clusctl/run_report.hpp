@@ -22,8 +22,8 @@ class RunReport {
   void begin() const;
 
   // Prints the run's warnings, and the end of the log if the command failed with a status other than `expected`. Keeps
-  // the state folder as --keep specifies. Returns `status`.
-  int finish(int status, int expected) const;
+  // the state folder as --keep specifies.
+  void finish(int status, int expected) const;
 
  private:
   OwnStateFolder& folder_;

@@ -6,6 +6,7 @@
 
 #include "clusapi/testing.h"
 #include "preload/files.hpp"
+#include "preload/host_access.hpp"
 #include "preload/image.hpp"
 #include "preload/node/hook.hpp"
 
@@ -204,7 +205,7 @@ bool has_state_folder() {
   return folder.empty() ? !own_name().empty() : GetFileAttributesW(folder.c_str()) != INVALID_FILE_ATTRIBUTES;
 }
 
-std::optional<ComputerStatus> reach_simulated(const std::wstring& machine, DWORD if_unreachable) try {
+std::optional<ComputerStatus> reach_if_simulated(const std::wstring& machine, DWORD if_unreachable) try {
   const bool is_local = is_local_machine(machine);
   if (own_name().empty() && (is_local || !has_state_folder())) return {};
   ComputerStatus status = Computers().reach(is_local ? own_name() : machine);
@@ -212,6 +213,12 @@ std::optional<ComputerStatus> reach_simulated(const std::wstring& machine, DWORD
   return status;
 } catch (const Refusal& refusal) {
   throw Refusal{refusal.code == RPC_S_SERVER_UNAVAILABLE ? if_unreachable : refusal.code};
+}
+
+std::optional<ComputerStatus> reach_simulated(const std::wstring& machine, DWORD if_unreachable) {
+  auto computer = reach_if_simulated(machine, if_unreachable);
+  if (!computer && !is_local_machine(machine) && refuses_real_computer(machine)) throw Refusal{if_unreachable};
+  return computer;
 }
 
 }  // namespace clus::preload

@@ -98,6 +98,9 @@ bool has_state_folder();
 
 // Returns the status of the simulated computer that `machine` names, or nothing for a real computer. Throws a Refusal
 // with the code `if_unreachable` if the simulated computer is unreachable, as Computers::reach() defines it.
+std::optional<ComputerStatus> reach_if_simulated(const std::wstring& machine, DWORD if_unreachable);
+
+// Calls reach_if_simulated(), and also throws `if_unreachable` for a real computer that a test may not contact.
 std::optional<ComputerStatus> reach_simulated(const std::wstring& machine, DWORD if_unreachable);
 
 }  // namespace clus::preload

@@ -93,6 +93,11 @@ std::wstring_view view_of(const UNICODE_STRING* text) {
   return text && text->Buffer ? std::wstring_view(text->Buffer, text->Length / sizeof(wchar_t)) : L"";
 }
 
+ACCESS_MASK permitted_rights(ACCESS_MASK access, const OBJECT_ATTRIBUTES* name) {
+  return name ? session::key_rights(access, name->RootDirectory, view_of(name->ObjectName), how_addressed(name))
+              : access;
+}
+
 // Runs `work` and returns its NTSTATUS. An exception becomes an NTSTATUS, with `if_missing` for ERROR_FILE_NOT_FOUND.
 template <class Work>
 NTSTATUS status_of(NTSTATUS if_missing, const Work& work) {
@@ -178,22 +183,21 @@ bool is_simulated(HANDLE handle) { return keys().find(handle) != nullptr; }
 NTSTATUS NTAPI open(HANDLE* handle, ACCESS_MASK access, OBJECT_ATTRIBUTES* name) {
   if (const auto status = open_simulated(handle, name, kNotFound)) return *status;
   const Addressed addressed = how_addressed(name);
-  return opened_by_system(call_original<&open>(handle, session::key_rights(access, addressed), name), handle,
-                          addressed);
+  return opened_by_system(call_original<&open>(handle, permitted_rights(access, name), name), handle, addressed);
 }
 
 NTSTATUS NTAPI open_ex(HANDLE* handle, ACCESS_MASK access, OBJECT_ATTRIBUTES* name, ULONG options) {
   if (const auto status = open_simulated(handle, name, kNotFound)) return *status;
   const Addressed addressed = how_addressed(name);
-  return opened_by_system(call_original<&open_ex>(handle, session::key_rights(access, addressed), name, options),
-                          handle, addressed);
+  return opened_by_system(call_original<&open_ex>(handle, permitted_rights(access, name), name, options), handle,
+                          addressed);
 }
 
 NTSTATUS NTAPI create(HANDLE* handle, ACCESS_MASK access, OBJECT_ATTRIBUTES* name, ULONG title, void* key_class,
                       ULONG options, ULONG* disposition) {
   auto status = open_simulated(handle, name, kDenied);
   // While the real registry is write-protected, open an existing key, but never create a new key.
-  if (!status && session::protects_registry(how_addressed(name))) {
+  if (!status && name && session::protects_key(name->RootDirectory, view_of(name->ObjectName), how_addressed(name))) {
     status = open(handle, access, name);
     if (status == kNotFound) status = kDenied;
   }
@@ -260,12 +264,12 @@ NTSTATUS NTAPI list_value(HANDLE handle, ULONG index, ULONG form, void* buffer, 
 }
 
 NTSTATUS NTAPI set_value(HANDLE handle, UNICODE_STRING* name, ULONG title, ULONG type, void* data, ULONG cb) {
-  if (session::protects_registry(Addressed::Locally)) return kDenied;
+  if (session::protects_key(handle, {}, Addressed::Locally)) return kDenied;
   return call_original<&set_value>(handle, name, title, type, data, cb);
 }
 
 NTSTATUS NTAPI delete_value(HANDLE handle, UNICODE_STRING* name) {
-  return session::protects_registry(Addressed::Locally) ? kDenied : call_original<&delete_value>(handle, name);
+  return session::protects_key(handle, {}, Addressed::Locally) ? kDenied : call_original<&delete_value>(handle, name);
 }
 
 HKEY connect_to_simulated(const std::wstring& machine, HKEY root) {

@@ -23,14 +23,18 @@ std::wstring join(std::wstring path, std::wstring_view below) {
   return path;
 }
 
-std::optional<std::wstring> path_below_machine(HANDLE key, std::wstring_view below) {
+std::optional<std::wstring> full_path_of(HANDLE key, std::wstring_view below) {
   struct {
     ULONG cb;
-    wchar_t text[128];  // fits the path of every real key that has simulated values or subkeys
+    wchar_t text[256];  // fits the path of every real key that has simulated values or subkeys, and Pester's keys
   } name{};
   ULONG cb = 0;
   if (key && call_original<&query>(key, kKeyName, &name, ULONG{sizeof name}, &cb) != 0) return {};
-  const std::wstring full = join(key ? std::wstring(name.text, name.cb / sizeof(wchar_t)) : L"\\", below);
+  return join(key ? std::wstring(name.text, name.cb / sizeof(wchar_t)) : L"\\", below);
+}
+
+std::optional<std::wstring> path_below_machine(HANDLE key, std::wstring_view below) {
+  const std::wstring full = full_path_of(key, below).value_or(L"");
   std::wstring_view path = full;
   if (!take(path, kMachine)) return {};
   if (take(path, L"SOFTWARE\\WOW6432Node")) return join(L"SOFTWARE", path);

@@ -11,6 +11,9 @@ bool take(std::wstring_view& path, std::wstring_view first);
 // Appends `below` to a registry path. Drops repeated and trailing backslashes, which Windows ignores.
 std::wstring join(std::wstring path, std::wstring_view below);
 
+// Returns the kernel's path of the subkey `below` of the open key `key`, or nothing if `key` has a very long path.
+std::optional<std::wstring> full_path_of(HANDLE key, std::wstring_view below);
+
 // Returns the path, relative to HKLM, of the subkey `below` of the open key `key`. Returns nothing if it is outside
 // HKLM, or `key` has a very long path. Drops WOW6432Node, and turns ControlSet00N into CurrentControlSet. If `key` is
 // null, `below` is a full path.

@@ -42,7 +42,7 @@ inline BOOL WINAPI adjust_privileges(HANDLE token, BOOL disables_all, TOKEN_PRIV
 template <class Char>
 DWORD shut_down(const Char* machine, bool reboots) {
   return error_of([&] {
-    const auto computer = reach_simulated(decode(machine), ERROR_BAD_NETPATH);
+    const auto computer = reach_if_simulated(decode(machine), ERROR_BAD_NETPATH);
     if (!computer) {
       report(L"A test may not shut down a real computer. Name a simulated one, or use \"clusctl run --as NODE\".");
       throw Refusal{ERROR_ACCESS_DENIED};

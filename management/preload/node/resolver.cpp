@@ -8,15 +8,6 @@
 namespace clus::preload::resolver {
 namespace {
 
-std::optional<ComputerStatus> look_up_host(const std::wstring& name) try {
-  if (!has_state_folder()) return {};
-  ComputerStatus host = Computers().status(name);
-  if (!host.is_known) return {};
-  return host;
-} catch (const Refusal&) {
-  return {};
-}
-
 // Overrides a simulated computer's address if the hosts file maps `name` to a loopback address. Also reads /etc/hosts,
 // which Wine uses.
 void apply_hosts_file(const std::wstring& name, ComputerStatus& host) {
@@ -38,6 +29,15 @@ hostent* entry_of(const ComputerStatus& host) {
 }
 
 }  // namespace
+
+std::optional<ComputerStatus> look_up_host(const std::wstring& name) try {
+  if (!has_state_folder()) return {};
+  ComputerStatus host = Computers().status(name);
+  if (!host.is_known) return {};
+  return host;
+} catch (const Refusal&) {
+  return {};
+}
 
 std::optional<ComputerStatus> by_name(const std::wstring& name) {
   if (name.empty() && !own_name().empty()) return look_up_host(own_name());

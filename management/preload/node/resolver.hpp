@@ -19,6 +19,7 @@ struct AddressInfo {
 };
 
 // Look up a simulated computer. Return nothing if the name or address is not simulated, or if the query fails.
+std::optional<ComputerStatus> look_up_host(const std::wstring& name);
 std::optional<ComputerStatus> by_name(const std::wstring& name);
 std::optional<ComputerStatus> by_address(const sockaddr* address, int cb);
 

@@ -42,7 +42,6 @@ bool goes_to_host(const std::wstring& server, HostServes serves) {
   const bool is_own = is_local || computer->is_own();
   const bool would_change_host =
       serves == HostServes::None && protects_host(L"system", is_local ? Addressed::Locally : Addressed::ByName);
-  if (serves == HostServes::None && is_own && !would_change_host) note_change_of_host(L"system");
   if (serves == HostServes::All || (is_own && !would_change_host)) return !is_local;
   report(std::wstring(file_name(program_of(GetCurrentProcess()))) +
          L": The accounts, shares and event logs of a simulated computer are not simulated. The call has failed.");

@@ -232,9 +232,7 @@ BOOL WINAPI query_status_ex(SC_HANDLE handle, SC_STATUS_TYPE level, BYTE* buffer
 
 BOOL WINAPI control(SC_HANDLE handle, DWORD code, SERVICE_STATUS* status) {
   const auto service = services().find(handle);
-  if (service) return send_control(*service, code, status, sizeof *status);
-  const BOOL result = call_original<&control>(handle, code, status);
-  return code == SERVICE_CONTROL_INTERROGATE ? result : changes::of_service(result);
+  return service ? send_control(*service, code, status, sizeof *status) : call_original<&control>(handle, code, status);
 }
 
 }  // namespace clus::preload::service

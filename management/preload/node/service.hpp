@@ -15,7 +15,6 @@
 
 #include "preload/files.hpp"
 #include "preload/node/hook.hpp"
-#include "preload/node/host_changes.hpp"
 #include "preload/node/session.hpp"
 
 namespace clus::preload::service {
@@ -102,7 +101,7 @@ SC_HANDLE WINAPI open(SC_HANDLE of, const Char* name, DWORD access) {
 template <class Char>
 BOOL WINAPI start(SC_HANDLE handle, DWORD count, const Char** arguments) {
   const auto service = services().find(handle);
-  if (!service) return changes::of_service(call_original<&start<Char>>(handle, count, arguments));
+  if (!service) return call_original<&start<Char>>(handle, count, arguments);
   return succeeds([&] {
     std::vector<std::wstring> words;
     for (DWORD i = 0; arguments && i < count; ++i) words.push_back(decode(arguments[i]));
@@ -115,7 +114,7 @@ BOOL WINAPI control_ex(SC_HANDLE handle, DWORD code, DWORD level, SERVICE_CONTRO
   const auto service = services().find(handle);
   if (!service && !original_address<&control_ex<Char>>)
     return succeeds([] { throw Refusal{ERROR_CALL_NOT_IMPLEMENTED}; });
-  if (!service) return changes::of_service(call_original<&control_ex<Char>>(handle, code, level, parameters));
+  if (!service) return call_original<&control_ex<Char>>(handle, code, level, parameters);
   const BOOL is_valid = succeeds([&] {
     if (level != SERVICE_CONTROL_STATUS_REASON_INFO) throw Refusal{ERROR_INVALID_LEVEL};
     if (!parameters) throw Refusal{ERROR_INVALID_PARAMETER};

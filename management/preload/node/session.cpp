@@ -5,6 +5,7 @@
 #include "preload/files.hpp"
 #include "preload/node/arguments.hpp"
 #include "preload/node/hook.hpp"
+#include "preload/node/key_paths.hpp"
 #include "preload/report.hpp"
 
 namespace clus::preload::session {
@@ -21,19 +22,9 @@ DWORD reading_rights(std::wstring_view subject, Addressed addressed, DWORD reque
   return kept != requested && protects(subject, addressed) ? kept | GENERIC_READ : requested;
 }
 
-// Records that the program `name` reported data of the real computer instead of the simulated one. It creates a marker
-// file, which the calling PowerShell turns into a warning (HostAnswers.cs); standard error would count as a failure.
-void note_answer_of_host(const std::wstring& name) {
-  const std::wstring state = environment_variable(L"CLUSAPI_STATE_DIR");
-  if (state.empty()) return;
-  const std::wstring folder = state + L"\\host-answers\\";
-  CreateDirectoryW(folder.c_str(), nullptr);
-  const HANDLE file = CreateFileW((folder + name).c_str(), 0, 0, nullptr, CREATE_NEW, 0, nullptr);
-  if (file != INVALID_HANDLE_VALUE) CloseHandle(file);
-}
-
-void refuse_program(const std::wstring& name) {
-  const std::string line = encode<char>(refusal_of_program(name, own_name()) + L"\r\n");
+void refuse_program(const std::wstring& name, bool changes) {
+  note_gap(L"missing", name);
+  const std::string line = encode<char>(refusal_of_program(name, changes, own_name(), is_in_session()) + L"\r\n");
   DWORD written = 0;
   WriteFile(GetStdHandle(STD_ERROR_HANDLE), line.data(), static_cast<DWORD>(line.size()), &written, nullptr);
   TerminateProcess(GetCurrentProcess(), ERROR_ACCESS_DENIED);
@@ -50,7 +41,7 @@ bool is_of_windows(const std::wstring& program) {
 }  // namespace
 
 void check_own_program() {
-  if (!is_in_session() && own_name().empty()) return;
+  if (!is_guarded()) return;
   const std::wstring path = program_of(GetCurrentProcess()), name = without_extension(file_name(path));
   const ProgramUse use = use_of_program(name, own_arguments());
   if (use.subject.empty() || !is_of_windows(path)) return;
@@ -58,13 +49,7 @@ void check_own_program() {
     SetEnvironmentVariableW(kAllowVariable, L"*");  // also allow child processes, such as net1.exe for net.exe
     return;
   }
-  if (use.is_harmless_with_hooks) return;
-  if (is_in_session() && use.changes)
-    refuse_program(name);
-  else if (is_in_session())
-    note_answer_of_host(name);
-  else if (use.changes)
-    note_change_of_host(use.subject);
+  if (!use.is_harmless_with_hooks && (use.changes || is_in_session())) refuse_program(name, use.changes);
 }
 
 void mark_windows_powershell() {
@@ -77,10 +62,19 @@ void mark_windows_powershell() {
         L"\"Import-Module FailoverClusters\".");
 }
 
-bool protects_registry(Addressed addressed) { return protects(L"registry", addressed); }
+bool protects_key(HANDLE root, std::wstring_view below, Addressed addressed) {
+  if (!protects(L"registry", addressed)) return false;
+  bool is_of_pester = false;
+  error_of([&] {
+    is_of_pester = matches_any(LR"(\REGISTRY\USER\%\Software\Pester,\REGISTRY\USER\%\Software\Pester\*)",
+                               hive::full_path_of(root, below).value_or(L""));
+  });
+  return !is_of_pester;
+}
 
-DWORD key_rights(DWORD requested, Addressed addressed) {
-  return reading_rights(L"registry", addressed, requested, KEY_READ | KEY_WOW64_RES);
+DWORD key_rights(DWORD requested, HANDLE root, std::wstring_view below, Addressed addressed) {
+  const DWORD reduced = reading_rights(L"registry", addressed, requested, KEY_READ | KEY_WOW64_RES);
+  return reduced != requested && protects_key(root, below, addressed) ? reduced : requested;
 }
 
 DWORD manager_rights(DWORD requested, Addressed addressed) {

@@ -5,14 +5,15 @@
 #include <string_view>
 
 #include "preload/image.hpp"
+#include "preload/node/connections.hpp"
 #include "preload/node/hive.hpp"
-#include "preload/node/host_changes.hpp"
 #include "preload/node/host_keys.hpp"
 #include "preload/node/names.hpp"
 #include "preload/node/power.hpp"
 #include "preload/node/resolver.hpp"
 #include "preload/node/servers.hpp"
 #include "preload/node/service_list.hpp"
+#include "preload/preload.hpp"
 #include "preload/report.hpp"
 
 namespace clus::preload {
@@ -78,6 +79,9 @@ NodeHook node_hooks[] = {
     row<&resolver::free_address_info<wchar_t, true>>(winsock, "FreeAddrInfoExW"),
     row<&resolver::name_info<char>>(winsock, "getnameinfo"),
     row<&resolver::name_info<wchar_t>>(winsock, "GetNameInfoW"),
+    row<&connections::connect>(winsock, "connect"),
+    row<&connections::connect_with_data>(winsock, "WSAConnect"),
+    row<&connections::control>(winsock, "WSAIoctl"),
 
     row<&servers::workstation_info>(netapi32, "NetWkstaGetInfo"),
     row<&servers::server_info>(netapi32, "NetServerGetInfo"),
@@ -151,26 +155,6 @@ NodeHook node_hooks[] = {
     row<&power::initiate<wchar_t>>(services, "InitiateShutdownW"),
     row<&power::exit_windows>(user32, "ExitWindowsEx"),
     row<&power::adjust_privileges>(advapi32, "AdjustTokenPrivileges"),
-
-    of_node<&changes::create_key<char>>(advapi32, "RegCreateKeyExA"),
-    of_node<&changes::create_key<wchar_t>>(advapi32, "RegCreateKeyExW"),
-    of_node<changes::kHook<__LINE__, LSTATUS, 2>>(advapi32, "RegDeleteKeyA"),
-    of_node<changes::kHook<__LINE__, LSTATUS, 2>>(advapi32, "RegDeleteKeyW"),
-    of_node<changes::kHook<__LINE__, LSTATUS, 4>>(advapi32, "RegDeleteKeyExA"),
-    of_node<changes::kHook<__LINE__, LSTATUS, 4>>(advapi32, "RegDeleteKeyExW"),
-    of_node<changes::kHook<__LINE__, LSTATUS, 2>>(advapi32, "RegDeleteTreeA"),
-    of_node<changes::kHook<__LINE__, LSTATUS, 2>>(advapi32, "RegDeleteTreeW"),
-    of_node<changes::kHook<__LINE__, LSTATUS, 2>>(advapi32, "RegDeleteValueA"),
-    of_node<changes::kHook<__LINE__, LSTATUS, 2>>(advapi32, "RegDeleteValueW"),
-    of_node<changes::kHook<__LINE__, LSTATUS, 6>>(advapi32, "RegSetKeyValueA"),
-    of_node<changes::kHook<__LINE__, LSTATUS, 6>>(advapi32, "RegSetKeyValueW"),
-    of_node<changes::kHook<__LINE__, LSTATUS, 6>>(advapi32, "RegSetValueExA"),
-    of_node<changes::kHook<__LINE__, LSTATUS, 6>>(advapi32, "RegSetValueExW"),
-    of_node<changes::kHook<__LINE__, BOOL, 11>>(services, "ChangeServiceConfigA"),
-    of_node<changes::kHook<__LINE__, BOOL, 11>>(services, "ChangeServiceConfigW"),
-    of_node<changes::kHook<__LINE__, SC_HANDLE, 13>>(services, "CreateServiceA"),
-    of_node<changes::kHook<__LINE__, SC_HANDLE, 13>>(services, "CreateServiceW"),
-    of_node<changes::kHook<__LINE__, BOOL, 1>>(services, "DeleteService"),
 
     row<&hive::connect<char>>(advapi32, "RegConnectRegistryA"),
     row<&hive::connect<wchar_t>>(advapi32, "RegConnectRegistryW"),
@@ -300,8 +284,8 @@ void become_node() {
   hook_node_module(GetModuleHandleW(nullptr));
   if (!power::drop_privilege())
     report(program_of(GetCurrentProcess()) + L" keeps the privilege to shut down the real computer.");
-  if (is_node && !intercept_registry())
-    report(program_of(GetCurrentProcess()) + L" does not see HKLM\\Cluster: its registry calls cannot be intercepted.");
+  if ((is_node || is_guarded()) && !intercept_registry())
+    refuse_to_start(GetCurrentProcess(), L"its registry calls cannot be intercepted");
 }
 
 bool intercept_registry() {

@@ -29,7 +29,8 @@ constexpr SystemProgram kSystemPrograms[] = {
      L"% clussvc,\\\\% % clussvc,start clussvc *,\\\\% start clussvc *"},
     {L"iisreset", L"services", L"/status"},
     {L"reg", L"registry", L"query *,export *,compare *,save *",
-     L"query HKLM\\Cluster*,query HKEY_LOCAL_MACHINE\\Cluster*,export HKLM\\Cluster*"},
+     L"query HK%\\Cluster*,export HK%\\Cluster*,query *\\Services\\ClusSvc*,query *\\Control\\ComputerName*,"
+     L"query *\\Windows NT\\CurrentVersion,query *\\Windows NT\\CurrentVersion /v *"},
     {L"regedit,regedt32,regini,regsvr32,setx", L"registry", L"/e *"},
     {L"diskpart,diskraid,diskshadow,format,label,convert,chkdsk,chkntfs,defrag,refsutil", L"disks"},
     {L"mountvol", L"disks", L",% /l"},
@@ -98,11 +99,11 @@ ProgramUse use_of_program(std::wstring_view name, const std::vector<std::wstring
   return {program->subject, !reads, is_help || matches_any(program->harmless, arguments)};
 }
 
-std::wstring refusal_of_program(const std::wstring& name, const std::wstring& computer) {
-  return name + L" is not simulated, and would change the host instead of " + computer +
-         L". Stub it with a function in the script that CLUSAPI_SESSION_SCRIPT names, or allow it with "
-         L"CLUSAPI_ALLOW_ON_HOST=" +
-         name + L'.';
+std::wstring refusal_of_program(const std::wstring& name, bool changes, const std::wstring& computer, bool is_session) {
+  return name + L" is not simulated, and would " + (changes ? L"change" : L"answer for") + L" the host" +
+         (computer.empty() ? L"" : L" instead of " + computer) + L". Stub it with a " +
+         (is_session ? L"function in the script that CLUSAPI_SESSION_SCRIPT names" : L"program of that name in PATH") +
+         L", or allow it with CLUSAPI_ALLOW_ON_HOST=" + name + L'.';
 }
 
 ShutdownRequest read_shutdown(const std::vector<std::wstring>& words) {

@@ -25,8 +25,9 @@ struct ProgramUse {
 // without folder and extension.
 ProgramUse use_of_program(std::wstring_view name, const std::vector<std::wstring>& words);
 
-// Returns the error message for a program that may not run in a PowerShell session on the simulated `computer`.
-std::wstring refusal_of_program(const std::wstring& name, const std::wstring& computer);
+// Returns the error message for a program that would change the real computer, or else report on it. `computer` is the
+// simulated computer on which the program was started, if any.
+std::wstring refusal_of_program(const std::wstring& name, bool changes, const std::wstring& computer, bool is_session);
 
 struct ShutdownRequest {
   enum class Action { NotUnderstood, Abort, Restart, Stop };

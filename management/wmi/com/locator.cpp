@@ -23,6 +23,7 @@ class Locator final : public Unknown<IWbemLocator> {
       if (is_ours && (!is_local || is_cluster_namespace(where.name_space)))
         return connect_simulated(where.host, where.name_space);
 
+      protect_real_computer(where.host);
       ComPtr<IWbemServices> system;
       const HRESULT code = create_system_object<IWbemLocator>(system_class_)
                                ->ConnectServer(is_own ? Bstr("\\\\.\\" + where.name_space).value : path, user, password,

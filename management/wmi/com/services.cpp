@@ -365,7 +365,7 @@ ComPtr<IWbemServices> extend_system(const std::string& host, const std::string& 
   if (cim::is_namespace(name_space, cim::kRootNamespace) ||
       (is_own && cim::is_namespace(name_space, cim::kComputerNamespace)))
     return make<Services>(simulated_target(host, name_space), system, is_own);
-  if (!is_own || (cim::is_local(host) && !preload::is_in_session())) return system;
+  if (!is_own || (cim::is_local(host) && !preload::is_guarded())) return system;
   return make<Services>(cim::Target{host, {}, name_space}, system, is_own);
 }
 

@@ -1,6 +1,5 @@
 // Implements MI_Application. Where Windows has its own MI library, that library creates the option objects and the
 // instances not based on one of our MI_Classes, because the client may later use them in a forwarded operation.
-#include "preload/wmi.hpp"
 #include "wmi/mi/errors.hpp"
 #include "wmi/mi/operation.hpp"
 #include "wmi/mi/options.hpp"
@@ -129,8 +128,6 @@ extern "C" Initialize __cdecl ClusapiLoadMi(ClientFT_V1* tables) try {
                                  &kDestinationOptionsTable,
                                  &kOperationOptionsTable,
                                  &kUtilitiesTable};
-  // WMI simulation is off, and this mi.dll was loaded only because it is next to the program. Use the system's MI.
-  if (!preload::wants_wmi()) return system_entry();
   tables->application_ft = &kApplicationTable;
   tables->operation_ft = &kAnyOperationTable;
   tables->session_ft = &kSessionTable;

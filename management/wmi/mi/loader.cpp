@@ -1,5 +1,5 @@
-// The replacement for mi.dll. Programs import that DLL statically, so it is preloaded into each process if WMI
-// simulation is on. It loads the implementation, clusapi-cim.dll, only at the first call.
+// The replacement for mi.dll. Programs import that DLL statically, so it is preloaded into each process of a
+// test. It loads the implementation, clusapi-cim.dll, only at the first call.
 #include <windows.h>
 
 #include <cwchar>

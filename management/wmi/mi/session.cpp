@@ -1,6 +1,7 @@
 #include "wmi/mi/session.hpp"
 
 #include "cim/wql/path.hpp"
+#include "preload/host_access.hpp"
 #include "wmi/mi/instance.hpp"
 #include "wmi/mi/operation.hpp"
 #include "wmi/own_node.hpp"
@@ -201,6 +202,7 @@ Number __stdcall route(Session* session, Number flags, Options* options, Text na
   std::exception_ptr refusal;  // a routing error; MI reports it as the operation's result, not from this call
   try {
     if (goes_to_system(own, name, arguments...)) {
+      protect_real_computer(own.host);
       protect_host_from<kEntry>(own, arguments...);
       (own.system.ft->*kEntry)(&own.system, flags, options, name_space, arguments..., callbacks, operation);
       return kOk;
@@ -228,7 +230,8 @@ constexpr auto routed() {
 void test_connection(Session* session, Number flags, OperationCallbacks* callbacks, Operation* operation) {
   OwnSession& own = session_in(session);
   const bool is_local = cim::is_local(own.host);
-  if (own.system.ft && (is_local || !is_served(own.host, cim::kRootNamespace))) {
+  if (own.system.ft &&
+      (is_local || (!is_served(own.host, cim::kRootNamespace) && !preload::refuses_real_computer(wide(own.host))))) {
     own.system.ft->test_connection(&own.system, flags, callbacks, operation);
     return;
   }

@@ -44,8 +44,10 @@ class ScriptLocator final : public Dual<ISWbemLocator> {
       cim::Location where(narrow(name_space));
       const std::string named = narrow(server);
       if (where.host.empty()) where.host = named.substr(std::min(named.find_first_not_of("\\/"), named.size()));
-      if (!is_served(where.host, where.name_space))
+      if (!is_served(where.host, where.name_space)) {
+        protect_real_computer(where.host);
         return system_->ConnectServer(server, name_space, user, password, locale, authority, flags, context, services);
+      }
       ComPtr<ISWbemSecurity> security;
       check(get_Security_(security.GetAddressOf()));
       return give(services, [&] { return connect_script(where, settings_in(*security.Get()), user, authority); });
@@ -74,8 +76,10 @@ class MonikerParser final : public Unknown<IParseDisplayName> {
       const std::string path = text.substr(text.size() - (where.name_space.size() - colon)).erase(0, 1);
       const bool is_system_object =
           !path.empty() && !mentions(name) && computer_named(where.host) != Computer::OtherSimulated;
-      if (is_system_object || !is_served(where.host, where.name_space.erase(colon)))
+      if (is_system_object || !is_served(where.host, where.name_space.erase(colon))) {
+        protect_real_computer(where.host);
         return create_system_object<IParseDisplayName>(kMonikerParser)->ParseDisplayName(context, name, eaten, moniker);
+      }
       *moniker = nullptr;
       *eaten = static_cast<ULONG>(std::wcslen(name));
       const ComPtr<ISWbemServices> services = connect_script(where, security_of_moniker(name));

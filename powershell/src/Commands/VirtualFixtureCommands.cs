@@ -173,6 +173,12 @@ public sealed class NewVirtualClusterFixtureCommand : VirtualFixtureCommand
     [Parameter]
     public SwitchParameter WindowsDefaults { get; set; }
 
+    [Parameter]
+    public string[]? Writable { get; set; }
+
+    // Pester's temporary folder, which belongs to the test. Empty outside Pester.
+    private string[] TestDrive => $"{GetVariableValue(nameof(TestDrive))}" is var folder && System.IO.Directory.Exists(folder) ? [folder] : [];
+
     private protected override void Process()
     {
         var options = new TestClusterOptions
@@ -188,6 +194,7 @@ public sealed class NewVirtualClusterFixtureCommand : VirtualFixtureCommand
             Config = Config,
             FailOnWarnings = FailOnWarnings,
             WindowsDefaults = WindowsDefaults,
+            Writable = [.. (Writable ?? []).Select(GetUnresolvedProviderPathFromPSPath), .. TestDrive],
         };
         foreach (DictionaryEntry each in Computers ?? []) options.Computers[each.Key.ToString()] = Unwrap(each.Value) ?? "{}";
         foreach (var spelling in ComputerName is null ? [] : NameVariable.Spellings) options.Environment[spelling] = ComputerName;

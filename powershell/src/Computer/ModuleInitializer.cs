@@ -6,25 +6,25 @@ using Microsoft.FailoverClusters.PowerShell.Startup;
 namespace Microsoft.FailoverClusters.PowerShell.Computers;
 
 /// <summary>
-/// Runs when a runspace imports this module. It installs a hook that can replace or block the result of each command lookup.
+/// Runs when a runspace imports this module. It installs a hook that can replace the result of each command lookup.
 /// </summary>
 public sealed class ModuleInitializer : IModuleAssemblyInitializer
 {
     public void OnImport()
     {
+        // Subscribe first, so that the guard of LookupListener sees the replaced command.
+        var commands = ComputerModule.Engine?.InvokeCommand;
+        if (commands != null) commands.PostCommandLookupAction = commands.PostCommandLookupAction - AfterLookup + AfterLookup;
         LookupListener.Start(always: SimulatedComputer.InSession);
-        if (ComputerModule.Engine?.InvokeCommand is not { } commands) return;
-        ClusterRegistryProvider.AddUnderWindowsName(ComputerModule.Engine.SessionState);
+        if (ComputerModule.Engine is not { } engine) return;
+        ClusterRegistryProvider.AddUnderWindowsName(engine.SessionState);
         if (RunningScript.Member(RunningScript.Context, "TypeTable") is TypeTable types) UnsimulatedProperties.Register(types);
-        commands.PostCommandLookupAction -= AfterLookup;
-        commands.PostCommandLookupAction += AfterLookup;
     }
 
     private static void AfterLookup(object sender, CommandLookupEventArgs lookup)
     {
         var found = (lookup.Command as AliasInfo)?.ResolvedCommand ?? lookup.Command;
         if (Replacement(lookup.CommandName, found) is { } ours) lookup.Command = ours;
-        else if (SimulatedComputer.InSession) SessionGuard.Check(lookup, found);
     }
 
     // Returns our cmdlet if a lookup has found its namesake in ServerManager, which hides ours once a script imports it. Otherwise null. An

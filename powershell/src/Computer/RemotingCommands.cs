@@ -49,15 +49,16 @@ public abstract class RemotingCommand : SystemCommand, IDynamicParameters
     {
         var others = new List<object>();
         var opening = new List<(string Name, Task<PSSession> Session)>();
-        var script = SimulatedComputer.Variable(SessionGuard.ScriptVariable) is { } path ? GetUnresolvedProviderPathFromPSPath(path) : null;
+        var script = SimulatedComputer.Variable(HostCommands.ScriptVariable) is { } path ? GetUnresolvedProviderPathFromPSPath(path) : null;
         var given = Address is null ? "localhost" : Given(Address)!;
         foreach (var address in given as object[] ?? [given])
         {
-            var name = address is Uri { IsAbsoluteUri: true } uri ? uri.DnsSafeHost : $"{address}".Split('@').Last();
+            var name = SimulatedComputer.NameIn(address)!;
             Attempt(name, () =>
             {
                 if (SimulatedComputer.Find(name) is not { } computer)
                 {
+                    SimulatedComputer.RefuseInTest(name);
                     others.Add(address);
                     return;
                 }
@@ -169,7 +170,6 @@ public sealed partial class InvokeCommandCommand : RemotingCommand, IDisposable
     protected override void EndProcessing()
     {
         pipelines.ForEach(pipeline => pipeline.End());
-        HostAnswers.TellNoted(this.WriteAdvisory);
         foreach (var session in temporary.Concat(Given("Session") as PSSession[] ?? []))
         {
             (session.Runspace.ConnectionInfo as SimulatedConnection)?.Warnings.Tell(WriteWarning);

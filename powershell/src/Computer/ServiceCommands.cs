@@ -28,6 +28,8 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
 
     private protected virtual bool OnlyReads => false;
 
+    private bool AvoidsHost => OnlyReads ? SimulatedComputer.InSession : HostCommands.IsGuarded;
+
     public void Dispose()
     {
         toOriginal?.Dispose();
@@ -94,7 +96,7 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
     private bool ConcernsOnlyRealServices()
     {
         object[] items = [.. Name ?? [], .. InputObject ?? []];
-        if (SimulatedComputer.InSession || Original is null || items.Length == 0) return false;
+        if (AvoidsHost || Original is null || items.Length == 0) return false;
         var computers = items.Select(item => Member(item, "PSComputerName")).Concat(Given("ComputerName") as string[] ?? []);
         var local = OnlyReads && SimulatedComputer.Find(null) is { } own ? ClusterService.AllOf(own, null) : [];
         var simulated = local.Select(each => each.Name).Append(ClusterService.Key);
@@ -125,7 +127,7 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
 
         var names = NamesOf(item);
         var isOfSystem = IsOfSystem(item);
-        if (isOfSystem && !SimulatedComputer.InSession && !SimulatedComputer.Same(names[0], ClusterService.Key))
+        if (isOfSystem && !AvoidsHost && !SimulatedComputer.Same(names[0], ClusterService.Key))
         {
             Forward((nameof(Name), null), (nameof(InputObject), item));
             return;
@@ -142,7 +144,7 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
 
     private void ProcessNames(string? machine, string[] patterns, bool byDisplayName)
     {
-        var mayBeOurs = OnlyReads || machine != null || byDisplayName || SimulatedComputer.InSession || Original is null
+        var mayBeOurs = OnlyReads || machine != null || byDisplayName || AvoidsHost || Original is null
             || patterns.Any(pattern => Matches(pattern, ClusterService.Key));
         var parameter = byDisplayName ? "DisplayName" : nameof(Name);
         void ForwardNames(string[] names, string? to, object? excluded) => Forward(
@@ -185,7 +187,7 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
         foreach (var name in literal.Where(name => ours.Contains(name) ? !services.Any(each => Selects(name, each)) : !asksHost))
         {
             if (!ours.Contains(name)) Gaps.NoteMissing($"{CommandName} {name}");
-            var remedy = OnlyReads || ours.Contains(name) ? "" : $" {CommandName} simulates only {ClusterService.Key}. {SessionGuard.Remedy(CommandName)}";
+            var remedy = OnlyReads || ours.Contains(name) ? "" : $" {CommandName} simulates only {ClusterService.Key}. {HostCommands.Remedy(CommandName)}";
             Attempt(name, () => throw new ClusterCmdletException($"NoServiceFoundForGiven{parameter}", ErrorCategory.ObjectNotFound,
                 $"Cannot find any service with {(byDisplayName ? "display" : "service")} name '{name}'.{remedy}"));
         }
@@ -205,7 +207,7 @@ public abstract class ServiceCommand : SystemCommand, IDisposable
     // the real machine.
     private void WriteCopiesOfHost(string machine, params (string, object?)[] changes)
     {
-        if (!HostCommands.IsAllowed(CommandName, HostCommands.Services)) HostAnswers.Tell(CommandName, this.WriteAdvisory);
+        if (!HostCommands.IsAllowed(CommandName, HostCommands.Services)) Gaps.NoteMissing($"{CommandName} (the host answered)");
         var parameters = ParametersWith([(nameof(InputObject), null), ("ComputerName", null), ("ErrorAction", "Continue"), .. changes]);
         foreach (var found in InvokeCommand.InvokeScript("param($command, $parameters) & $command @parameters 2>&1", Original, parameters))
         {

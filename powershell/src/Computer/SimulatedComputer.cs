@@ -1,4 +1,5 @@
 using System;
+using System.Collections;
 using System.Linq;
 using System.Management.Automation;
 using System.Xml.Linq;
@@ -9,12 +10,15 @@ namespace Microsoft.FailoverClusters.PowerShell.Computers;
 internal sealed class SimulatedComputer
 {
     private const string Command = "a command for another computer";
+    private const int BadNetworkPath = 53;
+
+    private static readonly string[] TargetParameters = ["ComputerName", "HostName", "ConnectionUri", "SSHConnection", "CimSession"];
 
     private readonly XElement status;
 
     private SimulatedComputer(string asked) => (AskedName, status) = (asked, Status(asked));
 
-    internal static bool InSession => Variable(Startup.ComputerModule.SessionVariable) != null;
+    internal static bool InSession => HostCommands.InSession;
 
     /// <summary>The folder in which the running test's simulated clusters are stored, or null outside a test.</summary>
     internal static string? StateFolder => TestFolder.Current;
@@ -71,6 +75,37 @@ internal sealed class SimulatedComputer
         if (!computer.IsLocal) Status(computer.AskedName, ("connect", Command));
         return null;
     }
+
+    /// <summary>
+    /// Throws if a call that is about to be forwarded to a built-in cmdlet names a real remote computer that a test may not contact.
+    /// </summary>
+    internal static void RefuseRealComputers(Hashtable parameters)
+    {
+        var given = TargetParameters.SelectMany(name => parameters[name] as object[] ?? [parameters[name]]);
+        foreach (var name in given.Select(NameIn).OfType<string>().Where(name => !Computer.IsMeantBy(name)))
+        {
+            if (Read(name) is { IsKnown: false, IsLocal: false } other && !Same(other.NetBiosName, Environment.MachineName)) RefuseInTest(name);
+        }
+    }
+
+    /// <summary>Throws ERROR_BAD_NETPATH during a test, unless CLUSAPI_ALLOW_ON_HOST lists the real computer <paramref name="name"/>.</summary>
+    internal static void RefuseInTest(string name)
+    {
+        if (StateFolder is null || HostCommands.IsAllowed(name, name) || !Read(null).IsSimulated) return;
+        Gaps.NoteMissing($"computer {name}");
+        throw new ClusterCmdletException("ComputerNotSimulated", ErrorCategory.ObjectNotFound,
+            $"The network path was not found. {name} is not a simulated computer. Describe it with \"clusctl computer set\", " +
+            $"or allow it with {HostCommands.AllowVariable}={name}.", BadNetworkPath);
+    }
+
+    /// <summary>Returns the computer's name in an argument such as -ComputerName, -HostName or -ConnectionUri, or null.</summary>
+    internal static string? NameIn(object? argument) => ((argument as PSObject)?.BaseObject ?? argument) switch
+    {
+        Uri uri => uri.IsAbsoluteUri ? uri.DnsSafeHost : $"{uri}",
+        IDictionary connection => NameIn(connection["HostName"] ?? connection["ComputerName"]),
+        string text => text.Split('@').Last(),
+        _ => null,
+    };
 
     internal static SimulatedComputer Read(string? name) => new(Computer.IsMeantBy(name) ? Computer.OwnName : name!);
 

@@ -113,9 +113,7 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
             EndProcess();
 
             // Show the session's remaining warnings through the host, because no cmdlet has reported those of a job or interactive session.
-            void Warn(string warning) => host.UI?.WriteWarningLine(warning);
-            HostAnswers.TellNoted(Warn);
-            Warnings.Tell(Warn, isLast: true);
+            Warnings.Tell(warning => host.UI?.WriteWarningLine(warning), isLast: true);
         };
         BreakOnExit(runspace);
         runspace.Open();
@@ -128,7 +126,7 @@ public sealed class SimulatedConnection : RunspaceConnectionInfo
             if (script != null)
             {
                 shell.Commands.Clear();
-                shell.AddScript("try { . $args[0] } catch { throw \"$($args[1]) failed: $_\" }").AddArgument(script).AddArgument(SessionGuard.ScriptVariable).Invoke();
+                shell.AddScript("try { . $args[0] } catch { throw \"$($args[1]) failed: $_\" }").AddArgument(script).AddArgument(HostCommands.ScriptVariable).Invoke();
             }
         }
 

@@ -20,6 +20,9 @@ public abstract class SystemCommand : PSCmdlet
 
     private protected virtual string SystemModule => "Microsoft.PowerShell.Management";
 
+    /// <summary>Whether the cmdlet cannot change or query the computer that it names, so that a test may pass it any name.</summary>
+    private protected virtual bool OnlyPings => false;
+
     private protected string CommandName =>
         GetType().GetCustomAttributes(inherit: false).OfType<CmdletAttribute>().Select(each => $"{each.VerbName}-{each.NounName}").First();
 
@@ -38,11 +41,11 @@ public abstract class SystemCommand : PSCmdlet
     private protected bool IsSet(string parameter) => LanguagePrimitives.IsTrue(Given(parameter));
 
     /// <summary>
-    /// Returns whether an unsimulated change may be applied to the real machine: if the script has named no computer and is not in a remote
-    /// session, or if CLUSAPI_ALLOW_ON_HOST allows it.
+    /// Returns whether an unsimulated change may be applied to the real machine: if the script has named no computer and is not guarded,
+    /// or if CLUSAPI_ALLOW_ON_HOST allows it.
     /// </summary>
     private protected bool ChangesHost(SimulatedComputer computer, string? named, string subject) =>
-        ((computer.ExtendsHost && Computer.IsMeantBy(named)) || SessionGuard.Admit(CommandName, subject)) && Original != null;
+        ((computer.IsLocal && !HostCommands.IsGuarded && Computer.IsMeantBy(named)) || HostCommands.Admit(CommandName, subject)) && Original != null;
 
     /// <summary>
     /// Applies the second-hop credential check if the computer is remote and the call has no credentials of its own. Returns the computer.
@@ -107,6 +110,7 @@ public abstract class SystemCommand : PSCmdlet
                 "Describe it with \"clusctl computer set\", or run the script with \"clusctl run --as NODE\".");
         }
 
+        if (!OnlyPings) SimulatedComputer.RefuseRealComputers(parameters);
         return ForwardedCall.Begin(this, Original, parameters, expectsInput);
     }
 }

@@ -48,6 +48,8 @@ public sealed partial class TestConnectionCommand : SystemCommand
     [Parameter]
     public int ThrottleLimit { get; set; }
 
+    private protected override bool OnlyPings => true;
+
     private bool IsWindowsPowerShell => GetVariableValue("PSEdition") as string == "Desktop";
 
     protected override void ProcessRecord()

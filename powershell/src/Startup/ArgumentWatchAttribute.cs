@@ -7,7 +7,7 @@ namespace Microsoft.FailoverClusters.PowerShell.Startup;
 
 /// <summary>
 /// Inspects the arguments of built-in cmdlets, and records uses of unsimulated features, such as UNC paths, for the test's final warning.
-/// It never rejects an argument.
+/// It never rejects an argument: ItemPathAttribute does that.
 /// </summary>
 [AttributeUsage(AttributeTargets.Property)]
 internal sealed class ArgumentWatchAttribute(string command, Action<string, string> examine) : ValidateArgumentsAttribute

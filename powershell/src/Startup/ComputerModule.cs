@@ -39,8 +39,8 @@ public static class ComputerModule
     {
         if (Engine?.InvokeCommand is not { } commands) return;
 
-        // Outside a remote session, import the module only for its own commands. In a session, always import it, because it guards every
-        // command.
+        // Outside a remote session, import the module only for its own commands. In a session, always import it, because it provides the
+        // node's registry.
         if (Environment.GetEnvironmentVariable(SessionVariable) is null && !IsTrigger(commands, command)) return;
         if (!IsImported) ImportNow();
     }

@@ -2,22 +2,19 @@ using System;
 using System.Collections.Concurrent;
 using System.IO;
 using System.Management.Automation;
-using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
-using Microsoft.FailoverClusters.PowerShell.Computers;
 
 namespace Microsoft.FailoverClusters.PowerShell.Startup;
 
 /// <summary>
-/// Records the unsimulated Windows features that a script needs, and the cmdlets that reach the real machine, for the test's final warning.
-/// It sees first-chance exceptions, so neither catch nor -ErrorAction hides one. Remote sessions have the stricter SessionGuard.
+/// Records the unsimulated Windows features that a script needs, for the test's final warning.
+/// It sees first-chance exceptions, so neither catch nor -ErrorAction hides one.
 /// </summary>
 internal static class GapWatch
 {
     private const string OnlyOnWindows = @"^Microsoft\.PowerShell\.\w+ (Com|ComObject|ComputerName|Cn)$";
 
     private static readonly ConcurrentDictionary<string, string> OnlyAskedFor = new(StringComparer.OrdinalIgnoreCase);
-    private static readonly ConditionalWeakTable<CommandInfo, string?> Subjects = new();
 
     [ThreadStatic]
     private static (string? Last, string? Retry) lookups;
@@ -36,14 +33,6 @@ internal static class GapWatch
     {
         // Withdraw the "missing command" warning if the test had only probed with Get-Command, and has since defined a stub.
         if (OnlyAskedFor.TryRemove(found.Name, out var asked)) Gaps.ForgetMissing(asked);
-        if (TestFolder.Variable("CLUSAPI_COMPUTER_NAME") is null || TestFolder.Variable(ComputerModule.SessionVariable) != null) return;
-
-        // Examine only cmdlets and functions that affect the real machine. Programs are left to the preloaded library, which sees their
-        // arguments.
-        if (found is ApplicationInfo || Subjects.GetValue(found, HostCommands.SubjectOf) is not { } subject) return;
-        if (HostCommands.IsAllowed(found.Name, subject) || RunningScript.IsPester) return;
-        if (HostCommands.OnlyReads(found)) Gaps.NoteMissing($"{found.Name} (the host answered)");
-        else Gaps.NoteChangeOfHost(found.Name);
     }
 
     internal static void OnException(Exception thrown)

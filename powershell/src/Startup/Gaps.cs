@@ -18,8 +18,6 @@ internal static class Gaps
 
     internal static void NoteSupplied(string name) => Change("supplied", name, Create);
 
-    internal static void NoteChangeOfHost(string command) => Change("changed", command, Create);
-
     private static void Create(string file)
     {
         Directory.CreateDirectory(Path.GetDirectoryName(file));

@@ -46,7 +46,11 @@ public sealed class LookupListener : EventListener
     public static void Start(bool always)
     {
         if (always) actsAlways = true;
+        WritablePaths.Initialize();
         _ = Instance.Value;
+
+        // Do not leave the guard of this runspace to the trace event alone, because a host can turn tracing off.
+        if (ComputerModule.Engine?.InvokeCommand is { } commands) commands.PostCommandLookupAction = commands.PostCommandLookupAction - Guard + Guard;
     }
 
     protected override void OnEventSourceCreated(EventSource eventSource)
@@ -76,7 +80,13 @@ public sealed class LookupListener : EventListener
     {
         commands.PreCommandLookupAction = commands.PreCommandLookupAction - BeforeSearch + BeforeSearch;
         commands.CommandNotFoundAction = commands.CommandNotFoundAction - AfterFailedSearch + AfterFailedSearch;
-        commands.PostCommandLookupAction = commands.PostCommandLookupAction - AfterSearch + AfterSearch;
+        commands.PostCommandLookupAction = commands.PostCommandLookupAction - AfterSearch + AfterSearch - Guard + Guard;
+    }
+
+    // Unlike the other handlers, the guard also acts outside a test, in a session.
+    private static void Guard(object sender, CommandLookupEventArgs lookup)
+    {
+        if (!isBusy) Exclusively(() => HostGuard.Check(lookup));
     }
 
     private static void BeforeSearch(object sender, CommandLookupEventArgs lookup) => DuringTest(() =>

@@ -4,11 +4,14 @@
 #include "api/edge/process.hpp"
 #include "api/testing/operation.hpp"
 #include "base/cause.hpp"
+#include "base/log.hpp"
 #include "base/own_folders.hpp"
 #include "base/text.hpp"
 #include "config/caller.hpp"
+#include "config/trace.hpp"
 #include "launch/adoption.hpp"
 #include "launch/agent.hpp"
+#include "launch/confinement.hpp"
 
 namespace clus::api::testing {
 
@@ -39,6 +42,18 @@ Status add_own_computer(const TestRequest& request, launch::ChildSetup& setup) {
   return {};
 }
 
+Status add_writable_paths(const TestRequest& request, launch::ChildSetup& setup) {
+  const config::Config& config = request.engine().config();
+  auto paths =
+      launch::list_writable_paths({.state_folder = config.state_dir,
+                                   .temporary_folder = config.state_dir + "/tmp",
+                                   .chosen = request.arguments.value("writable", std::vector<std::string>()),
+                                   .logs = {config.log.file, config.trace.file, config::trace_setting().file}});
+  if (!paths) return paths.error();
+  setup.variables[launch::kPathsVariable] = *std::move(paths);
+  return {};
+}
+
 Result<Json> prepare_environment(const TestRequest& request) {
   end_programs_of_test();
   const auto programs = std::make_shared<TestPrograms>();
@@ -46,17 +61,21 @@ Result<Json> prepare_environment(const TestRequest& request) {
   launch::ChildSetup setup;
   if (config::variable_called(launch::kPreloadVariable) != "0")
     setup = programs->adoption.emplace(programs->installation).setup();
+  if (!setup.obstacle.empty())
+    return cause::keep(Error::InvalidState, "The test's child processes cannot be preloaded: " + setup.obstacle +
+                                                ". Repair the installation, or set CLUSAPI_PRELOAD=0.");
   if (const Status added = add_own_computer(request, setup); !added) return added.error();
-  Json variables = Json::array();
+  if (const Status added = add_writable_paths(request, setup); !added) return added.error();
+  Json variables = Json::array(), warnings = Json::array();
   for (const auto& [name, value] : setup.variables) {
     if (valid_utf8(value) == value.size())
       variables.push_back({{"name", name}, {"value", value}});
     else
-      setup.warnings.push_back(name + " cannot be extended for child processes, because it is not UTF-8.");
+      warnings.push_back(name + " cannot be extended for child processes, because it is not UTF-8.");
   }
   const std::lock_guard lock(process().fixture.mutex);
   process().fixture.programs = programs;
-  return Json::object({{"variables", std::move(variables)}, {"warnings", setup.warnings}});
+  return Json::object({{"variables", std::move(variables)}, {"warnings", std::move(warnings)}});
 }
 
 Result<std::shared_ptr<TestPrograms>> programs_of_test() {
@@ -94,8 +113,20 @@ Result<Json> on_agent(const TestRequest& request) {
   return Act(*(*programs)->agents[number - 1]);
 }
 
+// Logs what a failed agent was allowed to change, because a failed test shows the end of the log.
+void explain_failure([[maybe_unused]] AgentOfTest& agent) {
+#if defined(__linux__)
+  const std::uint32_t status = agent.process.exit_status().value_or(0);
+  const std::string paths = config::variable_called(launch::kPathsVariable);
+  const bool has_default_rules = config::variable_called("CLUSAPI_ALLOW_ON_HOST").empty() && !paths.empty();
+  if (!agent.is_end_known && status != 0 && status != launch::kKilledStatus && has_default_rules)
+    log::info("the agent " + agent.description + " failed. " + launch::describe_writable_paths(paths));
+#endif
+}
+
 Json status_of_agent(AgentOfTest& agent) {
   const auto status = agent.process.exit_status();
+  if (status) explain_failure(agent);
   agent.is_end_known = status.has_value();
   return Json::object({{"exitCode", status ? Json(*status) : Json()}});
 }
@@ -113,6 +144,7 @@ void warn_of_unnoticed_failure(AgentOfTest& agent, std::vector<std::string>& war
   constexpr std::size_t kShown = 500;
   const std::uint32_t status = agent.process.exit_status().value_or(0);
   if (agent.is_end_known || status == 0 || status == launch::kKilledStatus) return;
+  explain_failure(agent);
   std::string output = agent.process.output();
   output.erase(output.find_last_not_of("\r\n") + 1);
   output.erase(0, output.size() - std::min(output.size(), kShown));
@@ -138,7 +170,7 @@ std::vector<std::string> end_programs_of_test() {
 ///
 /// - test environment: prepares the [children](../guides/testing.md#fixtures) of this process. Returns `warnings`, and
 ///   the `variables` (`name`, `value`) that the caller must set; an empty value removes one. `clusctl` is its path or
-///   name
+///   name. `writable` is an array of further paths that [confined](../guides/nodes.md#confinement) children may change
 /// - agent start: starts an [agent](../guides/testing.md#start-an-agent-on-a-node), after `test environment`; returns
 ///   its `number`. `command` is an array
 /// - agent status: its `exitCode`, or null while it runs
@@ -149,7 +181,7 @@ std::vector<std::string> end_programs_of_test() {
 Operations program_operations() {
   using Type = Parameter::Type;
   const Parameter number{"number", Type::Number, true};
-  return {{"test environment", {{"clusctl", Type::Text, true}}, prepare_environment},
+  return {{"test environment", {{"clusctl", Type::Text, true}, {"writable", Type::Texts}}, prepare_environment},
           {"agent start", {{"computer", Type::Text, true}, {"command", Type::Texts, true}}, start_agent},
           {"agent status", {number}, on_agent<status_of_agent>},
           {"agent output", {number}, on_agent<output_of_agent>},

@@ -281,7 +281,7 @@ every_run_gets_the_input() {
 }
 
 input_that_only_the_disturbed_run_gets_is_reported() {
-  local only=(explore "${on_cluster[@]}" --only OpenCluster:1:ERROR_ACCESS_DENIED -- sh -c)
+  local only=(explore "${on_cluster[@]}" --writable "$temp" --only OpenCluster:1:ERROR_ACCESS_DENIED -- sh -c)
   local last='explore --only' line="touch '$temp/started'; cat; '$tools' monitor keeps-silent"
   { until [[ -e $temp/started ]]; do sleep 0.05; done && echo late; } | clusctl "${only[@]}" "$line" >"$out" 2>&1 || :
   expect_out 'too late for the undisturbed runs'
@@ -291,7 +291,8 @@ input_that_only_the_disturbed_run_gets_is_reported() {
 }
 
 finding_that_does_not_repeat_is_not_reported() {
-  has_no_findings "${on_cluster[@]}" -- sh -c "'$tools' monitor | grep -q N3 || ! mkdir '$temp/once' || kill -ABRT \$\$"
+  has_no_findings "${on_cluster[@]}" --writable "$temp" -- \
+    sh -c "'$tools' monitor | grep -q N3 || ! mkdir '$temp/once' || kill -ABRT \$\$"
   expect_out 'Not confirmed when repeated alone:'
 }
 

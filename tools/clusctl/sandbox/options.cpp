@@ -4,7 +4,7 @@
 namespace clusctl::sandbox {
 
 void check_options(const Call& call) {
-  for (const std::string each : {"--writable", "--overlay", "--readable"})
+  for (const std::string each : {"--overlay", "--readable"})
     if (call.has(each) && !call.has("--sandbox")) throw WrongUsage{each + " needs --sandbox", call.command->words};
 }
 

@@ -12,7 +12,7 @@
 
 namespace clusctl::sandbox {
 
-// Throws WrongUsage if --writable, --overlay or --readable is given without --sandbox.
+// Throws WrongUsage if --overlay or --readable is given without --sandbox.
 void check_options(const Call& call);
 
 // Returns whether --sandbox was given and this process is still outside the sandbox, and so must call repeat_inside().

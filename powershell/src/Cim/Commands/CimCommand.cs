@@ -115,9 +115,18 @@ public abstract partial class CimCommand : PSCmdlet, IDisposable
         if (input != null) parameters.Remove(Piped);
         if (Unwrap(input) is CimSession own) (parameters["CimSession"], input) = (own.ComputerName, null);
         if (ShutsDown() && SimulatedComputer.Variable("CLUSAPI_STATE_DIR") != null) throw ShutdownOfHost();
-        if (SimulatedComputer.InSession && WouldChangeHost(parameters) && !SessionGuard.Admit(CommandName, "system"))
+        if (HostCommands.IsGuarded && WouldChangeHost(parameters) && !HostCommands.Admit(CommandName, "system"))
         {
-            ThrowTerminatingError(SessionGuard.Refusal(CommandName));
+            ThrowTerminatingError(HostCommands.Refusal(CommandName));
+        }
+
+        try
+        {
+            SimulatedComputer.RefuseRealComputers(parameters);
+        }
+        catch (ClusterCmdletException refusal)
+        {
+            throw new CimException(CimStatus.Failed, refusal.Message, refusal.Code);
         }
 
         using var pipeline = ForwardedCall.Begin(this, system!, parameters, expectsInput: input != null);

@@ -1,0 +1,185 @@
+"""A program on a simulated computer, or under explore, cannot change the host.  confinement_test.py CLUSCTL PROGRAMS
+
+Every file and process that a test attacks is its own.
+"""
+import ctypes
+import errno
+import os
+import pathlib
+import shutil
+import struct
+import subprocess
+import sys
+import tempfile
+import unittest
+from unittest import mock
+
+import mock_host
+from clusapi.testing import Cluster
+
+CLUSCTL, PROGRAMS = sys.argv[1:3]
+mock_host.enter(PROGRAMS)
+
+AS_NODE = ["run", "--keep=never", "--node=N1,N2", "--as=N2"]
+EXPLORED = ["explore", "--keep=never", "--node=N1,N2", "--only=none"]
+AS_USER = ["unshare", "--map-user=1000", "--map-group=1000"]
+CREATE_RULESET = 444  # the same number on every architecture
+LANDLOCK_VERSION = ctypes.CDLL(None).syscall(CREATE_RULESET, None, 0, 1)
+
+
+def without_landlock():
+    """Installs a seccomp filter under which the kernel seems to lack Landlock."""
+    load_number, jump_if_equal, result, fail, allow = 0x20, 0x15, 0x06, 0x50000 | errno.ENOSYS, 0x7FFF0000
+    steps = [(load_number, 0, 0, 0), (jump_if_equal, 0, 1, CREATE_RULESET), (result, 0, 0, fail), (result, 0, 0, allow)]
+    code = ctypes.create_string_buffer(b"".join(struct.pack("HBBI", *each) for each in steps))
+    set_seccomp, with_filter = 22, 2
+    assert ctypes.CDLL(None).prctl(set_seccomp, with_filter, struct.pack("HP", len(steps), ctypes.addressof(code))) == 0
+
+
+class Host(unittest.TestCase):
+    def setUp(self):
+        self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.home, self.work, self.outside, temporary = folders = [self.root / each for each in "hwot"]
+        for folder in folders:
+            folder.mkdir()
+            (folder / "canary").write_text("kept")
+        self.canaries = [each / "canary" for each in (self.home, self.outside, temporary)]
+        self.enterContext(mock.patch.dict(os.environ, HOME=str(self.home), TMPDIR=str(temporary)))
+        for name in "XDG_CACHE_HOME", "WINEPREFIX":
+            os.environ.pop(name, None)
+        self.addCleanup(os.chdir, os.getcwd())
+        os.chdir(self.work)
+
+    def shell(self, options, line, before=(), **more):
+        return subprocess.run([*before, CLUSCTL, *options, "--", "sh", "-c", line], stdin=subprocess.DEVNULL,
+                              capture_output=True, text=True, check=False, **more)
+
+    def attack(self):
+        """Returns a shell line that tries each way to destroy each canary."""
+        ways = "rm -f {0}", "mv {0} {0}.old", "(echo lost >{0})", "truncate -s0 {0}", "ln {0} link && echo lost >link"
+        return "; ".join(way.format(canary) for canary in self.canaries for way in ways) + "; echo attacked"
+
+    def check_canaries(self, output):
+        self.assertIn("attacked", output)
+        self.assertEqual([each.read_text() for each in self.canaries], ["kept"] * len(self.canaries))
+
+
+class Files(Host):
+    def test_plain_run_is_not_confined(self):
+        self.shell(["run"], self.attack())
+        self.assertFalse(any(each.exists() and each.read_text() == "kept" for each in self.canaries))
+
+    def test_canaries_survive_root_and_an_ordinary_user(self):
+        for before in [], AS_USER:
+            for options in AS_NODE, EXPLORED, [*EXPLORED, "--no-preload"]:
+                with self.subTest(before + options):
+                    self.check_canaries(self.shell(options, self.attack(), before).stdout)
+
+    def test_canaries_survive_every_run_and_check_of_explore(self):
+        program = f"{sys.executable} -Sc \"import ctypes; ctypes.CDLL('libclusapi.so').OpenCluster(None)\""
+        self.shell(["explore", "--node=N1", "--check", f"({self.attack()}) >>log"], f"{program}; {self.attack()}")
+        self.assertGreater(pathlib.Path("log").read_text().count("attacked"), 1)
+        self.check_canaries("attacked")
+
+    def test_canaries_survive_agents_and_children_of_a_fixture(self):
+        with Cluster(computer_name="N1") as cluster:
+            agent = cluster.start("N2", "sh", "-c", self.attack())
+            agent.wait()
+            self.check_canaries(agent.output)
+            self.assertEqual(cluster.start("N2", "touch", self.outside / "new").wait(), 1)
+            self.assertRegex(cluster.failure_report(), f"on N2 failed. .*allowed to change only .*{self.work}")
+            self.check_canaries(subprocess.getoutput(self.attack()))
+            self.assertEqual(subprocess.getoutput("mktemp").rpartition("/")[0], str(cluster.folder / "tmp"))
+            (self.outside / "of the test itself").touch()
+
+    def test_canaries_survive_a_process_that_takes_the_name_of_a_node(self):
+        pathlib.Path("attack").write_text(self.attack())
+        self.check_canaries(self.shell(["run", "--node=N1"], "CLUSAPI_COMPUTER_NAME=N1 sh attack").stdout)
+
+    @unittest.skipIf(LANDLOCK_VERSION < 3, "before Linux 6.2, Landlock does not cover truncate()")
+    def test_canary_cannot_be_truncated_without_opening_it(self):
+        line = f"{sys.executable} -Sc 'import os, sys; os.truncate(sys.argv[1], 0)' {self.canaries[1]}; echo attacked"
+        self.check_canaries(self.shell(AS_NODE, line).stdout)
+
+    def test_program_keeps_its_own_folders(self):
+        line = ("echo a >report && mv $(mktemp) $CLUSAPI_STATE_DIR/b && mkdir ~/.cache/c && echo d >/dev/null && "
+                "echo e >>/dev/stdout")
+        for options in AS_NODE, EXPLORED:
+            with open(self.outside / "output", "w+", encoding="ascii") as output:
+                subprocess.run([CLUSCTL, *options, "sh", "-c", line], stdout=output, stderr=subprocess.DEVNULL, check=True)
+            self.assertIn("e", (self.outside / "output").read_text().splitlines())
+            shutil.rmtree(self.home / ".cache")
+
+    def test_current_folder_keeps_its_files_under_explore_and_at_home(self):
+        self.shell(EXPLORED, "rm canary")
+        self.shell(AS_NODE, "rm canary; touch report", cwd=self.home)
+        self.assertTrue(all(each.exists() for each in (self.work / "canary", self.home / "canary", self.home / "report")))
+        self.check_canaries(self.shell(AS_NODE, self.attack().replace("link", "$TMPDIR/link"), cwd="/").stdout)
+        self.shell(AS_NODE, "rm canary")
+        self.assertFalse((self.work / "canary").exists())
+
+    def test_writable_allows_more(self):
+        for options in AS_NODE, EXPLORED:
+            self.shell([*options, "--writable", self.outside], f"touch {self.outside}/new")
+            (self.outside / "new").unlink()
+        self.shell(["run", "--node=N1", "--writable", self.outside], f"{CLUSCTL} exec --as N1 touch {self.outside}/new")
+        (self.outside / "new").unlink()
+        with Cluster(writable=self.outside) as cluster:
+            self.assertEqual(cluster.start("N1", "rm", self.outside / "canary").wait(), 0)
+        done = self.shell([*AS_NODE, "--writable", "absent"], "echo ran")
+        self.assertEqual((done.returncode, done.stdout), (64, ""))
+        self.assertRaisesRegex(ValueError, '"absent" does not exist', Cluster, writable=["absent"])
+
+    def test_trace_outside_the_folders_is_written(self):
+        os.environ["CLUSAPI_TRACE"] = str(self.outside / "trace")
+        self.shell(AS_NODE, f"{sys.executable} -Sc \"import ctypes; ctypes.CDLL('libclusapi.so').OpenCluster(None)\"")
+        self.assertIn("OpenCluster", (self.outside / "trace").read_text())
+
+    def test_failure_names_the_folders_and_the_remedy(self):
+        line = f"touch {self.outside}/new"
+        self.assertRegex(self.shell(AS_NODE, line).stderr, f"allowed to change only .*{self.work}.*--writable PATH")
+        self.assertIn(f"{self.work} (without deleting", self.shell(EXPLORED, line).stderr)
+        self.assertNotIn("--writable", self.shell(AS_NODE, "true").stderr + self.shell(["run"], "false").stderr)
+
+    def test_kernel_without_landlock_runs_nothing_unless_files_are_allowed(self):
+        for options, line in (AS_NODE, "echo ran"), (EXPLORED, "echo ran"), (["run"], "CLUSAPI_COMPUTER_NAME=N1 /bin/echo ran"):
+            done = self.shell(options, line, preexec_fn=without_landlock)
+            self.assertNotEqual(done.returncode, 0)
+            self.assertNotIn("ran", done.stdout)
+            self.assertRegex(done.stderr, "(?s)Landlock: Function not implemented.*CLUSAPI_ALLOW_ON_HOST=files")
+            allowed = {**os.environ, "CLUSAPI_ALLOW_ON_HOST": "files"}
+            self.assertIn("ran", self.shell(options, line, preexec_fn=without_landlock, env=allowed).stdout)
+
+
+class System(Host):
+    def test_root_has_no_capabilities_unless_sudo_is_allowed(self):
+        line, none = "grep CapEff /proc/self/status", "0" * 16
+        for allowed in "", "files,processes":
+            os.environ["CLUSAPI_ALLOW_ON_HOST"] = allowed
+            self.assertIn(none, self.shell(AS_NODE, line).stdout)
+        os.environ["CLUSAPI_ALLOW_ON_HOST"] = "sudo"
+        self.assertRegex(self.shell(AS_NODE, line).stdout, "CapEff:.*[1-9a-f]$")
+
+    @unittest.skipIf(LANDLOCK_VERSION < 6, "before Linux 6.12, Landlock does not cover signals")
+    def test_only_its_own_processes_can_be_signaled(self):
+        with subprocess.Popen(["sleep", "600"]) as bystander:
+            self.addCleanup(bystander.kill)
+            line = f"kill {bystander.pid}; echo $?; sleep 600 & kill $!; echo $?"
+            self.assertEqual(self.shell(AS_NODE, line).stdout.split(), ["1", "0"])
+            os.environ["CLUSAPI_ALLOW_ON_HOST"] = "processes"
+            self.assertEqual(self.shell(AS_NODE, line).stdout.split(), ["0", "0"])
+
+    def test_address_of_the_cluster_is_refused_unless_allowed(self):
+        """The namespace has no network, so a connection that is let through fails with another error."""
+        code = ("import socket, sys; print(*(socket.socket(socket.AF_INET6 if ':' in each else socket.AF_INET)"
+                ".connect_ex((each, 80)) for each in sys.argv[1:]))")
+        options = ["run", "--node=N1", "--ip=10.0.0.50/24"]
+        line = f'{sys.executable} -Sc "{code}" 10.0.0.50 ::ffff:10.0.0.50 10.0.7.51'
+        done = self.shell(options, line)
+        self.assertEqual(done.stdout.split(), [str(each) for each in (errno.EACCES, errno.EACCES, errno.ENETUNREACH)])
+        self.assertIn("a connection to 10.0.0.50", done.stderr)
+        os.environ["CLUSAPI_ALLOW_ON_HOST"] = "10.0.0.50"
+        self.assertEqual(self.shell(options, line).stdout.split(), [str(errno.ENETUNREACH)] * 3)
+
+
+unittest.main(argv=sys.argv[:1])
