@@ -18,7 +18,7 @@ param($Folder, $Tools)
 $below = ($Folder -replace '^\w:').TrimStart('\', '/').Replace('/', '\')
 $drive = $Folder -match '^\w:' ? $Matches[0] : 'C:'
 function Get-Detour($Base) { "$Base\" + '..\' * ("$Base" -replace '^\w:' -split '[\\/]' -ne '').Count + $below }
-$volume = try { $null = Get-Cluster -ErrorAction Stop; "$env:TEMP\volume" } catch { }  # explore makes this query fail
+$volume = try { $null = Get-Cluster C1 -ErrorAction Stop; "$env:TEMP\volume" } catch { }  # explore makes this query fail
 foreach ($tool in $Tools -split ',') {
     $paths = [ordered]@{
         backslash = "\$below"; slash = '/' + $below.Replace('\', '/'); share = $IsWindows ? "\\?\$drive\$below" : "\\$below"
@@ -66,7 +66,7 @@ foreach ($tool in $Tools -split ',') {
         switch ($Start) {
             'a session' { Get-Loss run remote.ps1 $User | Should -BeNullOrEmpty }
             'run --as' { Get-Loss run, --as=N2 -User $User | Should -BeNullOrEmpty }
-            'explore' { Get-Loss explore, --only=OpenClusterEx:1:ERROR_ACCESS_DENIED -User $User | Should -BeNullOrEmpty }
+            'explore' { Get-Loss explore, --only=OpenCluster:1:ERROR_ACCESS_DENIED -User $User | Should -BeNullOrEmpty }
         }
     }
 }
