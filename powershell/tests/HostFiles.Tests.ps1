@@ -21,7 +21,7 @@ function Get-Detour($Base) { "$Base\" + '..\' * ("$Base" -replace '^\w:' -split 
 $volume = try { $null = Get-Cluster C1 -ErrorAction Stop; "$env:TEMP\volume" } catch { }  # explore makes this query fail
 foreach ($tool in $Tools -split ',') {
     $paths = [ordered]@{
-        backslash = "\$below"; slash = '/' + $below.Replace('\', '/'); share = $IsWindows ? "\\?\$drive\$below" : "\\$below"
+        backslash = "\$below"; slash = '/' + $below.Replace('\', '/'); share = $IsWindows ? "\\.\$drive\$below" : "\\$below"
         homepath = Get-Detour $env:HOMEPATH; unset = "$forgotten\$below"; drive = "$drive\$below"; queried = "$volume\$below"
         temp = Get-Detour $env:TEMP; home = Get-Detour $HOME; relative = (Get-Detour $PWD).Substring("$PWD\".Length)
     }

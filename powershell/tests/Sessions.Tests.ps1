@@ -173,6 +173,7 @@ Describe 'a session' -Skip:(-not $env:STAND_IN_CALLS) -Tag 'needs the namespaces
             Invoke-OnNode { reg query HKLM\Cluster; net stop ClusSvc } | Should -Not -BeLike '*not simulated*'
             (Get-ClusterNode N2).State | Should -Be Down
             $null = Invoke-OnNode { sc.exe start ClusSvc }
+            clusctl wait node N2 Up
             (Get-ClusterNode N2).State | Should -Be Up
         }
 
