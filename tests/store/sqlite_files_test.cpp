@@ -282,7 +282,23 @@ TEST_F(StateFiles, leave_only_the_state_when_closed) {
   }
   std::string names;
   for (const auto& entry : fs::recursive_directory_iterator(state_)) names += clus::test::utf8(entry.path().filename()) + " ";
-  for (const char* stray : {"-wal", "-shm", "-journal", ".new", "id"}) EXPECT_EQ(names.find(stray), std::string::npos) << names;
+  for (const char* stray : {"-journal", ".new", "id"}) EXPECT_EQ(names.find(stray), std::string::npos) << names;
+  EXPECT_EQ(fs::file_size(state_ / "cluster.db-wal"), 0u);
+}
+
+TEST_F(StateFiles, that_are_copied_back_replace_the_log_of_a_killed_program) {
+  put(*open().store, "saved", "1");
+  fs::copy(state_, folder_ / "backup");
+  std::string log;
+  {
+    const Opened opened = open();
+    put(*opened.store, "later", "1");
+    log = bytes_of(state_ / "cluster.db-wal");
+  }
+  folder_.write("state/cluster.db-wal", log);
+  for (const auto& saved : fs::directory_iterator(folder_ / "backup"))
+    if (saved.is_regular_file()) folder_.write("state/" + clus::test::utf8(saved.path().filename()), bytes_of(saved.path()));
+  EXPECT_EQ(read(*open().store, everything()).count, 1u);
 }
 
 #if !defined(_WIN32)   // owners, modes and links of POSIX; /proc

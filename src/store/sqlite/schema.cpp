@@ -77,6 +77,10 @@ void refuse_other_state(const std::string& path, std::int64_t application, std::
 }
 
 void StateDatabase::settle() {
+  // The last connection empties cluster.db-wal instead of deleting it. Every backup thus has that file, and restoring
+  // overwrites a log that a later program has left, which SQLite would otherwise apply to the backup.
+  int keeps_log_file = 1;
+  sqlite3_file_control(handle(), "main", SQLITE_FCNTL_PERSIST_WAL, &keeps_log_file);
   {
     Statement statement(*this, "PRAGMA journal_mode=WAL");
     Query query(statement);
