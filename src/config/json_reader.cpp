@@ -127,7 +127,10 @@ class Builder {
   JsonValue& slot();
   bool place(decltype(JsonValue::data) data) {
     slot().data = std::move(data);
-    return true;
+    return count_value();
+  }
+  bool count_value() {
+    return ++values_ <= kMaxValues || refuse("exceeds the limit of " + std::to_string(kMaxValues) + " values in a file");
   }
   bool open(decltype(JsonValue::data) data);
   bool leave() {
@@ -143,6 +146,7 @@ class Builder {
   const std::string_view text_;
   const Position& position_;
   JsonValue root_;
+  std::size_t values_ = 0;
   std::vector<Frame> open_;
   std::optional<JsonFault> fault_;
 };
@@ -165,7 +169,7 @@ bool Builder::open(decltype(JsonValue::data) data) {
   }
   container.data = std::move(data);
   open_.push_back({&container, {}});
-  return true;
+  return count_value();
 }
 
 bool Builder::key(std::string& name) {

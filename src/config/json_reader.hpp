@@ -38,8 +38,8 @@ struct JsonFault {
 };
 
 // JSON as people write and save it: in UTF-8 or UTF-16, with or without a byte order mark, with comments (// and /* */) and a
-// comma behind the last element. No key twice, at most kMaxDepth levels.
-inline constexpr std::size_t kMaxDepth = 16;
+// comma behind the last element. No key twice, at most kMaxDepth levels, and at most kMaxValues values, arrays and objects.
+inline constexpr std::size_t kMaxDepth = 16, kMaxValues = 500'000;
 std::variant<JsonValue, JsonFault> read_json(std::string_view bytes);
 
 // The path of a member or element; long keys are shortened.

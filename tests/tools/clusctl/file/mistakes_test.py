@@ -49,6 +49,11 @@ class Mistakes(Case):
                 self.assertIn(message, done.stderr)
         self.assertEqual(self.ctl("dump"), before)
 
+    def test_file_with_too_many_values_is_refused_while_it_is_read(self):
+        # The text is not even valid JSON, so only a limit in the parser gives this message.
+        self.ctl.save('{"name": "C1",\n"samples": [' + "0," * 500_000)
+        self.assertRegex(self.ctl.run("apply", "c.json").stderr, r"c\.json:2: samples\[\d+\]: .*limit of 500000 values")
+
     def test_what_is_no_file_is_refused(self):
         for path, message in ("none.json", "No such file"), (".", "cannot be read"), ("/dev/zero", "at most 64 MiB"):
             self.assertIn(message, self.ctl.run("apply", path).stderr)
