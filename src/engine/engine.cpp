@@ -41,6 +41,7 @@ Result<std::shared_ptr<Engine>> Engine::open(const config::Environment& environm
   // The state folder of a program on a site has only its log, and it can do without.
   const bool on_site = config->engine == config::Engine::Clusnode;
   if (on_site) cause::forget();
+  else if (usable) config::remove_unused_marker(config->state_dir);
   auto opened = store::contain([&]() -> Result<store::Opened> {
     if (storage == Storage::Memory) return store::open_memory();
     if (on_site) return open_site(config->clusnode);
@@ -51,7 +52,6 @@ Result<std::shared_ptr<Engine>> Engine::open(const config::Environment& environm
     log::close();
     return opened.error();
   }
-  if (!on_site) config::remove_unused_marker(config->state_dir);
   std::shared_ptr<Engine> engine(new Engine(std::move(*config), std::move(*opened)));
   if (!on_site) (void)engine->advanced_ms();  // passes the clock on to the log
   return engine;

@@ -7,6 +7,7 @@
 #include "base/full_path.hpp"
 #include "base/log.hpp"
 #include "config/default_folder.hpp"
+#include "config/use_marker.hpp"
 #include "config/written_path.hpp"
 #include "engine/introduction.hpp"
 #include "store/folder_setting.hpp"
@@ -109,6 +110,7 @@ void log_invalid_configuration(const config::Environment& environment, Error err
   } else {
     settings.file = config::resolved_path("cluster.log", folder);
     (void)open_log(environment, folder, settings);
+    config::remove_unused_marker(folder);
   }
   log_introduction(nullptr, {});
   (void)cause::tell(error, problem.text);

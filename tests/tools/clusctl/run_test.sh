@@ -93,6 +93,10 @@ command_that_never_uses_its_clusters_gets_a_warning() {
   expect_empty "$err"
   ctl run -- "$own" cluster create C --node A
   expect_empty "$err"
+  echo '{,}' >"$temp/wrong.json"
+  ctl run -- env CLUSAPI_CONFIG="$temp/wrong.json" "$own" cluster list # this library refuses it, so it was loaded
+  expect_err wrong.json
+  ! grep -q 'never used' "$err" || fail 'it suspects another library'
 }
 
 instant_run_passes_that_on() {
