@@ -36,11 +36,13 @@ NAMES = {
           "quiet all checkNames running grace list force clearQuarantine hang lostReply exact restore core "
           "witnessVotes forced thread cmdlet clear advisory staging",
     NUMBER: "processors memoryMb delay delayMs times nth number line", LARGE: "since ms hits",
-    CODE: "release phase error code", NUMBERS: "numbers", OBJECTS: "types networks", NAMED: "adapters",
+    CODE: "release phase error code", NUMBERS: "numbers add remove",
+    OBJECTS: "types networks create disconnect", NAMED: "adapters",
     TEXTS: "full read none with disks features names nodes reserved voters command writable",
 }
 EXCEPTIONS = {("computer off", "name"): EITHER, ("computer reinstall", "name"): EITHER, ("fault add", "node"): EITHER,
-              ("membership set", "nodes"): OBJECTS, ("warning add", "code"): NUMBER}
+              ("membership set", "nodes"): OBJECTS, ("warning add", "code"): NUMBER,
+              ("layout change", "delete"): TEXTS, ("layout change", "connect"): OBJECTS}
 
 
 def type_of(operation, name):
@@ -129,7 +131,8 @@ class Arguments(Requests):
         self.ask("quorum cut")
         needing = {"access set": {}, "layout core": {"id": "x", "core": True}, "membership set": {"nodes": []},
                    "layout networks": {"networks": [{"name": "A", "subnet": "10.0.0.0/24"}]}, "group settings": {},
-                   "volume paths": {}, "dll forget": {"type": "T"}}
+                   "volume paths": {}, "dll forget": {"type": "T"}, "layout change": {}, "group owners": {"id": "x"},
+                   "access change": {"account": "Users", "level": "read"}, "groupset dependents": {"id": "x"}}
         for operation, arguments in needing.items():
             self.refuses(errors.RPC_S_SERVER_UNAVAILABLE, "C1 has no quorum: 1 of its 3 nodes", operation, **arguments)
         others = {"access list": {}, "cluster show": {}, "membership show": {}, "fault list": {}, "test open": {},

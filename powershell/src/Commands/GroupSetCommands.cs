@@ -201,7 +201,8 @@ public sealed class RemoveClusterGroupSetCommand : CimObjectCommand<ClusterGroup
     internal static void Remove(Connection connection, GroupSetHandle set)
     {
         // The API refuses to delete a set with dependents, which must then keep its groups.
-        var members = new Queue<string>(HasDependents(connection, set.AskText(Control.GetName)) ? [] : set.AskTexts(Control.GetGroups));
+        var dependents = TestInterface.Request(connection.Cluster.Label, "groupset dependents", ("id", set.AskText(Control.GetId)));
+        var members = new Queue<string>(dependents.HasElements ? [] : set.AskTexts(Control.GetGroups));
         for (var refusals = 0; members.Count > 0;)
         {
             var group = members.Dequeue();
@@ -218,14 +219,6 @@ public sealed class RemoveClusterGroupSetCommand : CimObjectCommand<ClusterGroup
 
         Win32.Check(ClusApi.DeleteClusterGroupSet(set));
     }
-
-    private static bool HasDependents(Connection connection, string name) =>
-        Kinds.GroupSet.All(connection).Any(each => each.ProviderNames.Contains(name)) ||
-        Kinds.Group.All(connection).Any(each =>
-        {
-            using var group = each.Open(connection);
-            return group.AskTexts(Control.GetProviderSetsOfGroup).Contains(name);
-        });
 }
 
 [Cmdlet(VerbsCommon.Add, "ClusterGroupToSet", DefaultParameterSetName = ByName)]

@@ -83,6 +83,16 @@ Status remove_account_entries(model::Security& security, const std::string& acco
   return {};
 }
 
+Status reset_account_entries(model::Security& security, const std::string& account) {
+  if (const Status removed = remove_account_entries(security, account); !removed) return removed;
+  const std::string name = account_name(account, security.domain).value_or(well_known_name(account));
+  for (const DefaultAccess& each : kDefaultAccess)
+    if (well_known_name(each.sid) == name)
+      return set_account_entry(security, each.sid, Entry::Allowed,
+                               each.may_change ? CLUSAPI_ALL_ACCESS : CLUSAPI_READ_ACCESS);
+  return {};
+}
+
 std::string name_of_sid(const model::Security& security, const std::string& sid) {
   for (const std::string& name : security.accounts)
     if (sid_of_account(name) == sid) return name;

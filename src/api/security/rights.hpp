@@ -15,6 +15,8 @@ std::string descriptor_in(const model::Security& security);
 // Set or remove the ACL entries of `account`, a name or a SID. Both fail with NoneMapped for an unknown account.
 Status set_account_entry(model::Security& security, const std::string& account, Entry kind, std::uint32_t rights);
 Status remove_account_entries(model::Security& security, const std::string& account);
+// Leaves the account with the entry that it has in a new cluster, if any.
+Status reset_account_entries(model::Security& security, const std::string& account);
 
 // Returns the account name of a SID, or the SID itself if the name is unknown.
 std::string name_of_sid(const model::Security& security, const std::string& sid);

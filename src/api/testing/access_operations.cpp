@@ -1,4 +1,4 @@
-// Test operations that read and replace a cluster's access control list. They skip the simulated access checks.
+// Test operations that read and change a cluster's access control list. They skip the simulated access checks.
 #include <algorithm>
 
 #include "api/security/rights.hpp"
@@ -53,6 +53,19 @@ Result<Json> replace_access(const TestRequest& request) {
   }));
 }
 
+Result<Json> change_one_account(const TestRequest& request) {
+  const std::string account = request.text("account"), word = request.text("level");
+  const auto* const level = std::ranges::find(kAccessLevels, word, &AccessLevel::word);
+  if (level == std::end(kAccessLevels) && word != "default")
+    return refuse_argument(R"(The argument "level" must be full, read, none or default.)");
+  const auto id = request.running_cluster();
+  if (!id) return id.error();
+  return empty_reply(model::change_security(request.engine().model(), *id, [&](model::Security& security) -> Status {
+    if (const Status reset = reset_account_entries(security, account); !reset) return reset;
+    return word == "default" ? Status() : set_account_entry(security, account, level->kind, level->rights);
+  }));
+}
+
 }  // namespace
 
 /// ## Access
@@ -60,10 +73,12 @@ Result<Json> replace_access(const TestRequest& request) {
 /// - access list: the entries of the cluster's descriptor: `account`, `sid`, `level` (`full`, `read`, `none` or
 ///   `other`) and `default`
 /// - access set: replaces the descriptor with the default entries and these arrays of accounts
+/// - access change: gives one account the `level` `full`, `read`, `none` or `default`, in one transaction
 Operations access_operations() {
-  constexpr auto kTexts = Parameter::Type::Texts;
+  constexpr auto kText = Parameter::Type::Text, kTexts = Parameter::Type::Texts;
   return {{"access list", {}, list_access},
-          {"access set", {{"full", kTexts}, {"read", kTexts}, {"none", kTexts}}, replace_access}};
+          {"access set", {{"full", kTexts}, {"read", kTexts}, {"none", kTexts}}, replace_access},
+          {"access change", {{"account", kText, true}, {"level", kText, true}}, change_one_account}};
 }
 
 }  // namespace clus::api::testing

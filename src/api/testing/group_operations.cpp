@@ -1,10 +1,12 @@
-// The test operation "group settings", which reads the settings of all groups and their resources at once.
+// Test operations that read or change in one step what takes the API many calls on groups.
 #include <algorithm>
 #include <utility>
 
 #include "api/testing/operation.hpp"
 #include "base/hex.hpp"
 #include "model/group_settings.hpp"
+#include "model/groups/group_sets.hpp"
+#include "model/groups/owners.hpp"
 
 namespace clus::api::testing {
 namespace {
@@ -48,11 +50,30 @@ Result<Json> tell_settings(const TestRequest& request) {
   return all;
 }
 
+Result<Json> change_group_owners(const TestRequest& request) {
+  using Numbers = std::vector<std::uint32_t>;
+  const auto id = request.running_cluster();
+  if (!id) return id.error();
+  return empty_reply(model::change_preferred_owners(request.engine().model(), *id, request.text("id"),
+                                                    request.arguments.value("add", Numbers()),
+                                                    request.arguments.value("remove", Numbers())));
+}
+
+Result<Json> tell_dependents_of_set(const TestRequest& request) {
+  const auto id = request.running_cluster();
+  if (!id) return id.error();
+  const auto names = model::dependents_of_set(request.engine().model(), *id, request.text("id"));
+  if (!names) return names.error();
+  return Json(*names);
+}
+
 }  // namespace
 
 /// ## Group settings
 ///
 /// - group settings: the settings of groups and their resources, at one moment
+/// - group owners: adds node IDs to the end of a group's preferred owners, and removes others, in one transaction
+/// - groupset dependents: the names of the groups and sets that depend on a group set
 ///
 /// `group settings` returns in one read what the API reports in about forty calls for each group. It omits a group that
 /// has more to report: registry keys other than `Parameters`, a dependency on another group or set, or a resource that
@@ -67,6 +88,13 @@ Result<Json> tell_settings(const TestRequest& request) {
 ///   default |
 /// | `owners` | the preferred owners of a group, or the possible owners of a resource |
 /// | `dependencies` | the dependency expression of a resource, with IDs |
-Operations group_operations() { return {{"group settings", {}, tell_settings}}; }
+Operations group_operations() {
+  using Type = Parameter::Type;
+  return {{"group settings", {}, tell_settings},
+          {"group owners",
+           {{"id", Type::Text, true}, {"add", Type::Numbers}, {"remove", Type::Numbers}},
+           change_group_owners},
+          {"groupset dependents", {{"id", Type::Text, true}}, tell_dependents_of_set}};
+}
 
 }  // namespace clus::api::testing

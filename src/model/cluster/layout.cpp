@@ -1,5 +1,6 @@
 #include "model/cluster/layout.hpp"
 
+#include <algorithm>
 #include <cstdlib>
 #include <map>
 #include <set>
@@ -10,12 +11,14 @@
 #include "model/hosting/network_changes.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
+#include "model/names.hpp"
 #include "model/state/computers/directory.hpp"
 #include "model/state/computers/validation.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "model/state/objects/objects.hpp"
+#include "model/state/objects/standard_objects.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/standing.hpp"
 
@@ -24,8 +27,7 @@ namespace {
 
 class Layout {
  public:
-  Layout(Transaction& tx, const std::string& cluster_id, std::vector<DeclaredNetwork> networks)
-      : tx_(tx), cluster_id_(cluster_id), networks_(std::move(networks)), book_(tx) {
+  Layout(Transaction& tx, const std::string& cluster_id) : tx_(tx), cluster_id_(cluster_id), book_(tx) {
     for (const auto& [key, node] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Node))) {
       const auto number = static_cast<std::uint32_t>(std::strtoul(node.name.c_str(), nullptr, 10));
       nodes_[fold_case(node.text("NodeName"))].row = {number, node.text("NodeName")};
@@ -34,10 +36,36 @@ class Layout {
       stored_[{each.text("Node"), each.text("Network")}] = each;
   }
 
-  Status lay(const std::vector<std::string>& reserved) {
+  // Returns the node names, in the order of their numbers.
+  std::vector<std::string> node_names() const {
+    std::map<std::uint32_t, std::string> by_number;
+    for (const auto& [folded, node] : nodes_) by_number.emplace(node.row.number, node.row.name);
+    std::vector<std::string> names;
+    for (const auto& [number, name] : by_number) names.push_back(name);
+    return names;
+  }
+
+  // Returns the stored networks, sorted by name, with all interfaces marked as kept.
+  std::vector<DeclaredNetwork> current() const {
+    std::vector<DeclaredNetwork> networks;
+    for (const auto& [key, record] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Network))) {
+      DeclaredNetwork& network = networks.emplace_back(
+          DeclaredNetwork{record.name, record.text("Name"), subnet_of(record).value_or(Subnet{}), {}});
+      for (const auto& [folded, node] : nodes_)
+        if (const auto link = stored_.find({std::to_string(node.row.number), network.id}); link != stored_.end())
+          network.interfaces.push_back(
+              {node.row.name, link->second.text("Adapter"), stored_address(node, network), false, /*is_kept=*/true});
+    }
+    sort_by_name(networks);
+    return networks;
+  }
+
+  Status lay(std::vector<DeclaredNetwork> networks, const std::vector<std::string>& reserved) {
+    networks_ = std::move(networks);
     if (const Status known = check_kept_networks(); !known) return known;
     write_hosts();  // first release all node addresses, so that two nodes can swap them
     write_networks();
+    reserve_kept_interfaces();
     if (const Status taken = take_given_addresses(); !taken) return taken;
     for (const std::string& address : reserved) book_.add(address, {cluster_id_, {}, {}});
     reserve_described_addresses(tx_, book_);
@@ -69,7 +97,7 @@ class Layout {
       if (network.id.empty()) continue;
       const auto key = tx_.read(keys::reg_object(cluster_id_, ObjectKind::Network, network.id));
       if (!key || key->name != network.id || !same_name(key->text("Name"), network.name) ||
-          subnet_of(*key) != network.subnet)
+          subnet_of(*key).value_or(Subnet{}) != network.subnet)
         return cause::keep(Error::NetworkNotFound, "The cluster has no network \"" + network.name +
                                                        "\" with that id and subnet. Leave the id out for a new one.");
     }
@@ -133,6 +161,16 @@ class Layout {
     return true;
   }
 
+  void reserve_kept_interfaces() {
+    for (const DeclaredNetwork& network : networks_)
+      for (const DeclaredInterface& each : network.interfaces) {
+        if (!each.is_kept) continue;
+        book_.add(each.address, {cluster_id_, each.node, {}});
+        const std::string node = std::to_string(nodes_[fold_case(each.node)].row.number);
+        names_.insert(fold_case(stored_.extract({node, network.id}).mapped().text("Name")));
+      }
+  }
+
   // Reserves the interfaces' addresses: first the explicitly declared ones, and then, if still free, the current
   // address of each interface that declares none.
   Status take_given_addresses() {
@@ -140,7 +178,7 @@ class Layout {
       for (const DeclaredInterface& each : network.interfaces) {
         if (!nodes_.contains(fold_case(each.node)))
           return cause::keep(Error::NodeNotFound, each.node + " is not a node of the cluster.");
-        if (!each.address.empty() && !take(each.address, each.node) && !share_with_nodes(each))
+        if (!each.is_kept && !each.address.empty() && !take(each.address, each.node) && !share_with_nodes(each))
           return cause::keep(Error::AddressInUse, "The address " + each.address + " of node " + each.node +
                                                       " is in use by another node or resource. Choose another one.");
       }
@@ -155,8 +193,10 @@ class Layout {
 
   void write_declared(const DeclaredNetwork& network, const DeclaredInterface& declared) {
     Member& node = nodes_[fold_case(declared.node)];
-    const std::string address = declared.address.empty() ? book_.take_free(network.subnet) : declared.address;
+    const bool needs_address = declared.address.empty() && !declared.is_kept;
+    const std::string address = needs_address ? book_.take_free(network.subnet) : declared.address;
     if (!address.empty()) node.addresses.push_back(address);
+    if (declared.is_kept) return;
     const auto old = stored_.extract({std::to_string(node.row.number), network.id});
     const Record fresh =
         interface_key(node.row, {old ? old.mapped().name : new_id(), network.id, declared.adapter, {}});
@@ -179,20 +219,105 @@ class Layout {
   std::set<std::string> names_;                                   // case-folded interface names assigned so far
 };
 
+template <class Body>
+Status change_layout(Context context, const std::string& cluster_id, Body body) {
+  const Status laid = run(context, {std::string(keys::kSeq), keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+    const auto cluster = complete_cluster(tx, cluster_id);
+    if (!cluster) return cluster.error();
+    if (is_real(*cluster))
+      return cause::keep(Error::InvalidRequest, "A real cluster has the networks of its machines. Change them there.");
+    Layout layout(tx, cluster_id);
+    return body(tx, layout);
+  });
+  return and_settle(laid, context, cluster_id);
+}
+
+Error refuse_deleted_network() { return cause::keep(Error::NetworkNotFound, "The network no longer exists."); }
+
+Status check_unused(Transaction& tx, const std::string& cluster_id, const DeclaredNetwork& network) {
+  for (const auto& [key, resource] : address_resources(tx, cluster_id)) {
+    const auto parameters = tx.read(keys::reg_parameters(cluster_id, resource.name));
+    if (parameters && same_name(parameters->text("Network"), network.name))
+      return cause::keep(Error::InvalidRequest,
+                         "Resource \"" + resource.text("Name") +
+                             "\" is on this network. Delete it first, or give it another Network.");
+  }
+  return {};
+}
+
+Status add_network(std::vector<DeclaredNetwork>& networks, DeclaredNetwork added, bool is_forced,
+                   const std::vector<std::string>& nodes) {
+  for (const DeclaredNetwork& other : networks) {
+    if (same_name(other.name, added.name))
+      return cause::keep(Error::ObjectAlreadyExists, "There is another network called \"" + other.name + "\".");
+    if (other.subnet == added.subnet && !is_forced)
+      return cause::keep(Error::ObjectAlreadyExists, "Network \"" + other.name + "\" already has this subnet.");
+  }
+  for (const std::string& node : nodes) {
+    const auto is_of_node = [&](const DeclaredInterface& each) { return same_name(each.node, node); };
+    if (added.has_all_nodes && std::ranges::none_of(added.interfaces, is_of_node))
+      added.interfaces.push_back({node, {}, {}});
+  }
+  for (DeclaredInterface& each : added.interfaces)
+    if (each.adapter.empty()) each.adapter = adapter_name(networks.size());
+  networks.push_back(std::move(added));
+  return {};
+}
+
+// Adds or replaces a node's interface on the network that has this position in the list.
+Status connect_node(DeclaredNetwork& network, std::size_t position, DeclaredInterface link) {
+  const auto address = parse_ip(link.address);
+  if (address && (!network.subnet.contains(*address) || why_no_host(*address, network.subnet.prefix) != nullptr))
+    return cause::keep(Error::InvalidParameter,
+                       link.address + " is not a host address in subnet " + network.subnet.text() + '.');
+  const auto old = std::ranges::find_if(network.interfaces,
+                                        [&](const DeclaredInterface& each) { return same_name(each.node, link.node); });
+  const bool is_new = old == network.interfaces.end();
+  if (link.adapter.empty()) link.adapter = is_new ? adapter_name(position) : old->adapter;
+  if (is_new)
+    network.interfaces.push_back(std::move(link));
+  else
+    *old = std::move(link);
+  return {};
+}
+
 }  // namespace
 
 Status declare_networks(Context context, const std::string& cluster_id, const std::vector<DeclaredNetwork>& networks,
                         const std::vector<std::string>& reserved) {
-  const Status declared =
-      run(context, {std::string(keys::kSeq), keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
-        const auto cluster = complete_cluster(tx, cluster_id);
-        if (!cluster) return cluster.error();
-        if (is_real(*cluster))
-          return cause::keep(Error::InvalidRequest,
-                             "A real cluster has the networks of its machines. Change them there.");
-        return Layout(tx, cluster_id, networks).lay(reserved);
-      });
-  return and_settle(declared, context, cluster_id);
+  return change_layout(context, cluster_id,
+                       [&](Transaction&, Layout& layout) { return layout.lay(networks, reserved); });
+}
+
+Status change_networks(Context context, const std::string& cluster_id, const NetworkChanges& changes,
+                       const std::vector<std::string>& reserved) {
+  return change_layout(context, cluster_id, [&](Transaction& tx, Layout& layout) -> Status {
+    std::vector<DeclaredNetwork> networks = layout.current();
+    const auto find = [&](const std::string& id) { return std::ranges::find(networks, id, &DeclaredNetwork::id); };
+    for (const std::string& id : changes.deleted) {
+      const auto network = find(id);
+      if (network == networks.end()) return refuse_deleted_network();
+      if (const Status unused = changes.is_forced ? Status() : check_unused(tx, cluster_id, *network); !unused)
+        return unused;
+      networks.erase(network);
+    }
+    for (const auto& [id, node] : changes.disconnected)
+      if (const auto network = find(id); network != networks.end())
+        std::erase_if(network->interfaces,
+                      [&name = node](const DeclaredInterface& each) { return same_name(each.node, name); });
+    for (const auto& [id, link] : changes.connected) {
+      const auto network = find(id);
+      if (network == networks.end()) return refuse_deleted_network();
+      const auto position = static_cast<std::size_t>(network - networks.begin());
+      if (const Status connected = connect_node(*network, position, link); !connected) return connected;
+    }
+    for (const DeclaredNetwork& each : changes.created)
+      if (const Status added = add_network(networks, each, changes.is_forced, layout.node_names()); !added)
+        return added;
+    if (networks.empty())
+      return cause::keep(Error::InvalidRequest, "A cluster needs a network. Create another one first.");
+    return layout.lay(std::move(networks), reserved);
+  });
 }
 
 Status set_core(Context context, const std::string& cluster_id, const std::string& resource_id, bool is_core) {

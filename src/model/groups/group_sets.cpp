@@ -103,6 +103,23 @@ Status delete_group_set(Context context, const std::string& cluster_id, const st
   });
 }
 
+Result<std::vector<std::string>> dependents_of_set(Context context, const std::string& cluster_id,
+                                                   const std::string& id) {
+  std::vector<std::string> names;
+  const Status read = inspect(context, {keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
+    names.clear();
+    if (!tx.read(set_key(cluster_id, id))) return Error::GroupSetNotAvailable;
+    for (const std::string& each : DependencyGraph(tx, cluster_id, kGroupDependencies).dependents(id)) {
+      auto dependent = tx.read(keys::reg_group(cluster_id, each));
+      if (!dependent) dependent = tx.read(set_key(cluster_id, each));
+      if (dependent) names.push_back(dependent->text("Name"));
+    }
+    return {};
+  });
+  if (!read) return read.error();
+  return names;
+}
+
 Status add_group_to_set(Context context, const std::string& cluster_id, const std::string& id,
                         const std::string& group_id, const std::optional<AvailabilityDomains>& domains) {
   return change_conditions(context, cluster_id, [&](Transaction& tx, Hosting& hosting) -> Status {

@@ -2,6 +2,7 @@
 // Group sets as callers change them: state/group_set.hpp says what they are.
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "model/state/groups/group_set.hpp"
 #include "model/transaction.hpp"
@@ -18,6 +19,10 @@ Result<std::string> create_availability_set(Context context, const std::string& 
 
 // DirNotEmpty: it has groups. What depended on it does so no more.
 Status delete_group_set(Context context, const std::string& cluster_id, const std::string& id);
+
+// Returns the names of the groups and sets that depend directly on the set.
+Result<std::vector<std::string>> dependents_of_set(Context context, const std::string& cluster_id,
+                                                   const std::string& id);
 
 // At the end. GroupNotFound; ObjectAlreadyExists: it is in a set; CircularDependency: it would wait for itself.
 // Of an availability set a group has the domains that are given or else those with the fewest groups; InvalidParameter:

@@ -66,27 +66,46 @@ Status change_possible(Context context, const std::string& cluster_id, const std
   });
 }
 
-}  // namespace
-
 // MS-CMRP 3.1.4.2.55 refuses a special group and an unknown node, and accepts any other list.
-Status set_preferred_owners(Context context, const std::string& cluster_id, const std::string& group_id,
-                            const std::vector<std::uint32_t>& nodes) {
+template <class Change>
+Status change_preferred(Context context, const std::string& cluster_id, const std::string& group_id,
+                        const std::vector<std::uint32_t>& added, Change&& change) {
   return change_conditions(context, cluster_id, [&](Transaction& tx, Hosting& hosting) -> Status {
     const std::string key = keys::reg_group(cluster_id, group_id);
     auto group = tx.read(key);
     if (!group) return refusal::kGroupGone;
     if (group->number("GroupType") == kGroupTypeSharedVolume) return refusal::kSpecialGroup;
-    Nodes list;
-    std::set<std::uint32_t> seen;
-    for (const std::uint32_t node : nodes) {
-      if (!seen.insert(node).second) continue;
-      list.push_back(std::to_string(node));
-      if (!tx.read(node_key(cluster_id, list.back()))) return Error::NodeNotFound;
-    }
-    put_list(*group, kPreferred, list);
+    for (const std::uint32_t node : added)
+      if (!tx.read(node_key(cluster_id, std::to_string(node)))) return Error::NodeNotFound;
+    put_list(*group, kPreferred, change(group->list(kPreferred)));
     tx.write(key, *group);
     hosting.put_on_agenda(group_id);
     return {};
+  });
+}
+
+}  // namespace
+
+Status set_preferred_owners(Context context, const std::string& cluster_id, const std::string& group_id,
+                            const std::vector<std::uint32_t>& nodes) {
+  return change_preferred(context, cluster_id, group_id, nodes, [&](const Nodes&) {
+    Nodes list;
+    std::set<std::uint32_t> seen;
+    for (const std::uint32_t node : nodes)
+      if (seen.insert(node).second) list.push_back(std::to_string(node));
+    return list;
+  });
+}
+
+Status change_preferred_owners(Context context, const std::string& cluster_id, const std::string& group_id,
+                               const std::vector<std::uint32_t>& added, const std::vector<std::uint32_t>& removed) {
+  return change_preferred(context, cluster_id, group_id, added, [&](Nodes list) {
+    for (const std::uint32_t node : added) {
+      std::erase(list, std::to_string(node));
+      list.push_back(std::to_string(node));
+    }
+    for (const std::uint32_t node : removed) std::erase(list, std::to_string(node));
+    return list;
   });
 }
 

@@ -13,6 +13,10 @@ namespace clus::model {
 Status set_preferred_owners(Context context, const std::string& cluster_id, const std::string& group_id,
                             const std::vector<std::uint32_t>& nodes);
 
+// Appends the nodes `added` to the group's current list, or moves them to its end, and then drops the nodes `removed`.
+Status change_preferred_owners(Context context, const std::string& cluster_id, const std::string& group_id,
+                               const std::vector<std::uint32_t>& added, const std::vector<std::uint32_t>& removed);
+
 // A resource runs anywhere until a node is taken from it; from then on it has a list. ResourceNotFound, here and below.
 // NodeNotFound: there is no such node. ObjectAlreadyExists: it may run there already.
 Status add_possible_owner(Context context, const std::string& cluster_id, const std::string& resource_id,
