@@ -1,8 +1,10 @@
 #include "base/folder_security_windows.hpp"
 
 #include <aclapi.h>
+#include <sddl.h>
 
 #include <algorithm>
+#include <memory>
 
 namespace clus {
 namespace {
@@ -17,6 +19,23 @@ bool is_group_of_all_users(PSID sid) {
 }
 
 }  // namespace
+
+std::wstring access_for(PSID sid) {
+  LPWSTR text = nullptr;
+  if (!ConvertSidToStringSidW(sid, &text)) return {};
+  const std::unique_ptr<void, decltype(&LocalFree)> freed(text, LocalFree);
+  return std::wstring(L"(A;;FA;;;") + text + L")";
+}
+
+std::wstring access_for_user() {
+  HANDLE opened = nullptr;
+  if (!OpenProcessToken(GetCurrentProcess(), TOKEN_QUERY, &opened)) return {};
+  const std::unique_ptr<void, decltype(&CloseHandle)> token(opened, CloseHandle);
+  alignas(TOKEN_USER) unsigned char user[sizeof(TOKEN_USER) + SECURITY_MAX_SID_SIZE];
+  DWORD cb = 0;
+  if (!GetTokenInformation(token.get(), TokenUser, user, sizeof user, &cb)) return {};
+  return access_for(reinterpret_cast<const TOKEN_USER*>(user)->User.Sid);
+}
 
 bool is_system_or_administrators(PSID sid) noexcept {
   return IsWellKnownSid(sid, WinLocalSystemSid) || IsWellKnownSid(sid, WinBuiltinAdministratorsSid);

@@ -1,5 +1,5 @@
 #pragma once
-// Reads and evaluates the owner and the ACL of a folder.
+// Reads and evaluates the owner and the ACL of a folder, and words the ACL entries of private files.
 #include <windows.h>
 
 #include <optional>
@@ -9,6 +9,10 @@
 namespace clus {
 
 bool is_system_or_administrators(PSID sid) noexcept;
+
+// Return the SDDL entry "(A;;FA;;;SID)", which gives full access to `sid` or to this process's user. Empty on failure.
+std::wstring access_for(PSID sid);
+std::wstring access_for_user();
 
 class FolderSecurity {
  public:

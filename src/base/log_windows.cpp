@@ -17,33 +17,11 @@ namespace clus::log::system {
 
 namespace {
 
-struct CloseHandleOf {
-  void operator()(void* handle) const { CloseHandle(handle); }
-};
 struct LocalFreeOf {
   void operator()(void* memory) const { LocalFree(memory); }
 };
 
 HANDLE handle_of(std::intptr_t handle) { return reinterpret_cast<HANDLE>(handle); }
-
-// "(A;;FA;;;<sid>)", which gives somebody full access.
-std::wstring access_for(PSID sid) {
-  LPWSTR text = nullptr;
-  if (!ConvertSidToStringSidW(sid, &text)) return {};
-  const std::unique_ptr<wchar_t, LocalFreeOf> freed(text);
-  return std::wstring(L"(A;;FA;;;") + text + L")";
-}
-
-// For the user whom this process runs as; empty when the system does not say.
-std::wstring access_for_user() {
-  HANDLE opened = nullptr;
-  if (!OpenProcessToken(GetCurrentProcess(), TOKEN_QUERY, &opened)) return {};
-  const std::unique_ptr<void, CloseHandleOf> token(opened);
-  alignas(TOKEN_USER) unsigned char user[sizeof(TOKEN_USER) + SECURITY_MAX_SID_SIZE];
-  DWORD cb = 0;
-  if (!GetTokenInformation(token.get(), TokenUser, user, sizeof user, &cb)) return {};
-  return access_for(reinterpret_cast<const TOKEN_USER*>(user)->User.Sid);
-}
 
 // Returns the descriptor of a new file: null in a managed folder, whose ACL it inherits. Elsewhere it admits SYSTEM,
 // Administrators, this user and the folder's owner, who must be able to continue a log that an administrator has begun.

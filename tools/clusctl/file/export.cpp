@@ -15,7 +15,6 @@
 #include "model/state/resources/standard_types.hpp"
 #include "reader.hpp"
 #include "survey.hpp"
-#include "suspects.hpp"
 #include "values.hpp"
 #include "writer.hpp"
 
@@ -36,7 +35,7 @@ void drop_secrets(Object& cluster, Names& losses) {
     drop_from(object.own, {});
     for (auto& [folded, key] : object.registry) drop_from(key.values, key.path);
     if (dropped.empty()) return;
-    losses.push_back(loss_of(object, joined(dropped, ", ") + ". --secrets writes secrets, too."));
+    losses.push_back(loss_of(object, joined(dropped, ", ") + ". --secrets writes secrets and arguments, too."));
   });
 }
 
@@ -96,13 +95,11 @@ int export_cluster(const Call& call) {
   survey_computers(cluster);
   const std::string text = write_description(cluster);
   if (call.has("--output") && call.text("--output") != "-")
-    write_file(call.text("--output"), text, call.has("--secrets"));
+    write_private_file(call.text("--output"), text);
   else
     std::fputs(text.c_str(), stdout);
   std::fflush(stdout);
   for (const std::string& loss : losses) std::fprintf(stderr, "Omitted from %s\n", one_line(loss).c_str());
-  if (!call.has("--secrets"))
-    for (const std::string& each : possible_passwords(cluster)) warn(each);
   warn_if_refused(text);
   return kDone;
 }

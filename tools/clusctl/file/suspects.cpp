@@ -1,23 +1,21 @@
 #include "suspects.hpp"
 
 #include <algorithm>
-#include <sstream>
 
 #include "../properties.hpp"
 #include "base/text.hpp"
 #include "clusapi.h"
-#include "survey.hpp"
 #include "values.hpp"
 
 namespace clusctl::file {
 namespace {
 
-// Calls `visit` with each property and registry value in the cluster, its object, and its location in the file.
+// Calls `visit` with each property and registry value in the cluster, and its location in the file.
 template <class Visit>
 void each_value(const Object& cluster, Visit visit) {
   walk(cluster, [&](const Object& object, const Object&) {
     const auto visit_all = [&](const Settings& settings, const Place& place) {
-      for (const auto& each : settings) visit(each.second, object, place.member(each.second.name, each.second.line));
+      for (const auto& each : settings) visit(each.second, place.member(each.second.name, each.second.line));
     };
     if (!object.common.empty()) visit_all(object.common, object.place_of("properties"));
     if (!object.own.empty()) visit_all(object.own, object.place_of("private"));
@@ -50,33 +48,11 @@ bool has_lost_backslash(const std::string& text) {
   return false;
 }
 
-// Returns whether a command line may contain a password, as in "sqlcmd -P x", "mysql -u me -px", "tool /p:x",
-// "curl -u me:x" or "net use \\server /user:me x". A number after -p is taken to be a port.
-bool may_have_password(const std::string& text) {
-  std::istringstream stream(text);
-  Names words;
-  for (std::string word; stream >> word;) words.push_back(word);
-  const auto is_value = [](const std::string& word) {
-    return word.find_first_not_of("0123456789:") != std::string::npos && word.front() != '-';
-  };
-  for (std::size_t i = 1; i < words.size(); ++i) {
-    if (words[i].front() != '-' && words[i].front() != '/') continue;
-    const std::string option = clus::fold_case(words[i].substr(1)), next = i + 1 < words.size() ? words[i + 1] : "";
-    const bool follows_user = i >= 2 && (words[i - 2] == "-u" || words[i - 1].starts_with("-u"));
-    if ((option == "P" || option == "PW" || option == "RP" || option.starts_with("USER:")) && is_value(next))
-      return true;
-    if ((option == "U" || option == "-USER") && next.find(':') != std::string::npos) return true;
-    if ((option.starts_with("P:") || option.starts_with("P=")) && is_value(option.substr(2))) return true;
-    if (follows_user && option.starts_with('P') && is_value(option.substr(1))) return true;
-  }
-  return false;
-}
-
 }  // namespace
 
 std::vector<Place> places_of_pasted_paths(const Object& cluster) {
   std::vector<Place> places;
-  each_value(cluster, [&](const Setting& setting, const Object&, const Place& place) {
+  each_value(cluster, [&](const Setting& setting, const Place& place) {
     if (clus::has_controls(setting.name) || has_text_that(setting, has_lost_backslash)) places.push_back(place);
   });
   return places;
@@ -91,16 +67,6 @@ std::vector<std::pair<Place, std::string>> misspelled_properties(const Object& c
         found.emplace_back(object.place_of("private").member(each.name, each.line), std::move(text));
   });
   return found;
-}
-
-Names possible_passwords(const Object& cluster) {
-  Names sentences;
-  each_value(cluster, [&](const Setting& setting, const Object& object, const Place&) {
-    if (has_text_that(setting, may_have_password))
-      sentences.push_back(
-          loss_of(object, setting.name + " may contain a password. Review it before you share the file."));
-  });
-  return sentences;
 }
 
 }  // namespace clusctl::file

@@ -109,6 +109,19 @@ bool contains_a_secret(const std::string& text) {
   return assigns_a_secret(folded) || has_login(text) || folded.find("PRIVATE KEY-----") != std::string::npos;
 }
 
+// Returns whether a command line is only a program: one word, or one string in quotes.
+bool is_bare_program(const std::string& line) {
+  if (line.starts_with('"')) return line.find('"', 1) == line.size() - 1;
+  return line.find_first_of(" \t\r\n\"") == std::string::npos;
+}
+
+// No rule can tell a password from another argument, so all arguments count as secret.
+bool has_arguments(const Setting& setting, const Names& texts) {
+  if (clus::same_folded(setting.name, "StartupParameters")) return !texts.empty();
+  return clus::same_folded(setting.name, "CommandLine") && !texts.empty() &&
+         (texts.size() > 1 || !is_bare_program(texts.front()));
+}
+
 }  // namespace
 
 Setting text_setting(std::string name, std::string_view text) {
@@ -188,7 +201,7 @@ JsonValue schema_of_settings() {
 bool is_secret(const Setting& setting, std::string_view path) {
   if (clus::names_a_secret(setting.name) || clus::names_a_secret(path)) return true;
   const Names texts = texts_in(setting.data);
-  return std::any_of(texts.begin(), texts.end(), contains_a_secret) ||
+  return has_arguments(setting, texts) || std::any_of(texts.begin(), texts.end(), contains_a_secret) ||
          (setting.type == REG_BINARY && contains_a_secret(setting.data));
 }
 

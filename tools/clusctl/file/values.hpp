@@ -21,7 +21,8 @@ JsonValue json_of(const Setting& setting);
 
 JsonValue schema_of_settings();
 
-// Guesses whether a value is a secret, from its name, its registry key's `path`, or contents such as "Password=".
+// Returns whether a value counts as a secret: the arguments of a program always do, and so does a value whose name,
+// registry key's `path`, or contents, such as "Password=", suggest one.
 bool is_secret(const Setting& setting, std::string_view path = {});
 
 }  // namespace clusctl::file

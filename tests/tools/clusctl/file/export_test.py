@@ -70,6 +70,31 @@ class Export(Case):
         self.assertIn("~ resource W: private.PrimaryKey: a secret -> a secret", changes)
         self.assertNotIn("hunter", changes)
 
+    def test_arguments_of_programs_are_left_out_and_outlast_an_apply(self):
+        bare = {"B0": "job.exe", "B1": '"C:\\Program Files\\job.exe"'}
+        lines = ["sqlcmd -P hunter2", "sqlplus me/hunter2@db", '"C:\\My Jobs\\job.exe" hunter2', "job.exe\thunter2",
+                 '"job.exe"hunter2']
+        secret = {f"S{number}": line for number, line in enumerate(lines)}
+        resources = {name: {"type": "Generic Application", "private": {"CommandLine": line, "CurrentDirectory": "C:"}}
+                     for name, line in {**bare, **secret}.items()}
+        resources["Svc"] = {"type": "Generic Service", "private": {"ServiceName": "s", "StartupParameters": "hunter2"}}
+        file = {"name": "C1", "nodes": {"N1": {}}, "groups": {"G": {"resources": resources}}}
+        self.ctl.apply(file)
+        done = self.ctl.run("export")
+        self.assertNotIn("hunter2", done.stdout + done.stderr)
+        written = json.loads(done.stdout)["groups"]["G"]["resources"]
+        self.assertEqual({name: each["private"]["CommandLine"] for name, each in written.items()
+                          if "CommandLine" in each["private"]}, bare)
+        for name, omitted in [*((name, "CommandLine") for name in secret), ("Svc", "StartupParameters")]:
+            self.assertIn(f'Omitted from resource "{name}": {omitted}.', done.stderr)
+        self.assertEqual(self.ctl.apply(done.stdout, "--prune"), UNCHANGED)
+        self.assertEqual(self.ctl.exported("--secrets"), file)
+        self.new_state().apply(done.stdout)
+        self.assertNotIn("hunter", self.ctl.apply(json.dumps(file).replace("hunter2", "hunter3")))
+        resources["Svc"]["private"]["StartupParameters"] = ""
+        self.ctl.apply(file)
+        self.assertEqual(self.ctl("resource", "get", "Svc", "--private", "StartupParameters").strip(), "")
+
     def test_file_stays_when_the_export_fails(self):
         output = self.ctl.folder / "out.json"
         output.write_text("old")
@@ -78,8 +103,14 @@ class Export(Case):
         self.ctl.apply(SECRETS)
         self.ctl("export", "--output", "out.json", "--secrets")
         self.assertEqual(json.loads(output.read_text()), SECRETS)
-        if not EMULATOR:
-            self.assertEqual(output.stat().st_mode & 0o777, 0o600)
+
+    def test_only_its_owner_can_read_an_export(self):
+        output = self.ctl.folder / "out.json"
+        output.write_text("old")
+        output.chmod(0o644)
+        self.ctl.apply(SECRETS)
+        self.ctl("export", "--output", "out.json")
+        self.assertEqual(output.stat().st_mode & 0o077, 0)  # Wine derives the mode from the file's ACL
 
     def test_value_that_the_library_would_refuse_is_told_and_left_out(self):
         self.ctl("cluster", "create", "C1", "--node", "N1")
@@ -109,7 +140,7 @@ class Export(Case):
         self.assertEqual([other.read_text() for other in others], ["mine", "mine"])
         (self.ctl.folder / "out.json").chmod(0o644)
         (self.ctl.folder / "link").symlink_to("out.json")
-        self.ctl("export", "--output", "link", "--secrets")
+        self.ctl("export", "--output", "link")
         self.assertEqual((self.ctl.folder / "out.json").stat().st_mode & 0o777, 0o600)
         self.assertEqual(self.ctl("export", "--output", "-"), self.ctl("export"))
 

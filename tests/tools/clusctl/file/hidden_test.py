@@ -1,6 +1,5 @@
 """What apply, export and the lists of clusctl must not keep from their user."""
 import copy
-import json
 import unittest
 
 from cluster_files import UNCHANGED, Case
@@ -69,17 +68,11 @@ class Hidden(Case):
                             ("IP --private Address=x", "Address takes")):
             self.assertRegex(self.ctl.run("resource", "set", *words.split()).stderr, told)
 
-    def test_export_keeps_what_is_no_secret_and_warns_of_what_may_be_one(self):
+    def test_export_keeps_what_is_no_secret(self):
         plain = {"PassiveNode": "N2", "BypassProxy": 1, "Port": "server.exe -p 8080"}
-        doubtful = {"A": "sqlcmd -U sa -P hunter2", "B": "mysql -u root -phunter2", "C": "curl -u me:hunter2 x",
-                    "D": "net use \\\\s /user:me hunter2", "E": "tool /p:hunter2"}
-        self.file["registry"] = {"Agent": {**plain, **doubtful, "PassiveNodePassword": "x", "StandbyPass": "x"}}
+        self.file["registry"] = {"Agent": {**plain, "PassiveNodePassword": "x", "StandbyPass": "x"}}
         self.ctl.apply(self.file)
-        done = self.ctl.run("export")
-        self.assertEqual(json.loads(done.stdout)["registry"]["Agent"], {**plain, **doubtful})
-        warned = [line.split(": ")[2].split()[0] for line in done.stderr.splitlines() if "contain a password" in line]
-        self.assertEqual(warned, list(doubtful))
-        self.assertNotIn("hunter2", done.stderr)
+        self.assertEqual(self.ctl.exported()["registry"]["Agent"], plain)
 
     def test_volumes_sets_rules_and_the_states_of_networks_are_listed(self):
         self.file["groups"]["Db"] = {}
