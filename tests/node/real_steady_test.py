@@ -209,6 +209,10 @@ class Endings(RealCluster):
     def test_a_cluster_that_is_destroyed_leaves_nothing(self):
         for option in ("", "--force"):
             owner = self.await_rest()
+            self.ctl("group create Role")
+            self.assertIn("--force", self.ctl("cluster destroy C1", 1))
+            if not option:
+                self.ctl("group delete Role")
             self.ctl("cluster destroy C1 " + option)
             self.client.await_silence()
             soon(lambda: not self.running(owner, "nginx"))

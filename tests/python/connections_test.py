@@ -126,6 +126,7 @@ class Names(Requests):
         self.create()
         self.assertEqual({}, self.ask("computer on", name="Early"))
         self.assertEqual({}, self.ask("computer reboot", name="C1", administrator=True))
+        self.assertIn("C1 is a cluster or role", self.attempt("computer clear", {"name": "C1"})[1])
         self.assertIn("C1 is not a computer", self.ask("computer reboot", name="C1")["warning"])
         self.assertRegex(self.ask("computer off", name=["Alpha", "N3", "Omega"])["warning"], '"Alpha".* .*"Omega"')
 

@@ -2,6 +2,7 @@
 #include "clusters.hpp"
 #include "failure.hpp"
 #include "forming.hpp"
+#include "model/names.hpp"
 #include "print.hpp"
 #include "session.hpp"
 #include "text.h"
@@ -18,6 +19,14 @@ DWORD access_point_asked_for(const Call& call) {
   if (!same_name(given, "none")) throw WrongUsage{"--access-point takes directory, dns or none", call.command->words};
   if (call.has("--ip")) throw WrongUsage{"--access-point none takes no --ip", call.command->words};
   return CLUSTER_MGMT_POINT_TYPE_NONE;
+}
+
+// A cluster also answers to its addresses, and to the names of its nodes and roles.
+void require_own_name(const std::string& cluster, const std::string& given) {
+  if (clus::model::name_key(given) == clus::model::name_key(cluster)) return;
+  throw Failure{kFailed,
+                "There is no cluster called \"" + given + "\". It is a node, role or address of " + cluster + '.',
+                "To remove a node, use clusctl node evict.", RPC_S_SERVER_UNAVAILABLE};
 }
 
 }  // namespace
@@ -63,17 +72,25 @@ int create_cluster(const Call& call) {
 int destroy_cluster(const Call& call) {
   // An empty name, as from an unset variable, would open this computer's cluster.
   if (call.word(0).empty()) throw WrongUsage{"NAME is empty", call.command->words};
-  const FromAnywhere anywhere(FromAnywhere::Purpose::Staging);  // lets the cluster have roles, and nodes that are down
-  if (call.has("--force")) {
+  const std::string name = call.word(0);
+  const bool is_forced = call.has("--force");
+  if (is_forced) {
+    if (const Json stored = stored_cluster(name); !stored.is_null()) require_own_name(stored.at("name"), name);
     try {
-      Session().request("cluster discard", call.word(0));
+      const FromAnywhere staging(FromAnywhere::Purpose::Staging);
+      Session().request("cluster discard", name);
       return kDone;
-    } catch (const Failure& failed) {
-      if (failed.code != ERROR_INVALID_STATE) fail_to_open_cluster(failed, call.word(0));
+    } catch (const Failure& failed) {  // "cluster discard" refuses a cluster that has quorum
+      if (failed.code != ERROR_INVALID_STATE) fail_to_open_cluster(failed, name);
     }
   }
-  const Handle cluster = open_cluster(call.word(0));
-  check(DestroyCluster(cluster.cluster(), nullptr, nullptr, TRUE));
+  const Handle cluster = open_cluster(name);
+  require_own_name(clus::client::name_of_cluster(cluster.cluster()), name);
+  std::optional<FromAnywhere> staging;  // lets the cluster have roles, and nodes that are down
+  if (is_forced || !tasks::is_real(cluster)) staging.emplace(FromAnywhere::Purpose::Staging);
+  const DWORD result = DestroyCluster(cluster.cluster(), nullptr, nullptr, TRUE);
+  if (result == ERROR_NONCORE_GROUPS_FOUND) throw failure(result, "--force stops and deletes the roles, too.");
+  check(result);
   return kDone;
 }
 

@@ -50,7 +50,9 @@ int pause_node(const Call& call) {
 int resume_node(const Call& call) {
   const Handle cluster = open_cluster(call.cluster);
   const Handle node = open_node(cluster.cluster(), call.word(0));
-  const auto failback = call.has("--failback") ? FailbackGroupsPerPolicy : DoNotFailbackGroups;
+  const auto failback = call.has("--failback-now") ? FailbackGroupsImmediately
+                        : call.has("--failback")   ? FailbackGroupsPerPolicy
+                                                   : DoNotFailbackGroups;
   return finish_change(call, cluster.cluster(), ResumeClusterNodeEx(node.node(), failback, 0), {}, [] { return true; });
 }
 

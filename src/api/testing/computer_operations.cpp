@@ -242,6 +242,10 @@ Result<Json> reboot_one(const TestRequest& request) {
 }
 
 Result<Json> clear_one(const TestRequest& request) {
+  const auto named = named_computer(request, request.text("name"));
+  if (!named) return named.error();
+  if (named->kind != engine::NamedComputer::Kind::Computer && !request.flag("administrator"))
+    return refuse_argument(named->host_name + " is a cluster or role. Name the computer that is to be cleared.");
   return act_on_computer(request, " was cleared", nullptr, model::clear_computer);
 }
 
