@@ -228,6 +228,13 @@ def apply(scene: Scene, changes: bool) -> None:
     properties.write(scene.api, scene.group(), {"Description": ""})
 
 
+def time_command(scene: Scene, *words: str, undo: tuple[str, ...] = ()) -> None:
+    with scene.timed():
+        scene.clusctl(*words)
+    if undo:
+        scene.clusctl(*undo)
+
+
 class Job(NamedTuple):
     run: Callable[[Scene], None]
     unit: str = "s"
@@ -252,6 +259,12 @@ JOBS = {
     "apply no change": Job(lambda scene: apply(scene, changes=False)),
     "apply one property": Job(lambda scene: apply(scene, changes=True)),
     "move one group": Job(move_one_group),
+    "clusctl group move": Job(lambda scene: time_command(
+        scene, "group", "move", f"Guest {NODE}", undo=("group", "move", f"Guest {NODE}", f"N{NODE}"))),
+    "clusctl rule define": Job(lambda scene: time_command(
+        scene, "rule", "define", "Apart", "--type", "DifferentNode", "--group", "Guest 0,Guest 1",
+        undo=("rule", "delete", "Apart"))),
+    "clusctl rule list": Job(lambda scene: time_command(scene, "rule", "list")),
     "drain one node": Job(lambda scene: drain(scene, hears=False)),
     "hear the events of that drain": Job(lambda scene: drain(scene, hears=True)),
     "take one node down": Job(lambda scene: lose_node(scene, waits=False)),

@@ -1,4 +1,3 @@
-#include <algorithm>
 #include <cstring>
 
 #include "actions.hpp"
@@ -7,6 +6,7 @@
 #include "failure.hpp"
 #include "print.hpp"
 #include "relations.hpp"
+#include "session.hpp"
 #include "tasks/waiting.hpp"
 #include "text.hpp"
 
@@ -21,6 +21,12 @@ void prefer(HCLUSTER cluster, HGROUP group, const std::vector<std::string>& name
     handles.push_back(nodes.back().node());
   }
   check(SetClusterGroupNodeList(group, static_cast<DWORD>(handles.size()), handles.data()));
+}
+
+std::vector<unsigned long> node_numbers(HCLUSTER cluster, const std::vector<std::string>& names) {
+  std::vector<unsigned long> numbers;
+  for (const auto& name : names) numbers.push_back(std::stoul(open_node(cluster, name).id()));
+  return numbers;
 }
 
 // Opens the target node that follows the group on the command line. Returns nullopt if no node was given.
@@ -78,24 +84,19 @@ int move_group(const Call& call) {
 int group_owners(const Call& call) {
   const Handle cluster = open_cluster(call.cluster);
   const Handle group = open_group(cluster.cluster(), call.word(0));
-  std::vector<std::string> owners = preferred_owners(group.group());
-  const auto drop = [&](const std::string& name) {
-    std::erase_if(owners, [&](const auto& each) { return same_name(each, name); });
-  };
-  const bool changes = call.has("--set") || call.has("--add") || call.has("--remove") || call.has("--clear");
-  if (call.has("--set") || call.has("--clear")) owners = node_names(cluster.cluster(), call.list("--set"));
-  for (const auto& name : node_names(cluster.cluster(), call.list("--add"))) {
-    drop(name);
-    owners.push_back(name);
-  }
-  for (const auto& name : node_names(cluster.cluster(), call.list("--remove"))) drop(name);
-  if (changes) {
-    prefer(cluster.cluster(), group.group(), owners);
-  } else if (call.has("--json")) {
+  const bool replaces = call.has("--set") || call.has("--clear"), edits = call.has("--add") || call.has("--remove");
+  const Json edit{{"id", group.id()},
+                  {"add", node_numbers(cluster.cluster(), call.list("--add"))},
+                  {"remove", node_numbers(cluster.cluster(), call.list("--remove"))}};
+  if (replaces) prefer(cluster.cluster(), group.group(), call.list("--set"));
+  // The API can only replace the whole list, which would lose an owner that another program adds meanwhile.
+  if (edits) Session().request("group owners", clus::client::name_of_cluster(cluster.cluster()), edit);
+  if (replaces || edits) return kDone;
+  const std::vector<std::string> owners = preferred_owners(group.group());
+  if (call.has("--json"))
     print_json(owners);
-  } else {
+  else
     print_names(owners);
-  }
   return kDone;
 }
 

@@ -113,6 +113,16 @@ Handle open_object(HCLUSTER cluster, Kind kind, const std::string& name) try {
 
 Handle open_node(HCLUSTER cluster, const std::string& name) { return open_object(cluster, Kind::Node, name); }
 
+std::vector<Handle> open_listed(HCLUSTER cluster, Kind kind, const std::vector<std::string>& values) {
+  std::vector<Handle> objects;
+  for (const std::string& value : values) {
+    std::vector<std::string> names = split_at_commas(value);
+    if (names.empty() || (names.front() != value && open_if_possible(cluster, kind, value))) names = {value};
+    for (const std::string& name : names) objects.push_back(open_object(cluster, kind, name));
+  }
+  return objects;
+}
+
 std::vector<std::string> node_names(HCLUSTER cluster, std::vector<std::string> words) {
   for (std::string& each : words) each = open_node(cluster, each).name();
   return words;

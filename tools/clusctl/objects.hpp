@@ -34,6 +34,9 @@ Handle open_group(HCLUSTER cluster, const std::string& name);
 Handle open_resource(HCLUSTER cluster, const std::string& name);
 Handle open_network(HCLUSTER cluster, const std::string& name);
 
+// Opens the objects that a repeatable option names. Splits a value at its commas, unless an object has that very name.
+std::vector<Handle> open_listed(HCLUSTER cluster, Kind kind, const std::vector<std::string>& values);
+
 // Returns the names of these nodes as the cluster spells them. Throws if a node does not exist.
 std::vector<std::string> node_names(HCLUSTER cluster, std::vector<std::string> words);
 

@@ -11,6 +11,7 @@
 #include "print.hpp"
 #include "properties.hpp"
 #include "relations.hpp"
+#include "states.hpp"
 #include "task_options.hpp"
 #include "tasks/parts.hpp"
 #include "tasks/waiting.hpp"
@@ -23,14 +24,15 @@ int change(const Call& call, DWORD (*begin)(HRESOURCE), DWORD goal) {
   const Handle cluster = open_cluster(call.cluster);
   const Handle resource = open_resource(cluster.cluster(), call.word(0));
   const std::string group = clus::client::group_of(resource.resource());
-  return finish_change(call, cluster.cluster(), begin(resource.resource()), {group},
+  const DWORD result = begin(resource.resource());
+  if (result == ERROR_INVALID_STATE) {
+    Failure failed = failure(result);
+    const auto state = GetClusterResourceState(resource.resource(), nullptr, nullptr, nullptr, nullptr);
+    failed.hint = "Resource \"" + resource.name() + "\" is " + state_name(state) + '.';
+    throw Failure(std::move(failed));
+  }
+  return finish_change(call, cluster.cluster(), result, {group},
                        [&] { return goal == CLUSAPI_GOAL_SETTLED || clus::tasks::has_reached(resource, goal); });
-}
-
-std::vector<Handle> open_all(HCLUSTER cluster, const std::vector<std::string>& words) {
-  std::vector<Handle> resources;
-  for (const auto& word : words) resources.push_back(open_resource(cluster, word));
-  return resources;
 }
 
 // Returns dummy values for the private properties that a resource needs in order to start, for `resource create
@@ -64,7 +66,7 @@ int create_resource(const Call& call) {
   }
   const Handle cluster = open_cluster(call.cluster);
   const Handle group = open_group(cluster.cluster(), call.text("--group"));
-  const std::vector<Handle> needs = open_all(cluster.cluster(), call.texts("--needs"));
+  const std::vector<Handle> needs = open_listed(cluster.cluster(), Kind::Resource, call.texts("--needs"));
   const std::string type = call.text("--type");
   const Handle resource = [&] {
     try {
@@ -161,8 +163,8 @@ int resource_owners(const Call& call) {
 int resource_dependencies(const Call& call) {
   const Handle cluster = open_cluster(call.cluster);
   const Handle resource = open_resource(cluster.cluster(), call.word(0));
-  const std::vector<Handle> more = open_all(cluster.cluster(), call.texts("--add"));
-  const std::vector<Handle> fewer = open_all(cluster.cluster(), call.texts("--remove"));
+  const std::vector<Handle> more = open_listed(cluster.cluster(), Kind::Resource, call.texts("--add"));
+  const std::vector<Handle> fewer = open_listed(cluster.cluster(), Kind::Resource, call.texts("--remove"));
   if (call.has("--set")) {
     check(SetClusterResourceDependencyExpression(resource.resource(), wide(call.text("--set")).c_str()));
   }

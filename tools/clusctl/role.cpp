@@ -136,7 +136,8 @@ int create_group(const Call& call) {
   const Handle cluster = open_cluster(call.cluster);
   for (const std::string& each : role.preferred_owners)
     open_node(cluster.cluster(), each);  // reject an unknown node, with a hint, before creating anything
-  for (std::string& each : role.disks) each = Target(cluster.cluster(), Kind::Resource, each).id();
+  for (const Handle& disk : open_listed(cluster.cluster(), Kind::Resource, std::exchange(role.disks, {})))
+    role.disks.push_back(disk.id());
   const bool has_existed = cluster.try_open(CLUS_OBJECT_GROUP, role.name).has_value();
   try {
     if (role.kind != ClusGroupTypeVirtualMachine)

@@ -32,6 +32,11 @@ std::string usual_account(const Object& cluster, const std::string& written, con
                     (cluster.domain.empty() ? "a domain; the cluster has none" : "the domain " + cluster.domain));
 }
 
+bool is_listed(const Object& cluster, const std::string& account) {
+  return std::ranges::any_of(kAccessLevels,
+                             [&](const AccessLevel& level) { return has_name(cluster.*level.accounts, account); });
+}
+
 void sort_accounts(Object& cluster) {
   for (const AccessLevel& level : kAccessLevels) {
     Names& accounts = cluster.*level.accounts;
@@ -53,8 +58,7 @@ void merge_access(Object& wanted, const Object& present) {
     std::erase_if(wanted.*level.accounts, [&](const std::string& account) { return has_by_default(level, account); });
   }
   for (const AccessLevel& level : kAccessLevels) {
-    // Keep the lists that the file omits. A command that edits the cluster (line 0) already has complete lists.
-    if (wanted.place.line == 0 || wanted.places.contains(level.key)) continue;
+    if (wanted.places.contains(level.key)) continue;  // keep only the lists that the file omits
     for (const std::string& account : present.*level.accounts)
       if (!has_name(listed, account)) (wanted.*level.accounts).push_back(account);
   }

@@ -15,31 +15,13 @@
 #include "merge.hpp"
 #include "model/state/objects/standard_objects.hpp"
 #include "model/state/resources/standard_types.hpp"
-#include "property_list/registry_values.hpp"
+#include "network_changes.hpp"
 #include "releases.hpp"
 #include "tasks/witness.hpp"
 #include "values.hpp"
 
 namespace clusctl::file {
 namespace {
-
-std::string property_list_of(const std::vector<Setting>& settings) {
-  std::vector<clus::property_list::ListedProperty> listed;
-  for (const Setting& each : settings)
-    listed.push_back({each.name, {clus::property_list::listed_as_stored(each.type, each.data)}});
-  return clus::property_list::write_property_list(listed);
-}
-
-// Returns the properties to send in order to turn `present` into `wanted`. An empty value resets a property to its
-// default.
-std::vector<Setting> settings_to_send(const Settings& wanted, const Settings& present) {
-  std::vector<Setting> settings;
-  for (const auto& [folded, setting] : wanted)
-    if (const Setting* old = setting_in(present, folded); !old || *old != setting) settings.push_back(setting);
-  for (const auto& [folded, old] : present)
-    if (!wanted.contains(folded)) settings.push_back({old.name, REG_BINARY});
-  return settings;
-}
 
 // Returns whether a network carries cluster traffic. Such networks are configured first, as the cluster always needs
 // one.
@@ -57,11 +39,11 @@ Applier::Applier(HCLUSTER cluster, const Object& wanted, ApplyOptions options)
       options_(options),
       beyond_(wanted.name),
       before_(present_),
+      after_(wanted),
       left_over_(left_over(wanted, present_)) {}
 
 void Applier::run() {
-  const std::optional<FromAnywhere> staging =
-      is_of_file() ? std::make_optional<FromAnywhere>(FromAnywhere::Purpose::Staging) : std::nullopt;
+  const FromAnywhere staging(FromAnywhere::Purpose::Staging);
   try {
     all_steps();
   } catch (const Failure& failed) {
@@ -75,11 +57,9 @@ void Applier::run() {
 // Runs the steps in order. Whatever could block a step is removed first and put in place last: injected faults, group
 // dependencies and rules, and paused or down nodes.
 void Applier::all_steps() {
-  if (is_of_file()) {  // only `apply` suspends injected faults; other commands trigger them
-    at(wanted_, "nodes");
-    set_membership(wanted_, MembershipStep::BeforeLifting);
-    lift_faults();
-  }
+  at(wanted_, "nodes");
+  set_membership(wanted_, MembershipStep::BeforeLifting);
+  lift_faults();
   ready_nodes();
   release_witness();
   release_order();
@@ -116,7 +96,6 @@ void Applier::all_steps() {
   choose_witness();
   set_order();
   retire_nodes();
-  if (!is_of_file()) return;
   at(wanted_, "nodes");
   set_membership(wanted_, MembershipStep::BeforeFaults);
   set_faults();
@@ -201,9 +180,11 @@ void Applier::set_domain_and_access() {
                 text_setting(clus::model::kDnsDomain, wanted_.domain));
   }
   for (const AccessLevel& level : kAccessLevels) {
-    if (!differs(wanted_, level.key)) continue;
     at(wanted_, level.key);
-    return beyond_.set_access(wanted_);
+    for (const std::string& account : present_.*level.accounts)
+      if (!is_listed(wanted_, account)) beyond_.set_access(account, kDefaultLevel);
+    for (const std::string& account : wanted_.*level.accounts)
+      if (!has_name(present_.*level.accounts, account)) beyond_.set_access(account, level.word);
   }
 }
 
@@ -224,19 +205,13 @@ void Applier::ready_nodes() {
     // A node that comes up can trigger a failback, so have set_states() return groups to the nodes that the file names.
     for (const Object& group : wanted_.groups)
       if (group.present && group.places.contains("node") && number_of(group.present->common, "AutoFailbackType") != 0)
-        disturbed_.insert(clus::fold_case(group.name));
+        disturb(group.name);
   for (const bool votes : {true, false})  // voting nodes first, because some node must have a vote at all times
     for (const Object& node : wanted_.nodes)
       if (votes == !setting_in(node.common, "NodeWeight")) set_all(node, node.name);
 }
 
 void Applier::declare_networks() {
-  const auto is_link = [](const Object* each) { return each->sort == Sort::Network || each->sort == Sort::Interface; };
-  bool is_other = std::any_of(left_over_.begin(), left_over_.end(), is_link);
-  walk(wanted_, [&](const Object& object, const Object&) {
-    if (is_link(&object))
-      is_other = is_other || !object.present || differs(object, "address") || differs(object, "adapter");
-  });
   for (const Object& network : wanted_.networks) {
     if (!network.present || network.present->name == network.name) continue;
     at(network);
@@ -244,7 +219,8 @@ void Applier::declare_networks() {
                                 wide(network.name).c_str()));
   }
   at(wanted_, "nodes");
-  if (is_other && !(present_.is_real && is_of_file())) beyond_.declare_networks(wanted_);
+  if (const Json changes = network_changes(wanted_); !changes.is_null() && !present_.is_real)
+    beyond_.change_networks(changes);
   for (const bool for_nodes : {true, false})
     for (const Object& network : wanted_.networks)
       if (is_for_nodes(network) == for_nodes) set_all(network, network.name);
@@ -317,6 +293,7 @@ void Applier::retire_nodes() {
     check(EvictClusterNode(open_node(cluster_, gone->name).node()));
   }
   for (const Object& node : wanted_.nodes) {
+    if (!differs(node, "state") && !has_name(resumed_, node.name)) continue;
     at(node, "state");
     const Handle opened = open_node(cluster_, node.name);
     if ((node.state == kPaused || node.paused) && GetClusterNodeState(opened.node()) == ClusterNodeUp)

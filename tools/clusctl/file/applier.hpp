@@ -1,6 +1,6 @@
 #pragma once
-// Changes a cluster to match the desired configuration that merge() produced, by applying only the differences. The
-// steps are defined in the files applier*.cpp.
+// Changes a cluster to match the desired configuration that merge() produced, by applying only the differences, so
+// that what other programs change meanwhile stays. The steps are defined in the files applier*.cpp.
 #include <set>
 
 #include "../wait.hpp"
@@ -25,8 +25,6 @@ class Applier {
   void run();
 
  private:
-  // Returns true when applying a cluster file, and false for a command such as `clusctl network create`.
-  bool is_of_file() const { return wanted_.place.line != 0; }
   void all_steps();
   void at(const Object& object, std::string_view key = {});
   void set_properties(const Opened& opened, const Object& object, Scope scope);
@@ -57,6 +55,8 @@ class Applier {
 
   void wait_for(const std::string& group);
   DWORD when_settled(const Handle& resource, const std::function<DWORD()>& call);
+  void note_foreign_states(const Object& group);
+  void disturb(const std::string& group);
   void begin_stop(const Handle& resource);
   void stop(const Opened& resource);
   void loosen(const Object& old, const Object* wanted);
@@ -76,7 +76,6 @@ class Applier {
 
   void release_order();
   void release_from_rules();
-  void add_to_rule(const Object& rule, const std::string& group);
   void set_order();
 
   HCLUSTER cluster_;
@@ -84,13 +83,14 @@ class Applier {
   const Object& present_;
   const ApplyOptions options_;
   const BeyondApi beyond_;
-  const Index before_;
+  const Index before_, after_;
   const std::vector<const Object*> left_over_;
   bool has_new_nodes_ = false, has_released_witness_ = false;
   // Case-folded names of the groups in which a step has changed resources, or which may have failed back. set_states()
   // restores their node and state.
   std::set<std::string> disturbed_;
-  std::set<const Object*> untied_;  // existing resources whose dependencies a step has cleared
+  std::set<const Object*> left_alone_;  // resources outside the file that another program has started or stopped
+  std::set<const Object*> untied_;      // existing resources whose dependencies a step has cleared
 
   // Possible owners that were added temporarily, as (resource, node), indexed by case-folded resource name.
   std::multimap<std::string, std::pair<std::string, std::string>> admitted_;

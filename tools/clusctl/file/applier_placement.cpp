@@ -4,6 +4,7 @@
 #include "base/text.hpp"
 #include "difference.hpp"
 #include "merge.hpp"
+#include "ordering.hpp"
 #include "possible_owners.hpp"
 #include "tasks/parts.hpp"
 #include "values.hpp"
@@ -85,7 +86,7 @@ void Applier::restore_guards() {
     }
   };
   for (const auto& [rule, groups] : released_)
-    for (const std::string& group : groups) attempt([&, rule = rule] { add_to_rule(*rule, group); });
+    for (const std::string& group : groups) attempt([&, rule = rule] { add_to_rule(cluster_, rule->name, group); });
   for (const Object* group : unpinned_) attempt([&] { pin_again(*group); });
   for (const auto& [key, each] : admitted_)
     attempt([&, &each = each] {
@@ -100,7 +101,8 @@ void Applier::restore_guards() {
 void Applier::move_resource(const Opened& resource, const std::string& group) {
   const std::string from = group_of(resource.resource());
   if (same_name(from, group)) return;
-  disturbed_.insert({clus::fold_case(from), clus::fold_case(group)});
+  disturb(from);
+  disturb(group);
   wait_for(from);
   wait_for(group);
   const Handle source = open_group(cluster_, from), target = open_group(cluster_, group);
@@ -137,9 +139,18 @@ void Applier::set_owners(const Object& resource, bool adds) {
   at(resource, "possibleOwners");
   const Handle opened = open_resource(cluster_, resource.name);
   const Names present = possible_owners(opened.resource());
+  const auto allows = [](const Object* object, const std::string& node) {
+    return !object || object->owners.empty() || has_name(object->owners, node);
+  };
+  const auto admissions = admitted_.equal_range(clus::fold_case(resource.name));
+  const auto is_to_change = [&](const std::string& node) {
+    const Object* const listed = named(wanted_.nodes, node);
+    return allows(&resource, node) != allows(resource.present, node) || (listed && !listed->present) ||
+           std::any_of(admissions.first, admissions.second,
+                       [&](const auto& each) { return same_name(each.second.second, node); });
+  };
   for (const std::string& node : names_of(cluster_, Kind::Node)) {
-    const bool is_wanted = resource.owners.empty() || has_name(resource.owners, node);
-    if (is_wanted != adds || has_name(present, node) == adds) continue;
+    if (allows(&resource, node) != adds || has_name(present, node) == adds || !is_to_change(node)) continue;
     if (!adds && same_name(owner_of(open_group(cluster_, group_of(opened.resource())).group()), node))
       // Stop the resource if its group could not leave the node that is being removed as an owner.
       stop(Opened(cluster_, Sort::Resource, resource.name));

@@ -8,9 +8,9 @@
 #include "applier.hpp"
 #include "base/text.hpp"
 #include "difference.hpp"
+#include "disks.hpp"
 #include "format.hpp"
 #include "model/dependency.hpp"
-#include "model/state/objects/standard_objects.hpp"
 #include "outcome.hpp"
 #include "possible_owners.hpp"
 #include "property_list/property_list.hpp"
@@ -19,30 +19,10 @@
 namespace clusctl::file {
 namespace {
 
-template <class Input>
-std::string bytes_of(const Input& input) {
-  return {reinterpret_cast<const char*>(&input), sizeof input};
-}
-
 bool is_offline(const Opened& resource) { return state_of(resource) == ClusterResourceOffline; }
 
 bool is_to_be_online(const Opened& object) {
   return number_of(read_values(object.key(KEY_READ).get()), "PersistentState") != 0;
-}
-
-void set_drive(const Opened& disk, const std::string& letter) {
-  const CLUS_STORAGE_SET_DRIVELETTER input{clus::model::kPartition, letter.empty() ? 0 : 1U << (letter[0] - 'A')};
-  const DWORD result = disk.send(CLCTL_STORAGE_SET_DRIVELETTER, bytes_of(input));
-  if (result == ERROR_ALREADY_EXISTS) throw failure_for(result, "Another disk has this letter. Choose another one.");
-  check(result);
-}
-
-void set_folder(const Opened& volume, const std::string& folder) {
-  CLUSTER_SHARED_VOLUME_RENAME_INPUT input{};
-  input.InputType = ClusterSharedVolumeRenameInputTypeVolumeOffset;
-  input.VolumeOffset = clus::model::kPartitionOffset;
-  wide(folder).copy(input.NewVolumeName, MAX_PATH - 1);
-  check(volume.send(CLCTL_STORAGE_RENAME_SHARED_VOLUME, bytes_of(input)));
 }
 
 }  // namespace
@@ -60,6 +40,22 @@ DWORD Applier::when_settled(const Handle& resource, const std::function<DWORD()>
   return call();
 }
 
+// Notes which resources of a group another program has started or stopped since the survey, unless the file lists them.
+// Call this before a step starts or stops any of them.
+void Applier::note_foreign_states(const Object& group) {
+  for (const Object& each : group.resources) {
+    if (each.place.line != 0 || !each.present || differs(each, "offline")) continue;
+    const Opened opened(cluster_, Sort::Resource, each.name);
+    if (each.offline ? is_to_be_online(opened) && !is_offline(opened) : !is_to_be_online(opened))
+      left_alone_.insert(&each);
+  }
+}
+
+void Applier::disturb(const std::string& group) {
+  if (!disturbed_.insert(clus::fold_case(group)).second) return;
+  if (const Object* wanted = after_.find(Sort::Group, group)) note_foreign_states(*wanted);
+}
+
 void Applier::begin_stop(const Handle& resource) {
   check_begun(when_settled(resource, [&] { return OfflineClusterResource(resource.resource()); }));
 }
@@ -67,7 +63,7 @@ void Applier::begin_stop(const Handle& resource) {
 void Applier::stop(const Opened& resource) {
   if (is_offline(resource)) return;
   const std::string group = group_of(resource.resource());
-  disturbed_.insert(clus::fold_case(group));
+  disturb(group);
   begin_stop(resource);
   wait_for(group);
 }
@@ -82,7 +78,7 @@ void Applier::loosen(const Object& old, const Object* wanted) {
   if (old.sort == Sort::Volume && !(wanted && wanted->sort == Sort::Volume)) {
     admit(opened, owner_of(open_group(cluster_, group_of_type(present_, kStorageType)->name).group()));
     check_begun(when_settled(opened, [&] { return RemoveResourceFromClusterSharedVolumes(opened.resource()); }));
-    disturbed_.insert(clus::fold_case(group_of(opened.resource())));
+    disturb(group_of(opened.resource()));
   } else if (old.sort == Sort::Volume && wanted->folder != old.folder) {
     set_folder(opened, old.id);
   }
@@ -119,14 +115,14 @@ void Applier::remove_resources() {
                [](const Object* each) { return each->sort == Sort::Resource || each->sort == Sort::Volume; });
   for (const Object* each : gone) {  // begin all stops before waiting, so that they run in parallel
     at(*each);
-    begin_stop(open_resource(cluster_, each->name));
+    const Handle resource = open_resource(cluster_, each->name);
+    disturb(group_of(resource.resource()));
+    begin_stop(resource);
   }
   for (const Object* each : gone) {
     at(*each);
     const Handle resource = open_resource(cluster_, each->name);
-    const std::string group = group_of(resource.resource());
-    disturbed_.insert(clus::fold_case(group));
-    wait_for(group);
+    wait_for(group_of(resource.resource()));
     check(DeleteClusterResource(resource.resource()));
   }
 }
@@ -210,7 +206,7 @@ void Applier::make_volumes() {
   for (const Object& volume : wanted_.volumes) {
     make_resource(volume, is_new(volume) ? storage->name : std::string());
     if (!is_new(volume)) continue;
-    disturbed_.insert(clus::fold_case(storage->name));
+    disturb(storage->name);
     resume(owner_of(open_group(cluster_, storage->name).group()));
     const Handle disk = open_resource(cluster_, volume.name);
     check_begun(when_settled(disk, [&] { return OnlineClusterResource(disk.resource()); }));
@@ -243,7 +239,7 @@ bool Applier::changes_surroundings() const {
 // alone, because a test may have failed them on purpose.
 bool Applier::may_be_mended(const Object& group) const {
   const auto resources = resources_in(group);
-  if (!is_of_file() || std::none_of(resources.begin(), resources.end(), was_failed)) return false;
+  if (std::none_of(resources.begin(), resources.end(), was_failed)) return false;
   return differs(group) || changes_surroundings() ||
          std::any_of(resources.begin(), resources.end(), [](const Object& each) { return differs(each); });
 }
@@ -267,14 +263,18 @@ void Applier::start(const Object& group) {
     warn(place_.path + ": " + failure(result).text);
   };
   at(group);
-  const auto is_missing = [&](const Object& each) {
-    return !each.offline && !is_for_other_node(wanted_, group, each) &&
-           state_of(Opened(cluster_, Sort::Resource, each.name)) != ClusterResourceOnline;
+  const auto is_left_alone = [&](const Object& each) { return left_alone_.contains(&each); };
+  const auto is_to_start = [&](const Object& each) {
+    return !each.offline && !is_left_alone(each) && !is_for_other_node(wanted_, group, each);
   };
-  if (is_of_file() && is_paused(group.node) && std::ranges::any_of(resources, is_missing)) resume(group.node);
+  const auto is_missing = [&](const Object& each) {
+    return is_to_start(each) && state_of(Opened(cluster_, Sort::Resource, each.name)) != ClusterResourceOnline;
+  };
+  if (is_paused(group.node) && std::ranges::any_of(resources, is_missing)) resume(group.node);
   const bool is_mixed =
       std::any_of(resources.begin(), resources.end(), [](const Object& each) { return each.offline; });
-  if (group.sort == Sort::Group && (group.offline || !(is_mixed || spares_providers_))) {
+  if (group.sort == Sort::Group && std::ranges::none_of(resources, is_left_alone) &&
+      (group.offline || !(is_mixed || spares_providers_))) {
     const Opened opened(cluster_, Sort::Group, group.name);
     if (!group.offline) return warn_unless_begun(OnlineClusterGroup(opened.group(), nullptr));
     if (group.present || is_to_be_online(opened)) check_begun(OfflineClusterGroup(opened.group()));
@@ -282,7 +282,7 @@ void Applier::start(const Object& group) {
   }
   for (const Object& each : resources) {
     at(each);
-    if (each.offline || is_for_other_node(wanted_, group, each)) continue;
+    if (!is_to_start(each)) continue;
     const Handle resource = open_resource(cluster_, each.name);
     const DWORD result = OnlineClusterResource(resource.resource());
     // ERROR_NETWORK_NOT_AVAILABLE is expected for an address of another subnet.
@@ -297,6 +297,7 @@ void Applier::finish_states(const Object& group) {
     if (!is_to_be_online(opened)) write_value(opened.key(KEY_ALL_ACCESS).get(), number_setting("PersistentState", 1));
   };
   for (const Object& each : resources_in(group)) {
+    if (left_alone_.contains(&each)) continue;
     at(each, "offline");
     const Opened opened(cluster_, Sort::Resource, each.name);
     if (!each.offline)
@@ -304,7 +305,10 @@ void Applier::finish_states(const Object& group) {
     else if (is_to_be_online(opened) || !is_offline(opened))
       check_begun(OfflineClusterResource(opened.resource()));
   }
-  if (group.sort == Sort::Group && !group.offline) persist_online(Opened(cluster_, Sort::Group, group.name));
+  const auto is_to_run = [&](const Object& each) { return !each.offline && !left_alone_.contains(&each); };
+  if (group.sort == Sort::Group &&
+      (group.resources.empty() ? !group.offline : std::ranges::any_of(group.resources, is_to_run)))
+    persist_online(Opened(cluster_, Sort::Group, group.name));
 }
 
 // Moves the affected groups to their nodes, and starts or stops their resources. Each phase begins for all groups
@@ -320,6 +324,7 @@ void Applier::set_states() {
   for (const Objects* owned : {&wanted_.groups, &wanted_.volumes})
     for (const Object& group : *owned)
       if (is_touched(group)) touched.emplace_back(&group, group_name(cluster_, group));
+  for (const auto& [group, name] : touched) disturb(name);
   const auto for_all = [&](const auto& step) {
     for (const auto& [group, name] : touched) step(*group, name);
     for (const auto& [group, name] : touched) {
@@ -327,21 +332,23 @@ void Applier::set_states() {
       wait_for(name);
     }
   };
-  if (is_of_file()) release_from_rules();
+  release_from_rules();
   for_all([&](const Object& group, const std::string& name) { place_group(group, name); });
   for (const Object* group : unpinned_) pin_again(*group);
   walk(wanted_, [&](const Object& object, const Object& group) {
-    if (is_for_other_node(wanted_, group, object)) stop(Opened(cluster_, Sort::Resource, object.name));
+    if (is_for_other_node(wanted_, group, object) &&
+        same_name(owner_of(open_group(cluster_, group.name).group()), group.node))
+      stop(Opened(cluster_, Sort::Resource, object.name));
     if (object.sort == Sort::Resource || object.sort == Sort::Volume) set_owners(object, false);
   });
   if (options_.is_preflight) return;
   for_all([&](const Object& group, const std::string&) { start(group); });
   for_all([&](const Object& group, const std::string&) { finish_states(group); });
   for (const auto& [group, name] : touched) {
-    // With a file, skip resources that were already Failed, because warn_of_old_failures() reports them.
+    // Skip resources that were already Failed, because warn_of_old_failures() reports them.
     for (const Object& each : resources_in(*group))
-      if (!each.offline && !(is_of_file() && was_failed(each))) warn_if_resource_failed(cluster_, each);
-    if (is_of_file() && !group->offline) warn_if_waiting(cluster_, *group);
+      if (!each.offline && !was_failed(each)) warn_if_resource_failed(cluster_, each);
+    if (!group->offline) warn_if_waiting(cluster_, *group);
   }
 }
 

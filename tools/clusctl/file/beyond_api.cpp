@@ -6,9 +6,7 @@
 #include "access.hpp"
 #include "base/hex.hpp"
 #include "faults/json.hpp"
-#include "model/state/resources/standard_types.hpp"
 #include "opened.hpp"
-#include "values.hpp"
 
 namespace clusctl::file {
 namespace {
@@ -57,10 +55,12 @@ void BeyondApi::read_access(Object& cluster) const {
   sort_accounts(cluster);
 }
 
-void BeyondApi::set_access(const Object& cluster) const {
-  Json lists = Json::object();
-  for (const AccessLevel& level : kAccessLevels) lists[level.word] = cluster.*level.accounts;
-  session_.request("access set", name_, lists);
+void BeyondApi::set_access(const std::string& account, const std::string& level) const {
+  session_.request("access change", name_, {{"account", account}, {"level", level}});
+}
+
+Names BeyondApi::dependents_of_set(const std::string& set_id) const {
+  return session_.request("groupset dependents", name_, {{"id", set_id}}).get<Names>();
 }
 
 void BeyondApi::clear_faults(const FaultEntries& some) const {
@@ -113,26 +113,6 @@ void BeyondApi::set_core(const std::string& resource_id, bool is_core) const {
   session_.request("layout core", name_, {{"id", resource_id}, {"core", is_core}});
 }
 
-void BeyondApi::declare_networks(const Object& cluster) const {
-  Json networks = Json::array();
-  for (const Object& network : cluster.networks) {
-    Json links = Json::array();
-    for (const Object& node : cluster.nodes)
-      if (const Object* link = named(node.interfaces, network.name)) {
-        links.push_back({{"node", node.name}, {"adapter", link->adapter}, {"address", link->address}});
-        if (named(cluster.computers, node.name)) links.back()["described"] = true;
-      }
-    networks.push_back({{"id", network.present ? network.present->id : ""},
-                        {"name", network.name},
-                        {"subnet", network.subnet},
-                        {"interfaces", std::move(links)}});
-  }
-  Names reserved;
-  walk(cluster, [&](const Object& object, const Object&) {
-    if (object.sort == Sort::Resource && clus::model::is_address_type(object.type))
-      reserved.push_back(text_of(object.own, "Address"));
-  });
-  session_.request("layout networks", name_, {{"networks", std::move(networks)}, {"reserved", reserved}});
-}
+void BeyondApi::change_networks(const Json& changes) const { session_.request("layout change", name_, changes); }
 
 }  // namespace clusctl::file

@@ -41,8 +41,9 @@ class BeyondApi {
   std::map<std::string, ReportedGroup> groups() const;
   // Reads the access lists into `cluster`, without the default entries.
   void read_access(Object& cluster) const;
+  Names dependents_of_set(const std::string& set_id) const;
 
-  void set_access(const Object& cluster) const;
+  void set_access(const std::string& account, const std::string& level) const;
   // Removes injected faults, identified by the numbers that faults() returned.
   void clear_faults(const FaultEntries& some) const;
   void add_fault(const clus::faults::Fault& fault) const;
@@ -51,8 +52,8 @@ class BeyondApi {
   void set_down(const std::string& node, bool is_down) const;
   void set_core(const std::string& resource_id, bool is_core) const;
 
-  // Replaces the simulated cluster's networks and interfaces with those in `cluster`.
-  void declare_networks(const Object& cluster) const;
+  // Takes the arguments of the test operation "layout change".
+  void change_networks(const Json& changes) const;
 
  private:
   void stop_node(const std::string& node) const;

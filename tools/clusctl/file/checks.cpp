@@ -34,7 +34,7 @@ void resolve(const Index& index, Sort sort, const Place& place, std::string& nam
       if (!index.find(sort, each.name)) known.emplace_back(each.name);
   const std::string meant = did_you_mean(name, known);
   refuse(place,
-         in_words(name) + " is not a known " + noun_of(sort) + (place.line != 0 ? " of this file" : " of the cluster") +
+         in_words(name) + " is not a known " + noun_of(sort) + " of this file" +
              (sort != Sort::Type ? meant : meant + (meant.empty() ? "; add" : " Otherwise, add") + " it to \"types\""));
 }
 
@@ -145,12 +145,7 @@ void check_owner(const Object& cluster, const Object& group) {
     refuse(group.place_of("node"), group.node + " is not among the possible owners of all its resources");
 }
 
-}  // namespace
-
-bool has_disk_id(const Object& disk) {
-  return !text_of(disk.own, "DiskIdGuid").empty() || number_of(disk.own, "DiskSignature") != 0;
-}
-
+// Checks that names are valid and unique and that references resolve, and spells each reference like its target.
 void check_references(Object& cluster) {
   const Index index(cluster);
   walk(cluster, [&](Object& object, Object& container) {
@@ -169,6 +164,12 @@ void check_references(Object& cluster) {
       refuse(object.place, "a Cluster Shared Volume needs the private property DiskSignature or DiskIdGuid");
     check_core_names(cluster, object);
   });
+}
+
+}  // namespace
+
+bool has_disk_id(const Object& disk) {
+  return !text_of(disk.own, "DiskIdGuid").empty() || number_of(disk.own, "DiskSignature") != 0;
 }
 
 void check_file(Object& cluster) {

@@ -14,8 +14,8 @@ std::vector<Command> commands_of_files() {
       {"export",
        {},
        {},
-       {{"--output", "FILE", "write to FILE instead of standard output"},
-        {"--secrets", {}, "include passwords, keys and tokens"}},
+       {{"--output", "FILE", "write to FILE, which only you can read, instead of standard output"},
+        {"--secrets", {}, "include passwords, keys, tokens and the arguments of programs"}},
        "Export a cluster to a file",
        "Writes a JSON cluster file with the settings that differ from the defaults. Anything that cannot be exported "
        "is reported on standard error.\n"
@@ -124,7 +124,8 @@ std::vector<Command> commands_of_objects() {
        {resource},
        {{"--folder", "NAME", "mount folder in C:\\ClusterStorage"}},
        "Add a disk to Cluster Shared Volumes (CSV)",
-       "The disk must have the private property DiskSignature or DiskIdGuid.",
+       "The disk must have the private property DiskSignature or DiskIdGuid. A role's disk passes through Available "
+       "Storage, which first moves to the role's node.",
        add_volume},
       {"volume remove", {}, {resource}, {}, "Return a CSV to Available Storage", {}, remove_volume},
       {"groupset list", {}, {}, {json}, "List group sets with their groups", {}, list_sets},

@@ -4,6 +4,7 @@
 #include <type_traits>
 
 #include "base/text.hpp"
+#include "clusapi.h"
 #include "fault_entries.hpp"
 #include "merge.hpp"
 #include "values.hpp"
@@ -99,6 +100,15 @@ bool differs(const Object& object) {
   bool found = !object.present || object.present->sort != object.sort;
   each_own_field(object.sort, [&](const Field& field) { found = found || differs_in(field, object, *object.present); });
   return found;
+}
+
+std::vector<Setting> settings_to_send(const Settings& wanted, const Settings& present) {
+  std::vector<Setting> settings;
+  for (const auto& [folded, setting] : wanted)
+    if (const Setting* old = setting_in(present, folded); !old || *old != setting) settings.push_back(setting);
+  for (const auto& [folded, old] : present)
+    if (!wanted.contains(folded)) settings.push_back({old.name, REG_BINARY});
+  return settings;
 }
 
 std::vector<Change> changes_to(const Object& wanted) {

@@ -19,4 +19,8 @@ bool differs(const Object& object);
 // unless the cluster is new.
 std::vector<Change> changes_to(const Object& wanted);
 
+// Returns the properties to send in order to turn `present` into `wanted`. An empty value resets a property to its
+// default.
+std::vector<Setting> settings_to_send(const Settings& wanted, const Settings& present);
+
 }  // namespace clusctl::file

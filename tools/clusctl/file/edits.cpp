@@ -1,102 +1,98 @@
-// Commands that change a single item, such as a network or an affinity rule, without a cluster file. Most read the
-// cluster's configuration, edit it and apply the result. The others call the Cluster API directly.
+// Commands that change one network, type, disk, account or registry key. Each calls the API or the test interface for
+// that item alone, so it undoes nothing that another program does meanwhile.
 #include <algorithm>
 #include <utility>
 
 #include "../explanations.hpp"
+#include "../messages.hpp"
+#include "../task_options.hpp"
+#include "../wait.hpp"
 #include "access.hpp"
 #include "actions.hpp"
-#include "applier.hpp"
-#include "base/accounts.hpp"
-#include "base/text.hpp"
+#include "arguments.hpp"
+#include "beyond_api.hpp"
 #include "checks.hpp"
-#include "format.hpp"
-#include "merge.hpp"
+#include "disks.hpp"
 #include "model/names.hpp"
+#include "model/state/objects/standard_objects.hpp"
 #include "model/state/resources/standard_types.hpp"
+#include "property_list/property_list.hpp"
 #include "releases.hpp"
 #include "survey.hpp"
+#include "tasks/parts.hpp"
+#include "tasks/witness.hpp"
 #include "values.hpp"
 
 namespace clusctl::file {
 namespace {
 
-template <class Step>
-int as_command(Step step) {
-  try {
-    step();
-    return kDone;
-  } catch (const Mistake& mistake) {
-    throw Failure{kFailed, mistake.path.empty() ? mistake.what : mistake.path + ": " + mistake.what, {}};
-  }
-}
-
-// Reads the cluster's configuration, lets `change(configuration, cluster handle)` edit it, and applies the result.
-template <class Change>
-int edit(const Call& call, Change change) {
-  if (!has_test_interface())
-    throw Failure{kFailed, "This command changes only the clusters of this project's library.", {}};
-  const Handle cluster = open_cluster(call.cluster);
-  const Object present = survey(cluster.cluster());
-  Object wanted = present;
-  return as_command([&] {
-    change(wanted, cluster.cluster());
-    check_references(wanted);
-    merge(wanted, present, Rest::Goes);
-    Applier(cluster.cluster(), wanted, {}).run();
-  });
-}
-
-// Returns the object in `wanted` that the user named, or throws. Except for sets and rules, `word` may be an ID.
-Object& object_named(Object& wanted, HCLUSTER cluster, Sort sort, const std::string& word) {
-  const bool has_handle = sort != Sort::Set && sort != Sort::Rule;
-  const std::string name = has_handle ? Opened(cluster, sort, word).ask_text(CLCTL_GET_NAME) : word;
-  Object* found = nullptr;
-  walk(wanted, [&](Object& each, Object&) {
-    if (each.sort == sort && same_name(each.name, name)) found = &each;
-  });
-  if (!found) refuse({}, '"' + word + "\" is not a known " + noun_of(sort) + " that this command can change.");
-  return *found;
-}
-
-Object take_out(Object& wanted, HCLUSTER cluster, Sort sort, const std::string& word) {
-  Object taken = object_named(wanted, cluster, sort, word);
-  walk(wanted, [&](Object& each, Object&) {
-    for (Objects* some : {&each.networks, &each.resources, &each.volumes, &each.sets, &each.rules})
-      std::erase_if(*some, [&](const Object& one) { return one.sort == sort && one.name == taken.name; });
-  });
-  return taken;
-}
-
-std::pair<std::string, std::string> name_and_value(const Call& call, const std::string& word) {
-  const std::size_t equals = word.find('=');
-  if (equals == std::string::npos) throw WrongUsage{'"' + word + "\" is not NAME=VALUE", call.command->words};
-  return {word.substr(0, equals), word.substr(equals + 1)};
-}
-
-Setting setting_of_json(const Call& call, const std::string& word) {
-  const auto [name, json] = name_and_value(call, word);
-  try {
-    return read_setting(name, parse_json(json), {});
-  } catch (const Mistake& mistake) {
-    throw WrongUsage{"the value of " + name + " " + mistake.what, call.command->words};
-  }
-}
-
-void define(const Call& call, Object object, Objects& all) {
-  object.members = call.texts("--group");
-  for (const std::string& word : call.texts("--set")) {
-    Setting setting = setting_of_json(call, word);
-    if (const Rejection objection = judge(object, Scope::Common, setting); !objection.what.empty())
-      refuse({}, setting.name + " " + objection.what);
-    put(object.common, std::move(setting));
-  }
-  drop_defaults(object);
-  std::erase_if(all, [&](const Object& each) { return same_name(each.name, object.name); });
-  all.push_back(std::move(object));
-}
-
 OpenKey root_key(const Handle& cluster) { return Opened(cluster.cluster(), Sort::Cluster, {}).key(KEY_ALL_ACCESS); }
+
+BeyondApi beyond(const Handle& cluster) { return BeyondApi(name_of(cluster.cluster())); }
+
+Handle group_handle_of(const Handle& resource) { return open_group(resource.cluster(), group_of(resource.resource())); }
+
+bool is_witness(const Handle& cluster, const Handle& resource) {
+  return same_name(tasks::witness_of(cluster), resource.name());
+}
+
+void require_disk_id(const Opened& disk, const std::string& subject) {
+  Object described{Sort::Resource};
+  described.own = disk.properties(CLCTL_GET_PRIVATE_PROPERTIES);
+  if (!has_disk_id(described))
+    throw Failure{kFailed, subject + " needs the private property DiskSignature or DiskIdGuid.", {}};
+}
+
+// Makes a name resource of the core group carry the cluster's name.
+void name_as_cluster(const Opened& resource, const Handle& core_group) {
+  for (const std::string& name : core_group.list(CLUSTER_GROUP_ENUM_CONTAINS)) {
+    const Handle other = open_resource(resource.cluster(), name);
+    if (other.id() != resource.id() && clus::model::is_name_type(other.ask_text(CLCTL_GET_RESOURCE_TYPE)) &&
+        (clus::property_list::number_in(other.ask(CLCTL_GET_FLAGS)) & CLUS_FLAG_CORE) != 0)
+      throw Failure{kFailed, "The core resource \"" + name + "\" is already the name of the cluster.", {}};
+  }
+  const std::string cluster = name_of(resource.cluster());
+  const Settings present = resource.properties(CLCTL_GET_PRIVATE_PROPERTIES);
+  std::vector<Setting> names;
+  if (const std::string netbios = clus::model::netbios_name(cluster); text_of(present, "Name") != netbios)
+    names.push_back(text_setting("Name", netbios));
+  if (text_of(present, "DnsName").empty()) names.push_back(text_setting("DnsName", cluster));
+  if (!names.empty()) resource.tell(CLCTL_SET_PRIVATE_PROPERTIES, property_list_of(names));
+}
+
+// Brings a disk of Available Storage online, and makes it a shared volume.
+void share(const Opened& disk) {
+  if (state_of(disk) != ClusterResourceOnline) {
+    check_begun(OnlineClusterResource(disk.resource()));
+    wait_until({kUsualLimit_ms}, [&] { return tasks::has_reached(disk, CLUSAPI_GOAL_ONLINE); });
+  }
+  check(AddResourceToClusterSharedVolumes(disk.resource()));
+}
+
+// Makes a role's disk a shared volume. After a failure, the disk returns to its role with its dependencies.
+void share_from_role(const Opened& disk, const Handle& role, const Handle& storage) {
+  if (const Names dependents = disk.list(CLUSTER_RESOURCE_ENUM_PROVIDES); !dependents.empty())
+    throw Failure{kFailed, "Resource \"" + dependents.front() + "\" depends on this disk.",
+                  "Remove that dependency first."};
+  const std::string needs = read_text(
+      [&](WCHAR* buffer, DWORD* cch) { return GetClusterResourceDependencyExpression(disk.resource(), buffer, cch); });
+  const auto set_needs = [&](const std::string& expression) {
+    if (!needs.empty()) check(SetClusterResourceDependencyExpression(disk.resource(), wide(expression).c_str()));
+  };
+  set_needs({});
+  try {
+    tasks::change_group(task_caller(), disk, storage);
+    share(disk);
+  } catch (const Failure&) {
+    try {
+      if (group_of(disk.resource()) != role.name()) tasks::change_group(task_caller(), disk, role);
+      set_needs(needs);
+    } catch (const Failure& failed) {
+      warn("The disk could not be restored to its role. " + failed.text);
+    }
+    throw;
+  }
+}
 
 }  // namespace
 
@@ -120,103 +116,114 @@ int delete_type(const Call& call) {
 }
 
 int create_network(const Call& call) {
-  return edit(call, [&](Object& wanted, HCLUSTER) {
-    Object network{Sort::Network, call.word(0)};
-    network.subnet = canonical_text(Sort::Network, "subnet", call.word(1));
-    network.on_nodes = call.filled_list("--node");
-    for (const Object& each : wanted.networks)
-      if (each.subnet == network.subnet) refuse({}, "Network \"" + each.name + "\" already has this subnet.");
-    wanted.networks.push_back(std::move(network));
-  });
+  const std::string subnet = canonical_argument(Sort::Network, "subnet", call.word(1));
+  const Handle cluster = open_cluster(call.cluster);
+  Json links = Json::array();
+  for (const std::string& node : node_names(cluster.cluster(), call.filled_list("--node")))
+    links.push_back(Json::object({{"node", node}}));
+  const Json network{{"name", call.word(0)}, {"subnet", subnet}, {"interfaces", links}, {"allNodes", links.empty()}};
+  beyond(cluster).change_networks({{"create", Json::array({network})}});
+  return kDone;
 }
 
 int delete_network(const Call& call) {
-  return edit(call, [&](Object& wanted, HCLUSTER cluster) {
-    const std::string name = take_out(wanted, cluster, Sort::Network, call.word(0)).name;
-    if (wanted.networks.empty()) refuse({}, "A cluster needs a network. Create another one first.");
-    walk(wanted, [&](Object& each, Object&) {
-      std::erase_if(each.interfaces, [&](const Object& link) { return link.name == name; });
-      if (clus::model::is_address_type(each.type) && same_name(text_of(each.own, "Network"), name))
-        refuse({}, "Resource \"" + each.name + "\" is on this network. Delete it first, or give it another Network.");
-    });
-  });
+  const Handle cluster = open_cluster(call.cluster);
+  beyond(cluster).change_networks({{"delete", Json::array({open_network(cluster.cluster(), call.word(0)).id()})}});
+  return kDone;
 }
 
 int set_address(const Call& call) {
-  return edit(call, [&](Object& wanted, HCLUSTER cluster) {
-    const Settings properties =
-        Opened(cluster, Sort::Interface, call.word(0)).properties(CLCTL_GET_RO_COMMON_PROPERTIES);
-    for (Object& link : object_named(wanted, cluster, Sort::Node, text_of(properties, "Node")).interfaces) {
-      if (link.name != text_of(properties, "Network")) continue;
-      link.address = canonical_text(Sort::Interface, "address", call.word(1));
-      if (call.has("--adapter")) link.adapter = call.text("--adapter");
-    }
-  });
+  const Handle cluster = open_cluster(call.cluster);
+  const Settings properties =
+      Opened(cluster.cluster(), Sort::Interface, call.word(0)).properties(CLCTL_GET_RO_COMMON_PROPERTIES);
+  const Json link{{"network", open_network(cluster.cluster(), text_of(properties, "Network")).id()},
+                  {"node", text_of(properties, "Node")},
+                  {"address", canonical_argument(Sort::Interface, "address", call.word(1))},
+                  {"adapter", call.text("--adapter")}};
+  beyond(cluster).change_networks({{"connect", Json::array({link})}});
+  return kDone;
 }
 
 int set_domain(const Call& call) {
-  return edit(call,
-              [&](Object& wanted, HCLUSTER) { wanted.domain = canonical_text(Sort::Cluster, "domain", call.word(0)); });
+  const std::string domain = canonical_argument(Sort::Cluster, "domain", call.word(0));
+  const Handle cluster = open_own_cluster(call.cluster);
+  write_value(root_key(cluster).get(), text_setting(clus::model::kDnsDomain, domain));
+  return kDone;
 }
 
 int set_access(const Call& call) {
-  const std::string word = call.word(1);
-  const auto is_meant = [&](const AccessLevel& level) { return same_name(word, level.word); };
-  if (!same_name(word, "default") && std::none_of(std::begin(kAccessLevels), std::end(kAccessLevels), is_meant))
-    throw WrongUsage{'"' + word + "\" is not full, read, none or default", call.command->words};
-  return edit(call, [&](Object& wanted, HCLUSTER) {
-    const std::string written = call.word(0);
-    const auto account =
-        same_name(word, "default") && written.find('\\') != std::string::npos
-            ? clus::account_name(written, wanted.domain).value_or(written)  // may be from a former domain
-            : usual_account(wanted, written, {});
-    for (const AccessLevel& level : kAccessLevels) {
-      std::erase_if(wanted.*level.accounts, [&](const std::string& each) { return same_name(each, account); });
-      if (is_meant(level)) (wanted.*level.accounts).push_back(account);
-    }
-  });
+  const auto* const level =
+      std::ranges::find_if(kAccessLevels, [&](const AccessLevel& each) { return same_name(call.word(1), each.word); });
+  const bool resets = same_name(call.word(1), kDefaultLevel);
+  if (!resets && level == std::end(kAccessLevels))
+    throw WrongUsage{'"' + call.word(1) + "\" is not full, read, none or default", call.command->words};
+  const Handle cluster = open_cluster(call.cluster);
+  Object described;
+  described.domain = clus::model::domain_of(cluster.ask_text(CLCTL_GET_FQDN));
+  std::string account = call.word(0);
+  try {
+    const bool may_be_of_former_domain = resets && account.find('\\') != std::string::npos;
+    if (!may_be_of_former_domain) account = usual_account(described, account, {});
+  } catch (const Mistake& mistake) {
+    throw Failure{kFailed, mistake.what, {}};
+  }
+  beyond(cluster).set_access(account, resets ? kDefaultLevel : level->word);
+  return kDone;
 }
 
 int set_version(const Call& call) {
-  return edit(call, [&](Object& wanted, HCLUSTER cluster) {
-    Object& node = object_named(wanted, cluster, Sort::Node, call.word(0));
-    change_version(wanted, node, canonical_text(Sort::Node, "version", call.word(1)));
-  });
+  const std::string version = canonical_argument(Sort::Node, "version", call.word(1));
+  change_version(open_own_cluster(call.cluster).cluster(), call.word(0), version);
+  return kDone;
 }
 
 int set_drive_letter(const Call& call) {
-  return edit(call, [&](Object& wanted, HCLUSTER cluster) {
-    Object& disk = object_named(wanted, cluster, Sort::Resource, call.word(0));
-    disk.drive = call.words.size() > 1 ? canonical_text(Sort::Resource, "drive", call.word(1)) : std::string();
-    walk(wanted, [&](Object& each, Object&) {
-      if (&each != &disk && !disk.drive.empty() && each.drive == disk.drive)
-        refuse({}, "Disk \"" + each.name + "\" has this letter. Choose another one.");
-    });
-  });
+  const std::string letter = call.words.size() > 1 ? canonical_argument(Sort::Resource, "drive", call.word(1)) : "";
+  const Handle cluster = open_own_cluster(call.cluster);
+  const Opened disk(cluster.cluster(), Sort::Resource, call.word(0));
+  if (!tasks::has_type(disk, kDiskType)) throw Failure{kFailed, "Only a Physical Disk has a drive.", {}};
+  if (!letter.empty()) require_disk_id(disk, "A disk with a drive");
+  set_drive(disk, letter);
+  return kDone;
 }
 
 int set_core(const Call& call) {
-  return edit(call, [&](Object& wanted, HCLUSTER cluster) {
-    Object& resource = object_named(wanted, cluster, Sort::Resource, call.word(0));
-    resource.core = !call.has("--off");
-    if (!resource.core || !clus::model::is_name_type(resource.type)) return;
-    put(resource.own, text_setting("Name", clus::model::netbios_name(wanted.name)));
-    resource.own.emplace("DNSNAME", text_setting("DnsName", wanted.name));
-  });
+  const Handle cluster = open_own_cluster(call.cluster);
+  const Opened resource(cluster.cluster(), Sort::Resource, call.word(0));
+  const bool is_core = !call.has("--off");
+  if (is_witness(cluster, resource)) {
+    if (is_core) return kDone;
+    throw Failure{kFailed, "A witness is always a core resource.", {}};
+  }
+  const Handle group = group_handle_of(resource);
+  if (is_core && tasks::group_type_of(group) != ClusGroupTypeCoreCluster)
+    throw Failure{kFailed, "Only a resource of the core group, Cluster Group, can be a core resource.", {}};
+  if (is_core && clus::model::is_name_type(resource.ask_text(CLCTL_GET_RESOURCE_TYPE)))
+    name_as_cluster(resource, group);
+  beyond(cluster).set_core(resource.id(), is_core);
+  return kDone;
 }
 
 int add_volume(const Call& call) {
-  return edit(call, [&](Object& wanted, HCLUSTER cluster) {
-    const Object disk = take_out(wanted, cluster, Sort::Resource, call.word(0));
-    if (disk.type != kDiskType || disk.name == wanted.witness)
-      refuse({}, "A Cluster Shared Volume must be a Physical Disk, and not the witness.");
-    Object& volume = wanted.volumes.emplace_back(disk);
-    volume.sort = Sort::Volume;
-    volume.folder = call.text("--folder");
-    volume.offline = false;
-    volume.drive.clear();
-    volume.needs.clear();
-  });
+  const Handle cluster = open_own_cluster(call.cluster);
+  const Opened disk(cluster.cluster(), Sort::Resource, call.word(0));
+  if (!tasks::has_type(disk, kDiskType) || is_witness(cluster, disk))
+    throw Failure{kFailed, "A Cluster Shared Volume must be a Physical Disk, and not the witness.", {}};
+  require_disk_id(disk, "A Cluster Shared Volume");
+  const Handle group = group_handle_of(disk);
+  const DWORD type = tasks::group_type_of(group);
+  if (type == ClusGroupTypeSharedVolume) throw Failure{kFailed, "The disk is already a Cluster Shared Volume.", {}};
+  if (type == ClusGroupTypeAvailableStorage)
+    share(disk);
+  else
+    share_from_role(disk, group, tasks::system_group(cluster, ClusGroupTypeAvailableStorage));
+  try {
+    if (!call.text("--folder").empty()) set_folder(disk, call.text("--folder"));
+  } catch (Failure& failed) {
+    failed.hint = "The volume was added with the folder " + folder_of_volume(cluster.cluster(), call.word(0)) + '.';
+    throw;
+  }
+  return kDone;
 }
 
 int remove_volume(const Call& call) {
@@ -225,46 +232,6 @@ int remove_volume(const Call& call) {
       RemoveResourceFromClusterSharedVolumes(open_resource(cluster.cluster(), call.word(0)).resource());
   if (result != ERROR_IO_PENDING) check(result);
   return kDone;
-}
-
-int set_group_needs(const Call& call) {
-  return edit(call, [&](Object& wanted, HCLUSTER cluster) {
-    Object& group = object_named(wanted, cluster, Sort::Group, call.word(0));
-    group.needed_groups.assign(call.words.begin() + 1, call.words.end());
-    group.needed_sets = call.texts("--needs-set");
-  });
-}
-
-int define_set(const Call& call) {
-  return edit(call, [&](Object& wanted, HCLUSTER) {
-    Object set{Sort::Set, call.word(0)};
-    set.needed_sets = call.texts("--needs-set");
-    define(call, std::move(set), wanted.sets);
-  });
-}
-
-int delete_set(const Call& call) {
-  return edit(call, [&](Object& wanted, HCLUSTER cluster) {
-    const std::string name = take_out(wanted, cluster, Sort::Set, call.word(0)).name;
-    walk(wanted, [&](Object& each, Object&) {
-      if (has_name(each.needed_sets, name))
-        refuse({}, std::string("The ") + noun_of(each.sort) + " \"" + each.name +
-                       "\" depends on this set. Change that first.");
-    });
-  });
-}
-
-int define_rule(const Call& call) {
-  if (!call.has("--type")) throw WrongUsage{"--type is missing", call.command->words};
-  return edit(call, [&](Object& wanted, HCLUSTER) {
-    Object rule{Sort::Rule, call.word(0)};
-    rule.type = canonical_text(Sort::Rule, "type", call.text("--type"));
-    define(call, std::move(rule), wanted.rules);
-  });
-}
-
-int delete_rule(const Call& call) {
-  return edit(call, [&](Object& wanted, HCLUSTER cluster) { take_out(wanted, cluster, Sort::Rule, call.word(0)); });
 }
 
 int set_values(const Call& call) {

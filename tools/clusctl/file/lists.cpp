@@ -3,6 +3,7 @@
 #include "../records.hpp"
 #include "actions.hpp"
 #include "survey.hpp"
+#include "tasks/parts.hpp"
 
 namespace clusctl::file {
 namespace {
@@ -25,18 +26,22 @@ int list_volumes(const Call& call) {
 }
 
 int list_sets(const Call& call) {
-  const Object cluster = survey(open_cluster(call.cluster).cluster());
+  const Handle cluster = open_cluster(call.cluster);
   Json rows = Json::array();
-  for (const Object& set : cluster.sets)
+  for (const std::string& name : clus::tasks::sorted_names(names_of_sets(cluster.cluster()))) {
+    const Object set = survey_set(cluster.cluster(), name);
     rows.push_back(Json::object({{"name", set.name}, {"groups", set.members}, {"needsSets", set.needed_sets}}));
+  }
   return print_rows(call, {{"Name", "name"}, {"Groups", "groups"}, {"Needs", "needsSets"}}, rows);
 }
 
 int list_rules(const Call& call) {
-  const Object cluster = survey(open_cluster(call.cluster).cluster());
+  const Handle cluster = open_cluster(call.cluster);
   Json rows = Json::array();
-  for (const Object& rule : cluster.rules)
+  for (const std::string& name : clus::tasks::sorted_names(names_of_rules(cluster.cluster()))) {
+    const Object rule = survey_rule(cluster.cluster(), name);
     rows.push_back(Json::object({{"name", rule.name}, {"type", rule.type}, {"groups", rule.members}}));
+  }
   return print_rows(call, {{"Name", "name"}, {"Type", "type"}, {"Groups", "groups"}}, rows);
 }
 

@@ -1,5 +1,6 @@
 #include "opened.hpp"
 
+#include "../session.hpp"
 #include "base/text.hpp"
 #include "property_list/registry_values.hpp"
 #include "values.hpp"
@@ -52,6 +53,12 @@ OpenKey Opened::key(REGSAM access) const {
 
 Settings Opened::properties(DWORD code) const { return settings_in(ask(code)); }
 
+Handle open_own_cluster(const std::string& name) {
+  if (!has_test_interface())
+    throw Failure{kFailed, "This command changes only the clusters of this project's library.", {}};
+  return open_cluster(name);
+}
+
 Settings settings_in(std::string_view bytes) {
   if (bytes.empty()) return {};
   const auto listed = clus::property_list::read_any_property_list(bytes);
@@ -64,6 +71,13 @@ Settings settings_in(std::string_view bytes) {
     if (stored) put(settings, in_one_form({property.name, stored->type, stored->data}));
   }
   return settings;
+}
+
+std::string property_list_of(const std::vector<Setting>& settings) {
+  std::vector<clus::property_list::ListedProperty> listed;
+  for (const Setting& each : settings)
+    listed.push_back({each.name, {clus::property_list::listed_as_stored(each.type, each.data)}});
+  return clus::property_list::write_property_list(listed);
 }
 
 std::string owner_of(HGROUP group) { return clus::client::group_state(group).second; }

@@ -21,7 +21,11 @@ class Opened : public clus::client::Handle {
   std::string type_name_;
 };
 
+// Opens a cluster for a command that must not change a Windows cluster. Throws if another clusapi library is loaded.
+clus::client::Handle open_own_cluster(const std::string& name);
+
 Settings settings_in(std::string_view bytes);  // parses a property list
+std::string property_list_of(const std::vector<Setting>& settings);
 CLUSTER_RESOURCE_STATE state_of(const clus::client::Handle& resource);
 std::string owner_of(HGROUP group);
 using clus::client::group_of;

@@ -77,6 +77,33 @@ void write_value(HKEY key, const Setting& value) {
                            static_cast<DWORD>(value.data.size())));
 }
 
+bool write_if_unchanged(HKEY key, const std::vector<Setting>& values, const Settings& seen) {
+  HREGBATCH batch = nullptr;
+  check_registry(ClusterRegCreateBatch(key, &batch));
+  LONG added = ERROR_SUCCESS;
+  const auto add = [&](CLUSTER_REG_COMMAND command, const Setting& value) {
+    if (added != ERROR_SUCCESS) return;
+    added = ClusterRegBatchAddCommand(batch, command, wide(value.name).c_str(), value.type, value.data.data(),
+                                      static_cast<DWORD>(value.data.size()));
+  };
+  for (const Setting& each : values) {
+    const Setting* const old = setting_in(seen, each.name);
+    add(old ? CLUSREG_CONDITION_IS_EQUAL : CLUSREG_CONDITION_NOT_EXISTS, old ? *old : Setting{each.name});
+  }
+  for (const Setting& each : values) add(CLUSREG_SET_VALUE, each);
+  const LONG done = ClusterRegCloseBatch(batch, added == ERROR_SUCCESS, nullptr);
+  check_registry(added);
+  if (done == ERROR_SUCCESS) return true;
+  const Failure failed = failure(static_cast<DWORD>(done));
+  const Settings now = read_values(key);
+  const auto is_as_seen = [&](const Setting& each) {
+    const Setting *before = setting_in(seen, each.name), *after = setting_in(now, each.name);
+    return before && after ? *before == *after : before == after;
+  };
+  if (std::ranges::all_of(values, is_as_seen)) throw Failure(failed);
+  return false;
+}
+
 void write_key(HKEY key, const Key& wanted, const Key* present) {
   const OpenKey opened = create_key(key, wanted.path);
   for (const auto& [folded, value] : wanted.values) {

@@ -24,6 +24,8 @@ void read_tree(HKEY above, const std::string& name, const std::string& path, Key
 OpenKey open_key(HKEY key, const std::string& path, REGSAM access);
 OpenKey create_key(HKEY key, const std::string& path);
 void write_value(HKEY key, const Setting& value);
+// Writes `values` atomically. Returns false, and writes nothing, if any of them is no longer as in `seen`.
+bool write_if_unchanged(HKEY key, const std::vector<Setting>& values, const Settings& seen);
 void write_key(HKEY key, const Key& wanted, const Key* present);
 
 // Deletes a key and all its subkeys atomically.

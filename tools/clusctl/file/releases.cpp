@@ -83,7 +83,6 @@ void fill_configured_release(Object& file) {
 }
 
 void fill_implied_versions(Object& cluster) {
-  if (cluster.place.line == 0) return;
   bool is_chosen = has_level(cluster);
   for (Object& node : cluster.nodes) {
     if (node.place.line != 0) fill_missing(node, implied_by_version(node));
@@ -122,15 +121,21 @@ std::vector<Setting> values_of_version(const Object& node) {
   return values;
 }
 
-void change_version(Object& cluster, Object& node, const std::string& version) {
+void change_version(HCLUSTER handle, const std::string& node_name, const std::string& version) {
+  Object node{Sort::Node, node_name};
   node.version = version;
-  for (const Setting& each : implied_by_version(node)) put(node.common, each);
-  const std::uint32_t before = clus::cluster_version_of(number_or_default(cluster, kFunctionalLevel),
-                                                        number_or_default(cluster, kUpgradeVersion));
-  for (const Setting& each : settings_of_version(std::min(before, version_of_oldest(cluster))))
-    put(cluster.common, each);
-  drop_defaults(node);
-  drop_defaults(cluster);
+  fill_missing(node, implied_by_version(node));
+  const OpenKey node_key = Opened(handle, Sort::Node, node_name).key(KEY_ALL_ACCESS);
+  const OpenKey root = Opened(handle, Sort::Cluster, {}).key(KEY_ALL_ACCESS);
+  Object cluster;
+  std::vector<Setting> lowered;
+  do {
+    cluster.common = read_values(root.get());
+    const std::uint32_t before = clus::cluster_version_of(number_or_default(cluster, kFunctionalLevel),
+                                                          number_or_default(cluster, kUpgradeVersion));
+    lowered = settings_of_version(std::min(before, number_of(node.common, clus::model::kNodeHighestVersion)));
+  } while (!write_if_unchanged(root.get(), lowered, cluster.common));
+  for (const Setting& each : values_of_version(node)) write_value(node_key.get(), each);
 }
 
 }  // namespace clusctl::file

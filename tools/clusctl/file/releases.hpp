@@ -25,6 +25,6 @@ std::vector<Setting> values_of_version(const Object& node);
 
 // Sets a node's Windows version, as an in-place upgrade does. Lowers the cluster's functional level if the node
 // requires that, but never raises it.
-void change_version(Object& cluster, Object& node, const std::string& version);
+void change_version(HCLUSTER handle, const std::string& node_name, const std::string& version);
 
 }  // namespace clusctl::file

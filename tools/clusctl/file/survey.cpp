@@ -114,6 +114,26 @@ class Survey {
     return std::move(cluster_);
   }
 
+  Object read_set(const std::string& name) {
+    const Opened opened(handle_, Sort::Set, name);
+    Object set{Sort::Set, name};
+    if (number_of(read_object(opened, set), "IsAvailabilitySet") != 0) lose(set, "its fault and update domains.");
+    set.members = names_if_known(opened, CLCTL_GROUPSET_GET_GROUPS);
+    set.needed_sets = names_if_known(opened, CLCTL_GROUPSET_GET_PROVIDER_GROUPSETS);
+    std::ranges::sort(set.members);
+    std::ranges::sort(set.needed_sets);
+    return set;
+  }
+
+  Object read_rule(const std::string& name) {
+    const Opened opened(handle_, Sort::Rule, name);
+    Object rule{Sort::Rule, name};
+    rule.type = rule_type_word(number_of(read_object(opened, rule), "RuleType"));
+    rule.members = names_if_known(opened, CLCTL_GROUPSET_GET_GROUPS);
+    std::ranges::sort(rule.members);
+    return rule;
+  }
+
  private:
   void lose(const Object& object, const std::string& what) {
     if (losses_) losses_->push_back(loss_of(object, what));
@@ -386,45 +406,15 @@ class Survey {
     cluster_.groups.push_back(std::move(group));
   }
 
-  Names names_of_sets() {
-    const auto open = CLUS_FIND_FUNCTION(ClusterGroupSetOpenEnum);
-    if (!open) return {};
-    const std::unique_ptr<std::remove_pointer_t<HGROUPSETENUM>, decltype(&ClusterGroupSetCloseEnum)> list(
-        open(handle_), CLUS_FIND_FUNCTION(ClusterGroupSetCloseEnum));
-    if (!list) throw failure(GetLastError());
-    Names names(CLUS_FIND_FUNCTION(ClusterGroupSetGetEnumCount)(list.get()));
-    for (DWORD i = 0; i < names.size(); ++i) {
-      check(read_text(names[i], [&](WCHAR* buffer, DWORD* cch) {
-        return CLUS_FIND_FUNCTION(ClusterGroupSetEnum)(list.get(), i, buffer, cch);
-      }));
-    }
-    return names;
-  }
-
   void read_sets() {
     read_part(cluster_, "its group sets", [&] {
-      for (const std::string& name : names_of_sets()) {
-        const Opened opened(handle_, Sort::Set, name);
-        Object set{Sort::Set, name};
-        if (number_of(read_object(opened, set), "IsAvailabilitySet") != 0) lose(set, "its fault and update domains.");
-        set.members = names_if_known(opened, CLCTL_GROUPSET_GET_GROUPS);
-        set.needed_sets = names_if_known(opened, CLCTL_GROUPSET_GET_PROVIDER_GROUPSETS);
-        cluster_.sets.push_back(std::move(set));
-      }
+      for (const std::string& name : names_of_sets(handle_)) cluster_.sets.push_back(read_set(name));
     });
   }
 
   void read_rules() {
-    if (!CLUS_FIND_FUNCTION(ClusterAffinityRuleControl)) return;
     read_part(cluster_, "its affinity rules", [&] {
-      for (const std::string& name :
-           names_if_known(Opened(handle_, Sort::Cluster, {}), CLCTL_ENUM_AFFINITY_RULE_NAMES)) {
-        const Opened opened(handle_, Sort::Rule, name);
-        Object rule{Sort::Rule, name};
-        rule.type = rule_type_word(number_of(read_object(opened, rule), "RuleType"));
-        rule.members = names_if_known(opened, CLCTL_GROUPSET_GET_GROUPS);
-        cluster_.rules.push_back(std::move(rule));
-      }
+      for (const std::string& name : names_of_rules(handle_)) cluster_.rules.push_back(read_rule(name));
     });
   }
 
@@ -463,6 +453,29 @@ class Survey {
 }  // namespace
 
 Object survey(HCLUSTER cluster, Names* losses) { return Survey(cluster, losses).run(); }
+
+Names names_of_sets(HCLUSTER cluster) {
+  const auto open = CLUS_FIND_FUNCTION(ClusterGroupSetOpenEnum);
+  if (!open) return {};
+  const std::unique_ptr<std::remove_pointer_t<HGROUPSETENUM>, decltype(&ClusterGroupSetCloseEnum)> list(
+      open(cluster), CLUS_FIND_FUNCTION(ClusterGroupSetCloseEnum));
+  if (!list) throw failure(GetLastError());
+  Names names(CLUS_FIND_FUNCTION(ClusterGroupSetGetEnumCount)(list.get()));
+  for (DWORD i = 0; i < names.size(); ++i) {
+    check(read_text(names[i], [&](WCHAR* buffer, DWORD* cch) {
+      return CLUS_FIND_FUNCTION(ClusterGroupSetEnum)(list.get(), i, buffer, cch);
+    }));
+  }
+  return names;
+}
+
+Names names_of_rules(HCLUSTER cluster) {
+  if (!CLUS_FIND_FUNCTION(ClusterAffinityRuleControl)) return {};
+  return names_if_known(Opened(cluster, Sort::Cluster, {}), CLCTL_ENUM_AFFINITY_RULE_NAMES);
+}
+
+Object survey_set(HCLUSTER cluster, const std::string& name) { return Survey(cluster, nullptr).read_set(name); }
+Object survey_rule(HCLUSTER cluster, const std::string& name) { return Survey(cluster, nullptr).read_rule(name); }
 
 std::string loss_of(const Object& object, const std::string& what) {
   return std::string(noun_of(object.sort)) + " \"" + object.name + "\": " + what;

@@ -9,6 +9,13 @@ namespace clusctl::file {
 // express.
 Object survey(HCLUSTER cluster, Names* losses = nullptr);
 
+Names names_of_sets(HCLUSTER cluster);
+Names names_of_rules(HCLUSTER cluster);
+
+// Read one group set or affinity rule, with its lists of names sorted.
+Object survey_set(HCLUSTER cluster, const std::string& name);
+Object survey_rule(HCLUSTER cluster, const std::string& name);
+
 std::string loss_of(const Object& object, const std::string& what);
 
 std::string name_of(HCLUSTER cluster);

@@ -28,7 +28,7 @@ if(NOT Python3_FOUND)
 endif()
 set(tests export)
 if(NOT CMAKE_CROSSCOMPILING)
-  list(APPEND tests access apply commands copies hidden large mistakes nodes pairs releases round_trip schema updates)
+  list(APPEND tests access apply at_once commands copies hidden large mistakes nodes pairs releases round_trip schema updates)
 endif()
 set(environment CLUSCTL=$<TARGET_FILE:clusctl> MICROSOFT_NAMES=$<TARGET_FILE:microsoft_names>
   EMULATOR=${CMAKE_CROSSCOMPILING_EMULATOR})
@@ -42,6 +42,9 @@ if(NOT CMAKE_CROSSCOMPILING)
     LABELS "long;no-sanitizer")  # each start of clusctl is slow under sanitizers, where round_trip plays two seeds
   add_test(NAME clusctl.file.many_copies COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/copies_test.py)
   set_tests_properties(clusctl.file.many_copies PROPERTIES ENVIRONMENT "${environment};CLUS_SEEDS=100"
+    LABELS "long;no-sanitizer")
+  add_test(NAME clusctl.file.many_at_once COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/at_once_test.py)
+  set_tests_properties(clusctl.file.many_at_once PROPERTIES ENVIRONMENT "${environment};CLUS_SEEDS=1500"
     LABELS "long;no-sanitizer")
   add_test(NAME clusctl.file.many_pairs COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/pairs_test.py)
   set_tests_properties(clusctl.file.many_pairs PROPERTIES ENVIRONMENT "${environment};CLUS_SEEDS=100"

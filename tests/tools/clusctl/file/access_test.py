@@ -34,6 +34,16 @@ class Access(Case):
         self.assertEqual(state.exported(), FILE)
         self.assertEqual(state.run("cluster", "access", "ann", "some").returncode, 64)
 
+    def test_a_default_account_gets_its_own_level_back(self):
+        state = self.new_state()
+        state.apply(PLAIN)
+        for level, lists in ("read", {"readAccess": ["BUILTIN\\Administrators"]}), ("full", {}), (
+                "none", {"noAccess": ["BUILTIN\\Administrators"]}), ("default", {}):
+            state("cluster", "access", "Administrators", level)
+            self.assertEqual(state.exported(), {**PLAIN, **lists})
+        state.environment["CLUSAPI_ACCOUNT"] = "Administrators"
+        state(program=CLUSCTL.with_name("cluster_info"))
+
     def test_the_account_of_run_is_for_programs_and_not_for_clusctl(self):
         state = self.new_state()
         run = ("run", "--node", "N1", "--domain", "corp.example", "--account")

@@ -58,6 +58,9 @@ FILE = {
 REFUSED = [("node version N1 2018", "is not a version"), ("node version N3 1.2.3", 'no node "N3"'),
            ("network create Other 10.0.0.0/24", "has this subnet"),
            ("network create Net 10.1.0.0/24", "another network"),
+           ("groupset define T --group A", "ALREADY_EXISTS"), ("groupset define S --needs-set S", "circular"),
+           ("volume add V", "already"), ("rule delete Q", "no affinity rule"), ("cluster destroy N2", "node, role"),
+           ("cluster destroy N2 --force", "node, role"), ("cluster destroy 10.0.0.5", "node, role"),
            ('interface address "N1 - Team" 10.1.0.1', "is not a host"),
            ("type delete 'Physical Disk'", "its resources first"),
            ("volume add Name", "must be a Physical Disk"), ("resource core D", "core group"),
@@ -75,6 +78,20 @@ class Commands(Case):
             with self.subTest(line):
                 self.assertIn(message, self.ctl.run(*shlex.split(line)).stderr)
         self.assertEqual(self.ctl.exported(), FILE)
+
+    def test_network_stays_while_it_is_used_or_the_last(self):
+        self.ctl("cluster", "create", "C1", "--node", "N1", "--ip", "10.0.0.10/24")
+        self.assertIn("is on this network", self.ctl.run("network", "delete", "Cluster Network 1").stderr)
+        self.ctl("cluster", "create", "C2", "--node", "M1")
+        self.assertIn("needs a network", self.ctl.run("--cluster=C2", "network", "delete", "Cluster Network 1").stderr)
+
+    def test_cluster_without_quorum_is_not_destroyed_by_the_name_of_a_node(self):
+        self.ctl("cluster", "create", "C1", "--node", "N1,N2,N3")
+        self.ctl("quorum", "cut")
+        for node in "N1", "N2", "N3":
+            self.assertEqual(self.ctl.run("cluster", "destroy", node, "--force").returncode, 1)
+        self.ctl("cluster", "destroy", "c1", "--force")
+        self.assertEqual(self.ctl.shown("cluster", "list"), [])
 
 
 if __name__ == "__main__":

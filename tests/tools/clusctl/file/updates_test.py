@@ -1,4 +1,4 @@
-"""What apply and the commands built on it do to a running cluster: where groups end, and what becomes of faults."""
+"""What apply and volume add do to a running cluster: where groups end, and what becomes of faults."""
 import copy
 import unittest
 

@@ -1,0 +1,12 @@
+#pragma once
+// Works out which networks and interfaces `apply` has to create, change or delete.
+#include "../json.hpp"
+#include "description.hpp"
+
+namespace clusctl::file {
+
+// Returns the arguments of the test operation "layout change" for a merged cluster file, or null if nothing changes.
+// Call it for a cluster that already has the file's new nodes, which join with an interface on every network.
+Json network_changes(const Object& wanted);
+
+}  // namespace clusctl::file
