@@ -46,14 +46,14 @@ _clusctl() {
     COMPREPLY+=("$word")
   done < <(clusctl complete -- "${words[@]}" 2>/dev/null)
 }
-complete -F _clusctl clusctl
+complete -o default -F _clusctl clusctl
 )script"},
     {"zsh", R"script(#compdef clusctl
 # Written by "clusctl completion zsh".
 _clusctl() {
   local -a found
-  found=("${(@f)$(clusctl complete -- "${(@Q)words[2,CURRENT]}" 2>/dev/null)}")
-  compadd -a found
+  found=(${(f)"$(clusctl complete -- "${(@Q)words[2,CURRENT]}" 2>/dev/null)"})
+  compadd -a found || _files
 }
 if [ "$funcstack[1]" = _clusctl ]; then _clusctl "$@"; else compdef _clusctl clusctl; fi
 )script"},
@@ -66,7 +66,8 @@ Register-ArgumentCompleter -Native -CommandName clusctl -ScriptBlock {
   $keepsEmpty = $PSNativeCommandArgumentPassing -and $PSNativeCommandArgumentPassing -ne 'Legacy'
   if (-not $word) { $words += if ($keepsEmpty) { '' } else { '""' } }
   clusctl complete -- @words 2>$null | ForEach-Object {
-    if ($_ -match '[^\w.-]') { "'" + $_.Replace("'", "''") + "'" } else { $_ }
+    $escaped = [System.Management.Automation.Language.CodeGeneration]::EscapeSingleQuotedStringContent($_)
+    if ($_ -match '[^\w.-]') { "'$escaped'" } else { $_ }
   }
 }
 )script"},

@@ -4,6 +4,7 @@
 #include <cctype>
 #include <cstdlib>
 #include <cstring>
+#include <string_view>
 
 #include "base/full_path.hpp"
 #include "base/text.hpp"
@@ -41,25 +42,41 @@ std::vector<std::string> split_at_commas(const std::string& text) {
   return parts;
 }
 
+#if defined(_WIN32)
 std::string for_shell(const std::string& word) {
-#if defined(_WIN32)  // quote for PowerShell; cmd.exe does not understand single quotes
-  constexpr const char *kExpanded = "$`\"", *kQuote = "''";
-#else
-  constexpr const char *kExpanded = "$`\"\\!", *kQuote = "'\\''";
-#endif
-  if (word.find_first_of(kExpanded) == std::string::npos) return '"' + word + '"';
+  // PowerShell takes U+2018 to U+201B for single quotes, and U+201C to U+201E for double quotes.
+  constexpr std::string_view kSingleQuotes[] = {"'", "\xE2\x80\x98", "\xE2\x80\x99", "\xE2\x80\x9A", "\xE2\x80\x9B"};
+  constexpr std::string_view kExpanded[] = {"$", "`", "\"", "\xE2\x80\x9C", "\xE2\x80\x9D", "\xE2\x80\x9E"};
+  // Prefer double quotes, which cmd.exe understands, too.
+  if (std::ranges::none_of(kExpanded, [&](std::string_view each) { return word.find(each) != std::string::npos; }))
+    return '"' + word + '"';
   std::string text = "'";
-  for (const char letter : word) text += letter == '\'' ? std::string(kQuote) : std::string(1, letter);
+  for (std::size_t length = 1; length <= word.size(); ++length) {
+    text += word[length - 1];
+    for (const std::string_view quote : kSingleQuotes)
+      if (std::string_view(word).substr(0, length).ends_with(quote)) text += quote;
+  }
   return text + "'";
 }
+#else
+std::string for_shell(const std::string& word) {
+  if (word.find_first_of("$`\"\\!") == std::string::npos) return '"' + word + '"';
+  std::string text = "'";
+  for (const char letter : word) text += letter == '\'' ? "'\\''" : std::string(1, letter);
+  return text + "'";
+}
+#endif
 
 std::string listed_for_shell(const std::vector<std::string>& names) {
   const auto is_plain = [](unsigned char letter) {
     return letter > 127 || std::isalnum(letter) || std::strchr("._-", letter);
   };
   std::vector<std::string> words;
-  for (const auto& name : names)
-    words.push_back(std::all_of(name.begin(), name.end(), is_plain) ? name : for_shell(name));
+  for (const auto& name : names) {
+    const bool has_punctuation =
+        name.find("\xE2\x80") != std::string::npos;  // U+2000 to U+203F: spaces, dashes, quotes
+    words.push_back(std::ranges::all_of(name, is_plain) && !has_punctuation ? name : for_shell(name));
+  }
   return joined(words, ", ");
 }
 

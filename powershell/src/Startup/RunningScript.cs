@@ -84,7 +84,7 @@ internal static class RunningScript
     // Formats an argument in PowerShell syntax. Objects of other types give an empty string, because their ToString could run a script.
     private static string AsText(object? value) => ((value as PSObject)?.BaseObject ?? value) switch
     {
-        string text => Regex.IsMatch(text, @"^[\w:.*\\/-]+$") ? text : $"'{text.Replace("'", "''")}'",
+        string text => Regex.IsMatch(text, @"^[\w:.*\\/-]+$") ? text : $"'{CodeGeneration.EscapeSingleQuotedStringContent(text)}'",
         bool truth => truth ? "$true" : "$false",
         ValueType or ScriptBlock => $"{value}",
         IList list => string.Join(", ", list.Cast<object?>().Select(each => each is IList ? "" : AsText(each))),

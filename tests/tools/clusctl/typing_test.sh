@@ -215,6 +215,18 @@ tilde_makes_no_folder_of_that_name() {
   [[ -z $(ls -A) ]] || fail "it has made $(ls -A)"
 }
 
+typographic_quotes_in_a_hint_are_quoted_for_the_shell() {
+  local single=$'\xe2\x80\x99' double=$'\xe2\x80\x9c'
+  begin
+  does group create "A${single}B${double}C"
+  ctl group show Missing
+  if ((${#emulator[@]})); then
+    expect_err "'A$single${single}B${double}C'"
+  else
+    expect_err "\"A${single}B${double}C\""
+  fi
+}
+
 # The words are cut as bash cuts them.
 completes() {
   local got
@@ -235,6 +247,8 @@ bash_completes_behind_colons_commas_and_equal_signs() {
   completes 'N1,N2' group owners Role --set N1,n2
   completes Offline wait group Role of
   completes expand group set Role --as e
+  # Without a candidate, bash completes file names only with this option.
+  [[ $(bash -c "$("$clusctl" completion bash); complete -p clusctl") == *'-o default'* ]] || fail 'no file names'
 }
 
 "$name"

@@ -25,4 +25,4 @@ _clusctl() {
     COMPREPLY+=("$word")
   done < <(clusctl complete -- "${words[@]}" 2>/dev/null)
 }
-complete -F _clusctl clusctl
+complete -o default -F _clusctl clusctl

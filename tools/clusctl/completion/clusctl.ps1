@@ -7,6 +7,7 @@ Register-ArgumentCompleter -Native -CommandName clusctl -ScriptBlock {
   $keepsEmpty = $PSNativeCommandArgumentPassing -and $PSNativeCommandArgumentPassing -ne 'Legacy'
   if (-not $word) { $words += if ($keepsEmpty) { '' } else { '""' } }
   clusctl complete -- @words 2>$null | ForEach-Object {
-    if ($_ -match '[^\w.-]') { "'" + $_.Replace("'", "''") + "'" } else { $_ }
+    $escaped = [System.Management.Automation.Language.CodeGeneration]::EscapeSingleQuotedStringContent($_)
+    if ($_ -match '[^\w.-]') { "'$escaped'" } else { $_ }
   }
 }
