@@ -188,6 +188,7 @@ clusctl_tests(typing_test.sh
     option_without_effect_is_told
     owners_are_set_and_added_at_once
     number_that_reads_back_differently_warns
+    typographic_quotes_in_a_hint_are_quoted_for_the_shell
   NATIVE_CASES
     script_with_the_line_ends_of_windows_works
     names_in_a_hint_can_be_pasted
@@ -243,6 +244,7 @@ clusctl_tests(explore_test.sh
     correct_agent_has_no_findings
     loop_over_many_groups_needs_no_more_runs
     what_cannot_be_explored_is_no_success
+    interrupted_exploration_has_an_error_in_its_report
     other_state_folder_is_not_disturbed
     calls_are_counted_across_processes)
 if(NOT CMAKE_CROSSCOMPILING)

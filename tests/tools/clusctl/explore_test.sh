@@ -109,6 +109,21 @@ assert int(suite.get("tests")) == len(suite) > 10 and suite.get("failures") == "
 assert suite.get("errors") == "0"
 assert failure.get("message").startswith("leak") and failure.text.startswith("clusctl explore --only ")
 END
+  local report=(--junit "$(program_path "$temp/report.xml")")
+  ctl explore "${report[@]}" -- no-such-program
+  expect_in "$temp/report.xml" -F 'errors="1"'
+  explore list none "${report[@]}" --budget 0
+  expect_in "$temp/report.xml" -F '<error message="No disturbance was tried'
+}
+
+interrupted_exploration_has_an_error_in_its_report() {
+  "$clusctl" explore "${on_cluster[@]}" --jobs 1 --junit "$temp/report.xml" -- \
+    sh -c "'$agent' list; mkdir '$temp/first' || { touch '$temp/second'; sleep 600; }" >"$out" 2>"$err" &
+  until [[ -e $temp/second ]] || ! kill -0 $!; do sleep 0.05; done
+  expect_in "$temp/report.xml" -F '<error message="The exploration did not finish.'
+  kill -TERM $!
+  ! wait $! || fail 'it succeeds'
+  expect_in "$temp/report.xml" -F 'errors="1"'
 }
 
 options_decide_what_is_a_finding() {

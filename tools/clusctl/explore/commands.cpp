@@ -71,24 +71,7 @@ int explore_one(const Call& call) {
   return has_happened ? kDone : kTimeUp;
 }
 
-int explore_command(const Call& call) {
-  check_usage(call);
-  sandbox::check_options(call);
-  if (!sandbox::shared_folder().empty()) return run_trial_for_outside(call);
-  if (call.has("--only")) return explore_one(call);
-  const auto write_junit = [&](const std::string& text) {
-    if (!call.has("--junit")) return;
-    std::ofstream file(system_path(path_of(call.text("--junit"))), std::ios::binary);
-    if (!(file << text).flush()) throw Failure{kFailed, "Cannot write " + for_shell(call.text("--junit")), {}};
-  };
-  write_junit({});  // fail early if the file is not writable, and erase any earlier report
-  const Exploration exploration = explore_all(call);
-  if (call.has("--json"))
-    print_json_line(report_as_json(exploration));
-  else
-    print_report(exploration);
-  write_junit(report_as_junit(exploration));
-  if (count_findings(exploration) != 0 || exploration.is_broken_off) return kFailed;
+void require_disturbances(const Exploration& exploration) {
   const std::vector<Trial>& trials = exploration.trials;
   if (trials.size() == 1)
     throw Failure{kFailed, "No disturbance was tried, so the command has not been explored.",
@@ -96,7 +79,38 @@ int explore_command(const Call& call) {
   if (std::none_of(trials.begin() + 1, trials.end(), [](const Trial& each) { return each.disturbed; }))
     throw Failure{kFailed, "No disturbance was applicable, so the command has not been explored.",
                   "It must use the clusters of the run, and make the same calls each time."};
-  return kDone;
+}
+
+int explore_command(const Call& call) {
+  check_usage(call);
+  sandbox::check_options(call);
+  if (!sandbox::shared_folder().empty()) return run_trial_for_outside(call);
+  if (call.has("--only")) return explore_one(call);
+  const auto write_junit = [&](const Exploration& results) {
+    if (!call.has("--junit")) return;
+    std::ofstream file(system_path(path_of(call.text("--junit"))), std::ios::binary);
+    if (!(file << report_as_junit(results)).flush())
+      throw Failure{kFailed, "Cannot write " + for_shell(call.text("--junit")), {}};
+  };
+  Exploration exploration;
+  exploration.command = call.words;
+  exploration.error = "The exploration did not finish.";
+  write_junit(exploration);  // fails early if the file is not writable, and is what remains if clusctl is killed
+  try {
+    exploration = explore_all(call);
+    if (call.has("--json"))
+      print_json_line(report_as_json(exploration));
+    else
+      print_report(exploration);
+    const bool has_failed = count_findings(exploration) != 0 || !exploration.error.empty();
+    if (!has_failed) require_disturbances(exploration);
+    write_junit(exploration);
+    return has_failed ? kFailed : kDone;
+  } catch (const Failure& failed) {
+    exploration.error = failed.text;
+    write_junit(exploration);
+    throw;
+  }
 }
 
 }  // namespace

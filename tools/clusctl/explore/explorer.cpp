@@ -47,11 +47,12 @@ class Explorer {
     result_.why_left_out = is_interrupted_   ? kInterrupted
                            : has_broken_run_ ? "a run has no result"
                                              : "the time budget is exhausted";
-    result_.is_broken_off = is_interrupted_ || has_broken_run_;
+    if (is_interrupted_ || has_broken_run_)
+      result_.error = "The exploration is incomplete, because " + result_.why_left_out + '.';
     if (result_.left_out.empty()) runs_.warn_of_unused_suppressions();
     if (has_late_input()) {
-      print_error(Failure{kFailed, "The standard input arrived too late for the runs.", "Redirect it from a file."});
-      result_.is_broken_off = true;
+      result_.error = "The standard input arrived too late for the runs.";
+      print_error(Failure{kFailed, result_.error, "Redirect it from a file."});
     }
     return std::move(result_);
   }

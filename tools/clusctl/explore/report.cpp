@@ -229,7 +229,8 @@ Json report_as_json(const Exploration& exploration) {
           {"doubtful", json_of_causes(exploration, causes.doubts)},
           {"runs", runs},
           {"leftOut", exploration.left_out},
-          {"unconfirmed", exploration.unconfirmed}};
+          {"unconfirmed", exploration.unconfirmed},
+          {"error", exploration.error.empty() ? Json() : Json(exploration.error)}};
 }
 
 std::string report_as_junit(const Exploration& exploration) {
@@ -271,10 +272,14 @@ std::string report_as_junit(const Exploration& exploration) {
     add(trial.disturbance, trial.milliseconds, content);
   }
   for (const auto& each : exploration.left_out) add(each, 0, skip(exploration.why_left_out));
+  const std::size_t errors = exploration.error.empty() ? 0 : 1;
+  if (errors != 0)
+    cases += R"(  <testcase classname="explore" name="exploration"><error message=")" + for_xml(exploration.error) +
+             "\"/></testcase>\n";
   return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuite name=\"" + for_xml(exploration.command.front()) +
-         "\" tests=\"" + std::to_string(exploration.trials.size() + exploration.left_out.size()) + "\" failures=\"" +
-         std::to_string(failures) + "\" errors=\"0\" skipped=\"" + std::to_string(skipped) + "\">\n" + cases +
-         "</testsuite>\n";
+         "\" tests=\"" + std::to_string(exploration.trials.size() + exploration.left_out.size() + errors) +
+         "\" failures=\"" + std::to_string(failures) + "\" errors=\"" + std::to_string(errors) + "\" skipped=\"" +
+         std::to_string(skipped) + "\">\n" + cases + "</testsuite>\n";
 }
 
 }  // namespace clusctl::explore

@@ -11,7 +11,7 @@ struct Exploration {
   std::vector<Trial> trials;          // all runs, starting with the run without a fault
   std::vector<std::string> left_out;  // planned faults that were not tried
   std::string why_left_out;           // completes the sentence "Skipped, because ..."
-  bool is_broken_off = false;         // results are incomplete: a signal, a run without a result, or late stdin
+  std::string error;                  // why the results are incomplete, such as a signal; empty if they are complete
   std::vector<std::string> options;   // command-line options that reproduce a run, except --only
   std::vector<std::string> command;
   bool has_input = false;
@@ -33,6 +33,7 @@ Lines explanation_of(const Finding& finding);
 void print_report(const Exploration& exploration);
 Json report_as_json(const Exploration& exploration);
 // Returns JUnit XML with one test case per run. Of several runs with the same finding, only one counts as failed.
+// An exploration with an `error` gets one more test case for that, and may have no runs.
 std::string report_as_junit(const Exploration& exploration);
 
 }  // namespace clusctl::explore
