@@ -62,7 +62,6 @@ function Write-View($Xml, [string] $Type, [string] $Kind, [string[]] $Columns) {
         [pscustomobject]@{ Head = $head; Property = ($property ?? $head); Width = $width; Alignment = $column.StartsWith('>') ? 'Right' : 'Left' }
     }
     if ($Kind -eq 'Table') {
-        if (-not @($parsed)[0].Width) { $Xml.WriteElementString('AutoSize', '') }
         $Xml.WriteStartElement('TableHeaders')
         foreach ($column in $parsed) {
             $Xml.WriteStartElement('TableColumnHeader')
@@ -75,7 +74,9 @@ function Write-View($Xml, [string] $Type, [string] $Kind, [string[]] $Columns) {
     }
     $entries, $entry, $items, $item = if ($Kind -eq 'Table') { 'TableRowEntries', 'TableRowEntry', 'TableColumnItems', 'TableColumnItem' }
     else { 'ListEntries', 'ListEntry', 'ListItems', 'ListItem' }
-    foreach ($element in $entries, $entry, $items) { $Xml.WriteStartElement($element) }
+    foreach ($element in $entries, $entry) { $Xml.WriteStartElement($element) }
+    if ($Kind -eq 'Table') { $Xml.WriteElementString('Wrap', '') }
+    $Xml.WriteStartElement($items)
     foreach ($column in $parsed) {
         $Xml.WriteStartElement($item)
         if ($Kind -eq 'List') { $Xml.WriteElementString('Label', $column.Head) }
@@ -97,7 +98,7 @@ function Write-DisplaySet($Xml, [string] $Type, [string[]] $Columns) {
     $Xml.WriteStartElement('PropertySet')
     $Xml.WriteElementString('Name', 'DefaultDisplayPropertySet')
     $Xml.WriteStartElement('ReferencedProperties')
-    foreach ($column in $Columns) { $Xml.WriteElementString('Name', $column.TrimStart('>').Split('=')[-1]) }
+    foreach ($column in $Columns) { $Xml.WriteElementString('Name', $column.TrimStart('>').Split(':')[0].Split('=')[-1]) }
     1..6 | ForEach-Object { $Xml.WriteEndElement() }
 }
 

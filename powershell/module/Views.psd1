@@ -1,31 +1,32 @@
 # What is shown of an object unless somebody asks for more: a property, or 'Head=Property' where the head says something else.
 # '>' stands before a column that is aligned to the right. A type in Lists has no table.
+# ':N' is the width of a column, and longer values wrap. Without widths, PowerShell holds back a table and all later output, and loses both at
+# an exit. Leave room for the last column within 80 characters, or a narrow console drops it.
 # A type with up to four properties needs a view. Otherwise PowerShell prints all later objects in its columns, as blank lines.
 @{
     Tables = @{
-        ClusterNode                  = 'Name', 'State', 'Type'
-        ClusterGroup                 = 'Name', 'OwnerNode', 'State'
-        ClusterResource              = 'Name', 'State', 'OwnerGroup', 'ResourceType'
-        ClusterResourceType          = 'Name', 'DisplayName'
-        ClusterResourceDependency    = 'Resource', 'DependencyExpression'
-        ClusterNetwork               = 'Name', '>State', '>Metric', '>Role'
-        ClusterNetworkInterface      = 'Name', 'Node', 'Network', 'State'
-        ClusterParameter             = 'Object=ClusterObject', 'Name', 'Value', 'Type=ParameterType'
-        ClusterQuorumSettings        = 'Cluster', 'QuorumResource'
-        ClusterOwnerNodeList         = 'ClusterObject', 'OwnerNodes'
-        ClusterSharedVolume          = 'Name', 'State', 'Node=OwnerNode'
-        ClusterAccessRule            = 'IdentityReference', 'AccessControlType', 'ClusterRights'
-        ClusterFaultDomain           = 'Name', 'Type', 'ParentName', 'ChildrenNames', 'Location'
-        ClusterAffinityRule          = 'Name', 'RuleType', 'Groups', 'Enabled'
-        ClusterRegistryCheckpoint    = 'Resource', 'Name'
-        ClusterCryptoCheckpoint      = 'Resource', 'Name', 'Type=CryptoType', 'Key'
-        VirtualClusterFault          = '>Number', 'Description'
-        VirtualClusterChange         = 'Action', 'Kind', 'Name', 'Detail'
-        ClusterTestInfo              = 'Category', 'DisplayName', 'Description'
-        Cluster                      = @('Name')
+        ClusterNode                  = 'Name:20', 'State:8', 'Type'
+        ClusterGroup                 = 'Name:40', 'OwnerNode:20', 'State'
+        ClusterResource              = 'Name:33', 'State:19', 'OwnerGroup:17', 'ResourceType'
+        ClusterResourceType          = 'Name:40', 'DisplayName'
+        ClusterResourceDependency    = 'Resource:33', 'DependencyExpression'
+        ClusterNetwork               = 'Name:33', '>State:11', '>Metric:10', '>Role:16'
+        ClusterNetworkInterface      = 'Name:30', 'Node:15', 'Network:20', 'State'
+        ClusterParameter             = 'Object=ClusterObject:20', 'Name:26', 'Value:24', 'Type=ParameterType'
+        ClusterQuorumSettings        = 'Cluster:20', 'QuorumResource'
+        ClusterOwnerNodeList         = 'ClusterObject:33', 'OwnerNodes'
+        ClusterSharedVolume          = 'Name:40', 'State:18', 'Node=OwnerNode'
+        ClusterAccessRule            = 'IdentityReference:46', 'AccessControlType:17', 'ClusterRights'
+        ClusterFaultDomain           = 'Name:20', 'Type:7', 'ParentName:20', 'ChildrenNames:20', 'Location'
+        ClusterAffinityRule          = 'Name:20', 'RuleType:20', 'Groups:29', 'Enabled'
+        ClusterRegistryCheckpoint    = 'Resource:33', 'Name'
+        ClusterCryptoCheckpoint      = 'Resource:20', 'Name:36', 'Type=CryptoType:4', 'Key'
+        VirtualClusterFault          = '>Number:6', 'Description'
+        VirtualClusterChange         = 'Action:6', 'Kind:17', 'Name:24', 'Detail'
+        ClusterTestInfo              = 'Category:22', 'DisplayName:40', 'Description'
+        Cluster                      = @('Name:63')
     }
-    # Tables with fixed columns, by full type name. Format-List shows all properties of these.
-    # ':N' is the width of a column. Without widths, PowerShell holds back all later output, and loses it at an exit.
+    # Tables by full type name. Format-List shows all properties of these.
     OtherTables = @{
         'Microsoft.FailoverClusters.PowerShell.ClusterStorageSpacesDirectEnable' = 'Node:15', 'EnableReportName'
         'Microsoft.FailoverClusters.PowerShell.Computers.FeatureOperationResult' =

@@ -58,6 +58,21 @@ Describe 'later output is shown' {
             Should -Match '(?s)NoChangeNeeded.*still shown'
     }
 
+    It 'after each table, because its columns have widths' {
+        $tables = (Get-FormatData Microsoft.FailoverClusters.*, Simulated.*).FormatViewDefinition | Where-Object Control -Is ([System.Management.Automation.TableControl])
+        $tables.Count | Should -BeGreaterThan 30
+        $tables.Where{ $_.Control.AutoSize -or -not $_.Control.Headers[0].Width }.Name | Should -BeNullOrEmpty
+    }
+
+    It 'after a table of nodes and <_>' -Skip:$IsWindows -Tag 'needs Linux: it starts PowerShell by its Linux name' -ForEach 'exit 2', 'throw' {
+        & "$PSHOME/pwsh" -NoProfile -Command "Get-ClusterNode; 'still shown'; $_" 2>$null | Out-String | Should -Match '(?s)HV3.*still shown'
+    }
+
+    It 'and a name that is wider than its column is not cut' {
+        $group = Add-ClusterGroup ('Q' * 100)
+        ($group | Out-String -Width 80) -creplace '[^Q]' | Should -Be $group.Name
+    }
+
     It 'after the result of Enable-ClusterS2D and an exit' -Skip:$IsWindows -Tag 'needs Linux: it starts PowerShell by its Linux name' {
         & "$PSHOME/pwsh" -NoProfile -Command 'Enable-ClusterS2D -Confirm:$false; "still shown"; exit' | Out-String |
             Should -Match '(?s)EnableReportName.*still shown'
