@@ -5,6 +5,7 @@
 #include "base/text.hpp"
 #include "clusapi/outcome.h"
 #include "property_list/property_list.hpp"
+#include "tasks/disks.hpp"
 #include "tasks/parts.hpp"
 
 namespace clus::tasks {
@@ -133,7 +134,9 @@ Texts quorum_warnings(const Handle& cluster) {
         shown.contains("site"))
       return shown.at("site").at("warnings").get<Texts>();
   if (cluster.list(CLUSTER_ENUM_NODE).size() % 2 != 0 || !witness_of(cluster).empty()) return {};
-  return {"The cluster has an even number of nodes and no witness."};
+  const bool has_disks = !resources_of_type(cluster, kDiskType).empty();
+  return {std::string("The cluster has an even number of nodes and no witness.") +
+          (has_disks ? "" : " It has no disk that could be one.")};
 }
 
 }  // namespace clus::tasks

@@ -19,8 +19,11 @@ std::string hint_at_wide_literal(const std::string& text) {
 }
 
 // With the text that the member has.
-Error refuse_text(const CreateRequest& request, Error error, const std::string& member, const std::string& text, const std::string& reason) {
-  return refuse(error, member + " is \"" + text + "\"", request.is_of_tool ? reason : reason + hint_at_wide_literal(text));
+// A tool's user gets the `noun` instead of the member of a structure that they never see.
+Error refuse_text(const CreateRequest& request, Error error, const char* noun, const std::string& member, const std::string& text,
+                  const std::string& reason) {
+  if (request.is_of_tool) return cause::tell(error, std::string("Invalid ") + noun + " \"" + text + "\": " + reason);
+  return refuse(error, member + " is \"" + text + "\"", reason + hint_at_wide_literal(text));
 }
 
 std::string indexed(const char* member, std::size_t index) {
@@ -28,8 +31,11 @@ std::string indexed(const char* member, std::size_t index) {
 }
 
 Error check_nodes(const CreateRequest& request, model::Plan& plan) {
-  if (const auto wrong = find_wrong_node(request.nodes, plan.name))
-    return refuse_text(request, Error::InvalidName, indexed("ppszNodeNames", wrong->at), request.nodes[wrong->at], wrong->reason);
+  if (auto wrong = find_wrong_node(request.nodes, plan.name)) {
+    const std::string& node = request.nodes[wrong->at];
+    if (!request.is_of_tool && model::name_key(node) == model::name_key(plan.name)) wrong->reason += "; change lpszClusterName";
+    return refuse_text(request, Error::InvalidName, "node name", indexed("ppszNodeNames", wrong->at), node, wrong->reason);
+  }
   for (const std::string& node : request.nodes) plan.nodes.emplace_back(first_label(node));
   return Error::None;
 }
@@ -39,9 +45,9 @@ Error check_addresses(const CreateRequest& request, model::Plan& plan) {
   for (std::size_t i = 0; i < request.addresses.size(); ++i) {
     std::string reason;
     auto address = parse_address(request.addresses[i], reason);
-    if (!address) return refuse_text(request, address.error(), indexed("pIpEntries", i), request.addresses[i].text, reason);
+    if (!address) return refuse_text(request, address.error(), "address", indexed("pIpEntries", i), request.addresses[i].text, reason);
     if (!seen.insert(address->text).second)
-      return refuse_text(request, Error::InvalidParameter, indexed("pIpEntries", i), address->text, "the address is given twice; remove this entry");
+      return refuse_text(request, Error::InvalidParameter, "address", indexed("pIpEntries", i), address->text, "the address is given twice; remove this entry");
     plan.addresses.push_back(std::move(*address));
   }
   return Error::None;
@@ -88,7 +94,7 @@ std::optional<WrongNode> find_wrong_node(const std::vector<std::string>& nodes, 
     if (std::string reason; !model::check_name(nodes[i], reason)) return WrongNode{i, reason};
     const std::string key = model::name_key(nodes[i]);
     if (!seen.insert(key).second) return WrongNode{i, "the node is named twice; name each node once"};
-    if (key == model::name_key(cluster)) return WrongNode{i, "the node has the name of the cluster; change lpszClusterName"};
+    if (key == model::name_key(cluster)) return WrongNode{i, "the node has the name of the cluster"};
   }
   return std::nullopt;
 }
@@ -136,7 +142,7 @@ Result<model::Plan> validate(const CreateRequest& request, config::Cloud cloud) 
   model::Plan plan;
   std::string reason;
   auto name = model::read_cluster_name(request.name, reason);
-  if (!name) return refuse_text(request, name.error(), "lpszClusterName", request.name, reason);
+  if (!name) return refuse_text(request, name.error(), "cluster name", "lpszClusterName", request.name, reason);
   plan.name = name->label;
   Error error = check_management(request);
   if (error == Error::None) error = check_nodes(request, plan);

@@ -115,7 +115,8 @@ FormedCluster form_with_reports(const NewCluster& wanted, PCLUSTER_SETUP_PROGRES
   const Com com;
   const FromAnywhere anywhere;
   const tasks::CreatedCluster created = tasks::create_cluster(reporting_caller(report, argument), request);
-  return {created.cluster, warning_about(created, clus::model::label_of_cluster(wanted.name))};
+  const std::string warning = warning_about(created, clus::model::label_of_cluster(wanted.name));
+  return {created.cluster, warning, !created.problems.empty() && !warning.empty()};
 }
 
 void form_on_terminal(const NewCluster& wanted) {

@@ -13,6 +13,7 @@ using NewCluster = tasks::ClusterRequest;
 struct FormedCluster {
   tasks::Handle handle;
   std::string warning;  // describes an incomplete cluster or a threat to quorum; empty if all is well
+  bool is_incomplete = false;
 };
 
 // Creates a cluster, and passes each setup phase to the callback `report` instead of printing it.

@@ -11,6 +11,7 @@ namespace clusctl {
 namespace {
 
 bool messages_are_json = false;
+thread_local std::vector<std::string>* collected_warnings = nullptr;
 
 void print_message(const Json& message, const std::string& for_people) {
   const std::string line = messages_are_json ? message.dump(-1, ' ', true, Json::error_handler_t::replace) : for_people;
@@ -18,7 +19,18 @@ void print_message(const Json& message, const std::string& for_people) {
   std::fprintf(stderr, "%s\n", line.c_str());
 }
 
+void print_warning(const Json& message) {
+  const std::string text = message.at("text");
+  if (collected_warnings)
+    collected_warnings->push_back(text);
+  else
+    print_message(message, "Warning: " + text);
+}
+
 }  // namespace
+
+CollectedWarnings::CollectedWarnings() { collected_warnings = &texts_; }
+CollectedWarnings::~CollectedWarnings() { collected_warnings = nullptr; }
 
 void choose_message_format() {
   constexpr char kName[] = "CLUSCTL_MESSAGES";
@@ -35,13 +47,13 @@ bool are_messages_json() { return messages_are_json; }
 void warn(const std::string& text, const char* topic) {
   Json message{{"level", "warning"}, {"text", one_line(text)}};
   if (topic) message["topic"] = topic;
-  print_message(message, "Warning: " + one_line(text));
+  print_warning(message);
 }
 
 void advise(const std::string& text, const Json& more_members) {
   Json message{{"level", "advisory"}, {"text", one_line(text)}};
   message.update(more_members);
-  print_message(message, "Warning: " + one_line(text));
+  print_warning(message);
 }
 
 void print_error(const Failure& failed) {

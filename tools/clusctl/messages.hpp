@@ -1,6 +1,7 @@
 #pragma once
 // Prints errors and warnings on standard error: as text or, with CLUSCTL_MESSAGES=json, as one JSON object per line.
 #include <string>
+#include <vector>
 
 #include "failure.hpp"
 #include "json.hpp"
@@ -16,6 +17,20 @@ void warn(const std::string& text, const char* topic = nullptr);
 
 // Prints a warning that must not fail a test: as text it looks like any other, but its JSON level is "advisory".
 void advise(const std::string& text, const Json& more_members = Json::object());
+
+// While this object exists, the calling thread's warnings are collected here instead of printed.
+class CollectedWarnings {
+ public:
+  CollectedWarnings();
+  ~CollectedWarnings();
+  CollectedWarnings(const CollectedWarnings&) = delete;
+  CollectedWarnings& operator=(const CollectedWarnings&) = delete;
+
+  const std::vector<std::string>& texts() const { return texts_; }
+
+ private:
+  mutable std::vector<std::string> texts_;  // warn() appends to it, also if the object is const
+};
 
 void print_error(const Failure& failed);
 void print_error(const WrongUsage& wrong);

@@ -25,6 +25,6 @@ if(TARGET clusnode)
 endif()
 if(NOT CMAKE_CROSSCOMPILING)  # the stage `more-browser`
   ui_test(browser.basics "long;no-sanitizer" ${python} ${here}/page_test.py Basics)
-  ui_test(browser.more "long;no-sanitizer" ${python} ${here}/page_test.py Actions Use)
+  ui_test(browser.more "long;no-sanitizer" ${python} ${here}/page_test.py Actions Outcomes Use)
 endif()
 clus_front_end_tests()

@@ -91,6 +91,16 @@ class Browser:
             return text if self.script(HAS_LANDED) else self.texts(within)
         eventually(try_click, text)
 
+    def double_click(self, selector, between):
+        """Double-clicks an element, and calls `between` after the first click."""
+        box = self.driver.find_element("css selector", selector).rect
+        place = {"x": box["x"] + box["width"] / 2, "y": box["y"] + box["height"] / 2, "button": "left"}
+        for count in 1, 2:
+            for kind in "mousePressed", "mouseReleased":
+                self.driver.execute_cdp_cmd("Input.dispatchMouseEvent", {"type": kind, "clickCount": count, **place})
+            if count == 1:
+                between()
+
     def fill(self, values):
         """Fills in fields of the dialog, by their names."""
         for name, value in values.items():

@@ -149,7 +149,6 @@ class Actions(Case):
 
     def test_nodes_are_paused_drained_resumed_taken_down_and_brought_up(self):
         self.open_web_cluster()
-        self.served.ctl("group set Web AutoFailbackType=1")
         for text, state in (("Pause", "Paused"), ("Resume", "Up"), ("Take down", "Down"), ("Bring up", "Up")):
             page.click("#nodes", text + " N3")
             self.becomes("node show N3", state=state)
@@ -320,6 +319,131 @@ class Actions(Case):
         page.fill({"name": "C8", "nodes": "M1"})
         page.click("dialog", "Create")
         page.shows(".phases li:has(.busy)", "FormingCluster")
+
+
+class Outcomes(Case):
+    """The page acts only as the user chose, and tells how each action has ended."""
+
+    def create_cluster(self, **values):
+        page.click(".top", "New cluster")
+        page.fill(values)
+        page.click("dialog", "Create")
+
+    def test_an_incomplete_cluster_is_removed_from_its_dialog_and_created_again(self):
+        self.open_web_cluster()
+        self.create_cluster(name="C2 ", nodes="M1,M2,M3", addresses="10.0.0.10/24")
+        page.shows("dialog .incomplete", "is incomplete")
+        page.click("dialog", "Remove C2")
+        page.shows("dialog footer", "Create")
+        self.assertEqual([each["name"] for each in self.served.read("cluster list")], ["C1"])
+        page.fill({"addresses": "10.0.0.11/24"})
+        page.click("dialog", "Create")
+        eventually(lambda: page.texts("dialog footer"), ["Done"])
+        self.becomes("--cluster C2 group show 'Cluster Group'", state="Online")
+
+    def test_a_drain_that_fails_says_why(self):
+        self.open_web_cluster()
+        self.served.ctl("fault add --resource App --at start --node N2,N3 --delay 300 --error 31")
+        self.served.ctl("resource set App RestartThreshold=0")
+        page.click("#nodes", "N1")
+        page.click("#details", "Pause and drain")
+        page.shows(".notice.bad", '"node pause N1" failed')
+        page.shows(".notice.bad", '"Web"')
+
+    def test_the_page_stays_with_a_cluster_that_is_destroyed(self):
+        self.served.ctl("cluster create Alpha --node N1")
+        self.served.ctl("cluster create Prod --node M1")
+        self.open()
+        self.select("Cluster Group")
+        self.served.ctl("cluster destroy Alpha")
+        page.shows("main", "There is no cluster Alpha")
+        self.assertEqual(page.texts(".top option"), ["Choose a cluster", "Prod"])
+
+    def test_a_fault_that_fails_after_a_delay_has_an_error_and_shows_its_hits(self):
+        self.open_web_cluster()
+        page.click("#faults", "Add fault")
+        page.submit({"--resource": "App", "--delay": "5"}, "Add fault")
+        added, = self.served.read("fault list")
+        self.assertEqual((added["delayMs"], added["error"]), (5, 31))
+        page.shows("#faults li", f"Fault {added['number']}: ")
+        page.shows("#faults li", "0 hits")
+
+    def test_a_creation_whose_dialog_was_closed_tells_how_it_ended(self):
+        self.open_web_cluster()
+        for name, error, ending in ("E1", " --error ERROR_TIMEOUT", "failed"), ("E2", "", "was created"):
+            self.served.ctl(f"--cluster {name} fault add --call create --phase FormingCluster --delay 500{error}")
+            page.click(".top", "New cluster")
+            page.fill({"name": name, "nodes": "M1"})
+            page.script("document.querySelector('dialog form').requestSubmit();"
+                        "document.querySelector('dialog').close()")
+            page.shows(".notice", f"New cluster {name} {ending}")
+        page.shows(".node", "N1")
+
+    def test_failing_back_returns_a_group_whatever_its_policy(self):
+        self.open_web_cluster()
+        self.served.ctl("node pause N1 --drain --wait")
+        page.click("#nodes", "N1")
+        page.click("#details", "Resume and fail back")
+        self.becomes("group show Web", owner="N1", state="Online")
+
+    def test_a_double_click_does_not_undo_itself(self):
+        self.open_web_cluster()
+        page.shows(".node", "N3 Up")
+        page.script("const send = fetch; window.runs = 0;"
+                    "window.fetch = (path, ...rest) => (window.runs += path === '/api/run', send(path, ...rest))")
+        page.double_click('[aria-label="Pause N3"]', between=lambda: page.shows(".node", "N3 Paused"))
+        self.assertEqual(page.script("return window.runs"), 1)
+
+    def test_the_timeline_is_filtered_by_the_words_that_it_shows(self):
+        self.open_web_cluster()
+        for line in "fault add --resource App --at stop --delay 1", "group move Web N2 --wait":
+            self.served.ctl(line)
+        page.shows("#timeline li", "Web is online")
+        field = page.driver.find_element("css selector", "#timeline input")
+        for text in "Fault added", "Group Web moved to N2", "Web is online":
+            field.clear()
+            field.send_keys(f" {text.lower()} ")
+            eventually(lambda: {text in each for each in page.texts("#timeline li")}, {True})
+
+    def test_groups_are_found_by_name_owner_or_state(self):
+        self.open_web_cluster()
+        self.served.ctl("group move Web N2 --wait")
+        self.served.ctl("group offline Web --wait")
+        field = page.driver.find_element("css selector", "#find")
+        for text, found in ("n2", True), ("offline", True), ("online", False), ("N3", False), (" Web ", True):
+            field.clear()
+            field.send_keys(text)
+            eventually(lambda: ["Web Offline N2" in page.texts("#groups tbody tr")], [found])
+        field.send_keys(ENTER)
+        page.shows("#details h2", "Web")
+
+    def test_warnings_and_actions_without_effect_are_shown(self):
+        self.open_web_cluster()
+        self.select("Web")
+        page.click("#details", "New resource")
+        page.submit({"name": "Idle", "type": "Generic Service", "properties": "ServiceNmae=x"}, "Create")
+        page.shows(".notice.warn", 'did you mean "ServiceName"?')
+        self.select("Web", "Idle")
+        page.click("#details", "Restart")
+        page.shows(".notice.bad", '"resource restart Idle" failed')
+        page.click("#details", "Fail now")
+        page.shows(".notice.bad", 'Resource "Idle" is Offline.')
+        page.press(ESCAPE)
+        self.served.ctl("resource delete Idle")
+        self.served.ctl("fault add --resource App --node N2")
+        self.served.ctl("resource set App RestartThreshold=0")
+        self.select("Web")
+        page.click("#details", "Move to…")
+        page.submit({"node": "N2"}, "Move")
+        page.shows(".notice.warn", "not on N2")
+
+    def test_a_narrow_window_shows_the_selected_group(self):
+        self.open_web_cluster()
+        self.addCleanup(page.resize, 1440, 900)
+        page.resize(400, 700)
+        self.select("Web")
+        eventually(lambda: page.script("const {top, bottom} = document.querySelector('#details .actions')"
+                                       ".getBoundingClientRect(); return top >= 0 && bottom <= innerHeight"))
 
 
 class Use(Case):

@@ -129,6 +129,7 @@ class Gate(Case):
             answer = self.served.ask("/api/run", body)
             self.assertEqual(answer.status, status, body)
             self.assertIn(text, json.load(answer)["error"])
+        self.assertIn("left incomplete", json.load(self.served.ask("/api/remove", {"cluster": "C1"}))["error"])
         self.assert_nothing_changed()
 
     @linux_only

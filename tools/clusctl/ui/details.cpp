@@ -2,6 +2,7 @@
 
 #include "failure.hpp"
 #include "fault_options.hpp"
+#include "faults/words.hpp"
 #include "observer.hpp"
 #include "properties.hpp"
 #include "records.hpp"
@@ -10,12 +11,6 @@ namespace clusctl::ui {
 namespace {
 
 constexpr std::size_t kResourcesInGraph = 200;
-
-Kind kind_called(const std::string& noun) {
-  for (const Kind kind : {Kind::Cluster, Kind::Node, Kind::Group, Kind::Resource, Kind::Network, Kind::Interface})
-    if (noun == info(kind).noun) return kind;
-  throw WrongUsage{'"' + noun + "\" is not an object kind.", {}};
-}
 
 Json property_rows(const Target& target, Which which) {
   Json rows = Json::array();
@@ -45,6 +40,12 @@ Json read_graph(HCLUSTER cluster, const Json& names) {
 
 }  // namespace
 
+Kind kind_called(const std::string& noun) {
+  for (const Kind kind : {Kind::Cluster, Kind::Node, Kind::Group, Kind::Resource, Kind::Network, Kind::Interface})
+    if (noun == info(kind).noun) return kind;
+  throw WrongUsage{'"' + noun + "\" is not an object kind.", {}};
+}
+
 Json read_details(const std::string& cluster_name, const std::string& kind_name, const std::string& name) {
   const Kind kind = kind_called(kind_name);
   const Handle cluster = open_cluster(cluster_name);
@@ -65,6 +66,14 @@ Json read_choices(const std::string& cluster) {
     if (option.choices) choices[option.name] = option.choices();
     if (option.names) choices[option.name] = stored_names(cluster, *option.names);
   }
+  const auto default_error = [](clus::faults::Kind kind) {
+    clus::faults::Fault fault;
+    fault.kind = kind;
+    clus::faults::fill_defaults(fault);
+    return std::to_string(clus::to_win32(fault.status));
+  };
+  for (const auto& each : clus::faults::kKindWords)
+    choices[std::string("default error of --") + each.word] = Json::array({default_error(each.value)});
   return choices;
 }
 

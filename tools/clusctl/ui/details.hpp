@@ -3,14 +3,19 @@
 #include <string>
 
 #include "json.hpp"
+#include "objects.hpp"
 
 namespace clusctl::ui {
+
+// Returns the kind of object that the page calls `noun`, such as "group". Throws WrongUsage for any other word.
+Kind kind_called(const std::string& noun);
 
 // Returns an object as `clusctl KIND show --json` prints it, plus the property arrays "common" and "private". A group
 // also has "graph": its first 200 resources, each with its dependency expression as "needs". Throws on failure.
 Json read_details(const std::string& cluster, const std::string& kind, const std::string& name);
 
 // Returns the selectable values for each option of `clusctl fault add` that has any. Omits names that cannot be read.
+// "default error of --resource" and its like have the error with which a fault of that target fails by default.
 Json read_choices(const std::string& cluster);
 
 }  // namespace clusctl::ui

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "records.hpp"
-#include "stored_faults.hpp"
 
 namespace clusctl::ui {
 namespace {
@@ -17,8 +16,9 @@ constexpr std::chrono::seconds kRetry{1};
 Json fault_rows(const Session& session, const std::string& cluster) {
   Json rows = Json::array();
   try {
-    for (const auto& fault : read_faults(session, cluster))
-      rows.push_back({{"number", fault.number}, {"description", shown_fault(fault).at("description")}});
+    for (const Json& fault : session.request("fault list", cluster))
+      rows.push_back(
+          {{"number", fault.at("number")}, {"description", fault.at("description")}, {"hits", fault.at("hits")}});
   } catch (const Failure&) {  // the cluster may not exist yet; show no faults
   }
   return rows;

@@ -64,7 +64,13 @@ void Routes::answer_call(const Request& request, Reply& reply) {
     answer_with(reply, read_choices(cluster));
   } else if (request.target == "/api/run") {
     answer_with(reply, or_error([&] {
-                  run_for_page(cluster, body.at("command"), body.at("words").get<Texts>(), body.at("options"));
+                  return run_for_page(cluster, body.at("command"), body.at("words").get<Texts>(), body.at("options"));
+                }));
+  } else if (request.target == "/api/outcome") {
+    answer_with(reply, or_error([&] { return outcome_for_page(cluster, body); }));
+  } else if (request.target == "/api/remove") {
+    answer_with(reply, or_error([&] {
+                  remove_for_page(cluster);
                   return Json::object();
                 }));
   } else if (request.target == "/api/create") {

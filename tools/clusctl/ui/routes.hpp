@@ -6,6 +6,8 @@
 //   /api/object   returns one object with its properties                      details.hpp
 //   /api/choices  returns the selectable values of form fields                details.hpp
 //   /api/run      runs a clusctl command                                      changes.hpp
+//   /api/outcome  tells whether and how a command's change has ended          changes.hpp
+//   /api/remove   destroys a cluster that /api/create has left incomplete     changes.hpp
 //   /api/create   creates a cluster, and streams its progress reports         changes.hpp
 //
 // A failure is an object with "error" and "hint". In a streamed response, that object is the last line.

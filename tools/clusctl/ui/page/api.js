@@ -55,6 +55,7 @@ export async function stream(name, body, receive, signal) {
     lines[0] = begun + lines[0];
     begun = lines.pop() || '';
     for (const message of lines.filter(Boolean).map(line => JSON.parse(line))) {
+      if (signal && signal.aborted) return;
       if (message.error) throw new Refusal(message, answer.status);
       receive(message);
     }

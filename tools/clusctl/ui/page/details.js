@@ -1,11 +1,11 @@
 // The object that is selected: what can be done to it, what it has, and its properties.
 import {runner} from './commands.js';
 import {h} from './dom.js';
-import {addFault, createResource, moveGroup} from './forms.js';
+import {addFault, createResource, goalOfMove, moveGroup} from './forms.js';
 import {graphView} from './graph.js';
 import {listGroupsOf, nodeButtons, reasonOf} from './nodes.js';
 import {asChoices, badge, button, counted, link, select, timeView, withValue} from './parts.js';
-import {addressOf, canRead, labelOf, state} from './state.js';
+import {addressOf, canRead, labelOf, state, withLabels} from './state.js';
 
 /** @typedef {import('./dom.js').Child} Child */
 /** @typedef {import('./state.js').Kind} Kind */
@@ -26,13 +26,17 @@ function links(kind, names = []) {
 /** @param {any} object a group or a resource @returns {[string, Child | Child[]][]} */
 function story({waiting, lastFailure, lastMove}) {
   const told = (/** @type {{time: string, text: string}=} */ what) =>
-    what && [plain(what.text), ' ', timeView(what.time)];
-  return [['Waiting', plain(waiting)], ['Last failure', told(lastFailure)], ['Last move', told(lastMove)]];
+    what && [plain(withLabels(what.text)), ' ', timeView(what.time)];
+  return [['Waiting', plain(withLabels(waiting || ''))], ['Last failure', told(lastFailure)],
+    ['Last move', told(lastMove)]];
 }
 
 /** @param {'group' | 'resource'} kind @param {string} name */
 function startAndStop(kind, name) {
-  return [button('Start', runner(`${kind} online`, [name])), button('Stop', runner(`${kind} offline`, [name]))];
+  return [
+    button('Start', runner(`${kind} online`, [name], {}, {kind, name, state: 'online'})),
+    button('Stop', runner(`${kind} offline`, [name], {}, {kind, name, state: 'offline'})),
+  ];
 }
 
 /** @param {any} group */
@@ -58,9 +62,10 @@ function interfacesView(interfaces) {
   ];
 }
 
-/** @param {string} subject an option of "fault add" @param {string} name */
-function takeDown(subject, name) {
-  return button('Take down', runner('fault add', [], {[subject]: [name]}), {class: 'fault'});
+/** @param {string} subject an option of "fault add" @param {{name: string, state: string}} link */
+function takeDown(subject, {name, state: linkState}) {
+  const isDown = linkState === 'Down' || linkState === 'Failed';
+  return button('Take down', !isDown && runner('fault add', [], {[subject]: [name]}), {class: 'fault'});
 }
 
 /** @type {Record<Kind, (object: any, picture: Picture) => Parts>} */
@@ -77,8 +82,9 @@ const PARTS = {
     actions: [
       ...nodeButtons(node),
       node.state === 'Paused' ?
-        button('Resume and fail back', runner('node resume', [node.name], {'--failback': []})) :
-        button('Pause and drain', node.state === 'Up' && runner('node pause', [node.name], {'--drain': []})),
+        button('Resume and fail back', runner('node resume', [node.name], {'--failback-now': []})) :
+        button('Pause and drain', node.state === 'Up' &&
+          runner('node pause', [node.name], {'--drain': []}, {kind: 'node', name: node.name, state: 'drained'})),
       button('List its groups', () => listGroupsOf(node.name)),
     ],
     facts: [['Reason', reasonOf(node)], ['Vote', String(node.vote)], ['Groups', links('group', node.groups)]],
@@ -87,7 +93,7 @@ const PARTS = {
   'group': group => ({
     actions: [
       ...startAndStop('group', group.name),
-      button('Move', runner('group move', [group.name]), {title: 'To the best node'}),
+      button('Move', runner('group move', [group.name], {}, goalOfMove(group)), {title: 'To the best node'}),
       button('Move to…', () => moveGroup(group)),
       button('New resource', () => createResource({resources: [], ...group})),
     ],
@@ -101,7 +107,8 @@ const PARTS = {
   'resource': resource => ({
     actions: [
       ...startAndStop('resource', resource.name),
-      button('Restart', runner('resource restart', [resource.name])),
+      button('Restart',
+          runner('resource restart', [resource.name], {}, {kind: 'resource', name: resource.name, state: 'online'})),
       button('Fail now', runner('resource fail', [resource.name]), {class: 'fault'}),
       button('Add fault', () => addFault({'subject': '--resource', '--resource': resource.name}), {class: 'fault'}),
     ],
@@ -116,11 +123,11 @@ const PARTS = {
     ],
   }),
   'network': (network, {networkInterfaces}) => ({
-    actions: [takeDown('--network', network.name)],
+    actions: [takeDown('--network', network)],
     more: interfacesView(networkInterfaces.filter(each => each.network === network.name)),
   }),
   'network interface': adapter => ({
-    actions: [takeDown('--interface', adapter.name)],
+    actions: [takeDown('--interface', adapter)],
     facts: [
       ['Node', adapter.node && link('node', adapter.node)],
       ['Network', adapter.network && link('network', adapter.network)],

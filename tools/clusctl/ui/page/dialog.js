@@ -1,5 +1,6 @@
 // A form in a modal dialog.
 import {explain} from './api.js';
+import {notifyOfFailure} from './commands.js';
 import {byId, h, patch} from './dom.js';
 import {button, problemView, select} from './parts.js';
 
@@ -11,9 +12,12 @@ import {button, problemView, select} from './parts.js';
  * @property {string} verb on the button that submits it
  * @property {Values} values at the start
  * @property {(fields: Fields, values: Values) => Child[]} view
- * @property {(values: Values, redraw: () => void) => Promise<unknown>} submit throws a failure
+ * @property {(values: Values, redraw: () => void, isOpen: () => boolean) => Promise<unknown>} submit throws a failure
  * @property {boolean} [staysOpen] after success, to show a result
+ * @property {() => Undo | null} [undo] what the dialog offers after success, so that the user can try again
  */
+
+/** @typedef {{text: string, run: () => Promise<unknown>}} Undo */
 
 /** Makes the fields of a form. */
 export class Fields {
@@ -74,32 +78,47 @@ export function openForm(form) {
     redraw();
   }
 
-  /** @param {Event} event */
-  async function submit(event) {
-    event.preventDefault();
-    if (stage === 'done') dialog.close();
-    if (stage !== 'open') return;
+  const isOpen = () => current === form && dialog.open;
+
+  /**
+   * @param {() => Promise<unknown>} step
+   * @param {'open' | 'done'} next the stage after a success
+   */
+  async function work(step, next) {
+    const before = stage;
     stage = 'working';
     problem = null;
     redraw();
     try {
-      await form.submit(values, redraw);
-      stage = 'done';
-      if (!form.staysOpen && current === form) dialog.close();
+      await step();
+      stage = next;
+      if (stage === 'done' && !form.staysOpen && current === form) dialog.close();
     } catch (error) {
-      stage = 'open';
+      stage = before;
       problem = explain(error);
+      const title = [form.title, values.name].filter(Boolean).join(' ');
+      if (!isOpen()) notifyOfFailure(title, title, error);
     }
     redraw();
   }
 
+  /** @param {Event} event */
+  function submit(event) {
+    event.preventDefault();
+    if (stage === 'done') dialog.close();
+    if (stage !== 'open') return;
+    work(() => form.submit({...values, name: (values.name || '').trim()}, redraw, isOpen), 'done');
+  }
+
   function redraw() {
     if (current !== form) return;
+    const undo = stage === 'done' && form.undo && form.undo();
     patch(dialog, [h('form', {oninput: take, onchange: take, onsubmit: submit},
         h('h2', {id: 'dialog-title'}, form.title),
         h('div.fields', {}, form.view(new Fields(values), values)),
         h('div', {role: 'alert'}, problem && problemView(problem)),
         h('footer', {},
+            undo && button(undo.text, () => work(undo.run, 'open'), {class: 'fault'}),
             stage !== 'done' && button(stage === 'open' ? 'Cancel' : 'Close', () => dialog.close()),
             h('button.primary', {'type': 'submit', 'aria-disabled': stage === 'working' && 'true'},
                 stage === 'done' && form.staysOpen ? 'Done' : form.verb)))]);

@@ -85,5 +85,15 @@ function create(child) {
   return document.createElement(child.tag);
 }
 
+/**
+ * Returns the text that a view shows.
+ * @param {Child} child
+ * @returns {string}
+ */
+export function textOf(child) {
+  if (child && typeof child === 'object') return child.children.map(textOf).join('');
+  return child || child === 0 ? String(child) : '';
+}
+
 /** @param {string} id */
 export const byId = id => /** @type {HTMLElement} */ (document.getElementById(id));

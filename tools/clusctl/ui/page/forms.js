@@ -3,8 +3,9 @@ import {call, stream} from './api.js';
 import {run} from './commands.js';
 import {openForm} from './dialog.js';
 import {h} from './dom.js';
+import {notify} from './notices.js';
 import {asChoices, dot} from './parts.js';
-import {addressOf, clusterName, showCluster, state} from './state.js';
+import {addressOf, clusterName, labelOf, showCluster, state} from './state.js';
 
 /** @typedef {import('./dialog.js').Values} Values */
 
@@ -14,17 +15,27 @@ const listOf = text => (text || '').split(/[\s,]+/).filter(Boolean);
 /** @returns {Promise<Record<string, string[]>>} by the options of "fault add"; the form will tell of a failure */
 const readChoices = () => call('choices', {cluster: clusterName()}).catch(() => ({}));
 
+/**
+ * @param {{name: string, owner: string}} group
+ * @param {string} [to] the node that the user chose
+ * @returns {import('./commands.js').Goal}
+ */
+export function goalOfMove({name, owner}, to = '') {
+  return {kind: 'group', name, state: 'moved', from: owner || '', to};
+}
+
 /** @param {{name: string, owner: string}} group */
 export function moveGroup(group) {
   const cluster = clusterName();
   const nodes = state.picture ? state.picture.nodes : [];
   const others = nodes.filter(node => node.state === 'Up' && node.name !== group.owner).map(node => node.name);
   openForm({
-    title: `Move ${group.name}`,
+    title: `Move ${labelOf(group.name)}`,
     verb: 'Move',
     values: {},
     view: fields => [fields.choice('node', 'To', [['', 'The best node'], ...asChoices(others)])],
-    submit: values => run(cluster, 'group move', values.node ? [group.name, values.node] : [group.name]),
+    submit: ({node}) =>
+      run(cluster, 'group move', node ? [group.name, node] : [group.name], {}, goalOfMove(group, node)),
   });
 }
 
@@ -72,7 +83,7 @@ export async function createResource(group) {
   const cluster = clusterName();
   const choices = await readChoices();
   openForm({
-    title: `New resource in ${group.name}`,
+    title: `New resource in ${labelOf(group.name)}`,
     verb: 'Create',
     values: {type: 'Generic Application'},
     view: fields => [
@@ -168,18 +179,21 @@ export async function addFault(preset = {}) {
         isOfCreate(values) && fields.text('cluster', 'Cluster to be created', {required: true}),
       ];
     },
-    async submit(values) {
+    async submit(values, redraw, isOpen) {
       const given = optionsOfFault(values).filter(option => option !== 'effect' && values[option]);
       /** @type {import('./commands.js').Options} */
       const options = Object.fromEntries(given.map(option => [option, [values[option]]]));
+      if (values.effect === 'fail' && options['--delay'] && !options['--error']) {
+        options['--error'] = of(`default error of ${values.subject}`);  // a delay alone would not fail
+      }
       if (options['--exact']) options['--exact'] = [];
       if (options['--node']) options['--node'] = listOf(values['--node']);
       if (values.effect === 'hang' && options['--at'] && optionsOfFault(values).includes('effect')) {
         options['--hang'] = [];
       }
-      const cluster = isOfCreate(values) ? values.cluster : shown;
+      const cluster = isOfCreate(values) ? values.cluster.trim() : shown;
       await run(cluster, 'fault add', [], options);
-      if (cluster !== clusterName()) showCluster(cluster);
+      if (cluster !== shown && isOpen()) showCluster(cluster);
     },
   });
 }
@@ -215,6 +229,7 @@ export function createCluster(name = '') {
   let phases = [];
   let percent = 0;
   let warning = '';
+  let incomplete = '';  // the name of the cluster, if its creation has left it incomplete
 
   /** @param {Report} report */
   function note(report) {
@@ -223,6 +238,12 @@ export function createCluster(name = '') {
     const at = report.type === PHASE_REPORT ? -1 : phases.findIndex(isIt);
     phases[at < 0 ? phases.length : at] = report;
     percent = report.percent;
+  }
+
+  async function remove() {
+    await call('remove', {cluster: incomplete});
+    phases = [];
+    warning = incomplete = '';
   }
 
   openForm({
@@ -241,7 +262,8 @@ export function createCluster(name = '') {
           h('ol', {}, phases.map(phaseRow))),
       warning !== '' && h('p.incomplete', {role: 'alert'}, warning),
     ],
-    async submit(values, redraw) {
+    undo: () => (incomplete ? {text: `Remove ${incomplete}`, run: remove} : null),
+    async submit(values, redraw, isOpen) {
       phases = [];
       const wanted = {
         cluster: values.name,
@@ -255,10 +277,13 @@ export function createCluster(name = '') {
         if (message.created) created = message.created;
         else note(message);
         warning = message.warning || '';
+        incomplete = message.incomplete ? created : '';
         redraw();
       });
       if (!created) throw new Error('The response was incomplete.');
-      showCluster(created);
+      if (isOpen()) return showCluster(created);
+      const action = `New cluster ${created}`;
+      notify(action, {tone: warning ? 'warn' : 'good', message: [`${action} was created.`, warning]});
     },
   });
 }

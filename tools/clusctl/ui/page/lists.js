@@ -2,8 +2,8 @@
 import {runner} from './commands.js';
 import {h} from './dom.js';
 import {addFault, createGroup} from './forms.js';
-import {asChoices, badge, button, isSelected, link, panel, select, withValue, wordsOf} from './parts.js';
-import {changed, labelOf, state} from './state.js';
+import {asChoices, badge, button, counted, isSelected, link, panel, select, withValue, wordsOf} from './parts.js';
+import {addressOf, changed, labelOf, state} from './state.js';
 
 /** @typedef {import('./state.js').Picture} Picture */
 
@@ -16,13 +16,20 @@ function filterGroups(change) {
   changed();
 }
 
-/** @param {Picture} picture */
-function filters({nodes}) {
+/**
+ * @param {Picture} picture
+ * @param {import('./state.js').Group} [first] the first group that was found, which Enter opens
+ */
+function filters({nodes}, first) {
   const {filter} = state;
+  const openFirst = (/** @type {KeyboardEvent} */ event) => {
+    if (event.key === 'Enter' && first) location.assign(addressOf({kind: 'group', name: first.name}));
+  };
   return h('div.filters', {},
       h('input', {
         'id': 'find', 'type': 'search', 'placeholder': 'Find a group', 'aria-label': 'Find a group',
         'aria-keyshortcuts': '/', 'value': filter.text, 'oninput': withValue(text => filterGroups({text})),
+        'onkeydown': openFirst,
       }),
       select({'aria-label': 'Owner', 'value': filter.owner, 'onchange': withValue(owner => filterGroups({owner}))},
           [['', 'Any node'], ...asChoices(nodes.map(node => node.name))]),
@@ -42,15 +49,17 @@ function groupRow(group) {
 export function groupsPanel(picture) {
   const {filter} = state;
   if (!picture.nodes.some(node => node.name === filter.owner)) filter.owner = '';
-  const text = filter.text.toLowerCase();
+  const text = filter.text.trim().toLowerCase();
+  const hasText = (/** @type {import('./state.js').Group} */ group) =>
+    [labelOf(group.name), group.owner || '', wordsOf(group.state)].some(each => each.toLowerCase().includes(text));
   const found = state.groups.filter(group => (!filter.owner || group.owner === filter.owner) &&
-    (!filter.state || group.state === filter.state) && (!text || labelOf(group.name).toLowerCase().includes(text)));
+    (!filter.state || group.state === filter.state) && (!text || hasText(group)));
   const pages = Math.max(1, Math.ceil(found.length / GROUPS_ON_PAGE));
   const page = Math.min(filter.page, pages - 1);
   const first = page * GROUPS_ON_PAGE;
   const listed = found.slice(first, first + GROUPS_ON_PAGE);
   const tools = [h('span.count', {}, state.groups.length.toLocaleString('en')), button('New group', createGroup)];
-  return panel('groups', 'Groups', tools, filters(picture),
+  return panel('groups', 'Groups', tools, filters(picture, listed[0]),
       h('div.scroll', {key: page},
           h('table', {},
               h('thead', {}, h('tr', {}, ['Name', 'State', 'Owner'].map(title => h('th', {scope: 'col'}, title)))),
@@ -78,7 +87,9 @@ export function faultsPanel({faults, cluster}) {
     button('Add fault', () => addFault(cluster ? {} : {'subject': '--call', '--call': 'create'}), {class: 'fault'}),
   ];
   return panel('faults', 'Faults', tools,
-      h('ul.rows.scroll', {}, faults.map(({number, description}) => h('li', {key: number}, h('bdi', {}, description),
+      h('ul.rows.scroll', {}, faults.map(({number, description, hits}) => h('li', {key: number},
+          h('span', {}, `Fault ${number}: `, h('bdi', {}, description),
+              h('span.faint', {}, ` · ${counted(hits, 'hit')}`)),
           button('Clear', runner('fault clear', [String(number)]), {'aria-label': `Clear fault ${number}`})))),
       faults.length === 0 && h('p.empty', {}, 'No active faults.'));
 }

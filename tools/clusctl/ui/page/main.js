@@ -1,10 +1,10 @@
 // The page as a whole.
-import {dismissNotice} from './commands.js';
 import {detailsPanel} from './details.js';
 import {byId, h, patch} from './dom.js';
 import {createCluster} from './forms.js';
 import {faultsPanel, groupsPanel, networksPanel} from './lists.js';
 import {nodesPanel, quorumPanel} from './nodes.js';
+import {dismissNotices} from './notices.js';
 import {asChoices, button, dot, problemView, select, withValue} from './parts.js';
 import {addressOf, chosenName, showCluster, start, state} from './state.js';
 import {timelinePanel} from './timeline.js';
@@ -25,11 +25,39 @@ function focusOn(id) {
 /** @param {KeyboardEvent} event */
 function onKey(event) {
   const target = /** @type {Element} */ (event.target);
-  if (event.key === 'Escape') dismissNotice();
+  if (event.key === 'Escape') dismissNotices();
+  if (event.key === 'Enter' && event.repeat) event.preventDefault();
   const id = PANELS.get(event.key);
   if (!id || event.ctrlKey || event.altKey || event.metaKey || target.closest('input, select, dialog')) return;
   event.preventDefault();
   focusOn(id);
+}
+
+const DOUBLE_CLICK_MS = 400;
+const DOUBLE_CLICK_PIXELS = 4;
+let lastClick = {timeStamp: -Infinity, clientX: 0, clientY: 0};
+
+/**
+ * Drops the second click of a double click on a button. By then, the page may show the opposite action in its place.
+ * @param {MouseEvent} event
+ */
+function onClick(event) {
+  if (event.detail === 0) return;  // from the keyboard
+  const isSecond = event.detail > 1 || (event.timeStamp - lastClick.timeStamp < DOUBLE_CLICK_MS &&
+    Math.hypot(event.clientX - lastClick.clientX, event.clientY - lastClick.clientY) < DOUBLE_CLICK_PIXELS);
+  const target = /** @type {Element} */ (event.target).closest('button');
+  if (isSecond && target && !target.closest('.pager')) {
+    event.preventDefault();
+    event.stopImmediatePropagation();
+  } else {
+    lastClick = event;
+  }
+}
+
+/** In a narrow window, the panels are below each other, so the selected object may be out of sight. */
+function showDetails() {
+  const details = document.getElementById('details');
+  if (details) details.scrollIntoView({block: 'nearest'});
 }
 
 function skipLinks() {
@@ -39,12 +67,15 @@ function skipLinks() {
 
 /** @param {Picture | null} picture */
 function topBar(picture) {
-  const names = [...new Set([...state.clusters, chosenName()])].filter(Boolean);
+  const isListed = state.clusters.includes(chosenName());
+  /** @type {[string, string][]} */
+  const choices = isListed ? asChoices(state.clusters) : [['', 'Choose a cluster'], ...asChoices(state.clusters)];
+  const choose = withValue(name => name && showCluster(name));
   const cluster = picture && picture.cluster;
   return h('header.top', {},
       h('h1', {}, h('img', {src: '/icon.svg', alt: '', width: 26, height: 26}), 'clusctl'),
-      names.length > 0 &&
-        select({'aria-label': 'Cluster', 'value': chosenName(), 'onchange': withValue(showCluster)}, asChoices(names)),
+      state.clusters.length > 0 &&
+        select({'aria-label': 'Cluster', 'value': isListed ? chosenName() : '', 'onchange': choose}, choices),
       cluster && h('a', {href: addressOf({kind: 'cluster', name: ''})}, 'Properties'),
       cluster && h('span.badge', {class: cluster.real ? 'warn' : 'idle'}, cluster.real ? 'Real' : 'Simulated'),
       h('span.live', {role: 'status'}, dot(state.outage ? 'bad' : picture ? 'good' : 'busy'),
@@ -92,4 +123,6 @@ function draw() {
 }
 
 document.addEventListener('keydown', onKey);
-start(draw);
+window.addEventListener('click', onClick, true);
+start(draw, () => dismissNotices(notice => Boolean(notice.isOutage)));
+window.addEventListener('hashchange', () => requestAnimationFrame(showDetails));

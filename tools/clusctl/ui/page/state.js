@@ -21,7 +21,7 @@ import {Refusal, call, explain, keepSecret, stream} from './api.js';
  * @property {ClusterNode[]} nodes
  * @property {Link[]} networks
  * @property {Link[]} networkInterfaces
- * @property {{number: number, description: string}[]} faults
+ * @property {{number: number, description: string, hits: number}[]} faults
  * @property {{name: string, group: string}[]} volumes
  * @property {string | null} problem
  */
@@ -62,6 +62,7 @@ const groupsById = new Map();
 export const byName = new Intl.Collator(undefined, {numeric: true}).compare;
 
 let draw = () => {};
+let onConnect = () => {};
 let isDrawDue = false;
 
 /** Has the page drawn again, once for any number of changes. */
@@ -83,6 +84,15 @@ export const clusterName = () => (state.picture ? state.picture.name : '');
 export function labelOf(group) {
   const volume = state.picture && state.picture.volumes.find(each => each.group === group);
   return volume ? volume.name : group;
+}
+
+/**
+ * Returns a message of the cluster with the names of shared volumes in place of the IDs of their groups.
+ * @param {string} text
+ */
+export function withLabels(text) {
+  const volumes = state.picture ? state.picture.volumes : [];
+  return volumes.reduce((labelled, {name, group}) => labelled.split(group).join(name), text);
 }
 
 /** Returns whether the functions of the API may be called to read more than the picture has. */
@@ -121,6 +131,12 @@ async function readDetails() {
 
 /** @param {Message} message */
 function receive(message) {
+  if (!followed && message.picture.name) {
+    // Without a name, the server would go on to the next cluster when this one is destroyed.
+    history.replaceState(null, '', addressOf(state.selected, message.picture.name));
+    follow(message.picture.name);
+    return;
+  }
   if (message.whole) {
     groupsById.clear();
     state.events = [];
@@ -140,6 +156,7 @@ function receive(message) {
     state.groups = [...groupsById.values()].sort((a, b) => byName(labelOf(a.name), labelOf(b.name)));
   }
   state.clusters = message.picture.clusters;
+  if (state.outage || message.whole) onConnect();
   state.outage = null;
   if (followed && followed !== clusterName()) {  // renamed, or spelled otherwise
     followed = clusterName();
@@ -208,9 +225,13 @@ function readAddress() {
   changed();
 }
 
-/** @param {() => void} drawPage */
-export function start(drawPage) {
+/**
+ * @param {() => void} drawPage
+ * @param {() => void} connected is called whenever the server answers anew
+ */
+export function start(drawPage, connected) {
   draw = drawPage;
+  onConnect = connected;
   window.addEventListener('hashchange', readAddress);
   readAddress();
 }

@@ -1,7 +1,7 @@
 // The events, the newest first.
-import {h} from './dom.js';
+import {h, textOf} from './dom.js';
 import {dot, link, panel, timeView, toneOf, withValue, wordsOf} from './parts.js';
-import {changed, state} from './state.js';
+import {changed, state, withLabels} from './state.js';
 
 /** @typedef {import('./state.js').Entry} Entry */
 /** @typedef {import('./dom.js').Child} Child */
@@ -35,13 +35,13 @@ function sentence({object, change, name, value}) {
 function row(entry) {
   const [tone, ...parts] = sentence(entry);
   return h('li', {key: entry.number}, dot(tone), h('p', {}, parts), timeView(entry.time),
-      entry.reason && h('p.reason', {}, h('bdi', {}, entry.reason)));
+      entry.reason && h('p.reason', {}, h('bdi', {}, withLabels(entry.reason))));
 }
 
 export function timelinePanel() {
-  const text = state.eventFilter.toLowerCase();
-  const found = state.events.filter(entry =>
-    `${entry.object} ${entry.name} ${wordsOf(entry.value)} ${entry.reason}`.toLowerCase().includes(text));
+  const text = state.eventFilter.trim().toLowerCase();
+  const found = state.events.map(row)
+      .filter(view => view.children.some(part => textOf(part).toLowerCase().includes(text)));
   const filter = h('input', {
     'type': 'search', 'placeholder': 'Filter', 'aria-label': 'Filter the timeline', 'value': state.eventFilter,
     'oninput': withValue(value => {
@@ -49,6 +49,6 @@ export function timelinePanel() {
       changed();
     }),
   });
-  return panel('timeline', 'Timeline', [filter], h('ol.events.scroll', {}, found.map(row)),
+  return panel('timeline', 'Timeline', [filter], h('ol.events.scroll', {}, found),
       found.length === 0 && h('p.empty', {}, text ? 'No event matches.' : 'Events appear here as they happen.'));
 }
