@@ -24,7 +24,7 @@ public partial class TestCluster : IDisposable
     private readonly FailureWatch failure = new();
     private Turn? turn;
     private TestSession? session;
-    private bool hasAgents, isMarkedFailed, follows;
+    private bool hasAgents, isMarkedFailed, isMarkedSkipped, follows;
     private string givenName;
     private string? lastLog;
     private int disposed;
@@ -130,18 +130,21 @@ public partial class TestCluster : IDisposable
     {
         GC.SuppressFinalize(this);
         if (Interlocked.Exchange(ref disposed, 1) != 0) return;
+        failure.End();
         var advisories = new List<string>();
         var found = Leave(advisories);
         lastLog = ReadLog();
         var hasFailed = isMarkedFailed || failure.HasFailed;
-        var failsNow = options.FailOnWarnings && !hasFailed && found.Count + Warnings.Count > 0;
+        var failsNow = options.FailOnWarnings && !hasFailed && !isMarkedSkipped && !failure.IsSkipped && found.Count + Warnings.Count > 0;
         // Print no failure report under "clusctl explore", which injects faults to make tests fail on purpose.
         if ((hasFailed || failsNow) && !CallPlaces.IsExplored) ReportFailure();
         else DeleteFolder();
         advisories.ForEach(Show);
         found.ForEach(Warn);
-        if (failsNow) throw new ClusterWarningException(string.Join("\n", Warnings.Prepend("The test has warnings:")));
+        if (failsNow) throw new ClusterWarningException(string.Join("\n", Warnings.Prepend("The test has warnings:")), failure.LastException);
     }
+
+    internal void MarkSkipped() => isMarkedSkipped = true;
 
     internal XElement Send(string operation, params (string, object?)[] arguments) => Json.Read(Request(operation, Json.WriteArguments(arguments)));
 
@@ -167,6 +170,7 @@ public partial class TestCluster : IDisposable
         turn = new Turn(Folder, options.IdleTimeout, GetType());
         try
         {
+            failure.Begin();
             SetVariables(variables);
             Begin(collectsGarbage: true);
             if (options.Config != null) Configure(Json.ObjectText(options.Config));
@@ -217,6 +221,7 @@ public partial class TestCluster : IDisposable
     private void Discard()
     {
         disposed = 1;
+        failure.End();
         Leave();
         DeleteFolder();
     }

@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.IO;
 using System.Linq;
 using System.Reflection;
+using System.Runtime.CompilerServices;
 using System.Threading;
 
 namespace Clusapi.Testing;
@@ -14,6 +15,7 @@ namespace Clusapi.Testing;
 internal sealed class Turn
 {
     private static readonly TimeSpan LongestTurn = TimeSpan.FromMinutes(10);
+    private static readonly string[] SetUpAttributes = ["SetUp", "OneTimeSetUp", "TestInitialize", "ClassInitialize", "AssemblyInitialize"];
     private static readonly object Gate = new();
     private static readonly AsyncLocal<Turn> OfThisFlow = new();
     private static Turn? holder;
@@ -39,8 +41,14 @@ internal sealed class Turn
         {
             for (; holder != null; Monitor.Wait(Gate, 200))
             {
-                if (holder.EndIfAbandoned(isUrgent: IsWithin(holder))) break;
+                if (holder.EndIfAbandoned(isUrgent: IsWithin(holder) || holder.OutlivesItsClass)) break;
                 var whose = $"A process has one TestCluster at a time, and that of {holder.Creator}";
+                if (holder.OutlivesItsClass && !TypesOf(callers).Contains(holder.SetUp!.DeclaringType))
+                {
+                    throw new InvalidOperationException(
+                        $"{whose} stays open until all tests have run. Dispose it in [ClassCleanup(ClassCleanupBehavior.EndOfClass)].");
+                }
+
                 if (IsWithin(holder)) throw new InvalidOperationException($"{whose} outlives this test. Use it, or dispose it first.");
                 if (!Debugger.IsAttached && (holder.IdleTime() > idleTimeout || holder.held.Elapsed - idleTimeout > LongestTurn))
                 {
@@ -59,7 +67,19 @@ internal sealed class Turn
 
     private bool IsOfXunit => context?.GetType().Namespace?.StartsWith("Xunit", StringComparison.Ordinal) == true;
 
-    private string Creator => callers.FirstOrDefault() is { } method ? $"{method.DeclaringType}.{method.Name}" : type == typeof(TestCluster) ? "another test" : type.Name;
+    // The set-up method that created the cluster, if any. It has run before each test of its class.
+    private MethodBase? SetUp => callers.Select(AsWritten).FirstOrDefault(method =>
+        method.Name.EndsWith("InitializeAsync", StringComparison.Ordinal) || SetUpAttributes.Any(name => AttributeOf(method, name) != null));
+
+    // Before version 4, MSTest by default cleans up a class only at the end of the assembly.
+    private bool OutlivesItsClass =>
+        SetUp is { } setUp && AttributeOf(setUp, "ClassInitialize") is { } initialize
+        && initialize.AttributeType.Assembly.GetType(initialize.AttributeType.Namespace + ".ClassCleanupBehavior") is { } behavior
+        && !setUp.DeclaringType.GetMethods().SelectMany(method => method.CustomAttributes).Concat(setUp.Module.Assembly.CustomAttributes)
+            .SelectMany(attribute => attribute.ConstructorArguments)
+            .Any(argument => argument.ArgumentType == behavior && Enum.GetName(behavior, argument.Value) == "EndOfClass");
+
+    private string Creator => callers.Select(AsWritten).FirstOrDefault() is { } method ? $"{method.DeclaringType}.{method.Name}" : type == typeof(TestCluster) ? "another test" : type.Name;
 
     internal void NoteUse()
     {
@@ -86,11 +106,24 @@ internal sealed class Turn
     private static Type[] TypesOf(MethodBase[] methods) =>
         methods.SelectMany(method => new[] { method.DeclaringType, method.DeclaringType.DeclaringType }).OfType<Type>().ToArray();
 
-    // Returns whether the lock's holder is this test or one of its class fixtures, so that waiting would deadlock. Fixtures are recognized
-    // among the test class's constructor parameters and interfaces.
+    // Returns the async method whose body is this method of a state machine, or else the method itself.
+    private static MethodBase AsWritten(MethodBase method) =>
+        method.DeclaringType.DeclaringType?.GetMethods(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static).FirstOrDefault(each =>
+            each.GetCustomAttribute<AsyncStateMachineAttribute>()?.StateMachineType == method.DeclaringType) ?? method;
+
+    private static CustomAttributeData? AttributeOf(MethodBase method, string name) =>
+        method.CustomAttributes.FirstOrDefault(each => each.AttributeType.Name == name + "Attribute");
+
+    // Returns whether the lock's holder is this test, its set-up or one of its class fixtures, so that waiting would deadlock. Fixtures are
+    // recognized among the test class's constructor parameters and interfaces.
     private bool IsWithin(Turn other)
     {
-        if (OfThisFlow.Value == other && other.thread == thread) return true;
+        if (OfThisFlow.Value == other) return true;
+        if (other.SetUp is { } setUp && SetUp != setUp && (AttributeOf(setUp, "AssemblyInitialize") != null || TypesOf(callers).Contains(setUp.DeclaringType)))
+        {
+            return true;
+        }
+
         var fixtures = TypesOf(callers).SelectMany(type => type.GetConstructors()
             .SelectMany(constructor => constructor.GetParameters()).Select(parameter => parameter.ParameterType)
             .Concat(type.GetInterfaces().SelectMany(each => each.GetGenericArguments())));

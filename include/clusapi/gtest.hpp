@@ -107,15 +107,23 @@ class Variables {
 
   void Set(const Path& name, const Path& value) { before_.emplace(name, Exchange(name, value)); }
 
+  static Path Get(const Path& name) {
+#if defined(_WIN32)
+    std::wstring value(32768, L'\0');
+    value.resize(GetEnvironmentVariableW(name.c_str(), value.data(), static_cast<DWORD>(value.size())));
+    return value;
+#else
+    const char* const value = std::getenv(name.c_str());
+    return value ? value : "";
+#endif
+  }
+
  private:
   static Path Exchange(const Path& name, const Path& value) {
+    Path before = Get(name);
 #if defined(_WIN32)
-    std::wstring before(32768, L'\0');
-    before.resize(GetEnvironmentVariableW(name.c_str(), before.data(), static_cast<DWORD>(before.size())));
     _wputenv_s(name.c_str(), value.c_str());
 #else
-    const char* const set = std::getenv(name.c_str());
-    std::string before = set ? set : "";
     value.empty() ? unsetenv(name.c_str()) : setenv(name.c_str(), value.c_str(), 1);
 #endif
     return before;
@@ -290,25 +298,28 @@ class TestState {
     if (!variables_) return;
     EXPECT_TRUE(OptionsAsJson() == used_options_) << "The options changed after SetUp(). Set them in the constructor.";
     name_ = Name();
+    const std::set<std::string> refuted = WarningsThatDeathTestsRefute();
     const char* reply = nullptr;
     if (ClusapiTestRequest(session_, nullptr, "warning list", nullptr, &reply) == ERROR_SUCCESS)
       for (const Json& each : Json::parse(reply).value("advisories", Json::array()))
         std::cerr << "Warning: " << each.value("text", "") << '\n';
     if (ClusapiTestRequest(session_, nullptr, "test end", nullptr, &reply) == ERROR_SUCCESS)
-      for (const Json& each : Json::parse(reply)) warnings_.push_back(each.get<std::string>());
+      for (const std::string& each : Json::parse(reply).get<Words>())
+        if (refuted.count(each.substr(0, each.find(':'))) == 0) warnings_.push_back(each);
     ClusapiTestClose(session_);
     session_ = nullptr;
     handle_ = nullptr;
     variables_.reset();
     is_fixture_open = false;
+    const bool fails_on_warnings = options_.fail_on_warnings && !::testing::Test::IsSkipped();
     for (std::size_t i = 0; i < warnings_.size(); ++i) {
-      if (options_.fail_on_warnings)
+      if (fails_on_warnings)
         ADD_FAILURE() << "The test has a warning: " << warnings_[i];
       else
         std::cerr << "Warning: " << warnings_[i] << '\n';
       ::testing::Test::RecordProperty("warning" + std::to_string(i + 1), warnings_[i]);
     }
-    const bool has_failed = ::testing::Test::HasFailure() || (options_.fail_on_warnings && !warnings_.empty());
+    const bool has_failed = ::testing::Test::HasFailure() || (fails_on_warnings && !warnings_.empty());
     if (has_failed && !IsExplored())
       ReportFailure();
     else
@@ -366,26 +377,60 @@ class TestState {
 
   void SetVariables(const Path& temporary) {
     std::random_device chance;
-    folder_ = temporary / ("clusapi-" + std::to_string(chance()) + std::to_string(chance()));
+    const std::string number = std::to_string(chance()) + std::to_string(chance());
+    // A death test's child dies before TearDown(), so it keeps its folder inside that of its parent.
+    const Path of_parent = IsInDeathTest() ? Variables::Get("CLUSAPI_STATE_DIR") : Path();
+    folder_ = of_parent.empty() ? temporary / ("clusapi-" + number) : of_parent / (kOfDeathTest + number);
     for (const auto& each : Settings()) variables_->Set(each.first, FromUtf8(each.second));
     variables_->Set("CLUSAPI_STATE_DIR", folder_);
   }
 
   void PrepareChildren() {
-    const Json children = Request("test environment", {{"clusctl", CLUSAPI_CLUSCTL}, {"writable", options_.writable}});
+    const Json children = [&] {
+      Variables of_request;  // the request creates a temporary folder, which a death test's child cannot delete
+      if (IsInDeathTest()) of_request.Set("TMPDIR", folder_);
+      return Request("test environment", {{"clusctl", CLUSAPI_CLUSCTL}, {"writable", options_.writable}});
+    }();
     for (const Json& each : children.at("variables"))
       variables_->Set(each.value("name", ""), FromUtf8(each.value("value", "")));
     for (const Json& each : children.at("warnings")) warnings_.push_back(each.get<std::string>());
   }
 
-  // `clusctl explore` fails tests on purpose.
-  static bool IsExplored() {
-#if defined(_WIN32)
-    return GetEnvironmentVariableW(L"CLUSAPI_EXPLORE_FOLDER", nullptr, 0) != 0;
+  // Returns whether a "threadsafe" death test has started this process, which repeats the test up to its statement.
+  static bool IsInDeathTest() {
+#if GTEST_HAS_DEATH_TEST && defined(GTEST_FLAG_GET)
+    return !GTEST_FLAG_GET(internal_run_death_test).empty();
 #else
-    return std::getenv("CLUSAPI_EXPLORE_FOLDER") != nullptr;
+    return false;
 #endif
   }
+
+  // A death test's child adds the same faults as its parent. For each one that the child triggered, returns the words
+  // with which the parent's warning about that fault begins.
+  std::set<std::string> WarningsThatDeathTestsRefute() {
+    std::set<std::string> refuted;
+    std::error_code ignored;
+    for (const auto& child : std::filesystem::directory_iterator(folder_, ignored)) {
+      if (ToUtf8(child.path().filename()).rfind(kOfDeathTest, 0) != 0) continue;
+      try {
+        Variables of_child;
+        of_child.Set("CLUSAPI_STATE_DIR", child.path());
+        std::map<int, bool> is_hit;
+        for (const Json& each : Json::parse(Ctl({"--json", "fault", "list"})))
+          is_hit[each.at("number")] = each.at("hits") != 0;
+        for (const Json& each : Request("fault list")) {
+          const int number = each.at("number");
+          const bool is_used_up = is_hit.count(number) == 0 && !each.at("times").is_null();
+          if (is_used_up || is_hit[number]) refuted.insert("Fault " + std::to_string(number) + " was never triggered");
+        }
+      } catch (const std::runtime_error&) {  // a test has destroyed or damaged the cluster, so keep the warnings
+      }
+    }
+    return refuted;
+  }
+
+  // `clusctl explore` fails tests on purpose.
+  static bool IsExplored() { return !Variables::Get("CLUSAPI_EXPLORE_FOLDER").empty(); }
 
   void ReportFailure() const {
     constexpr std::size_t kShownLines = 40;
@@ -397,6 +442,8 @@ class TestState {
     for (const std::string& line : last) std::cerr << line << '\n';
     std::cerr << "To inspect the cluster with clusctl show, set CLUSAPI_STATE_DIR to " << ToUtf8(folder_) << '\n';
   }
+
+  static constexpr const char* kOfDeathTest = "death-test-";
 
   const ClusterOptions& options_;
   std::string name_;

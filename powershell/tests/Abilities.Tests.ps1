@@ -195,6 +195,16 @@ Describe 'The fixture' {
         $null = New-VirtualClusterFixture -FailOnWarnings
     }
 
+    It 'lets no warning fail a skipped test' {
+        (Invoke-Inner {
+            Describe 'inner' {
+                BeforeEach { $null = New-VirtualClusterFixture -FailOnWarnings; $null = Add-VirtualClusterFault -Function MoveClusterGroup }
+                AfterEach { Remove-VirtualClusterFixture 3>$null }
+                It 'skips' { Set-ItResult -Skipped }
+            }
+        }).ErrorRecord.FullyQualifiedErrorId | Should -Be PesterTestSkipped
+    }
+
     It 'keeps log and folder after a failure' {
         $failed, $passed, $skipped = Invoke-Inner {
             Describe 'inner' {

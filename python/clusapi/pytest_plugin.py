@@ -1,6 +1,6 @@
 """A pytest plugin that provides the `cluster` fixture.
 
-`pip install` registers the plugin. Without pip, put this line in conftest.py or in the test module:
+`pip install` registers the plugin. Without pip, put this line in the topmost conftest.py:
 
     pytest_plugins = ["clusapi.pytest_plugin"]
 """
@@ -46,16 +46,15 @@ def cluster(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFac
                            *([chosen] if isinstance(chosen, (str, os.PathLike)) else chosen)]
     with Cluster(**options) as made:
         yield made
-        # A failed or skipped test may leave open handles and untriggered faults. Do not fail it for those warnings.
-        if not request.node.stash.get(_HAS_PASSED, True):
-            made._fails_on_warnings = False
+        # A failed, skipped or interrupted test may leave open handles and untriggered faults, which must not fail it.
+        made._is_cut_short = not request.node.stash.get(_HAS_PASSED, False)
 
 
 @pytest.hookimpl(hookwrapper=True)  # type: ignore[misc]  # the decorator is untyped before pluggy 1.3
 def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, None]:
     """Records whether the test passed, and adds the last lines of the cluster log to the report of a failed test."""
     report = (yield).get_result()
-    item.stash[_HAS_PASSED] = report.passed
+    item.stash[_HAS_PASSED] = report.when == "call" and report.passed
     made = getattr(item, "funcargs", {}).get("cluster")
     if report.failed and isinstance(made, Cluster):
         report.sections.append(("Cluster log", made.failure_report()))

@@ -17,6 +17,7 @@ import datetime
 import json
 import os
 import pathlib
+import re
 import shlex
 import shutil
 import subprocess
@@ -121,6 +122,14 @@ class Fault:
 
     def __exit__(self, *_: object) -> None:
         self.clear()
+
+
+def _warn_without_raising(text: str, category: type[Warning], stacklevel: int) -> None:
+    """Issues a warning, or prints it if warnings are errors (-W error), so that it cannot change a test's result."""
+    try:
+        warnings.warn(text, category, stacklevel=stacklevel + 1)
+    except category:
+        print("Warning:", text, file=sys.stderr)
 
 
 class Agent:
@@ -233,6 +242,7 @@ class Cluster:
                  windows_defaults: bool = False, writable: Union[Path, Sequence[Path]] = ()) -> None:
         self.warnings: List[str] = []
         self._fails_on_warnings = fail_on_warnings
+        self._is_cut_short = False  # the test failed, was skipped or was interrupted
         if file and (addresses or (nodes and nodes is not _DEFAULT_NODES)):
             self._warn(["nodes and addresses have no effect with a file"])
         elif addresses and not nodes:
@@ -338,7 +348,8 @@ class Cluster:
         if not self._is_open:
             return
         found = self._end()
-        fails_now = self._fails_on_warnings and not failed and bool(self.warnings or found)
+        may_fail = not (failed or self._is_cut_short)
+        fails_now = self._fails_on_warnings and may_fail and bool(self.warnings or found)
         # After a failure, print the log and keep the folder, unless `clusctl explore` is making tests fail on purpose.
         if (failed or fails_now) and not os.environ.get("CLUSAPI_EXPLORE_FOLDER"):
             print("Cluster log:", self.failure_report(), sep="\n", file=sys.stderr)
@@ -347,7 +358,12 @@ class Cluster:
         if fails_now:
             self.warnings += found
             raise AssertionError("\n".join(["The test has warnings:", *self.warnings]))
-        self._warn(found)
+        if may_fail:
+            self._warn(found)
+        else:
+            self.warnings += found
+            for text in found:
+                _warn_without_raising(text, ClusterWarning, stacklevel=2)
 
     def _discard(self) -> None:
         self._end()
@@ -367,10 +383,7 @@ class Cluster:
 
     def _show_advisories(self) -> None:
         for each in self.request("warning list").get("advisories", []):
-            try:
-                warnings.warn(each["text"], ClusterAdvisory, stacklevel=4)
-            except ClusterAdvisory:  # raised if warnings are errors (-W error), but an advisory must not fail the test
-                print("Warning:", each["text"], file=sys.stderr)
+            _warn_without_raising(each["text"], ClusterAdvisory, stacklevel=4)
 
     def _restore(self) -> None:
         self._is_open = False
@@ -386,7 +399,7 @@ class Cluster:
 
     def __exit__(self, kind: Optional[type] = None, *_: object) -> None:
         if kind is not None and kind.__name__ in ("SkipTest", "Skipped", "XFailed", "KeyboardInterrupt"):
-            self._fails_on_warnings = False
+            self._is_cut_short = True
             kind = None
         # An exception means that the test failed. pytest.fail() raises `Failed`, which does not derive from Exception.
         self.close(failed=kind is not None and (issubclass(kind, Exception) or kind.__name__ == "Failed"))
@@ -462,8 +475,8 @@ class Cluster:
     def failure_report(self) -> str:
         """Returns the text to show for a failed test: the last log lines, and a command to inspect the cluster."""
         folder = str(self.folder)
-        setting = ("$env:CLUSAPI_STATE_DIR = '%s';" % folder.replace("'", "''") if os.name == "nt" else
-                   "CLUSAPI_STATE_DIR=" + shlex.quote(folder))
+        setting = ("$env:CLUSAPI_STATE_DIR = '%s';" % re.sub("['\u2018-\u201b]", r"\g<0>\g<0>", folder)
+                   if os.name == "nt" else "CLUSAPI_STATE_DIR=" + shlex.quote(folder))
         lines = self.log().splitlines()[-_SHOWN_LINES:]
         return "\n".join([*lines, f"Inspect the cluster with: {setting} clusctl show"])
 

@@ -65,7 +65,7 @@ class NuGet(Consumer):
 
     def test_xunit_example_passes_on_linux(self):
         self.configure_source_with_newer_namesake()
-        self.assertRegex(self.dotnet("test", self.xunit_project()), r"Failed: +0, Passed: +43,")
+        self.assertRegex(self.dotnet("test", self.xunit_project()), r"Failed: +0, Passed: +48,")
 
     def test_suite_example_passes(self):
         self.assertRegex(self.dotnet("test", self.copy_example("suite") / "Web.csproj"), r"Failed: +0, Passed: +2,")
@@ -80,7 +80,7 @@ class NuGet(Consumer):
     def test_xunit_example_passes_under_wine(self):
         self.dotnet("build", self.xunit_project(), "-p:RuntimeIdentifier=win-x64", "-p:SelfContained=true")
         shown = self.call(WINE, "out/Failover.exe", "-noColor", DOTNET_EnableWriteXorExecute="0")  # for Wine 8
-        self.assertIn("Total: 43, Errors: 0, Failed: 0, Skipped: 1", shown)  # one case is for Linux alone
+        self.assertIn("Total: 48, Errors: 0, Failed: 0, Skipped: 1", shown)  # one case is for Linux alone
 
     def test_dotnet_test_runs_behind_clusctl_run(self):
         project = self.folder / "plain/plain.csproj"

@@ -96,6 +96,23 @@ class Fixture(unittest.TestCase):
             said = subprocess.run(["pytest-3", "--basetemp=kept"], cwd=folder, stdout=subprocess.PIPE, text=True).stdout
             self.assertIn("= 3 passed in", said)
 
+    def test_copied_examples_pass_with_a_plain_pytest(self):
+        with tempfile.TemporaryDirectory() as folder:
+            shutil.copytree(pathlib.Path(__file__).parents[2] / "examples", pathlib.Path(folder, "tests"))
+            done = subprocess.run(["pytest-3", "--strict-markers", "--basetemp=kept"], cwd=folder,
+                                  stdout=subprocess.PIPE, text=True, check=False)
+            self.assertRegex(done.stdout, r"= \d+ passed in")
+
+    def test_interrupted_test_with_a_warning_keeps_the_summary(self):
+        with tempfile.TemporaryDirectory() as folder:
+            pathlib.Path(folder, "test_it.py").write_text(
+                'def test_fails(): assert False\n'
+                'def test_it(cluster): cluster.fault(function="MoveClusterGroup"); raise KeyboardInterrupt\n')
+            done = subprocess.run(["pytest-3", "-p", "clusapi.pytest_plugin", "-W", "error::UserWarning",
+                                   "--basetemp=kept"], cwd=folder, capture_output=True, text=True, check=False)
+            self.assertEqual(2, done.returncode, done.stderr)
+            self.assertIn("1 failed in", done.stdout)
+
     def test_cluster_that_a_failure_leaves_open_does_not_block_the_next(self):
         with tempfile.TemporaryDirectory() as folder:
             pathlib.Path(folder, "test_it.py").write_text(BROKEN, encoding="ascii")

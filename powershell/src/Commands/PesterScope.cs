@@ -26,9 +26,13 @@ internal sealed class PesterScope(PSCmdlet command)
     /// <summary>Whether the running test has failed or, in AfterAll, any test of the block.</summary>
     internal bool HasFailed => HasErrors(command.GetVariableValue("______parameters")) || HasErrors(Chain.FirstOrDefault());
 
+    /// <summary>Whether the running test has ended with Set-ItResult.</summary>
+    internal bool IsSkipped => Items(command.GetVariableValue("______parameters"), "ErrorRecord").Concat(Items(Chain.FirstOrDefault(), "ErrorRecord")).Any(IsSkip);
+
+    private static bool IsSkip(object error) => Read(error, "FullyQualifiedErrorId") is "PesterTestSkipped" or "PesterTestInconclusive" or "PesterTestPending";
+
     private static bool HasErrors(object? item) =>
-        Items(item, "ErrorRecord").Any(each => Read(each, "FullyQualifiedErrorId") is not ("PesterTestSkipped" or "PesterTestInconclusive" or "PesterTestPending"))
-        || Items(item, "Tests").Concat(Items(item, "Blocks")).Any(HasErrors);
+        !Items(item, "ErrorRecord").All(IsSkip) || Items(item, "Tests").Concat(Items(item, "Blocks")).Any(HasErrors);
 
     private static IEnumerable<object> Items(object? from, string name) => (Read(from, name) as IEnumerable)?.Cast<object>() ?? [];
 

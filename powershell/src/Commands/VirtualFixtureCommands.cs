@@ -69,6 +69,7 @@ public abstract class VirtualFixtureCommand : ClusterCommand
         while (Entries.Count > 1 && !pester.Chain.Contains(Entries.Peek().Scope!)) DropForgotten();
         var entry = Entries.Peek();
         if (pester.HasFailed) entry.Cluster?.MarkFailed();
+        if (pester.IsSkipped) entry.Cluster?.MarkSkipped();
         var error = entry.Close();
         while (entry.Reports.Count > 0) WriteInformation(new HostInformationMessage { Message = entry.Reports.Dequeue() }, ["PSHOST"]);
         if (error != null) ThrowTerminatingError(new ErrorRecord(error, CommandName, ErrorCategory.InvalidResult, null));

@@ -22,6 +22,24 @@ TEST_F(GtestFixture, ends_with_what_the_test_has_left_and_lets_the_next_begin) {
   EXPECT_EQ(OpenCluster(nullptr), nullptr);
 }
 
+TEST_F(GtestFixture, a_death_test_leaves_no_folder_and_triggers_the_faults_of_its_parent) {
+  AddFault({{"function", "OpenCluster"}, {"times", 1}});
+  AddFault({{"function", "OpenClusterEx"}, {"exact", true}});
+  AddFault({{"function", "MoveClusterGroup"}});
+  const std::filesystem::path parent = Folder().parent_path();
+  const auto die = [&] {
+    OpenCluster(nullptr);
+    OpenClusterEx(nullptr, GENERIC_ALL, nullptr);
+    std::_Exit(std::filesystem::exists(parent / "cluster.db") ? 0 : 1);
+  };
+  GTEST_FLAG_SET(death_test_style, "threadsafe");
+  EXPECT_EXIT(die(), testing::ExitedWithCode(0), "");
+  TearDown();
+  ASSERT_EQ(Warnings().size(), 1U);
+  EXPECT_NE(Warnings().front().find("MoveClusterGroup"), std::string::npos);
+  EXPECT_FALSE(std::filesystem::exists(Folder()));
+}
+
 int AddResource() { return 1; }
 int Begin() { return 2; }
 int Log() { return 3; }

@@ -61,6 +61,26 @@ public class TestClusterTests
     }
 
     [Fact]
+    public async Task SecondClusterIsRefusedAtOnceOnAnotherThread()
+    {
+        using var cluster = new TestCluster(new TestClusterOptions { Nodes = [] });
+        await Assert.ThrowsAsync<InvalidOperationException>(() => Task.Factory.StartNew(() => new TestCluster(), TaskCreationOptions.LongRunning));
+    }
+
+    [Fact]
+    public void WarningsDoNotHideTheExceptionOfTheTest()
+    {
+        var cluster = new TestCluster(new TestClusterOptions { FailOnWarnings = true, Output = _ => { } });
+        cluster.AddFault(new() { Function = "MoveClusterGroup" });
+        var error = Assert.Throws<ClusterWarningException>(new Action(() =>
+        {
+            using (cluster) throw new FormatException();
+        }));
+        Assert.IsType<FormatException>(error.InnerException);
+        Directory.Delete(cluster.Folder, recursive: true);
+    }
+
+    [Fact]
     public void ArgumentsArriveUnchanged()
     {
         const string name = "Zoë \\\"a\" b\\";
@@ -129,6 +149,16 @@ public class LeakTests
         new TestCluster().Dispose();
     }
 
+    // Like a class fixture, the cluster is created, used and disposed in three flows of execution.
+    [Fact]
+    public async Task AssertionInAnotherFlowKeepsTheFolder()
+    {
+        var cluster = await Task.Run(() => new TestCluster(new TestClusterOptions { Output = _ => { } }));
+        await Record.ExceptionAsync(() => Task.Run(() => Assert.Fail("on purpose")));
+        cluster.Dispose();
+        Directory.Delete(cluster.Folder, recursive: true);
+    }
+
     [Fact]
     public async Task ForgottenClusterEndsTheWait()
     {
@@ -159,6 +189,27 @@ public class DefaultFixtureTests(ClusterFixture cluster) : IClassFixture<Cluster
         Assert.Throws<InvalidOperationException>(() => new TestCluster());
         Assert.Equal("Up", cluster.NodeState("N3"));
     }
+}
+
+[Collection(nameof(LeakTests))] // With the aggressive algorithm, waiting tests could take the threads that this one needs to continue.
+public sealed class AsyncSetUpTests : IAsyncLifetime
+{
+    private TestCluster cluster;
+
+    public async ValueTask InitializeAsync()
+    {
+        await Task.Yield();
+        cluster = new TestCluster();
+    }
+
+    public ValueTask DisposeAsync()
+    {
+        cluster.Dispose();
+        return default;
+    }
+
+    [Fact]
+    public void ClusterBesideThatOfTheSetUpIsRefusedAtOnce() => Assert.Throws<InvalidOperationException>(() => new TestCluster());
 }
 
 public sealed class Lab() : ClusterFixture(new() { Nodes = ["A"] });

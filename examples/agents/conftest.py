@@ -1,0 +1,1 @@
+collect_ignore = ["agents_test.py"]  # CTest runs this program, with the agent that CMake builds
