@@ -9,9 +9,9 @@ function New-Lab([string] $Folder) {
     $null = Start-ClusterGroup Web
 }
 
-# What a screen shows, without empty lines and blanks at the ends of lines.
+# What a screen shows, without empty lines and without the padding of columns.
 function Get-Screen {
-    (($input | Out-String -Width 120) -split "`r?`n").TrimEnd() | Where-Object { $_ }
+    (($input | Out-String -Width 120) -split "`r?`n").TrimEnd() -replace ' +', ' ' | Where-Object { $_ }
 }
 
 # A cluster LAB of so many nodes, without roles. Config is the text of its configuration file.

@@ -88,6 +88,6 @@ Describe 'as reported' {
         $null = New-Cluster S2D -Node s2dnode1, s2dnode2, s2dnode3, s2dnode4 -StaticAddress 10.0.0.60 -NoStorage
         $null = Suspend-ClusterNode s2dnode3 -Cluster S2D
         Get-ClusterNode -Cluster S2D | Get-Screen | Select-Object -First 5 | Should -Be @(
-            'Name     State  Type', '----     -----  ----', 's2dnode1 Up     Node', 's2dnode2 Up     Node', 's2dnode3 Paused Node')
+            'Name State Type', '---- ----- ----', 's2dnode1 Up Node', 's2dnode2 Up Node', 's2dnode3 Paused Node')
     }
 }

@@ -23,11 +23,11 @@ Describe 'everyday tasks' {
 
     It 'lists roles and where they run' {
         Get-ClusterGroup | Get-Screen | Should -Be @(
-            'Name              OwnerNode State'
-            '----              --------- -----'
-            'Available Storage NODE1     Offline'
-            'Cluster Group     NODE1     Online'
-            'Web               NODE1     Online'
+            'Name OwnerNode State'
+            '---- --------- -----'
+            'Available Storage NODE1 Offline'
+            'Cluster Group NODE1 Online'
+            'Web NODE1 Online'
         )
         Get-ClusterGroup | Where-Object OwnerNode -eq $env:COMPUTERNAME | ForEach-Object Name |
             Should -Be 'Available Storage', 'Cluster Group', 'Web'
@@ -69,7 +69,7 @@ Describe 'everyday tasks' {
     }
 
     It 'moves a role' {
-        Move-ClusterGroup -Name Web -Node NODE2 | Get-Screen | Select-Object -Last 1 | Should -Be 'Web  NODE2     Online'
+        Move-ClusterGroup -Name Web -Node NODE2 | Get-Screen | Select-Object -Last 1 | Should -Be 'Web NODE2 Online'
         (Move-ClusterGroup -Name Web).OwnerNode | Should -Be 'NODE1'
         $null = Add-VirtualClusterFault WebSvc -At Stop -Hang
         (Move-ClusterGroup -Name Web -Wait 0).State | Should -Be 'Pending'
@@ -78,7 +78,7 @@ Describe 'everyday tasks' {
     It 'patches a node' {
         Suspend-ClusterNode -Name NODE1 -Drain -Wait | Out-Null
         (Get-ClusterGroup Web).OwnerNode.Name | Should -Be 'NODE2'
-        Resume-ClusterNode -Name NODE1 -Failback Immediate | Get-Screen | Select-Object -Last 1 | Should -Be 'NODE1 Up    Node'
+        Resume-ClusterNode -Name NODE1 -Failback Immediate | Get-Screen | Select-Object -Last 1 | Should -Be 'NODE1 Up Node'
         while ((Get-ClusterGroup Web).OwnerNode -ne 'NODE1') { Start-Sleep -Milliseconds 50 }
     }
 
@@ -107,14 +107,14 @@ Describe 'everyday tasks' {
         Set-ClusterQuorum -FileShareWitness \\FILES\lab-witness | Get-Screen | Should -Be @(
             'Cluster QuorumResource'
             '------- --------------'
-            'LAB     File Share Witness'
+            'LAB File Share Witness'
         )
         (Get-ClusterQuorum).QuorumType | Should -Be 'Majority'
     }
 
     It 'makes a service highly available by hand' {
         Add-ClusterGroup App | Add-ClusterResource -Name AppSvc -ResourceType 'Generic Service' | Set-ClusterParameter ServiceName spooler
-        Start-ClusterGroup App | Get-Screen | Select-Object -Last 1 | Should -Be 'App  NODE1     Online'
+        Start-ClusterGroup App | Get-Screen | Select-Object -Last 1 | Should -Be 'App NODE1 Online'
         (Stop-ClusterGroup App).State | Should -Be 'Offline'
         Remove-ClusterGroup App -RemoveResources -Force | Should -BeNullOrEmpty
         Get-ClusterGroup App* | Should -BeNullOrEmpty
