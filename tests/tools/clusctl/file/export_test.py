@@ -110,7 +110,8 @@ class Export(Case):
         output.chmod(0o644)
         self.ctl.apply(SECRETS)
         self.ctl("export", "--output", "out.json")
-        self.assertEqual(output.stat().st_mode & 0o077, 0)  # Wine derives the mode from the file's ACL
+        others = 0o007 if EMULATOR else 0o077  # Wine gives the rights of a Windows user to the Unix group too
+        self.assertEqual(output.stat().st_mode & others, 0)
 
     def test_value_that_the_library_would_refuse_is_told_and_left_out(self):
         self.ctl("cluster", "create", "C1", "--node", "N1")
