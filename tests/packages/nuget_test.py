@@ -117,16 +117,18 @@ class NuGet(Consumer):
     def test_libraries_flow_only_into_dependent_tests(self):
         for framework in "net48", "net10.0":
             with self.subTest(framework):
-                library, program = (self.folder / framework / name / f"{name}.csproj" for name in ("library", "program"))
+                folder = self.folder / framework
+                library, program = folder / "library/library.csproj", folder / "program/program.csproj"
                 for project in library, program:
                     project.parent.mkdir(parents=True)
                     project.write_text(FRAMEWORK_PROJECT.replace("net48", framework))
                 self.dotnet("build", library)
                 self.assertTrue(list(self.folder.glob("out/**/clusapi.dll")))
-                program.write_text(program.read_text().replace("</Project>", f"""<!-- clusapi comes with this project. -->
-                    <ItemGroup><ProjectReference Include="{library}" /></ItemGroup></Project>"""))
+                reference = f'<ItemGroup><ProjectReference Include="{library}" /></ItemGroup><!-- has clusapi -->'
+                program.write_text(program.read_text().replace("</Project>", reference + "</Project>"))
                 for is_test in False, True:
                     shutil.rmtree(self.folder / "out")
+                    shutil.rmtree(program.with_name("obj"), ignore_errors=True)
                     self.dotnet("publish", program, f"-p:IsTestProject={is_test}", "--source", PACKAGES)
                     found = {file.name.lower() for file in self.folder.glob("out/**/*clus*")}
                     self.assertEqual({"clusapi.dll", "clusctl.exe"} <= found if is_test else found, is_test or set())
