@@ -76,7 +76,7 @@ void refuse_unfit(const EtcdProgram& program, const EtcdSurroundings& around) {
 
 }  // namespace
 
-EtcdProgram find_etcd(const std::string& name) {
+EtcdProgram find_etcd(const std::string& name, const std::optional<EtcdVersion>& in_use) {
   require_reach(name);
   const auto path = locate_program(name);
   if (!path) throw Refusal("The program " + name + " cannot be run." + kGetEtcd);
@@ -93,7 +93,7 @@ EtcdProgram find_etcd(const std::string& name) {
     throw Refusal(path->string() + " --version did not print an etcd version. It printed \"" +
                   said.substr(0, std::min<std::size_t>(said.find('\n'), 200)) + "\"." + kGetEtcd);
   EtcdProgram program{*path, *version};
-  refuse_unfit(program, {});
+  if (program.version != in_use) refuse_unfit(program, {});
   return program;
 }
 

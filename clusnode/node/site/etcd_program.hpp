@@ -13,8 +13,9 @@ struct EtcdProgram {
   EtcdVersion version{};
 };
 
-// Finds etcd by its path or in PATH, and queries its version. Throws if that version is unsupported.
-EtcdProgram find_etcd(const std::string& name);
+// Finds etcd by its path or in PATH, and queries its version. Throws if that version is unsupported, unless it is
+// `in_use` on this machine's data already: refusing it then would cost a running site its vote.
+EtcdProgram find_etcd(const std::string& name, const std::optional<EtcdVersion>& in_use = {});
 
 // Throws if this etcd version is incompatible with the other voters, or with the data that version `before` has
 // written.

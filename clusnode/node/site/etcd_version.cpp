@@ -5,8 +5,8 @@
 namespace clus::node {
 namespace {
 
-constexpr EtcdVersion kOldestEtcd{3, 4, 0};
-constexpr EtcdVersion kFirstSound35{3, 5, 3};
+// The oldest versions that etcd's maintainers recommend for production. Earlier ones can lose acknowledged writes.
+constexpr EtcdVersion kOldestEtcd{3, 4, 22}, kFirstSound35{3, 5, 6};
 // The oldest etcd 3.5 from which an upgrade to 3.6 is safe: it repairs the member list that 3.6 reads from the
 // database.
 constexpr EtcdVersion kLastStopBefore36{3, 5, 26};
@@ -57,7 +57,7 @@ bool serves_socket(const EtcdVersion& version) {
 
 std::string objection_to(const EtcdVersion& version, const EtcdSurroundings& around) {
   const auto& [site, before, has_peers] = around;
-  if (version < kOldestEtcd) return "A site needs etcd " + kOldestEtcd.series() + " or newer. Install that.";
+  if (version < kOldestEtcd) return "A site needs etcd " + kOldestEtcd.text() + " or newer. Install that.";
   if (version.major != kOldestEtcd.major)
     return "This clusnode supports only etcd 3. Install that, or upgrade clusnode.";
   if (version.minor == kFirstSound35.minor && version < kFirstSound35)

@@ -39,8 +39,10 @@ bool has_member_log(const Files& files) {
 // that a normal start waits for nobody.
 EtcdProgram admit_program(const Files& files, const Settings& settings, const net::Identity& identity,
                           const std::optional<FirstStart>& first) {
-  EtcdProgram program = find_etcd(settings.etcd);
   const auto before = first ? std::nullopt : started_version(files);
+  EtcdProgram program = find_etcd(settings.etcd, before);
+  if (const std::string objection = objection_to(program.version); !objection.empty())
+    log::warning("This machine still runs etcd " + program.version.text() + ". " + objection);
   if (before == program.version) return program;
   if (!first || !first->founds_site) check_etcd_fits(program, settings, must(net::make_tls(identity)), before);
   write_file(started_version_file(files), program.version.text() + '\n', 0644);

@@ -48,6 +48,16 @@ TEST_F(EtcdPrograms, that_cannot_work_are_refused_by_name) {
   EXPECT_TRUE(says(refusal_of([&] { prepare(); }), "It printed \"etcd Version: unknown\""));
 }
 
+TEST_F(EtcdPrograms, below_the_minimum_go_on_only_where_they_are_in_use) {
+  install("3.4.21");
+  EXPECT_TRUE(says(refusal_of([&] { prepare(); }), "3.4.22 or newer"));
+  write_file(started_version_file(files_), "3.4.21\n", 0644);
+  EXPECT_NO_THROW(prepare());
+  EXPECT_TRUE(says(refusal_of([&] { settle_etcd(settings_, {}); }), "3.4.22 or newer"));
+  install("3.5.5");
+  EXPECT_TRUE(says(refusal_of([&] { prepare(); }), "3.5.6 or newer"));
+}
+
 TEST_F(EtcdPrograms, that_skip_a_version_are_refused_at_every_start) {
   prepare();
   install("3.6.4");

@@ -46,10 +46,10 @@ TEST(EtcdVersions, that_cannot_be_the_member_are_told_the_way) {
     EtcdSurroundings around;
     std::string said;  // empty: nothing
   } rows[] = {
-      {"too old", {3, 3, 25}, {}, "3.4 or newer"},
-      {"the oldest", {3, 4, 0}, {}, ""},
-      {"loses changes", {3, 5, 2}, {}, "3.5.3 or newer"},
-      {"mended", {3, 5, 3}, {}, ""},
+      {"too old", {3, 4, 21}, {}, "3.4.22 or newer"},
+      {"the oldest", {3, 4, 22}, {}, ""},
+      {"loses changes", {3, 5, 5}, {}, "3.5.6 or newer"},
+      {"mended", {3, 5, 6}, {}, ""},
       {"another major version", {4, 0, 0}, {}, "only etcd 3"},
       {"older than the site", k34, {.site = k35}, "Install etcd 3.5"},
       {"an older patch", {3, 5, 9}, {.site = k35, .before = k35}, ""},
