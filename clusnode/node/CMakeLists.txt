@@ -11,7 +11,7 @@ clus_layer(node
           daemon/timekeeping.cpp daemon/upkeep.cpp daemon/voter_watch.cpp host/files.cpp host/last_words.cpp host/process.cpp
           host/lease_clock.cpp host/own_host.cpp site/fallback_addresses.cpp site/peer_proxy.cpp site/reserved.cpp
           host/programs.cpp host/service_manager.cpp host/settings.cpp host/supplies.cpp host/system_user.cpp
-          host/units.cpp host/whole_file.cpp site/backup.cpp site/backup_file.cpp site/capacity.cpp
+          host/secrets.cpp host/units.cpp host/whole_file.cpp site/backup.cpp site/backup_file.cpp site/capacity.cpp
           site/diagnosis.cpp site/etcd_admin.cpp site/history_limiter.cpp site/etcd_output.cpp site/etcd_program.cpp
           site/etcd_version.cpp site/lineage.cpp site/member.cpp site/rebased_store.cpp site/room.cpp
           site/roster.cpp site/shift_rows.cpp site/site_clock.cpp site/standing.cpp site/status.cpp

@@ -157,6 +157,7 @@ class Allow(MachinesTest):
         file.write_text("// mine\n" + before)
         self.on("n1", "clusnode allow --names a")
         self.assertIn("// mine", self.file("n1", FILE + ".old").read_text())
+        self.assertEqual(self.on("n1", f"stat -c %a {FILE} {FILE}.old").split(), ["600", "600"])
 
     def test_restart_leaves_the_runner_alone_and_stop_ends_it(self):
         daemon, runner = self.process("n1", "run"), self.process("n1", "runner")
@@ -172,8 +173,10 @@ class Allow(MachinesTest):
     def test_a_container_runs_both_and_ends_the_runner_first(self):
         self.on("n2", "clusnode init")
         self.assertEqual(self.process("n2", "runner"), "")
+        self.assertEqual(self.on("n2", "stat -c %a /run/clusapi"), "755\n")
         self.on("n2", "clusnode allow --names a")
         self.assertTrue(self.process("n2", "runner"))
+        soon(lambda: self.on("n2", "stat -c '%G %a' /run/clusapi") == "clusapi 750\n")
         self.on("n2", "clusnode leave --force")
         self.assertEqual(self.users_of("n2"), {})
 

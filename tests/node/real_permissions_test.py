@@ -106,7 +106,13 @@ class Types(Refusals):
         return lambda: any(re.search(pattern, self.on("n2", command.format(process.id), None))
                            for process in self.running("n2", "/bin/sleep"))
 
-    def test_an_ordinary_user_reads_and_changes_nothing(self):
+    def test_an_ordinary_user_reads_nothing(self):
+        self.assertRegex(self.ask(ORDINARY, "show", 1), r"(?s)\(5\).*group")
+        self.assertIn("Cluster IP Address", self.ask(CHANGERS["the group clusapi"], "show"))
+
+    def test_a_member_of_the_group_of_readers_changes_nothing(self):
+        self.on("n2", "chgrp 65534 /run/clusapi")  # as --group does
+        self.addCleanup(self.on, "n2", "chgrp clusapi /run/clusapi")
         self.add_allowed(APPLICATION, CommandLine="/bin/sleep 1000", CurrentDirectory="/")
         self.assertIn("Cluster IP Address", self.ask(ORDINARY, "show"))
         for command in ("resource online It", f"group move '{CORE}'", f"group offline '{CORE}'", "group create New",
@@ -133,7 +139,7 @@ class Types(Refusals):
     def test_a_file_that_others_can_write_allows_nothing(self):
         self.add_allowed(APPLICATION, CommandLine="/bin/sleep 1000", CurrentDirectory="/")
         self.file("n2", PERMISSIONS).chmod(0o666)
-        self.addCleanup(self.file("n2", PERMISSIONS).chmod, 0o644)
+        self.addCleanup(self.file("n2", PERMISSIONS).chmod, 0o600)
         self.expect_refusal(CHANGERS["a certificate"], PERMISSIONS)
 
     def test_an_address(self):

@@ -1,6 +1,5 @@
 #include "node/commands/allowance.hpp"
 
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -54,13 +53,11 @@ void change_rules(const Files& files, const std::function<bool(Rules&)>& change)
   if (!change(rules)) return;
   const Path file = weakly_canonical(files.permissions());
   if (!exists(file.parent_path())) make_folder(file.parent_path(), 0755);
-  struct stat before = {};
-  const mode_t mode = ::stat(file.c_str(), &before) == 0 ? before.st_mode & 0644 : 0644;
   if (runner::has_comments(text)) {
-    write_file(file.string() + ".old", text, mode);
-    say("The file's comments are not preserved. The original is in " + file.string() + ".old.");
+    write_file(files.original_permissions(), text, 0600);
+    say("The file's comments are not preserved. The original is in " + files.original_permissions().string() + '.');
   }
-  write_file(file, runner::text_of(rules), mode);
+  write_file(file, runner::text_of(rules), 0600);
   sync_listed_units(files);
 }
 

@@ -10,6 +10,7 @@
 #include "node/commands/steps.hpp"
 #include "node/host/own_host.hpp"
 #include "node/host/programs.hpp"
+#include "node/host/secrets.hpp"
 #include "node/site/etcd_admin.hpp"
 #include "node/site/etcd_program.hpp"
 #include "node/site/lineage.hpp"
@@ -226,6 +227,8 @@ void enter_site(const Files& files, Settings& settings, const Tls& tls) {
   try {
     check_can_run(settings, tls);
     if (settings.self.votes) become_voter(files, settings, tls, member);
+    insist("a majority of the site's voters responds", 30s,
+           [&] { close_if_site_has_runner(files, settings, *store::open_etcd(settings.members(tls)).store); });
   } catch (const Refusal& refusal) {
     say(refusal.what());
     take_out(settings, settings.self, tls);

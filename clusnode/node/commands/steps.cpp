@@ -7,6 +7,7 @@
 #include "model/names.hpp"
 #include "net/server/http_server.hpp"
 #include "node/host/programs.hpp"
+#include "node/host/secrets.hpp"
 #include "node/site/etcd_admin.hpp"
 #include "node/site/etcd_failure.hpp"
 #include "node/site/etcd_program.hpp"
@@ -95,9 +96,10 @@ void delete_data(const Files& files) {
 }
 
 void delete_state(const Files& files) {
-  for (const Path& path : {dismissal_file(files), started_version_file(files), files.member_data(),
-                           files.member_identity(), files.member_authorities(), files.member_socket(), files.copy(),
-                           files.local_certificate(), files.name(), files.clock(), fallbacks_file(files)})
+  for (const Path& path :
+       {dismissal_file(files), started_version_file(files), files.member_data(), files.member_identity(),
+        files.member_authorities(), files.member_socket(), files.copy(), files.local_certificate(), files.name(),
+        files.clock(), fallbacks_file(files), files.runner_seen()})
     remove_all(path);
   publish_trouble(files, {});
 }
@@ -168,6 +170,7 @@ void make_site(const Files& files, Settings& settings, const std::function<void(
     await_member(member, settings, tls);
     const store::Opened site = store::open_etcd(settings.members(tls));
     if (fill) fill(*site.store);
+    close_if_site_has_runner(files, settings, *site.store);
     change_roster(*site.store, [&](Roster& roster) { roster = settings.roster; });
   }
   finish(files, settings);

@@ -24,6 +24,7 @@ struct Files {
   Path site_key() const { return configuration().parent_path() / "site.key"; }
   // Returns the path of the allowlist, which says what the cluster may run on this machine.
   Path permissions() const { return configuration().parent_path() / "resources.json"; }
+  Path original_permissions() const { return permissions() += ".old"; }  // saved when a command drops comments
   Path fence_agents() const { return configuration().parent_path() / "fencing.json"; }
 
   Path data() const { return root / "var/lib/clusapi"; }  // accessible only to the daemon's user
@@ -35,6 +36,7 @@ struct Files {
   Path daemon_lock() const { return data() / "daemon.lock"; }
   Path command_lock() const { return data() / "command.lock"; }
   Path recovery_lock() const { return data() / "recovery.lock"; }  // while held, the daemon and etcd refuse to start
+  Path runner_seen() const { return data() / "runner-seen"; }      // exists once the site has had a runner
 
   // The daemon's runtime folder. Any user who can enter it may use the site.
   Path run() const { return root / config::kDaemonFolder; }

@@ -4,6 +4,8 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "node/host/secrets.hpp"
+#include "node/host/system_user.hpp"
 #include "node/refusal.hpp"
 #include "runner/permissions/json_file.hpp"
 #include "runner/permissions/rules_file.hpp"
@@ -62,10 +64,20 @@ void check_programs_can_be_served(const Files& files, const Settings& settings) 
                   " is too long for a Unix socket. Choose a shorter --root.");
 }
 
+void restrict_programs(const Files& files, const std::string& group) {
+  constexpr auto kSameOwner = static_cast<uid_t>(-1);
+  const auto own_group = [&] { return is_root_of_system(files) ? make_system_user().group : ::getegid(); };
+  make_folder(files.run(), 0750);
+  if (::chown(files.run().c_str(), kSameOwner, group.empty() ? own_group() : group_id(group)) != 0)
+    throw Refusal(files.run().string() + " cannot be given to the group " + (group.empty() ? "of the daemon" : group) +
+                  ".");
+}
+
 void open_to_programs(const Files& files, const Settings& settings, const net::SiteKeys& keys) {
-  make_folder(files.run(), settings.group.empty() ? 0755 : 0750);
-  if (!settings.group.empty() && ::chown(files.run().c_str(), ::geteuid(), group_id(settings.group)) != 0)
-    throw Refusal(files.run().string() + " cannot be given to the group " + settings.group + ".");
+  if (settings.group.empty() && !holds_secrets(files))
+    make_folder(files.run(), 0755);
+  else
+    restrict_programs(files, settings.group);
   write_file(files.name(), settings.self.name + '\n', 0644);
   write_file(files.local_certificate(), local_certificate_file(keys, settings.self), 0644);
 }

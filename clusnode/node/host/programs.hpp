@@ -17,6 +17,9 @@ void check_programs_can_be_served(const Files& files, const Settings& settings);
 // use the site.
 void open_to_programs(const Files& files, const Settings& settings, const net::SiteKeys& keys);
 
+// Lets only the members of `group` enter the daemon's runtime folder. An empty name means the daemon's own group.
+void restrict_programs(const Files& files, const std::string& group);
+
 // Sets or removes the "engine" and "clusnode" keys in the client library's configuration file, which make local
 // programs use the site.
 void direct_programs_to_site(const Files& files, const Settings& settings);

@@ -18,7 +18,7 @@ struct Settings {
   Machine self{};
   std::string listen{};       // the IP address to listen on; empty for all
   std::string etcd = "etcd";  // the etcd executable; a bare name is searched in PATH at each start
-  std::string group{};        // the user group that may use the site; empty for all users
+  std::string group{};        // the user group that may use the site; empty for the default
   bool has_joined = false;    // false while an init, join, restore or recovery is unfinished
   Roster roster{};            // the site's machines as last seen, to find them at the next start
 

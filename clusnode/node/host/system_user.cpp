@@ -11,6 +11,7 @@
 #include <cstring>
 
 #include "node/host/process.hpp"
+#include "node/host/secrets.hpp"
 #include "node/host/settings.hpp"
 #include "node/refusal.hpp"
 #include "runner/processes/shared_mounts.hpp"
@@ -85,6 +86,7 @@ bool is_root_of_system(const Files& files) { return files.root == Files().root &
 void prepare_machine(const Files& files) {
   if (!is_root_of_system(files)) return;
   make_own_folders(files, make_system_user());
+  protect_allowlist(files);
   // Make the mounts shared before systemd creates the units' mount namespaces. The resource runner reports a failure
   // later.
   if (runner::processes::has_systemd()) runner::processes::outcome_of(runner::processes::share_mounts_of_systemd);

@@ -19,7 +19,8 @@ struct SystemUser {
 // Returns whether this process runs as root without --root. Otherwise, prepare_machine() and leave_root() do nothing.
 bool is_root_of_system(const Files& files);
 
-// Creates the system user with its data and log folders. Under systemd, also makes the machine's mounts shared.
+// Creates the system user with its data and log folders, and protects the allowlist. Under systemd, also makes the
+// machine's mounts shared.
 void prepare_machine(const Files& files);
 
 // Gives the data, log and runtime folders to the system user, and permanently switches to that user. No other thread

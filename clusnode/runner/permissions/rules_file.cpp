@@ -294,7 +294,8 @@ Result<std::string> read_rules_text(const std::filesystem::path& file, std::size
   std::ifstream stream;
   if (std::error_code none; is_regular_file(file, none)) stream.open(file, std::ios::binary);
   if (!stream.is_open())
-    return cause::keep(Error::AccessDenied, file.string() + " is not a file that this user can read.");
+    return cause::keep(Error::AccessDenied,
+                       file.string() + " is not a file that this user can read. Run this command as root.");
   std::string text;
   for (std::istreambuf_iterator<char> at(stream), end; at != end && text.size() < most_bytes; ++at) text += *at;
   return text;

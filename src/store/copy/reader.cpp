@@ -63,7 +63,9 @@ void CopyReader::require_current() {
 
 Error CopyReader::why_not_current() const {
   if (!page_.may_read())
-    return cause::keep(Error::AccessDenied, "This user may not read the local replica, " + database_);
+    return cause::keep(Error::AccessDenied,
+                       "This user may not read the local replica, " + database_ +
+                           ". Add the user to the group clusapi, or to the group that clusnode's --group has named.");
   if (const Error fault = page_->fault.load(); fault != Error::None && page_.has_daemon()) {
     return cause::keep(
         Error::Unavailable,
