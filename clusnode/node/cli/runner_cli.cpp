@@ -21,6 +21,9 @@ void confirm_off(const Files& files, const std::string& machine) {
   if (!locks)
     throw Refusal("The runner of " + machine + " still holds a lease. If the machine has just gone off, try again " +
                   "when its node is down. Otherwise that runner frees the locks itself: see its runner.log.");
+  if (site.renews_heartbeat(machine))
+    throw Refusal(machine + " is not off: its daemon sends heartbeats, and its resources may still run. Run " +
+                  "\"clusnode start\" there, so that its runner stops them and frees the locks. Or power it off.");
   must(model::forget_agent_probes(site.origin(), machine));
   if (locks->empty() && must(read_roster(site.origin())).find(machine) == nullptr)
     throw Refusal(machine + " is not a machine of the site. \"clusnode status\" lists them.");

@@ -114,7 +114,7 @@ bool submit(const Files& files, SiteLine& site, const std::string& resource_id,
   remove(file, ignored);
   if (!has_accepted && !read_own_shift(site).is_open)
     throw Refusal("The runner of " + site.self().name + " has no lease, so nothing was confirmed. See \"clusnode " +
-                  "status\". Without a runner, \"clusnode confirm-off\" releases all locks of a machine.");
+                  "status\". If it cannot run, power the machine off, and run \"clusnode confirm-off\" on another.");
   return has_accepted;
 }
 

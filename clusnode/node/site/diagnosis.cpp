@@ -40,8 +40,8 @@ std::string runner_trouble(const RunnerFacts& facts) {
   if (!facts.report || !facts.report->serves) return {};
   if (runner_state(facts) == "open" || facts.is_starting) return {};
   if (facts.report->runner == "wanted")
-    return "Its runner holds no lease, so no real resource runs there. If this persists, run \"clusnode start\" there, "
-           "and read " +
+    return "Its runner holds no lease, so it starts no resource. Those that require fencing may still run there. If "
+           "this persists, run \"clusnode start\" there, and read " +
            (Files().runner_logs() / "runner.log").string() + ".";
   if (!facts.is_real_node) return {};
   return "It is a node of a real cluster, but has no runner: " + Files().permissions().string() +
