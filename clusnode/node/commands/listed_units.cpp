@@ -80,12 +80,16 @@ void free_from_ended_runner(const Files& files, const processes::Unit& unit) {
   processes::remove_drop_in(unit.name());
 }
 
+// Lets a unit start without the cluster again. Disables a service first, or the next boot would start it beside the
+// cluster's copy on another machine.
 void lift_restriction(const std::string& name) {
+  const bool disables = processes::is_service_name(name) && systemd_does({"is-enabled", name}, -1);
+  if (disables) tell_systemd("disable", {name, "--no-reload"});
   remove(standby_drop_in_of(name));
   ::rmdir(standby_drop_in_of(name).parent_path().c_str());  // fails harmlessly if the unit has other drop-ins
   say(name + " can start without the cluster again" +
-      (exists(processes::drop_in_of(name)) ? " once its resource is offline" : "") +
-      ". If it is enabled, it starts at the next boot.");
+      (exists(processes::drop_in_of(name)) ? " once its resource is offline." : ".") +
+      (disables ? " It is now disabled, so that a boot does not start a second copy." : ""));
 }
 
 void impose_restriction(const std::string& name, const std::string& text) {

@@ -20,14 +20,15 @@ std::vector<std::string> dangers_of_unit(const Files& files, const std::string& 
                                          const std::set<std::string>& listed);
 
 // Makes the allowlist's units, and the mounts that they pull in, startable only by the cluster, through a systemd
-// drop-in, and frees all other units. Also stops a newly restricted unit that runs outside the cluster, removes a dead
-// runner's drop-ins from unlisted units, and completes an interrupted call. An invalid allowlist changes nothing. The
-// caller must hold Files::permissions_lock().
+// drop-in, and frees and disables the units that are no longer listed. Also stops a newly restricted unit that runs
+// outside the cluster, removes a dead runner's drop-ins from unlisted units, and completes an interrupted call. An
+// invalid allowlist changes nothing. The caller must hold Files::permissions_lock().
 void sync_listed_units(const Files& files);
 
 void lock_and_sync_listed_units(const Files& files);
 
 // Lets all units start outside the cluster again, by removing their drop-ins, until the daemon's unit next starts.
+// Disables them, too.
 void release_listed_units(const Files& files);
 
 }  // namespace clus::node
