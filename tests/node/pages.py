@@ -20,7 +20,7 @@ def read_page(name, first, end):
 
 def commands_in(steps):
     """Returns each line of the steps' code as a machine and a command."""
-    code = "".join(text for kind, text in re.findall(r"(?s)```(\w*)\n(.*?)```", steps) if kind != "json")
+    code = "".join(text for kind, text in re.findall(r"(?s)```(\w*)\n(.*?)```", steps) if kind not in ("json", "ini"))
     return [re.fullmatch(r"(n\d)\$ ([^#;&]*)", line).groups() for line in code.splitlines()]
 
 

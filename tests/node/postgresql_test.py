@@ -2,27 +2,19 @@
 
 With CLUS_SITE_SECONDS, the faults go on for so long, in random order. The worst gap of each kind is printed. Nobody
 repairs anything: the cluster has to power the machines on again. Before each round of faults, other roles
-make mistakes, which must cost no machine. Neither may a stop of the whole site, which CLUS_SITE_RUNS repeats, or an
-outage of the switch during a slow stop.
+make mistakes, which must cost no machine. Neither may a stop of the whole site, which CLUS_SITE_RUNS repeats, an
+outage of the switch during a slow stop, or a crash of the server.
 """
 import collections
-import json
 import os
 import random
-import re
-import shutil
 import time
 
-from machines import LONG_S, RUNS, SEED, main, skip, soon
-from pages import PageTest, commands_in, read_page
-from power_switches import FENCING, PowerSwitches
-from shared_disk import SharedDisk, is_mounted
+from machines import LONG_S, RUNS, SEED, main, soon
+from shared_database import VERSION, SharedDatabase, require_tools
+from shared_disk import is_mounted
 
 SECONDS = int(os.environ.get("CLUS_SITE_SECONDS", 0))
-VERSION = max(os.listdir("/usr/lib/postgresql"), key=float) if os.path.isdir("/usr/lib/postgresql") else ""
-RECIPE = re.sub(r"\b15\b", VERSION, read_page("postgresql.md", "## 1. ", "## What happens"))
-URL = re.search(r"postgresql://\S+", RECIPE)[0]
-ACKNOWLEDGED = "/var/tmp/acknowledged"
 SHELL = "import os, signal; os.chdir('/srv/db'); signal.signal(signal.SIGTERM, signal.SIG_IGN)"
 PIN = ("import os, socket; pair = socket.socketpair(); held = os.open('/srv/db', os.O_RDONLY); "
        "socket.send_fds(pair[0], [b'x'], [held]); os.close(held)")  # fuser does not see a descriptor in flight
@@ -34,79 +26,12 @@ MISTAKES = {"Route": ("/usr/lib/ocf/resource.d/heartbeat/Route", "destination=19
 LONGER_THAN_A_FENCE_S = 35
 
 
-class SwitchesWithDisk(PowerSwitches):
-    def power_off(self, machine):
-        self.test.cut_power(machine)
-
-    def power_on(self, machine):
-        soon(lambda: not is_mounted(self.test.disk.devices[machine]))
-        self.test.disk.set(machine, "well")
-        self.test.machines("start", machine)
-
-    def stop(self):
-        """They end with their machine."""
-
-
-class Recipe(PageTest):
-    NODES = ("n1", "n2")
-    power_cuts = 0
-
-    def install(self, machine, packages):
-        if "postgresql" not in packages:
-            return super().install(machine, packages)
-        shutil.copy("/lib/systemd/system/postgresql@.service", self.file(machine, "/systemd/units"))
-        shutil.rmtree(self.file(machine, "/etc/postgresql"), ignore_errors=True)
-        number = os.stat(self.disk.devices[machine]).st_rdev
-        self.file(machine, "/etc/systemd/system/hardware.service").write_text(f"""
-            [Unit]
-            Before=clusapi-runner.service
-            [Service]
-            Type=oneshot
-            ExecStart=mount -t tmpfs -o mode=755 srv /srv
-            ExecStart=mkdir -p /dev/disk/by-id
-            ExecStart=mknod /dev/disk/by-id/shared b {os.major(number)} {os.minor(number)}
-            ExecStart=install -d -o postgres -g postgres /run/postgresql /var/log/postgresql /var/lib/postgresql
-            [Install]
-            WantedBy=multi-user.target""")
-        self.on(machine, "systemctl enable --now hardware")
-        self.on(machine, f"pg_createcluster {VERSION} main -- --no-sync")
-
-    def play(self, machine, command):
-        if command.startswith("chmod"):
-            entries = json.loads(re.search(r"(?s)```json\n(.*?)```", RECIPE)[1])
-            for name, entry in entries.items():
-                entry["options"] |= PowerSwitches.entry(name)["options"]
-            self.file(machine, FENCING).write_text(json.dumps(entries))
-        if command == "clusctl health":
-            return self.await_ok()
-        super().play(machine, command)
-
-    def ctl(self, command, status=0):
-        return self.on("n3", "clusctl --cluster C1 " + command, status)
-
-    def await_ok(self):
-        soon(lambda: "CLUSTER OK" in self.ctl("health", None))
-
-    def cut_power(self, machine):
-        self.power_cuts += 1
-        self.finish(self.spawn("cut", machine), None)  # so that it reports no disk error
-        self.disk.set(machine, "off")
-        self.finish(self.spawn("kill", machine), None)
-
+class Recipe(SharedDatabase):
     def move_despite(self, owner, program):
         user = self.spawn("run", owner, "python3", "-c", program + "; print('ready', flush=True); input()")
         self.addCleanup(self.finish, user, None)
         self.assertEqual(user.stdout.readline(), "ready\n")
         self.ctl("role move DB")
-
-    def acknowledged(self):
-        """Returns the times of the rows by their numbers."""
-        lines = self.file("n4", ACKNOWLEDGED).read_text().split("\n")[:-1]
-        return {int(number): float(at) for number, at in map(str.split, lines)}
-
-    def await_write(self):
-        count = len(self.acknowledged())
-        soon(lambda: len(self.acknowledged()) > count + 20)
 
     def survive(self, fault):
         """Returns the longest gap between two writes."""
@@ -123,25 +48,15 @@ class Recipe(PageTest):
         self.await_ok()
         self.await_write()
         rows = self.acknowledged()
-        stored = self.on("n4", f"psql {URL} --tuples-only -c 'select number from written'")
-        self.assertEqual(set(rows) - set(map(int, stored.split())), set(), "acknowledged rows are lost")
+        self.assertEqual(set(rows) - self.stored(), set(), "acknowledged rows are lost")
         self.assertEqual(self.disk.set(owner, "well"), 0, "the disk was mounted twice")
         return rows
 
     def survive_without_a_fence(self, outage):
-        owner, power_cuts = self.listed("n3", "group", "owner")["DB"], self.power_cuts
+        owner, power_cuts = self.listed("n3", "group", "owner")["DB"], list(self.power_cuts)
         outage(owner)
         self.expect_all_rows(owner)
         self.assertEqual(self.power_cuts, power_cuts, "a machine was powered off")
-
-    def on_all(self, command):
-        for process in [self.begin(machine, command) for machine in (*self.NODES, "n3")]:
-            self.finish(process)
-
-    def stop_and_start_site(self, owner):
-        self.on_all("clusnode stop")
-        self.assertFalse(is_mounted(self.disk.devices[owner]))
-        self.on_all("clusnode start")
 
     def lose_switch_during_a_slow_stop(self, owner):
         def count_in_log(text):
@@ -160,6 +75,10 @@ class Recipe(PageTest):
         self.assertTrue(is_mounted(self.disk.devices[owner]))
         self.on(owner, "rm /run/slow /run/unmounting /usr/local/sbin/umount")
 
+    def kill_server(self, owner):
+        self.on(owner, "kill -KILL " + self.unit(owner, f"postgresql@{VERSION}-db", "MainPID"))
+        soon(lambda: not is_mounted(self.disk.devices[owner]))
+
     def restart_beside_a_hung_standby(self):
         owner = self.listed("n3", "group", "owner")["DB"]
         standby, = set(self.NODES) - {owner}
@@ -170,7 +89,7 @@ class Recipe(PageTest):
         self.disk.set(standby, "well")
 
     def make_mistakes(self):
-        owner, power_cuts = self.listed("n3", "group", "owner")["DB"], self.power_cuts
+        owner, power_cuts = self.listed("n3", "group", "owner")["DB"], list(self.power_cuts)
         for role, (agent, parameters) in MISTAKES.items():
             self.ctl(f"role create {role} --agent {agent}")
             self.ctl(f"resource set '{role} Service' --private {parameters}")
@@ -185,24 +104,11 @@ class Recipe(PageTest):
         self.await_ok()
         self.assertEqual((self.listed("n3", "group", "owner")["DB"], self.power_cuts), (owner, power_cuts))
 
-    def follow_recipe(self):
-        self.disk = SharedDisk(self.NODES)
-        self.addCleanup(self.disk.close)
-        self.machines("start", "n1", "n2", "n3", "n4")
-        SwitchesWithDisk(self)
-        self.addCleanup(lambda: print(self.ctl("role history DB", None), self.ctl("health", None)))
-        for machine, command in commands_in(read_page("deploy.md", "### 1. ", "### 4. ") + RECIPE):
-            self.play(machine, command.removesuffix(" nginx"))
-
     def test_loses_no_row_and_needs_no_operator(self):
         self.follow_recipe()
-        self.on("n4", f"psql {URL} -c 'create table written (number integer primary key)'")
-        self.file("n4", ACKNOWLEDGED).touch()
-        writer = self.begin("n4", f"python3 -B tests/node/database_writer.py {URL} {ACKNOWLEDGED}")
-        self.addCleanup(self.finish, writer)
-        self.await_write()
+        self.start_writer()
         self.restart_beside_a_hung_standby()
-        for outage in [self.stop_and_start_site] * RUNS + [self.lose_switch_during_a_slow_stop]:
+        for outage in [self.stop_and_start_site] * RUNS + [self.lose_switch_during_a_slow_stop, self.kill_server]:
             self.survive_without_a_fence(outage)
             print(outage.__name__, "survived", flush=True)
         faults = {"crash": self.cut_power,
@@ -223,7 +129,5 @@ class Recipe(PageTest):
         self.on("n1", "e2fsck -f -n /dev/disk/by-id/shared")
 
 
-TOOLS = ("pg_createcluster", "fuser", "modprobe", "fence_ipmilan", "ipmi_sim", "ipmitool")
-if not all(shutil.which(each, path="/usr/sbin:/usr/bin") for each in TOOLS) or not os.path.exists("/dev/fuse"):
-    skip("it takes FUSE, PostgreSQL and a simulated fence device; scripts/install-dependencies installs them")
+require_tools()
 main()
