@@ -203,7 +203,7 @@ class Clusapi(Holder):
         self.site.on("n1", f"clusctl cluster create C1 --node n1,n2 --ip {real_cluster.SECOND_ADDRESS}/24")
         self.site.ctl(f"role create Web --ip {ADDRESS} --application '{NGINX}' --check http://localhost/")
         self.site.ctl(f"resource set 'Web Service' LooksAlivePollInterval={1000 * CHECK_INTERVAL_S}")
-        self.site.allow("Web Service", "--user root", NODES[:2])
+        self.site.allow("Web Service", "--user root --ends-with-processes", NODES[:2])
         self.site.ctl("role online Web n1 --wait")
 
     def begin(self) -> None:
@@ -344,7 +344,7 @@ def add_idle_resources(site: Any) -> None:
             site.add(name, real_cluster.APPLICATION, CORE, CommandLine=command, CurrentDirectory="/")
         else:
             site.add(name, real_cluster.SCRIPT, CORE, ScriptFilepath=DUMMY, state=f"/run/dummy{number}")
-        site.allow(name)
+        site.allow(name, "--ends-with-processes" if number < 15 else "")
     site.ctl(f"group online '{CORE}' --wait")
     assert list(site.states("resource").values()) == ["Online"] * 50
 

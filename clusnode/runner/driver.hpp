@@ -6,7 +6,7 @@
 //   - After a failure of any kind, terminate() is called until it succeeds. terminate() may also be the only call.
 //     After a failure during maintenance, stop() or a check may come instead.
 //   - Everything that a driver starts ends when the runner's process is killed. An IP address expires instead.
-//     A resource that requires fencing may outlast the runner, so that the next runner can stop it.
+//     An agent or unit that requires fencing outlasts the runner, so that the next runner can stop it.
 #include <functional>
 #include <map>
 #include <stop_token>
@@ -19,6 +19,9 @@ namespace clus::runner {
 struct Outcome {
   Error status = Error::None;
   std::string why{};  // the cause and remedy of a failure, in whole sentences
+  // A failed termination keeps the lock, but must not get the machine fenced: the service was not running, so its stop
+  // may have failed only because there was nothing to stop.
+  bool spares_machine = false;
   bool operator==(const Outcome&) const = default;
 };
 

@@ -44,10 +44,6 @@ struct ApplicationGrant {
 struct ServiceGrant {
   std::string unit{};  // the systemd unit's name, including ".service"
   std::string parameters{};
-  // Whether killing the unit's processes stops the service. If unset, Processes::lingers() decides by the unit's file.
-  std::optional<bool> ends_with_processes{};
-  // The unit keeps running when the runner dies, because the next runner must stop the unit's dependents first.
-  bool outlasts_runner = false;
 };
 
 struct ScriptGrant {
@@ -56,6 +52,7 @@ struct ScriptGrant {
   bool was_found = false;     // a probe saw the resource running on this machine, or its stop failed here
   bool owes_stop = false;     // a stop may have begun on this machine without succeeding; see core/agent_rules.hpp
   std::string resource_id{};  // the cluster resource that runs the agent; empty if unknown
+  std::string instance{};     // replaces the hash of the lock's name in OCF_RESOURCE_INSTANCE, unless empty
 };
 
 struct DllGrant {
@@ -66,6 +63,13 @@ struct DllGrant {
 
 inline constexpr char kAgentLocks[] = "agent/";  // prefix of the lock names of OCF resource agents
 inline constexpr char kUnitLocks[] = "unit/";    // prefix of the lock names of systemd units
+inline constexpr char kApplicationLocks[] = "application/", kDllLocks[] = "dll/";
+
+// Returns whether the lock's resource is killed with its runner even if it requires fencing, so that the next runner
+// has nothing to stop.
+inline bool dies_with_runner(const std::string& lock) {
+  return lock.starts_with(kApplicationLocks) || lock.starts_with(kDllLocks);
+}
 
 struct Grant {
   // Name of the site-wide lock. All machines derive the same name for the same address, program or unit. The format is
@@ -74,6 +78,7 @@ struct Grant {
   bool lingers = false;  // requires fencing: state such as a mount may outlive the resource's processes
   std::variant<AddressGrant, NameGrant, ApplicationGrant, ServiceGrant, ScriptGrant, DllGrant> what{};
   std::optional<HealthCheck> health_check{};
+  bool is_new = false;  // the resource requires fencing, and has never started on any machine
 };
 
 }  // namespace clus::runner

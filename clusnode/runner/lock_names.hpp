@@ -22,4 +22,7 @@ inline std::string fit_for_lock(std::string text) {
 // Returns the name of a systemd unit's lock. Units whose names differ only in a backslash and a '_' share one lock.
 inline std::string lock_of_unit(const std::string& unit) { return kUnitLocks + fit_for_lock(unit); }
 
+// Returns the hash of an OCF agent's path and parameters, with which its lock's name ends.
+inline std::string hash_in_lock(const std::string& lock) { return lock.substr(lock.rfind('-') + 1); }
+
 }  // namespace clus::runner

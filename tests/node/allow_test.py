@@ -47,7 +47,8 @@ class Allow(MachinesTest):
 
     def test_wrong_usage_changes_nothing(self):
         before = self.rules()
-        for command in ("allow", "disallow", "allow R --names a", "allow --names a --user root"):
+        for command in ("allow", "disallow", "allow R --names a", "allow --names a --user root",
+                        "allow --names a --ends-with-processes"):
             self.on("n1", "clusnode " + command, 64)
         for command, why in (("allow --names ok --addresses 10.0.0.5/24", "without host bits"),
                              ("allow None --yes", "no resource"), ("allow R --cluster None", "no cluster"),
@@ -60,19 +61,22 @@ class Allow(MachinesTest):
     def test_what_was_shown_is_added_and_not_what_the_resource_has_become(self):
         self.resource("My App", "Generic Application", CommandLine="sleep '1\x1b[2K'", CurrentDirectory="/")
         before = self.rules()
-        self.assertIn(r'"1\x1B[2K"', self.on("n1", "clusnode allow 'My App' --dry-run"))
-        self.assertIn("--yes", self.on("n1", "clusnode allow 'My App'", 1))
-        self.assertIn("no user", self.on("n1", "clusnode allow 'My App' --user none --yes", 1))
+        self.assertIn("allow it with --ends-with-processes", self.on("n1", "clusnode allow 'My App' --yes", 1))
+        allow = "clusnode allow 'My App' --ends-with-processes"
+        self.assertIn(r'"1\x1B[2K"', self.on("n1", allow + " --dry-run"))
+        self.assertIn("--yes", self.on("n1", allow, 1))
+        self.assertIn("no user", self.on("n1", allow + " --user none --yes", 1))
         self.assertEqual(self.rules(), before)
 
-        asking = self.begin("n1", "clusnode allow 'My App'")
+        asking = self.begin("n1", allow)
         self.await_line(asking, r"user +nobody")
         self.change("My App", CommandLine="sleep 2")
         self.on("n1", "clusnode allow --names meanwhile")
         print("y", file=asking.stdin, flush=True)
         self.finish(asking)
         self.assertEqual(self.rules()["applications"], [
-            {"command_line": "sleep '1\x1b[2K'", "directory": "/", "use_network_name": False, "user": "nobody"}])
+            {"command_line": "sleep '1\x1b[2K'", "directory": "/", "use_network_name": False, "user": "nobody",
+             "ends_with_processes": True}])
         self.on("n1", "clusnode disallow --names meanwhile")
 
     def test_an_entry_keeps_roots_choice_is_listed_and_is_taken_back(self):
@@ -98,7 +102,7 @@ class Allow(MachinesTest):
             return [each["user"] for each in self.rules()["applications"] if each["command_line"] == "sleep 7"]
         self.keep_file()
         self.resource("Checked", "Generic Application", CommandLine="sleep 7", CurrentDirectory="/")
-        self.on("n1", "clusnode allow Checked --yes --user root")
+        self.on("n1", "clusnode allow Checked --yes --user root --ends-with-processes")
         self.change("Checked", HealthCheckUrl="tcp://localhost:1")
         self.on("n1", "clusnode allow Checked --yes")
         self.assertEqual(users(), ["root", "root"])
@@ -115,10 +119,11 @@ class Allow(MachinesTest):
                                     ("Two", "Application", "'CommandLine=sleep 12' CurrentDirectory=/")):
             self.on("n1", f"clusctl resource create {name} --role Many --type 'Generic {kind}'")
             self.on("n1", f"clusctl resource set {name} --private {setting}")
-        for option in ("--ends-with-processes", "--user root"):
-            self.assertIn("several resources", self.on("n1", f"clusnode allow --role Many --yes {option}", 1))
+        self.assertIn("several resources", self.on("n1", "clusnode allow --role Many --yes --ends-with-processes", 1))
         self.assertEqual(self.rules(), before)
-        self.on("n1", "clusnode allow Two --yes --user root")
+        self.on("n1", "clusnode allow One --yes --ends-with-processes")
+        self.on("n1", "clusnode allow Two --yes --ends-with-processes --user root")
+        self.assertIn("several resources", self.on("n1", "clusnode allow --role Many --yes --user root", 1))
         self.on("n1", "clusnode allow --role Many --yes")
         users = {each["command_line"]: each["user"] for each in self.rules()["applications"]}
         self.assertEqual((users["sleep 11"], users["sleep 12"]), ("nobody", "root"))

@@ -22,6 +22,7 @@ CORE, CORE_ADDRESS = "Cluster Group", "Cluster IP Address"
 CREATE = "create_cluster --name C1 --node n1 --node n2 --node n3"
 PERMISSIONS = "/etc/clusapi/resources.json"
 APPLICATION, SERVICE, SCRIPT = "Generic Application", "Generic Service", "Generic Script"
+UNFENCED = "--ends-with-processes"
 DAEMONS = ("runner", "daemon", "etcd")
 CLIENTS = {}  # by the address that they watch
 
@@ -72,7 +73,7 @@ class RealCluster(MachinesTest):
     @classmethod
     def add_web(cls):
         cls.add("Web", APPLICATION, CORE, CORE_ADDRESS, CommandLine=SERVE, CurrentDirectory="/")
-        cls.allow("Web", "--user root")
+        cls.allow("Web", "--user root " + UNFENCED)
 
     @classmethod
     def watch(cls, address, port=""):

@@ -22,7 +22,7 @@ class Dlls(RealCluster):
 
     def start_on_n1(self, *allowing, kind="Diary"):
         for machine in allowing:
-            self.on(machine, f"clusnode allow --resource-dll {kind}={LIBRARY} --yes")
+            self.on(machine, f"clusnode allow --resource-dll {kind}={LIBRARY} --yes --ends-with-processes")
         self.add_group("G", "n1")
         self.add("R", kind, "G", Deed="spawn")
         self.ctl("resource online R --wait")
@@ -44,7 +44,7 @@ class Dlls(RealCluster):
 
     def test_a_later_machine_hears_of_its_start_and_terminates_before_a_deletion(self):
         self.start_on_n1("n1", kind="Late")
-        self.on("n2", f"clusnode allow --resource-dll Late={LIBRARY} --yes")
+        self.on("n2", f"clusnode allow --resource-dll Late={LIBRARY} --yes --ends-with-processes")
         self.move("G", "n2")
         self.ctl("group delete G --force")
         self.groups.remove("G")
@@ -55,7 +55,9 @@ class Dlls(RealCluster):
 
     def test_a_library_that_others_can_change_is_refused(self):
         self.on("n1", f"install -m 666 {LIBRARY} /etc/clusapi/open.so")
-        self.assertIn("not allowed", self.on("n1", "clusnode allow --resource-dll Diary=/etc/clusapi/open.so --yes", 1))
+        command = "clusnode allow --resource-dll Diary=/etc/clusapi/open.so --yes"
+        self.assertIn("allow it with --ends-with-processes", self.on("n1", command, 1))
+        self.assertIn("not allowed", self.on("n1", command + " --ends-with-processes", 1))
 
     def test_what_a_host_has_started_ends_with_it_and_with_the_runner(self):
         self.start_on_n1(*self.NODES)

@@ -67,13 +67,14 @@ class Update(ReleasedCluster):
         for machine in self.NODES:
             self.on(machine, "clusnode leave --force")
         self.on("n1", f"clusnode restore {BACKUP} --with-allowlist")
-        self.await_state("Disk", "Online n1")
+        self.await_state("Disk", "OnlinePending n1")  # the backup has its lock on n2
         for machine in ("n2", "n3"):
             shutil.copy(self.file("n1", BACKUP), self.file(machine, BACKUP))
             self.on(machine, f"clusnode allow --from-backup {BACKUP} --yes")
             self.on(machine, "clusnode join n1")
         soon(self.is_at_rest)
         self.await_finding("CLUSTER OK")
+        self.assertEqual(self.switches.off(), [])
         self.assertEqual(self.failures(), before)
         self.expect_record_of_failed_start()
 

@@ -42,7 +42,8 @@ class Refusals(RealCluster):
         self.ctl("resource set It RestartAction=0")
         if kind == SCRIPT:
             self.ctl("resource owners It --set n2")  # the first start waits for all of them to allow it
-        self.allow("It", machines=["n2"])
+        self.options = "--ends-with-processes" if kind == APPLICATION else ""
+        self.allow("It", self.options, ["n2"])
         self.ctl("resource online It --wait")
         self.ctl("resource offline It --wait")
 
@@ -63,7 +64,7 @@ class Refusals(RealCluster):
                 self.expect_refusal(caller, "run as root on n2: " + REMEDY)
                 self.assertFalse(runs())
                 self.await_copy("n2", "It")
-                self.on("n2", f"sh -c 'echo y | {REMEDY}'")
+                self.on("n2", f"sh -c 'echo y | {REMEDY} {self.options}'")
                 self.ask(caller, "resource online It --wait")
                 soon(runs)
             self.ask(caller, "resource offline It --wait", None)

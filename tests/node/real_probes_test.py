@@ -31,7 +31,7 @@ class Probes(RealCluster):
     def test_alternatives_with_one_owner_each_are_probed_everywhere_and_take_turns(self):
         self.add_group("Web", "n1")
         self.add("App", APPLICATION, "Web", CommandLine="/bin/sleep 1000", CurrentDirectory="/")
-        self.allow("App")
+        self.allow("App", "--ends-with-processes")
         Agent.install(self)
         for name, owner in ("First", "n1"), ("Second", "n2"):
             self.add(name, SCRIPT, "Web", ScriptFilepath=PATH, name=name)
@@ -53,7 +53,7 @@ class Probes(RealCluster):
     def test_each_node_can_have_its_own_address(self):
         self.add_group("Web", "n1")
         self.add("App", APPLICATION, "Web", CommandLine="/bin/sleep 1000", CurrentDirectory="/")
-        self.allow("App")
+        self.allow("App", "--ends-with-processes")
         addresses = {"n1": "10.33.43.211", "n2": "10.33.43.212"}
         for machine, address in addresses.items():
             self.add_address("Of-" + machine, "Web", address)
@@ -194,7 +194,7 @@ class Probes(RealCluster):
     def test_a_service_that_never_passes_its_check_fails_before_its_pending_timeout(self):
         self.ctl("role create Deaf --application '/bin/sleep 1000' --check tcp://localhost:81")
         self.groups.append("Deaf")
-        self.allow("Deaf Service")
+        self.allow("Deaf Service", "--ends-with-processes")
         self.assertIn("never passed", self.failure_of("Deaf Service"))
 
 

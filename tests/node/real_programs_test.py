@@ -88,7 +88,7 @@ class PowerShell(FreeSite):
                   f"Add-ClusterServerRole -Name web1 -StaticAddress {ADDRESS}",
                   "Add-ClusterResource -Name Web -Group web1 -ResourceType 'Generic Application' |",
                   f"  Set-ClusterParameter -Multiple @{{CommandLine = '{SERVE}'; CurrentDirectory = '/'}}")
-        self.allow("Web", "--user root")
+        self.allow("Web", "--user root --ends-with-processes")
         first = self.play("(Start-ClusterResource Web).OwnerNode.Name").strip()
         self.assertEqual(self.client.await_owner(), first)
         self.play("Suspend-ClusterResource Web -Force")

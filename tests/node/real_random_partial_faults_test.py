@@ -23,7 +23,7 @@ class RandomPartialFaults(PartialFaults, SystemdTest):
     def add_web(cls):
         cls.add_unit("web", "ExecStart=" + SERVE, "Restart=always", "[Install]", "WantedBy=multi-user.target")
         cls.add("Web", SERVICE, CORE, CORE_ADDRESS, ServiceName="web")
-        cls.allow("Web")
+        cls.allow("Web", "--ends-with-processes")
         for machine in cls.NODES:
             cls.on(machine, "systemctl enable web")
 

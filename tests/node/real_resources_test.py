@@ -97,7 +97,7 @@ class Types(Crashes, RealCluster):
 
     def add_application(self, command, needs=None, **properties):
         self.add("App", APPLICATION, "Own", needs, CommandLine=command, CurrentDirectory="/", **properties)
-        self.allow("App")
+        self.allow("App", "--ends-with-processes")
 
     def add_name(self, name):
         self.add_address("Address", "Own", SECOND_ADDRESS)
@@ -351,7 +351,7 @@ class Units(Crashes, RealCluster, SystemdTest):
     def add_web(cls):
         cls.add_unit("web", "ExecStart=" + SERVE, "Restart=always")
         cls.add("Web", SERVICE, CORE, CORE_ADDRESS, ServiceName="web")
-        cls.allow("Web")
+        cls.allow("Web", "--ends-with-processes")
 
     def active_on(self):
         return [machine for machine in self.NODES if self.unit(machine, "web", "ActiveState") == "active"]

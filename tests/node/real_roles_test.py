@@ -32,7 +32,7 @@ class Roles(RealCluster):
         for machine in OWNERS:
             self.repair(machine)
             self.await_copy(machine, "Shop Service")
-            self.on(machine, "clusnode allow --role Shop --user root --yes")
+            self.on(machine, "clusnode allow --role Shop --user root --ends-with-processes --yes")
         self.ctl("role online Shop n1 --wait")
         self.await_page("n1")
 
@@ -109,7 +109,7 @@ class Roles(RealCluster):
         self.ctl("resource owners 'Shop Service' --set n1,n2,n3")
         self.await_finding('Role "Shop" cannot fail over to n3', "clusnode allow 'Shop Service'")
         self.repair("n3")
-        self.on("n3", "clusnode allow --role Shop --user root --yes")
+        self.on("n3", "clusnode allow --role Shop --user root --ends-with-processes --yes")
         self.await_finding("CLUSTER OK")
         self.file("n2", "/etc/shop").unlink()
         self.file("n3", "/etc/shop").chmod(0o644)

@@ -96,8 +96,8 @@ class Units(RealCluster, SystemdTest):
         self.assertEqual(self.active_on("second"), [])
 
     def test_disallow_gives_back_a_unit_that_a_killed_runner_has_left(self):
-        self.add_service("orphan", SLEEP)
-        self.add_service("online", SLEEP)
+        self.add_service("orphan", SLEEP, options="--ends-with-processes")
+        self.add_service("online", SLEEP, options="--ends-with-processes")
         self.start()
         self.assertIn("once its resource is offline", self.on("n2", "clusnode disallow unit/online.service"))
         self.assertEqual(self.active_on("online"), ["n2"])
@@ -116,19 +116,24 @@ class Units(RealCluster, SystemdTest):
         self.assertIn("has After=" + RUNNER, self.on("n2", "clusnode allow Late --yes", 1))
 
     def test_allow_stops_a_running_copy_and_disallow_and_leave_give_the_unit_back(self):
-        self.add_unit("early", SLEEP)
+        self.add_unit("early", SLEEP, *ENABLED)
         self.add("Early", SERVICE, "Own", ServiceName="early")
         self.await_copy("n3", "Early")
-        self.on("n3", "systemctl start early")
+        self.on("n3", "systemctl enable --now early")
         self.assertIn("Allowing it stops it", self.on("n3", "clusnode allow Early --dry-run"))
         self.assertEqual(self.active_on("early"), ["n3"])
         self.assertIn("Stopping early.service", self.on("n3", "clusnode allow Early --yes"))
         self.assertEqual(self.active_on("early"), [])
         self.on("n3", "clusnode disallow unit/early.service")
         self.assertTrue(self.can_start("n3", "early"))
+        self.assertEqual(self.unit("n3", "early", "UnitFileState"), "disabled")
 
+        self.on("n3", "systemctl enable early")
         self.on("n3", "clusnode allow Early --yes")
         self.on("n3", "clusnode leave")
+        self.machines("kill", "n3")
+        self.machines("start", "n3")
+        self.assertEqual(self.active_on("early"), [])
         self.assertTrue(self.can_start("n3", "early"))
         self.on("n3", "clusnode join n1")
         soon(lambda: not self.can_start("n3", "early"))
@@ -218,7 +223,7 @@ class Units(RealCluster, SystemdTest):
         self.assertTrue(self.can_start("n3", "var-legacy.mount"))
 
     def test_health_warns_of_a_standby_without_the_unit_or_its_program(self):
-        self.add_service("absent", SLEEP)
+        self.add_service("absent", SLEEP, options="--ends-with-processes")
         self.start()
         self.await_finding("CLUSTER OK")
         self.file("n1", "/etc/systemd/system/absent.service").unlink()
@@ -274,17 +279,44 @@ class Units(RealCluster, SystemdTest):
         self.await_state("user", "Online n[13]")
         self.assertNotIn("n2", self.payloads("user") + self.payloads("volume"))
 
+    def test_a_lost_lease_lets_a_start_finish_and_stops_the_unit_before_a_provider_that_was_added_later(self):
+        self.add_service("late", "Type=forking", "ExecStart=sh -c 'until [ -e /run/late.go ]; do sleep 0.1; done; "
+                         "echo started >>/var/tmp/late; sleep 1000 &'", "ExecStop=sh -c 'echo stopped >>/var/tmp/late'")
+        self.add_service("lower", SLEEP, "ExecStop=sh -c 'echo lower >>/var/tmp/late'")
+        log = self.file("n2", "/var/tmp/late")
+        self.ctl("resource owners late --set n2")
+        self.ctl("resource online late")
+        soon(lambda: self.unit("n2", "late", "SubState") == "start")
+        self.signal("n2", self.daemons("n2", "shift"), "KILL")
+        soon(lambda: 'Stopping resource "late"' in self.file("n2", "/var/log/clusapi-runner/runner.log").read_text())
+        time.sleep(2)
+        self.on("n2", "touch /run/late.go")
+        soon(lambda: log.exists() and "stopped" in log.read_text())
+        self.assertEqual(log.read_text().split()[:2], ["started", "stopped"])
+
+        self.ctl("group offline Own --wait")
+        self.move("Own", "n2")
+        self.ctl("resource online late --wait")
+        self.ctl("resource online lower --wait")
+        checksum = "cksum /run/clusapi-runner/stop-list/unit-late.service"
+        before = self.on("n2", checksum)
+        self.ctl("resource dependencies late --add lower")
+        soon(lambda: self.on("n2", checksum) != before)
+        log.write_text("")
+        self.signal("n2", self.daemons("n2", "shift"), "KILL")
+        soon(lambda: "lower" in log.read_text())
+        self.assertEqual(log.read_text().split()[:2], ["stopped", "lower"])
+
     def test_root_may_say_that_a_oneshot_ends_with_its_processes(self):
         self.add_stack("light", "--ends-with-processes")
         self.harm("n2", "kill")
         self.await_state("light", "Online n[13]")
 
-    def test_root_may_say_that_an_ordinary_unit_does_not(self):
+    def test_an_ordinary_unit_whose_entry_says_nothing_requires_fencing(self):
         self.add_service("client", SLEEP)
-        self.amend_permissions("n2", units=[{"unit": "client", "ends_with_processes": False}])
-        self.ctl(self.setting("client", StartupParameters="-v"))
-        self.allow("client")
+        self.amend_permissions("n2", units=[{"unit": "client"}])
         self.start()
+        self.await_finding('If n2 is lost, role "Own" waits on n1 for an operator: resource "client" requires fencing')
         self.harm("n2", "kill")
         soon(lambda: "confirm-off n2" in self.ctl("resource show client", None))
         self.assertEqual([self.unit(machine, "client", "ActiveState") for machine in ("n1", "n3")], ["inactive"] * 2)
@@ -377,7 +409,7 @@ class Units(RealCluster, SystemdTest):
         soon(lambda: self.active_on("left"))
 
     def test_a_unit_in_maintenance_dies_with_the_lease(self):
-        self.add_service("mortal", SLEEP)
+        self.add_service("mortal", SLEEP, options="--ends-with-processes")
         self.start()
         self.ctl("resource maintenance mortal")
         self.on("n2", "systemctl restart mortal")

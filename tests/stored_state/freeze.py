@@ -144,8 +144,8 @@ def site(binaries: Path, folder: Path, output: Path) -> None:
         for machine in "n1", "n2", "n3":
             (folder / machine / "etc/agent").write_text(AGENT)
             (folder / machine / "etc/agent").chmod(0o755)
-            for resource in "Job", "Disk":
-                machines("run", machine, "clusnode", "allow", resource, "--yes")
+            machines("run", machine, "clusnode", "allow", "Job", "--yes", "--ends-with-processes")
+            machines("run", machine, "clusnode", "allow", "Disk", "--yes")
         play(ask, "group online Job n1 --wait\ngroup online Disk n2 --wait")
         machines("run", "n1", "clusnode", "backup", "/var/tmp/site.backup")
         write_answers(ask, ["C1"], output / "real.answers.xz")

@@ -34,10 +34,9 @@ void declare_allow(CommandLine& line) {
           "--user", [options](const std::string& user) { options->user = user; },
           "User to run the application as (default: nobody)")
       ->needs(resource);
-  command
-      .add_flag("--ends-with-processes", options->ends_with_processes,
-                "Declare that the OCF agent or unit leaves nothing (such as a mount) behind when killed")
-      ->needs(resource);
+  CLI::Option* const declaration = command.add_flag("--ends-with-processes", options->ends_with_processes,
+                                                    "Declare that killing the program loses no data and leaves nothing "
+                                                    "(such as a mount) behind, so that it needs no fencing");
   command.add_flag("-y,--yes", options->is_confirmed, "Do not prompt for confirmation");
   command.add_flag("--dry-run", options->is_dry_run, "Show what would be allowed without changing the allowlist");
   declare_ranges(command, *ranges);
@@ -56,6 +55,7 @@ void declare_allow(CommandLine& line) {
       ->type_name("FILE")
       ->excludes(resource)
       ->excludes("--addresses", "--names", "--resource-dll");
+  declaration->excludes("--addresses", "--names", "--from-backup");
   command.callback([resource, ranges, dll, backup] {
     if (resource->empty() && ranges->empty() && !*dll && !*backup)
       throw CLI::RequiredError("A resource, --resource-dll, --from-backup, --addresses or --names");

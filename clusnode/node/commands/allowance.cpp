@@ -123,6 +123,11 @@ void say_field(std::string title, const std::string& value) {
   say("  " + title + value);
 }
 
+void show_leaves(bool ends_with_processes) {
+  say_field("leaves", ends_with_processes ? "nothing when its processes end"
+                                          : "perhaps something, so a failover waits until a lost machine is off");
+}
+
 void show_entry(const runner::ApplicationEntry& entry, const runner::Grant* grant) {
   std::vector<std::string> words = *runner::split_command_line(entry.command_line);
   if (grant != nullptr) words = std::get<runner::ApplicationGrant>(grant->what).arguments;
@@ -130,19 +135,15 @@ void show_entry(const runner::ApplicationEntry& entry, const runner::Grant* gran
   say_field("directory", shown(entry.directory));
   if (entry.uses_network_name) say_field("host name", "that of its Network Name, if that is allowed");
   if (!entry.health_check.empty()) say_field("checked at", entry.health_check);
+  show_leaves(entry.ends_with_processes);
   say_field("user", entry.user);
-}
-
-void show_leaves(bool ends_with_processes) {
-  say_field("leaves", ends_with_processes ? "nothing when its processes end"
-                                          : "perhaps something, so a failover waits until a lost machine is off");
 }
 
 void show_entry(const runner::UnitEntry& entry, const runner::Grant*) {
   say_field("unit", entry.unit);
   say_field("parameters", shown(entry.parameters));
   if (!entry.health_check.empty()) say_field("checked at", entry.health_check);
-  if (entry.ends_with_processes) show_leaves(*entry.ends_with_processes);
+  show_leaves(entry.ends_with_processes);
   say_field("user", "as the unit says");
 }
 
@@ -157,6 +158,7 @@ void show_entry(const runner::DllEntry& entry, const runner::Grant*) {
   say_field("type", shown(entry.type));
   say_field("library", shown(entry.path));
   say_field("resources", "all of this type, with any properties");
+  show_leaves(entry.ends_with_processes);
   say_field("user", "root");
 }
 
@@ -255,6 +257,17 @@ void keep_fencing(runner::UnitEntry& entry, const Rules& rules) {
       entry.ends_with_processes = unit->ends_with_processes;
 }
 
+// Throws if the entry is an application or resource DLL without --ends-with-processes. Both are killed with the lease,
+// and no later runner could stop what they have left.
+void require_declaration(const runner::Entry& entry) {
+  if (std::holds_alternative<runner::UnitEntry>(entry) || std::holds_alternative<runner::AgentEntry>(entry)) return;
+  if (std::visit([](const auto& each) { return each.ends_with_processes; }, entry)) return;
+  throw Refusal(
+      "An application or resource DLL is killed when its machine loses the lease. If that loses no data, and leaves "
+      "nothing behind, such as a mount or a container, allow it with --ends-with-processes. Otherwise run it as a "
+      "systemd unit or an OCF resource agent.");
+}
+
 // Returns the allowlist entry for a requested program. Keeps root's choices from an existing entry, unless an option
 // overrides them.
 runner::Entry entry_to_allow(const runner::ProgramRequest& request, const Rules& rules, const AllowOptions& options) {
@@ -264,12 +277,9 @@ runner::Entry entry_to_allow(const runner::ProgramRequest& request, const Rules&
   runner::Entry entry = known.value_or(request.entry);
   if (auto* const application = std::get_if<runner::ApplicationEntry>(&entry); application != nullptr && options.user)
     application->user = *options.user;
-  if (auto* const agent = std::get_if<runner::AgentEntry>(&entry))
-    agent->ends_with_processes |= options.ends_with_processes;
-  if (auto* const unit = std::get_if<runner::UnitEntry>(&entry)) {
-    if (!known) keep_fencing(*unit, rules);
-    if (options.ends_with_processes) unit->ends_with_processes = true;
-  }
+  if (auto* const unit = std::get_if<runner::UnitEntry>(&entry); unit != nullptr && !known) keep_fencing(*unit, rules);
+  std::visit([&](auto& each) { each.ends_with_processes |= options.ends_with_processes; }, entry);
+  require_declaration(entry);
   if (const auto flaw = runner::flaw_of(entry)) throw Refusal("It cannot run: " + *flaw + '.');
   return entry;
 }
@@ -291,8 +301,7 @@ void require_one_fit(const std::string& option, std::ptrdiff_t fitting, const ch
 void require_fitting_options(const Rules& needs, const AllowOptions& options) {
   if (options.user) require_one_fit("--user", count_of<runner::ApplicationEntry>(needs), "a Generic Application");
   if (options.ends_with_processes)
-    require_one_fit("--ends-with-processes", count_of<runner::AgentEntry>(needs) + count_of<runner::UnitEntry>(needs),
-                    "a Generic Script or a Generic Service");
+    require_one_fit("--ends-with-processes", std::ssize(needs.entries), "a resource that runs a program");
 }
 
 // Returns the allowlist entries that a resource needs. Omits addresses and names that `rules` already allows.
@@ -407,9 +416,11 @@ void allow_dll(const Files& files, const std::string& mapping, const AllowOption
   const std::size_t cut = mapping.find('=');
   if (cut == std::string::npos || cut + 1 == mapping.size())
     throw Refusal("--resource-dll " + shown(mapping) + " is not valid. Expected TYPE=FILE.");
-  const runner::DllEntry entry{mapping.substr(0, cut), absolute(Path(mapping.substr(cut + 1)))};
+  const runner::DllEntry entry{mapping.substr(0, cut), absolute(Path(mapping.substr(cut + 1))),
+                               options.ends_with_processes};
   must(model::check_dll_type(entry.type));
   if (const auto flaw = runner::flaw_of(entry)) throw Refusal("It cannot run: " + *flaw + '.');
+  require_declaration(entry);
   show_rules({.entries = {entry}});
   check_entry(entry);
   if (options.is_dry_run) return;

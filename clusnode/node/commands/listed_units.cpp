@@ -170,9 +170,6 @@ void check_unit(const Files& files, const std::string& name, const UnitNames& li
       flaw.emplace(Error::BadConfiguration, name + " has After=" + processes::kRunnerUnit +
                                                 ", but the cluster orders it before that unit. Remove the setting.");
     if (flaw) return;
-    if (processes::needs_stop_command(unit))
-      say("Only its stop command ends " + name + ". Without --ends-with-processes, a failover waits until that has " +
-          "succeeded, or until a lost machine is off.");
     if (runs_outside_cluster(unit)) say("Warning: " + name + " runs outside the cluster. Allowing it stops it.");
   });
   if (flaw) throw Refusal(std::string("It is not allowed. ") + flaw->what());

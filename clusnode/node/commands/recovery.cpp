@@ -19,6 +19,7 @@
 #include "node/site/standing.hpp"
 #include "node/site/status.hpp"
 #include "node/site/voters.hpp"
+#include "runner/core/locks.hpp"
 
 namespace clus::node {
 namespace {
@@ -129,11 +130,12 @@ void tell_next_steps(const Files& files, const Settings& settings, const Roster&
   say("For a cluster that has too few nodes left: clusctl --cluster NAME quorum restore --force");
 }
 
-void tell_forgotten_locks(const std::set<std::string>& locks) {
+void tell_kept_locks(const std::vector<runner::Lock>& locks) {
   if (locks.empty()) return;
-  say("The site does not know which machine still has what these real resources have left, such as a mount:");
-  for (const std::string& lock : locks) say("  " + printable(lock));
-  say("Reboot or switch off each old machine that has run since the backup, unless you have done so.");
+  say("These resources require fencing, and ran when the backup was made. Each waits until that machine's runner has "
+      "stopped it, or until you power the machine off and run \"clusnode confirm-off MACHINE\":");
+  for (const runner::Lock& lock : locks) say("  " + printable(lock.name) + " on " + printable(lock.machine));
+  say("They may have moved since. Reboot or power off the other old nodes too, unless you have done so.");
 }
 
 bool nodes_match_machines(store::Store& store) {
@@ -215,15 +217,18 @@ void restore_site(const Files& files, Settings settings, const Path& file) {
   be_first_machine(settings, successor_of(before.id, known, SystemClock().now()));
   settings.roster.succeed(before);
   check_can_run(settings, tls);
-  std::set<std::string> locks;
+  std::vector<runner::Lock> locks;
   try {
-    make_site(files, settings, [&](store::Store& store) { locks = load_state(backup, store); });
+    make_site(files, settings, [&](store::Store& store) {
+      load_state(backup, store);
+      locks = must(runner::read_locks(store));
+    });
   } catch (const Refusal&) {
     delete_data(files);
     throw;
   }
   say("The state of " + time_text(backup.source().time_ms) + " is restored.");
-  tell_forgotten_locks(locks);
+  tell_kept_locks(locks);
   tell_next_steps(files, settings, before);
 }
 

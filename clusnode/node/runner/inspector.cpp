@@ -7,6 +7,7 @@
 #include "node/refusal.hpp"
 #include "node/site/reserved.hpp"
 #include "node/site/shift_rows.hpp"
+#include "runner/core/locks.hpp"
 
 namespace clus::node {
 namespace {
@@ -76,7 +77,12 @@ void Inspector::inspect(const std::vector<model::Assignment>& assignments) {
   } catch (const runner::processes::Failure& failure) {
     found.warnings.push_back({"node", machine, "The units of " + machine + " cannot be checked. " + failure.what()});
   }
+  // A running resource keeps the lock with which it started, whatever the allowlist says now.
+  for (const runner::Lock& lock : must(runner::read_locks(site_.store())))
+    if (lock.is_of(renewer_.shift()) && lock.lingers && lock.watchdog_ms == 0)
+      found.lingering.push_back(lock.resource_id);
   std::ranges::sort(found.lingering);
+  found.lingering.erase(std::ranges::unique(found.lingering).begin(), found.lingering.end());
   inspected_ = std::move(found);
   assignments_ = assignments;
   const bool has_findings = !inspected_.obstacles.empty() || !inspected_.warnings.empty();
@@ -92,11 +98,14 @@ void Inspector::foresee_all(const std::vector<model::Assignment>& assignments, c
   std::set<std::string> may_mount;  // ids of the groups with a resource that requires fencing, such as a mount
   std::vector<const model::Assignment*> without_files;
   for (const model::Assignment& assignment : assignments) {
-    const auto [start, lingers] = foresee(assignment, reserved);
+    const runner::Verdict verdict = permissions_->judge(assignment, reserved, [](const auto&) { return false; });
+    const auto* const grant = std::get_if<runner::Grant>(&verdict);
+    const runner::Outcome start = grant != nullptr ? foresee(*grant) : std::get<runner::Outcome>(verdict);
+    const bool lingers = grant != nullptr && grant->lingers;
     if (start.status != Error::None) found.obstacles[assignment.resource_id] = start.why;
     if (start.status == Error::FileNotFound && assignment.spec.type == "Generic Application")
       without_files.push_back(&assignment);
-    if (lingers) may_mount.insert(assignment.group_id);
+    if (lingers && !runner::dies_with_runner(grant->lock)) may_mount.insert(assignment.group_id);
     if (lingers && !has_watchdog) found.lingering.push_back(assignment.resource_id);
   }
   for (const model::Assignment* assignment : without_files)
@@ -105,15 +114,12 @@ void Inspector::foresee_all(const std::vector<model::Assignment>& assignments, c
 
 // Predicts whether the resource could start on this machine. Ignores a network link that is down, because the failover
 // logic learns of that sooner.
-runner::processes::Forecast Inspector::foresee(const model::Assignment& assignment, const runner::Reserved& reserved) {
+runner::Outcome Inspector::foresee(const runner::Grant& grant) {
   constexpr Error kNoCarrier = from_win32(5035);  // ERROR_NETWORK_NOT_AVAILABLE
-  const runner::Verdict verdict = permissions_->judge(assignment, reserved, [](const runner::Grant&) { return false; });
-  const auto* const grant = std::get_if<runner::Grant>(&verdict);
-  if (grant == nullptr) return {std::get<runner::Outcome>(verdict)};
-  const auto* const address = std::get_if<runner::AddressGrant>(&grant->what);
-  if (address == nullptr) return forecaster_.of(*grant);
+  const auto* const address = std::get_if<runner::AddressGrant>(&grant.what);
+  if (address == nullptr) return forecaster_.of(grant);
   const runner::Outcome start = network_.foresee(*address);
-  return {start.status == kNoCarrier ? runner::Outcome{} : start};
+  return start.status == kNoCarrier ? runner::Outcome{} : start;
 }
 
 void Inspector::probe_one_address() {

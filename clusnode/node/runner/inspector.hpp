@@ -33,7 +33,7 @@ class Inspector {
   void inspect(const std::vector<model::Assignment>& assignments);
   void foresee_all(const std::vector<model::Assignment>& assignments, const runner::Reserved& reserved,
                    model::Readiness& found);
-  runner::processes::Forecast foresee(const model::Assignment& assignment, const runner::Reserved& reserved);
+  runner::Outcome foresee(const runner::Grant& grant);
   void probe_one_address();
   void publish();
 

@@ -3,14 +3,15 @@
 #include <algorithm>
 
 #include "base/log.hpp"
-#include "model/hosting/probe_verdict.hpp"
 #include "model/hosting/resource_specs.hpp"
+#include "model/hosting/track_record.hpp"
 #include "node/daemon/alive_key.hpp"
 #include "node/refusal.hpp"
 #include "node/runner/futures.hpp"
 #include "node/runner/kill_timer.hpp"
 #include "node/runner/stop_confirmation.hpp"
 #include "node/site/reserved.hpp"
+#include "runner/lock_names.hpp"
 
 namespace clus::node {
 namespace {
@@ -50,54 +51,36 @@ Result<runner::Hands::Claim> MachineHands::claim(const model::Assignment& assign
   if (!has_swept_) return Error::Aborted;  // retry once sweep() has found what earlier leases left running
   const auto all = read_reserved(site_.context());
   if (!all) return all.error();
-  runner::Verdict verdict =
+  const runner::Verdict verdict =
       permissions_->judge(assignment, *all, [&](const runner::Grant& grant) { return is_taken(grant, assignment); });
-  auto* const grant = std::get_if<runner::Grant>(&verdict);
+  const auto* const grant = std::get_if<runner::Grant>(&verdict);
   if (grant == nullptr) return refuse_claim(assignment, std::get<runner::Outcome>(verdict));
-  const std::optional<bool> lingers = tools_.processes.lingers(*grant);
-  if (!lingers) return Error::Aborted;
-  grant->lingers = *lingers;
-  if (*lingers) return claim_lingering(assignment, *grant);
+  if (grant->lingers) return claim_lingering(assignment, *grant);
   const bool is_agent = std::holds_alternative<runner::ScriptGrant>(grant->what);
   return is_agent ? claim_agent(assignment, *grant) : claim_lock(assignment, *grant);
 }
 
-Result<runner::Hands::Claim> MachineHands::claim_lingering(const model::Assignment& assignment,
-                                                           const runner::Grant& grant) {
-  const std::optional<runner::Outcome> unmounts = tools_.processes.prepare_unmounts();
-  if (!unmounts) return Error::Aborted;
-  if (unmounts->status != Error::None) return refuse_claim(assignment, *unmounts);
+Result<runner::Hands::Claim> MachineHands::claim_lingering(const model::Assignment& assignment, runner::Grant grant) {
+  const std::optional<runner::Outcome> prepared = tools_.processes.prepare_lingering(grant);
+  if (!prepared) return Error::Aborted;
+  if (prepared->status != Error::None) return refuse_claim(assignment, *prepared);
+  const auto record = model::read_track_record(site_.context(), assignment);
+  if (!record) return record.error();
+  grant.is_new = !record->has_started;
   const bool is_agent = std::holds_alternative<runner::ScriptGrant>(grant.what);
-  auto claim = is_agent ? claim_agent(assignment, grant) : claim_unit(assignment, grant);
-  return claim && claim->kind == Kind::Granted ? list_for_stop(assignment, grant.lock) : claim;
-}
-
-Result<runner::Hands::Claim> MachineHands::claim_unit(const model::Assignment& assignment, runner::Grant grant) {
-  const auto is_needed = has_lingering_dependent(site_.context(), shift_.machine, assignment,
-                                                 [this](const auto& each) { return lingers(each); });
-  if (!is_needed) return is_needed.error();
-  std::get<runner::ServiceGrant>(grant.what).outlasts_runner = *is_needed;
-  return claim_lock(assignment, grant);
+  auto claim = is_agent ? claim_agent(assignment, grant) : claim_lock(assignment, grant);
+  if (!claim || claim->kind != Kind::Granted || runner::dies_with_runner(grant.lock)) return claim;
+  return list_for_stop(assignment, grant.lock);
 }
 
 Result<runner::Hands::Claim> MachineHands::list_for_stop(const model::Assignment& assignment,
                                                          const std::string& lock) try {
   const auto taken = runner::read_lock(site_.store(), lock);
   if (!taken || !*taken) return taken ? Error::Aborted : taken.error();
-  const auto providers = model::read_needed_resources(site_.context(), assignment);
-  if (!providers) return providers.error();
-  Leftover started{**taken, assignment};
-  started.assignment.providers = *providers;
-  tools_.stop_list.add(started);
-  return Claim{};
+  tools_.stop_list.add({**taken, assignment});
+  return Claim{.lingers = true};
 } catch (const Refusal& refusal) {
   return refuse_claim(assignment, {Error::WriteFault, refusal.what()});
-}
-
-bool MachineHands::lingers(const model::Assignment& assignment) {
-  const runner::Verdict verdict = permissions_->judge(assignment, {}, [](const runner::Grant&) { return false; });
-  const auto* const grant = std::get_if<runner::Grant>(&verdict);
-  return grant != nullptr && tools_.processes.lingers(*grant).value_or(true);
 }
 
 // Acquires an OCF agent's lock and, if the resource requires fencing, waits until the other nodes' probes show that it
@@ -135,6 +118,7 @@ Result<runner::Hands::Claim> MachineHands::claim_lock(const model::Assignment& a
                       .resource_id = assignment.resource_id,
                       .lingers = grant.lingers,
                       .group_id = assignment.group_id};
+  if (const auto* const script = std::get_if<runner::ScriptGrant>(&grant.what)) wanted.instance = script->instance;
   const auto watchdog = grant.lingers ? permissions_->watchdog() : std::nullopt;
   if (holdings_.contains(grant.lock) || (watchdog && is_watched_for_leftovers_))
     return Claim{Kind::Waits, {.why = shift_.machine + " first cleans up what its previous runner left running."}};
@@ -148,7 +132,7 @@ Result<runner::Hands::Claim> MachineHands::claim_lock(const model::Assignment& a
   holdings_.insert_or_assign(assignment.resource_id, Holding{grant, assignment.spec});
   const auto obstacle = locks_.take(wanted, raw_ms());
   if (!obstacle) return obstacle.error();
-  if (!*obstacle) return Claim{};
+  if (!*obstacle) return Claim{.lingers = grant.lingers};
   holdings_.erase(assignment.resource_id);
   return face(**obstacle, assignment, grant);
 }
@@ -163,7 +147,7 @@ Result<runner::Hands::Claim> MachineHands::face(const runner::Locks::Obstacle& o
   };
   if (!obstacle.has_runner) {
     const std::string watchdog = lock.watchdog_ms == 0 ? "" : ", or its watchdog has expired";
-    const std::string fencing = tools_.fencer.request(lock, assignment);
+    const std::string fencing = lock.is_restored ? "" : tools_.fencer.request(lock, assignment);
     return waits("The runner of " + lock.machine + " was lost, and the resource may have left something there. " +
                  fencing + (fencing.empty() ? "" : " ") + "The lock is free once a runner there has stopped it" +
                  watchdog + ". If that machine is off, " + "confirm that as root: clusnode confirm-off " +
@@ -230,7 +214,8 @@ Status MachineHands::report(const model::Assignment& assignment, const runner::O
   answer.is_refusal = assignment.task == failover::Task::Start && releases;
   if (assignment.task == failover::Task::Start && outcome.status == Error::None)
     tools_.prober.set_confirmed(assignment.resource_id, false);
-  if (assignment.is_to_stop() && !releases && !tools_.prober.is_confirmed(assignment.resource_id))
+  if (assignment.is_to_stop() && !releases && !outcome.spares_machine &&
+      !tools_.prober.is_confirmed(assignment.resource_id))
     answer.report.why += tools_.fencer.announce(assignment);
   model::Assignment as_started = assignment;
   if (const auto holding = holdings_.find(assignment.resource_id); holding != holdings_.end()) {
@@ -243,6 +228,8 @@ Status MachineHands::report(const model::Assignment& assignment, const runner::O
       };
     else if (address != nullptr && outcome.status == Error::None && model::wants_lease(as_started.spec))
       answer.results = {{"Address", address->address.text()}};
+    if (const auto* const script = std::get_if<runner::ScriptGrant>(&grant.what); script && script->instance.empty())
+      answer.instance = runner::hash_in_lock(grant.lock);
   }
   const Status answered = model::answer(site_.context(), shift_, as_started, answer);
   if (answered && releases) holdings_.erase(assignment.resource_id);
@@ -367,6 +354,7 @@ void MachineHands::tidy(runner::Foreman& foreman) {
   if (!winds_up_) record_forgiven_stops();
   follow_confirmations(foreman);
   std::vector<model::Assignment> stuck = foreman.stuck_since(boot_ms() - kFenceAfterStuck_ms);
+  std::erase_if(stuck, [&](const model::Assignment& each) { return foreman.spares_machine(each.resource_id); });
   for (model::Assignment& assignment : stuck) assignment.resource_id = resource_of(assignment.resource_id);
   std::ranges::move(tools_.prober.stuck_since(boot_ms() - kFenceAfterStuck_ms), std::back_inserter(stuck));
   std::erase_if(stuck, [this](const model::Assignment& each) { return tools_.prober.is_confirmed(each.resource_id); });

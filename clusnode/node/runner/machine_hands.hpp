@@ -85,8 +85,7 @@ class MachineHands final : public runner::Hands {
   };
 
   bool is_taken(const runner::Grant& grant, const model::Assignment& assignment);
-  Result<Claim> claim_lingering(const model::Assignment& assignment, const runner::Grant& grant);
-  Result<Claim> claim_unit(const model::Assignment& assignment, runner::Grant grant);
+  Result<Claim> claim_lingering(const model::Assignment& assignment, runner::Grant grant);
   Result<Claim> claim_agent(const model::Assignment& assignment, runner::Grant grant);
   Result<Claim> claim_lock(const model::Assignment& assignment, const runner::Grant& grant);
   Result<Claim> face(const runner::Locks::Obstacle& obstacle, const model::Assignment& assignment,
@@ -95,7 +94,6 @@ class MachineHands final : public runner::Hands {
   std::function<Status()> release_of(const std::string& resource_id);
   void unlist_stopped(const std::string& resource_id);
   Status free_holding(const std::string& resource_id);
-  bool lingers(const model::Assignment& assignment);
   bool frees_if_confirmed(const Leftover& unlisted);
   std::string resource_of(const std::string& holding_id) const;
   void follow_confirmations(runner::Foreman& foreman);

@@ -9,6 +9,7 @@
 #include "base/log.hpp"
 #include "model/keys.hpp"
 #include "node/daemon/alive_key.hpp"
+#include "node/host/secrets.hpp"
 #include "node/refusal.hpp"
 #include "node/runner/futures.hpp"
 #include "node/runner/inspector.hpp"
@@ -150,8 +151,7 @@ class Shift {
         return wind_up("This machine was removed from its site.");
       is_stale_ = has_chores_ = true;
       hands_.sweep(foreman_);
-      if (has_site_changed_.exchange(false) && !stop_list_.refresh(site_.context(), site_.self().name))
-        has_site_changed_ = true;
+      protect_allowlist(files_);
       chores_ms_ = boot_ms() + (hands_.awaits_leftovers() ? kLongestWait_ms : kChores_ms);
     }
     if (now_ms >= may_read_ms_ && is_stale_.exchange(false)) read_assignments();
@@ -174,6 +174,7 @@ class Shift {
     hold_ms_ = assignments->hold_ms;
     renewer_.set_hold(hold_ms_);
     foreman_.assign(assignments->assignments);
+    stop_list_.follow(assignments->assignments);
     hands_.report_recovered(*assignments, foreman_);
     hands_.resolve(assignments->names);
     hands_.follow_dlls(*assignments, std::exchange(has_chores_, false));
@@ -195,7 +196,6 @@ class Shift {
   void note_change() {
     inspector_.note_change();
     prober_.note_change();
-    has_site_changed_ = true;
     if (!is_stale_.exchange(true)) inbox_.wake();
   }
 
@@ -232,7 +232,6 @@ class Shift {
   Rounds solicitations_{std::chrono::milliseconds(kChores_ms), [this] { solicit_silent_hosts(site_); }};
   std::jthread notice_;               // announces in etcd that the runner is stopping, which takes its node down
   std::atomic<bool> is_stale_{true};  // the assigned resources may have changed, and must be read again
-  std::atomic<bool> has_site_changed_{false};  // the cluster state has changed since the stop list was refreshed
   Millis seen_ms_ = boot_ms(), hold_ms_ = 0, may_read_ms_ = 0, chores_ms_ = 0;
   bool has_chores_ = false;  // the next read_assignments() also rereads the allowlist's DLLs
   bool winds_up_ = false;

@@ -1,5 +1,7 @@
 #include "node/runner/stop_list.hpp"
 
+#include <algorithm>
+
 #include "base/log.hpp"
 #include "node/refusal.hpp"
 #include "runner/processes/output.hpp"
@@ -10,7 +12,7 @@ namespace {
 constexpr char kListedBoot[] = "Boot", kListedRevision[] = "Revision", kListedCluster[] = "Cluster",
                kListedGroup[] = "Group", kListedResource[] = "Resource", kListedName[] = "ResourceName",
                kListedPending[] = "PendingTimeout", kListedDeadlock[] = "DeadlockTimeout",
-               kListedProviders[] = "Providers";
+               kListedProviders[] = "Providers", kListedInstance[] = "Instance";
 
 std::string encode_entry(const Leftover& entry, const std::string& boot) {
   const auto& [lock, assignment] = entry;
@@ -24,6 +26,7 @@ std::string encode_entry(const Leftover& entry, const std::string& boot) {
   record.set_big(kListedPending, static_cast<std::uint64_t>(assignment.pending_ms));
   record.set_big(kListedDeadlock, static_cast<std::uint64_t>(assignment.deadlock_ms));
   record.set_list(kListedProviders, assignment.providers);
+  record.set_text(kListedInstance, lock.instance);
   return model::encode(record);
 }
 
@@ -34,7 +37,8 @@ Leftover entry_in(const model::Record& record) {
                           .lingers = true,
                           .revision = static_cast<store::Revision>(record.big(kListedRevision)),
                           .group_id = record.text(kListedGroup),
-                          .notes_stops = true};
+                          .notes_stops = true,
+                          .instance = record.text(kListedInstance)};
   return {lock,
           {.cluster_id = lock.cluster_id,
            .resource_id = lock.resource_id,
@@ -84,20 +88,15 @@ void StopList::remove(const std::string& lock, const std::string& resource_id) {
   entries_.erase(entry);
 }
 
-Status StopList::refresh(model::Context context, const std::string& machine) try {
-  std::vector<runner::Lock> locks;
-  locks.reserve(entries_.size());
-  for (const auto& [name, entry] : entries_) locks.push_back(entry.lock);
-  const auto current = read_leftovers(context, machine, locks);
-  if (!current) return current.error();
-  for (const Leftover& each : *current) {
-    const bool is_deleted = each.assignment.resource_id.empty();
-    if (!is_deleted && encode_entry(each, boot_) != encode_entry(entries_.at(each.lock.name), boot_)) add(each);
+void StopList::follow(const std::vector<model::Assignment>& assignments) try {
+  for (const auto& [name, entry] : entries_) {
+    const auto own = std::ranges::find(assignments, entry.lock.resource_id, &model::Assignment::resource_id);
+    if (own == assignments.end()) continue;
+    const Leftover current{entry.lock, *own};
+    if (encode_entry(current, boot_) != encode_entry(entry, boot_)) add(current);
   }
-  return {};
 } catch (const Refusal& refusal) {
   log::debug(refusal.what());
-  return Error::WriteFault;
 }
 
 }  // namespace clus::node

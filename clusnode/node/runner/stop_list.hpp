@@ -23,9 +23,9 @@ class StopList {
   // Removes a lock's entry, unless the entry belongs to another resource.
   void remove(const std::string& lock, const std::string& resource_id);
 
-  // Updates the entries' dependencies and timeouts from the cluster. An entry stays unchanged if its resource was
-  // deleted, or /run is full.
-  Status refresh(model::Context context, const std::string& machine);
+  // Updates the dependencies and timeouts of the entries whose resources are among `assignments`. An entry's file stays
+  // unchanged while /run is full.
+  void follow(const std::vector<model::Assignment>& assignments);
 
  private:
   Path file_of(const std::string& lock) const;

@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "base/contains.hpp"
-#include "model/hosting/probe_verdict.hpp"
+#include "runner/lock_names.hpp"
 
 namespace clus::node {
 namespace {
@@ -34,6 +33,7 @@ std::vector<Adoption> plan_adoptions(const std::vector<Leftover>& leftovers, run
     if (auto* const script = std::get_if<runner::ScriptGrant>(&grant->what)) {
       script->owes_stop = !lock.notes_stops;
       script->resource_id = lock.resource_id;
+      script->instance = runner::fit_for_lock(lock.instance);
     }
     assignment.resource_id = lock.name;
     adoptions.push_back({lock, *std::move(grant), assignment});
@@ -51,31 +51,12 @@ Result<std::vector<Leftover>> read_leftovers(model::Context context, const std::
   for (const runner::Lock& lock : locks) {
     model::Assignment assignment{
         .cluster_id = lock.cluster_id, .group_id = lock.group_id, .name = lock.name, .deadlock_ms = kLeftoverLimit_ms};
-    if (const auto own = std::ranges::find(*all, lock.resource_id, &model::Assignment::resource_id);
-        own != all->end()) {
-      assignment = *own;
-      const auto providers = model::read_needed_resources(context, assignment);
-      if (!providers) return providers.error();
-      assignment.providers = *providers;
-    }
+    const auto own = std::ranges::find(*all, lock.resource_id, &model::Assignment::resource_id);
+    if (own != all->end()) assignment = *own;
     leftovers.push_back({lock, assignment});
   }
   sort_providers_first(leftovers);
   return leftovers;
-}
-
-Result<bool> has_lingering_dependent(model::Context context, const std::string& machine,
-                                     const model::Assignment& provider,
-                                     const std::function<bool(const model::Assignment&)>& lingers) {
-  const auto all = model::read_possible_assignments(context, machine);
-  if (!all) return all.error();
-  for (const model::Assignment& each : *all) {
-    if (each.group_id != provider.group_id) continue;
-    const auto providers = model::read_needed_resources(context, each);
-    if (!providers) return providers.error();
-    if (contains(*providers, provider.resource_id) && lingers(each)) return true;
-  }
-  return false;
 }
 
 }  // namespace clus::node

@@ -2,7 +2,6 @@
 // Orders the stops of resources that a lost lease has left behind: dependents stop before their providers.
 //
 // These functions are stateless, and run in the runner's main thread.
-#include <functional>
 #include <vector>
 
 #include "model/hosting/assignments.hpp"
@@ -34,10 +33,5 @@ std::vector<Adoption> plan_adoptions(const std::vector<Leftover>& leftovers, run
 // Returns the resources for which an earlier lease has left these locks, providers before their dependents.
 Result<std::vector<Leftover>> read_leftovers(model::Context context, const std::string& machine,
                                              const std::vector<runner::Lock>& locks);
-
-// Returns whether any direct or indirect dependent of `provider` requires fencing, as decided by `lingers`.
-Result<bool> has_lingering_dependent(model::Context context, const std::string& machine,
-                                     const model::Assignment& provider,
-                                     const std::function<bool(const model::Assignment&)>& lingers);
 
 }  // namespace clus::node

@@ -8,6 +8,7 @@
 #include "node/refusal.hpp"
 #include "node/site/capacity.hpp"
 #include "node/site/shift_rows.hpp"
+#include "runner/core/locks.hpp"
 #include "store/etcd/etcd_owners.hpp"
 #include "store/rules.hpp"
 
@@ -113,21 +114,16 @@ void require_room(BackupReader& backup, const Space& run, std::int64_t memory) {
   if (memory != 0) require(8 * bytes, memory, "the memory");
 }
 
-std::set<std::string> load_state(BackupReader& backup, store::Store& store, Runners runners) {
+void load_state(BackupReader& backup, store::Store& store, Runners runners) {
   constexpr std::size_t kMostKeys = 1'000, kMostBytes = 1 << 20;
   std::map<std::string, std::optional<std::string>> piece;
   std::size_t bytes = 0;
-  std::set<std::string> locks;
   backup.replay([&](std::string key, std::optional<std::string> value) {
     if (runners == Runners::Forgotten && key.starts_with(model::keys::kShifts)) {
       if (value) value = as_closed(*value);
+    } else if (runners == Runners::Forgotten && key.starts_with(model::keys::kLocks)) {
+      if (value) value = runner::as_restored_lock(*value);
     } else if (runners == Runners::Forgotten && is_of_runners(key)) {
-      if (!key.starts_with(model::keys::kLocks)) return;
-      key.erase(0, model::keys::kLocks.size());
-      if (value)
-        locks.insert(key);
-      else
-        locks.erase(key);
       return;
     }
     const std::size_t size = key.size() + (value ? value->size() : 0);
@@ -139,7 +135,6 @@ std::set<std::string> load_state(BackupReader& backup, store::Store& store, Runn
     piece[std::move(key)] = std::move(value);
   });
   if (!piece.empty()) load_piece(store, std::move(piece));
-  return locks;
 }
 
 }  // namespace clus::node

@@ -2,7 +2,6 @@
 // Saves a site's state to a backup file, and loads it into a new store. The saved keys omit what belongs to the
 // machines and to running programs: the machine list, heartbeat keys, interfaces, readiness reports, fence requests,
 // probe results, the election key, and the callers' liveness keys and tickets. Failures are thrown.
-#include <set>
 #include <string>
 
 #include "node/host/supplies.hpp"
@@ -23,10 +22,11 @@ store::Revision save_state(store::Store& store, const BackupSource& source, cons
 void require_room(BackupReader& backup, const Space& run, std::int64_t memory);
 
 // Whether load_state() drops or keeps the leases and locks of running resources. They are accurate only if the state
-// was just taken from the site, not in an older backup. A dropped lease remains as a closed one.
+// was just taken from the site, not in an older backup. A dropped lease remains as a closed one, and a lock that
+// requires fencing remains too, because its machine may still have the resource.
 enum class Runners { Forgotten, Kept };
 
-// Loads a backup into an empty store, in small transactions. Returns the names of the resource locks that were dropped.
-std::set<std::string> load_state(BackupReader& backup, store::Store& store, Runners runners = Runners::Forgotten);
+// Loads a backup into an empty store, in small transactions.
+void load_state(BackupReader& backup, store::Store& store, Runners runners = Runners::Forgotten);
 
 }  // namespace clus::node

@@ -42,7 +42,7 @@ Outcome AgentRules::start() {
     if (Outcome stopped = run_stop(!agent_.owes_stop()); fails(stopped)) return stopped;
   const auto [outcome, has_exited] = agent_.start();
   is_start_cut_ = !has_exited;
-  has_never_run_ = fails(outcome) && has_exited && finding == Finding::NotRunning && !may_have_run;
+  has_start_failed_ = fails(outcome) && has_exited && finding == Finding::NotRunning && !may_have_run;
   return fails(outcome) ? outcome : agent_.forget_owed_stop(false);
 }
 
@@ -86,18 +86,18 @@ Outcome AgentRules::run_stop(bool counts) {
   return stopped;
 }
 
-// Stops the resource after a failure, and kills its processes. Exception 2 to Pacemaker's rule: if this runner could
-// not start the resource, a failed stop is forgiven when the agent reports "not running".
+// Stops the resource after a failure, and kills its processes. An agent with wrong parameters fails to stop what it
+// could not start, and a typo must not get a machine fenced. So if this runner's start has failed, and the agent
+// reports "not running", a failed stop only keeps the lock.
 //
-// An agent with wrong parameters fails to stop what it has never started, and a typo must not get a machine fenced.
-// Nothing ran here before that start, so only a start that failed halfway can have left something. The manual states
-// that limit.
+// Exception 2 to Pacemaker's rule: that stop is forgiven if the resource has never started on any machine. Only a first
+// start that failed halfway can have left something, and an operator attends it. The manual states that limit.
 Outcome AgentRules::terminate() {
   if (!lingers_) {
     if (std::exchange(needs_stop_, false)) agent_.stop(Limit::Brief, true);
     return agent_.end_processes(Limit::OfCall);
   }
-  const bool has_never_run = std::exchange(has_never_run_, false);
+  const bool has_start_failed = std::exchange(has_start_failed_, false);
   if (accepts_confirmation()) return {.why = kConfirmedByRoot};
   if (Outcome taken = take_over(true); fails(taken)) return taken;
   const bool is_first = !agent_.owes_stop();
@@ -107,22 +107,34 @@ Outcome AgentRules::terminate() {
   if (fails(outcome) && is_first && agent_.owes_stop()) outcome = stop();
   if (!fails(outcome)) return outcome;
   if (accepts_confirmation()) return {.why = kConfirmedByRoot};
-  if (!has_never_run || !accepts_absence(false)) return outcome;
-  return {.why = "Its start had failed, and its agent reports \"not running\". " + failure_.why};
+  if (has_start_failed && finds_absence(false)) {
+    if (is_new_ && count_as_stopped())
+      return {.why = "Its start had failed, and its agent reports \"not running\". " + failure_.why};
+    spares_machine_ = true;
+  }
+  outcome.spares_machine = spares_machine_;
+  return outcome;
 }
 
-bool AgentRules::accepts_confirmation() { return is_confirmed_.exchange(false) && accepts_absence(true); }
+bool AgentRules::accepts_confirmation() {
+  return is_confirmed_.exchange(false) && finds_absence(true) && count_as_stopped();
+}
 
-// Kills the resource's processes, and returns true if they exit and "monitor" finds the resource gone, which clears the
-// record of its failed stop. After root's confirmation, any result but "running" will do.
-bool AgentRules::accepts_absence(bool is_confirmed) {
+// Kills the resource's processes, and returns true if they exit and "monitor" finds the resource gone. After root's
+// confirmation, any result but "running" will do.
+bool AgentRules::finds_absence(bool is_confirmed) {
   // All processes must exit before "monitor" runs: a blocked umount has already left the mount table, but may still
   // write.
   if (fails(agent_.end_processes(Limit::Brief))) return false;
   const Finding finding = agent_.monitor(Limit::Brief).finding;
   const bool is_absent = is_confirmed ? finding != Finding::Running : finding == Finding::NotRunning;
-  if (is_absent && !fails(agent_.forget_owed_stop(true))) needs_stop_ = false;
-  return !fails(agent_.end_processes(Limit::Brief)) && !needs_stop_;
+  return !fails(agent_.end_processes(Limit::Brief)) && is_absent;
+}
+
+// Clears the record of the resource's failed stop, and returns whether that succeeded.
+bool AgentRules::count_as_stopped() {
+  if (!fails(agent_.forget_owed_stop(true))) needs_stop_ = false;
+  return !needs_stop_;
 }
 
 }  // namespace clus::runner

@@ -78,8 +78,9 @@ class Agent {
 class AgentRules {
  public:
   // `lingers`: the resource requires fencing. `was_found`: a probe saw the resource running on this machine, or its
-  // stop failed here.
-  AgentRules(Agent& agent, bool lingers, bool was_found) : agent_(agent), lingers_(lingers), was_found_(was_found) {}
+  // stop failed here. `is_new`: the resource has never started on any machine.
+  AgentRules(Agent& agent, bool lingers, bool was_found, bool is_new)
+      : agent_(agent), lingers_(lingers), was_found_(was_found), is_new_(is_new) {}
 
   // start(), stop(), terminate() and confirm_stopped() implement the Driver methods of the same names.
   Outcome start();
@@ -93,14 +94,16 @@ class AgentRules {
   Outcome stop_again();
   Outcome run_stop(bool counts);
   bool accepts_confirmation();
-  bool accepts_absence(bool is_confirmed);
+  bool finds_absence(bool is_confirmed);
+  bool count_as_stopped();
 
   Agent& agent_;
-  const bool lingers_, was_found_;
+  const bool lingers_, was_found_, is_new_;
   bool needs_stop_ = true;  // initially true, because an earlier runner may have left the resource running
   bool has_taken_over_ = false;
-  bool is_start_cut_ = false;   // the last start action was killed, perhaps under an earlier runner
-  bool has_never_run_ = false;  // the start has just exited with an error, and nothing was running before it
+  bool is_start_cut_ = false;      // the last start action was killed, perhaps under an earlier runner
+  bool has_start_failed_ = false;  // the start has just exited with an error, and nothing was running before it
+  bool spares_machine_ = false;    // the stop has failed after such a start, and the agent reported "not running"
   Outcome failure_{Error::GenFailure, "An earlier stop has not succeeded."};
   std::atomic<bool> is_confirmed_{false};
 };

@@ -26,6 +26,12 @@ Outcome outcome_of_cancelled(Call call) {
   return {Error::Timeout, "A health check did not return within DeadlockTimeout."};
 }
 
+// Returns whether `dependent` has `provider` among its direct or indirect providers. A dependent always has more of
+// them than its provider. Requiring that keeps assignments of different ages from waiting for each other in a circle.
+bool depends_on(const model::Assignment& dependent, const model::Assignment& provider) {
+  return dependent.providers.size() > provider.providers.size() && contains(dependent.providers, provider.resource_id);
+}
+
 }  // namespace
 
 void Foreman::assign(const std::vector<model::Assignment>& assignments) {
@@ -53,8 +59,9 @@ void Foreman::assign(const std::vector<model::Assignment>& assignments) {
 void Foreman::adopt(const model::Assignment& assignment) {
   Run run{.assignment = assignment, .is_asked = false, .is_adopted = true, .state = State::Broken};
   run.assignment.deadlock_ms = std::max(assignment.deadlock_ms, assignment.pending_ms);
-  run.began_at = ++count_;
-  run.came_at = ++count_;
+  for (const auto& [id, earlier] : runs_)
+    if (earlier.is_adopted && earlier.assignment.group_id == assignment.group_id)
+      run.assignment.providers.push_back(id);
   runs_.try_emplace(assignment.resource_id, std::move(run));
 }
 
@@ -109,6 +116,7 @@ void Foreman::end_call(const std::string& resource_id, const Outcome& outcome, M
   } else if (run.is_cancelled || outcome.status != Error::None) {
     run.state = State::Broken;
     run.failure = std::exchange(run.is_cancelled, false) ? outcome_of_cancelled(call) : outcome;
+    run.failure.spares_machine = outcome.spares_machine;
     if (call == Call::Start && hands_->has_alternative(run.assignment, run.failure)) run.started = 0;
     if (call == Call::Terminate && !run.is_asked) run.rests_until_ms = now_ms + kBetweenTerminations_ms;
     if (call == Call::Terminate && !run.stuck_ms) run.stuck_ms = run.call_began_ms;
@@ -118,7 +126,6 @@ void Foreman::end_call(const std::string& resource_id, const Outcome& outcome, M
     run.stuck_ms.reset();
   } else if (call == Call::Start) {
     if (run.failure.status == Error::None) run.state = State::Running;
-    run.came_at = ++count_;
     run.checked_ms = {now_ms, now_ms};
   }
 }
@@ -153,7 +160,8 @@ Millis Foreman::work(Millis now_ms) {
 }
 
 bool Foreman::tend(Run& run) {
-  run.ending_ms = run.assignment.is_to_stop() ? std::optional(run.ending_ms.value_or(now_ms_)) : std::nullopt;
+  const bool is_ending = run.assignment.is_to_stop() && run.call != Call::Start;
+  run.ending_ms = is_ending ? std::optional(run.ending_ms.value_or(now_ms_)) : std::nullopt;
   if (run.is_maintained && run.state == State::Broken) run.state = State::Running;
   if (!run.call && has_come(run.rests_until_ms)) {
     if (!run.is_asked) {
@@ -172,14 +180,15 @@ bool Foreman::tend(Run& run) {
   return false;
 }
 
-// Cancels the running driver call if it has timed out or is obsolete. A start has no timeout here, because the
-// cluster's failover logic times it. A health check may delay a stop, but not a termination.
+// Cancels the running driver call if it has timed out or is obsolete. A start that is still wanted has no timeout
+// here, because the cluster's failover logic times it. A health check may delay a stop, but not a termination.
 void Foreman::watch_call(Run& run) {
   const Call call = *run.call;
   const bool is_to_terminate = run.is_asked && run.assignment.task == Task::Terminate;
   bool is_over = false;
   if (call == Call::Start)
-    is_over = !run.is_asked || run.assignment.order != run.started;
+    is_over = (!run.is_asked || run.assignment.order != run.started) &&
+              (!run.lingers || has_come(run.call_began_ms + run.assignment.pending_ms));
   else if (call == Call::Stop)
     is_over = has_come(run.call_began_ms + run.assignment.pending_ms);
   else if (call != Call::Terminate && !run.is_asked)
@@ -193,6 +202,7 @@ void Foreman::start(Run& run) {
   const model::Assignment& assignment = run.assignment;
   if (run.started == assignment.order) return report(run, run.failure);
   // A resource can still be running from before its node was marked down. Stop it before the new start.
+  if (run.state != State::Absent && is_needed(run)) return;
   if (run.state == State::Running) return begin(run, Call::Stop);
   if (run.state == State::Broken)
     return run.terminated == assignment.order ? report(run, run.failure) : begin(run, Call::Terminate);
@@ -207,6 +217,7 @@ void Foreman::start(Run& run) {
   if (claim->outcome.why != assignment.waits_for &&
       !has_worked(hands_->note_wait(assignment, claim->outcome.why).error()))
     return;
+  run.lingers = claim->lingers;
   if (claim->kind == Hands::Claim::Kind::Granted) return begin(run, Call::Start);
   run.rests_until_ms = now_ms_ + kBetweenClaims_ms;
   has_come(run.rests_until_ms);
@@ -233,6 +244,7 @@ void Foreman::keep_online(Run& run) {
 // Carries out the cluster's order to stop a resource. Terminates it instead if it had already failed, or its start was
 // cancelled.
 void Foreman::stop(Run& run) {
+  if (run.state == State::Running && (is_needed(run) || awaits_dependents(run))) return;
   if (run.state == State::Running) return begin(run, Call::Stop);
   if (run.state == State::Broken && run.stopped == run.assignment.order) return report(run, run.failure);
   terminate(run);
@@ -243,7 +255,7 @@ void Foreman::stop(Run& run) {
 void Foreman::terminate(Run& run) {
   if (run.state == State::Absent) return report(run, {});
   if (run.terminated == run.assignment.order) return report(run, run.failure);
-  if (!awaits_dependents(run)) return begin(run, Call::Terminate);
+  if (!awaits_dependents(run) && !is_needed(run)) return begin(run, Call::Terminate);
   run.ending_ms.reset();
   if (!run.waits_ms) run.waits_ms = now_ms_;
   if (!has_come(*run.waits_ms + run.assignment.deadlock_ms) || !hands_->is_blocked(run.assignment)) return;
@@ -255,8 +267,7 @@ void Foreman::terminate(Run& run) {
 
 bool Foreman::leave(Run& run) {
   if (run.state == State::Absent) return has_store_ && has_worked(hands_->release(run.assignment).error());
-  const bool may_be_in_use = run.came_at > run.began_at && !run.stuck_ms;
-  if (awaits_dependents(run) || (may_be_in_use && is_needed(run)) || awaits_earlier_action(run)) return false;
+  if (awaits_dependents(run) || is_needed(run) || awaits_earlier_action(run)) return false;
   begin(run, run.state == State::Broken ? Call::Terminate : Call::Stop);
   return false;
 }
@@ -273,21 +284,20 @@ bool Foreman::awaits_earlier_action(Run& run) {
 bool Foreman::awaits_dependents(const Run& run) {
   return std::ranges::any_of(runs_, [&](const auto& each) {
     const Run& other = each.second;
-    return other.is_asked && contains(other.assignment.providers, run.assignment.resource_id) &&
+    return other.is_asked && other.assignment.is_to_stop() && depends_on(other.assignment, run.assignment) &&
            !has_come(other.ending_ms.value_or(now_ms_) + other.assignment.pending_ms);
   });
 }
 
-// Returns whether the resource must keep running until an unassigned dependent has stopped. Every resource of the group
-// that started after this one came online counts as a dependent. As in a move, one that an earlier lease left and that
-// cannot be stopped keeps its providers running, except at the runner's shutdown.
+// Returns whether the resource must keep running until an unassigned dependent has stopped. As in a move, one that an
+// earlier lease left and that cannot be stopped keeps that lease's providers running, except at the runner's shutdown.
 bool Foreman::is_needed(const Run& run) const {
+  if (run.stuck_ms) return false;
   return std::ranges::any_of(runs_, [&](const auto& each) {
     const Run& other = each.second;
-    const bool holds_up = other.rests_until_ms <= now_ms_ || (other.is_adopted && !winds_up_);
+    const bool holds_up = other.rests_until_ms <= now_ms_ || (other.is_adopted && run.is_adopted && !winds_up_);
     const bool is_ending = other.call || other.state == State::Running || (other.state == State::Broken && holds_up);
-    return !other.is_asked && is_ending && other.began_at > run.came_at &&
-           other.assignment.group_id == run.assignment.group_id;
+    return !other.is_asked && is_ending && depends_on(other.assignment, run.assignment);
   });
 }
 
@@ -299,7 +309,6 @@ void Foreman::begin(Run& run, Call call) {
     run.failure = {};
     run.started = run.assignment.order;
     run.stopped = run.terminated = run.checked_switches = 0;
-    run.began_at = ++count_;
   }
   if (call == Call::Stop) run.stopped = run.assignment.order;
   if (call == Call::Terminate) run.terminated = run.assignment.order;

@@ -13,6 +13,9 @@
 //
 // The cluster orders a failed resource to terminate while its dependents still stop. The Foreman lets them finish
 // first, each for up to its PendingTimeout. Only that timeout cancels a stop: an order to terminate waits for the stop.
+// If a resource requires fencing, only that timeout cancels its start, too, because a stop may miss half of a start.
+//
+// When the cluster no longer orders the stops, as at the runner's shutdown, they follow the last known dependencies.
 #include <array>
 #include <cstdint>
 #include <map>
@@ -34,7 +37,8 @@ class Hands {
   struct Claim {
     enum class Kind { Granted, Waits, Refused };
     Kind kind = Kind::Granted;
-    Outcome outcome{};  // why the start has to wait or is refused
+    Outcome outcome{};     // why the start has to wait or is refused
+    bool lingers = false;  // the granted resource requires fencing
   };
 
   virtual ~Hands() = default;
@@ -102,6 +106,8 @@ class Foreman {
 
   // Returns the resources that are still on the machine after a failed termination that began at or before `time_ms`.
   std::vector<model::Assignment> stuck_since(Millis time_ms) const;
+  // Returns the Outcome::spares_machine of a stuck resource's last termination.
+  bool spares_machine(const std::string& resource_id) const { return runs_.at(resource_id).failure.spares_machine; }
 
  private:
   enum class State { Absent, Running, Broken };
@@ -110,6 +116,7 @@ class Foreman {
     model::Assignment assignment;
     bool is_asked = true;
     bool is_adopted = false;
+    bool lingers = false;
     State state = State::Absent;
     Outcome failure{};
     std::optional<Millis> stuck_ms{};  // when the first failed termination began
@@ -129,8 +136,6 @@ class Foreman {
 
     // The Assignment::order for which a start, a stop and a termination were last attempted, to avoid repeating them.
     std::uint32_t started = 0, stopped = 0, terminated = 0;
-    // Logical times at which the resource's start began and succeeded. A group's resources stop in the reverse order.
-    std::uint64_t began_at = 0, came_at = 0;
     std::array<Millis, 2> checked_ms{};  // when the last LooksAlive and IsAlive checks began
     Millis rests_until_ms = 0;           // earliest time for the next retry or repeated report; changes reset it
   };
@@ -153,7 +158,6 @@ class Foreman {
 
   Hands* hands_;
   std::map<std::string, Run> runs_;
-  std::uint64_t count_ = 0;
   bool winds_up_ = false;
   Millis now_ms_ = 0, next_ms_ = 0;
   // False once the store was unreachable in this work() call. Further store operations are skipped, because each could

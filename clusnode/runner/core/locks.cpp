@@ -4,13 +4,15 @@
 
 #include "base/text.hpp"
 #include "model/keys.hpp"
+#include "runner/grant.hpp"
 
 namespace clus::runner {
 namespace {
 
 constexpr char kLockMachine[] = "Machine", kLockShift[] = "Shift", kLockBoot[] = "Boot", kLockCluster[] = "Cluster",
                kLockResource[] = "Resource", kLockLingers[] = "Lingers", kLockWatchdog[] = "Watchdog",
-               kLockGroup[] = "Group", kLockNotesStops[] = "NotesStops";
+               kLockGroup[] = "Group", kLockNotesStops[] = "NotesStops", kLockInstance[] = "Instance",
+               kLockRestored[] = "Restored";
 
 std::string lock_key(const std::string& name) { return std::string(model::keys::kLocks) + name; }
 
@@ -24,7 +26,9 @@ std::string encode_lock(const Lock& lock) {
   record.set_number(kLockLingers, lock.lingers ? 1 : 0);
   record.set_big(kLockWatchdog, static_cast<std::uint64_t>(lock.watchdog_ms));
   record.set_text(kLockGroup, lock.group_id);
-  record.set_number(kLockNotesStops, 1);
+  record.set_number(kLockNotesStops, lock.notes_stops ? 1 : 0);
+  if (!lock.instance.empty()) record.set_text(kLockInstance, lock.instance);
+  if (lock.is_restored) record.set_number(kLockRestored, 1);
   return model::encode(record);
 }
 
@@ -39,7 +43,9 @@ Lock lock_in(const model::Record& record, store::Revision revision) {
           static_cast<Millis>(record.big(kLockWatchdog)),
           revision,
           record.text(kLockGroup),
-          record.number(kLockNotesStops) != 0};
+          record.number(kLockNotesStops) != 0,
+          record.text(kLockInstance),
+          record.number(kLockRestored) != 0};
 }
 
 Result<std::vector<Lock>> locks_in(store::Store& store, const store::Range& range) {
@@ -78,6 +84,13 @@ Result<std::optional<std::vector<Lock>>> read_locks_of_lost(store::Store& store,
   if (!shifts) return shifts.error();
   const bool runs = !shifts->kvs.empty() && model::decode_shift(shifts->kvs[0].value).value_or(model::Shift{}).is_open;
   return runs ? std::nullopt : std::optional(*std::move(locks));
+}
+
+std::optional<std::string> as_restored_lock(const std::string& row) {
+  Lock lock = lock_in(model::decode(row).value_or(model::Record{}), 0);
+  lock.watchdog_ms = 0;
+  lock.is_restored = true;
+  return lock.lingers ? std::optional(encode_lock(lock)) : std::nullopt;
 }
 
 Status free_lock(store::Store& store, const Lock& lock) {
@@ -126,6 +139,7 @@ Result<std::optional<Locks::Obstacle>> Locks::take(Lock wanted, Millis now_ms) {
   wanted.machine = shift_.machine;
   wanted.shift_id = shift_.id;
   wanted.boot = boot_;
+  wanted.notes_stops = true;
   txn.then = {store::Put{key, encode_lock(wanted)}};
   const auto result = store_.txn(txn);
   if (!result) return result.error();
@@ -134,10 +148,10 @@ Result<std::optional<Locks::Obstacle>> Locks::take(Lock wanted, Millis now_ms) {
 }
 
 // Returns whether a lock whose lease is closed may be taken over. If its resource requires fencing, this machine's own
-// lock must predate a reboot, and another machine's watchdog must have expired.
+// resource must have ended with a reboot or its runner, and another machine's watchdog must have expired.
 bool Locks::has_outlasted(const Lock& lock, Millis now_ms) {
   if (!lock.lingers) return true;
-  if (same_folded(lock.machine, shift_.machine)) return lock.boot != boot_;
+  if (same_folded(lock.machine, shift_.machine)) return lock.boot != boot_ || dies_with_runner(lock.name);
   if (lock.watchdog_ms == 0) return false;
   const Millis since_ms = closed_since_ms_.try_emplace(lock.shift_id, now_ms).first->second;
   return now_ms >= since_ms + watchdog_fired_after(lock.watchdog_ms);

@@ -25,6 +25,8 @@ struct Lock {
   store::Revision revision = 0;  // store revision of the lock's last write
   std::string group_id{};        // empty if the stored lock has no Group
   bool notes_stops = false;      // the holder keeps a local record of failed agent stops
+  std::string instance{};        // the ScriptGrant::instance with which the holder runs an agent
+  bool is_restored = false;      // the lock comes from a backup, so its machine may just be waiting to join again
 
   bool is_of(const model::Shift& shift) const { return shift_id == shift.id; }
 };
@@ -40,6 +42,10 @@ Result<std::optional<Lock>> read_lock(store::Store& store, const std::string& na
 // Returns the locks of a machine, or nothing if it has an open lease. The locks may safely be freed once the machine is
 // known to have been off at some time after this call. `store` must not be a replica.
 Result<std::optional<std::vector<Lock>>> read_locks_of_lost(store::Store& store, const std::string& machine);
+
+// Returns a backup's lock row for the restored site, or nothing if the lock does not require fencing. The watchdog is
+// omitted, because an old row does not prove that it is still armed.
+std::optional<std::string> as_restored_lock(const std::string& row);
 
 // Deletes the lock, unless its row has changed since `lock` was read. Succeeds in both cases.
 Status free_lock(store::Store& store, const Lock& lock);
@@ -67,7 +73,8 @@ class Locks {
   Result<std::optional<Obstacle>> obstacle_in(const Lock& lock, Millis now_ms);
 
   // Frees this machine's locks that protect nothing: unused locks of this lease, and locks of earlier leases that do
-  // not require fencing or predate a reboot. Returns the remaining locks of earlier leases.
+  // not require fencing, predate a reboot, or whose resources have died with their runner. Returns the remaining locks
+  // of earlier leases.
   Result<std::vector<Lock>> sweep(const std::function<bool(const Lock&)>& is_in_use);
 
  private:

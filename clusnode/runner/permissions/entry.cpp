@@ -101,7 +101,7 @@ std::string hashed_lock(const char* kind, const fs::path& program, const std::ve
 std::string lock_for(const ApplicationEntry& entry) {
   std::vector<std::string> parts = *split_command_line(entry.command_line);
   parts.push_back((fs::path(entry.directory) / "").lexically_normal());
-  return hashed_lock("application/", parts.front(), parts);
+  return hashed_lock(kApplicationLocks, parts.front(), parts);
 }
 
 std::string lock_for(const UnitEntry& entry) { return lock_of_unit(entry.unit); }
@@ -113,7 +113,7 @@ std::string lock_for(const AgentEntry& entry) {
 }
 
 std::string lock_for(const DllEntry& entry) {
-  return hashed_lock("dll/", fit_for_lock(entry.type), {fold_case(entry.type)});
+  return hashed_lock(kDllLocks, fit_for_lock(entry.type), {fold_case(entry.type)});
 }
 
 Outcome refusal_for(const PathFlaw& flaw) {
@@ -145,6 +145,7 @@ Verdict grant_for(const ApplicationEntry& entry) {
   if (const auto flaw = flaw_of_program(*program, entry.directory)) return refusal_for(*flaw);
   words.front() = *program;
   return Grant{.lock = lock_for(entry),
+               .lingers = !entry.ends_with_processes,
                .what = ApplicationGrant{.arguments = words, .directory = entry.directory, .user = entry.user},
                .health_check = HealthCheck::parse(entry.health_check)};
 }
@@ -159,9 +160,8 @@ Verdict grant_for(const UnitEntry& entry) {
   if (unit == "clusapi-allowlist.service" || unit.starts_with("clusapi-guard-"))
     return Outcome{Error::InvalidName, unit + " is part of clusapi. Set ServiceName to another unit."};
   return Grant{.lock = lock_for(entry),
-               .what = ServiceGrant{.unit = entry.unit,
-                                    .parameters = entry.parameters,
-                                    .ends_with_processes = entry.ends_with_processes},
+               .lingers = !entry.ends_with_processes,
+               .what = ServiceGrant{.unit = entry.unit, .parameters = entry.parameters},
                .health_check = HealthCheck::parse(entry.health_check)};
 }
 
@@ -174,7 +174,9 @@ Verdict grant_for(const AgentEntry& entry) {
 
 Verdict grant_for(const DllEntry& entry) {
   if (const auto flaw = flaw_of_path(entry.path)) return refusal_for(*flaw);
-  return Grant{.lock = lock_for(entry), .what = DllGrant{.type = entry.type, .path = entry.path}};
+  return Grant{.lock = lock_for(entry),
+               .lingers = !entry.ends_with_processes,
+               .what = DllGrant{.type = entry.type, .path = entry.path}};
 }
 
 }  // namespace

@@ -1,5 +1,8 @@
 #pragma once
 // The entries of the allowlist. Each names a program, with all the properties that a resource must have to run it.
+//
+// With `ends_with_processes`, root declares that killing the processes stops the resource. Otherwise the resource
+// requires fencing.
 #include <map>
 #include <optional>
 #include <string>
@@ -15,6 +18,7 @@ struct ApplicationEntry {
   bool uses_network_name = false;
   std::string user = "nobody";  // the account that runs the program; only root can choose it
   std::string health_check{};   // a URL, or empty for none; does not affect the lock's name
+  bool ends_with_processes = false;
   bool operator==(const ApplicationEntry&) const = default;
 };
 
@@ -22,8 +26,7 @@ struct UnitEntry {
   std::string unit{};  // the systemd unit's full name, such as "nginx.service"
   std::string parameters{};
   std::string health_check{};
-  // Root's choice of whether killing the unit's processes stops the service. If unset, the unit's file decides.
-  std::optional<bool> ends_with_processes{};
+  bool ends_with_processes = false;
   bool operator==(const UnitEntry&) const = default;
 };
 
@@ -32,7 +35,6 @@ struct AgentEntry {
   // The agent's parameters. Their names match a resource's properties case-insensitively, and are passed as spelled
   // here.
   std::map<std::string, std::string> parameters{};
-  // Root declares that killing the processes stops the resource, so no fencing is needed.
   bool ends_with_processes = false;
   bool operator==(const AgentEntry&) const = default;
 };
@@ -41,6 +43,7 @@ struct AgentEntry {
 struct DllEntry {
   std::string type{};
   std::string path{};  // the DLL's file, chosen by root
+  bool ends_with_processes = false;
   bool operator==(const DllEntry&) const = default;
 };
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/cause.hpp"
+#include "runner/lock_names.hpp"
 #include "runner/permissions/command_line.hpp"
 #include "runner/permissions/ownership.hpp"
 #include "runner/permissions/request.hpp"
@@ -111,7 +112,7 @@ struct PermissionCheck {
   Verdict run_dll() const {
     Verdict verdict = verdict_on_dll(rules, machine, assignment.spec.type);
     if (auto* const granted = std::get_if<Grant>(&verdict)) {
-      granted->lock = "dll/" + digest_of(assignment.resource_id);
+      granted->lock = kDllLocks + digest_of(assignment.resource_id);
       auto& dll = std::get<DllGrant>(granted->what);
       dll.cluster_id = assignment.cluster_id;
       dll.resource_id = assignment.resource_id;
@@ -129,7 +130,11 @@ struct PermissionCheck {
     auto* const granted = std::get_if<Grant>(&verdict);
     if (granted == nullptr) return verdict;
     if (!request.host_name.empty()) std::get<ApplicationGrant>(granted->what).host_name = request.host_name;
-    if (auto* const script = std::get_if<ScriptGrant>(&granted->what)) script->resource_id = assignment.resource_id;
+    if (auto* const script = std::get_if<ScriptGrant>(&granted->what)) {
+      constexpr std::size_t kLongestInstance = 36;  // a resource's ID; anyone who may change the cluster can store more
+      script->resource_id = assignment.resource_id;
+      script->instance = fit_for_lock(assignment.instance.substr(0, kLongestInstance));
+    }
     return verdict;
   }
 

@@ -118,13 +118,14 @@ Watchdog watchdog_at(const Place& place) {
 }
 
 Entry application_at(const Place& place) {
-  place.has_keys({"command_line", "directory", "use_network_name", "user", "health_check"}, 1);
+  place.has_keys({"command_line", "directory", "use_network_name", "user", "health_check", "ends_with_processes"}, 1);
   ApplicationEntry entry;
   place.read("command_line", entry.command_line);
   place.read("directory", entry.directory);
   place.read("use_network_name", entry.uses_network_name);
   place.read("user", entry.user);
   place.read("health_check", entry.health_check);
+  place.read("ends_with_processes", entry.ends_with_processes);
   return entry;
 }
 
@@ -134,7 +135,7 @@ Entry unit_at(const Place& place) {
   place.read("unit", entry.unit);
   place.read("parameters", entry.parameters);
   place.read("health_check", entry.health_check);
-  if (const auto ends = place.member("ends_with_processes")) entry.ends_with_processes = ends->cursor().flag();
+  place.read("ends_with_processes", entry.ends_with_processes);
   entry.unit = full_unit_name(entry.unit);
   return entry;
 }
@@ -151,10 +152,11 @@ Entry agent_at(const Place& place) {
 }
 
 Entry dll_at(const Place& place) {
-  place.has_keys({"type", "path"}, 2);
+  place.has_keys({"type", "path", "ends_with_processes"}, 2);
   DllEntry entry;
   place.read("type", entry.type);
   place.read("path", entry.path);
+  place.read("ends_with_processes", entry.ends_with_processes);
   return entry;
 }
 
@@ -231,19 +233,25 @@ std::string json_with_health_check(const std::string& url, Items members) {
   return json_object(members);
 }
 
+// Adds "ends_with_processes" only if it is set, so that a runner that has not been restarted since the upgrade can
+// still read the entries of applications and resource DLLs.
+Items with_declaration(bool ends_with_processes, Items members) {
+  if (ends_with_processes) members.push_back(json_member("ends_with_processes", json_flag(true)));
+  return members;
+}
+
 std::string json_of(const ApplicationEntry& entry) {
-  return json_with_health_check(
-      entry.health_check,
-      {json_member("command_line", json_text(entry.command_line)), json_member("directory", json_text(entry.directory)),
-       json_member("use_network_name", json_flag(entry.uses_network_name)),
-       json_member("user", json_text(entry.user))});
+  const Items members{
+      json_member("command_line", json_text(entry.command_line)), json_member("directory", json_text(entry.directory)),
+      json_member("use_network_name", json_flag(entry.uses_network_name)), json_member("user", json_text(entry.user))};
+  return json_with_health_check(entry.health_check, with_declaration(entry.ends_with_processes, members));
 }
 
 std::string json_of(const UnitEntry& entry) {
-  Items members{json_member("unit", json_text(entry.unit)), json_member("parameters", json_text(entry.parameters))};
-  if (entry.ends_with_processes)
-    members.push_back(json_member("ends_with_processes", json_flag(*entry.ends_with_processes)));
-  return json_with_health_check(entry.health_check, members);
+  return json_with_health_check(
+      entry.health_check,
+      {json_member("unit", json_text(entry.unit)), json_member("parameters", json_text(entry.parameters)),
+       json_member("ends_with_processes", json_flag(entry.ends_with_processes))});
 }
 
 std::string json_of(const AgentEntry& entry) {
@@ -254,7 +262,8 @@ std::string json_of(const AgentEntry& entry) {
 }
 
 std::string json_of(const DllEntry& entry) {
-  return json_object({json_member("type", json_text(entry.type)), json_member("path", json_text(entry.path))});
+  return json_object(with_declaration(entry.ends_with_processes, {json_member("type", json_text(entry.type)),
+                                                                  json_member("path", json_text(entry.path))}));
 }
 
 template <class Kind>

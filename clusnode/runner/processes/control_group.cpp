@@ -67,6 +67,13 @@ std::unique_ptr<ControlGroup> ControlGroup::make() {
   return group->entrance_ && group->kill_ ? std::move(group) : nullptr;
 }
 
+Failure ControlGroup::unavailable() {
+  return {Error::NotSupported,
+          "The runner cannot create a cgroup, so a lost lease would kill the agent's processes before its stop. "
+          "That needs Linux 5.14, and cgroup v2 mounted writable at /sys/fs/cgroup, also in a container. If the "
+          "agent leaves nothing behind when it is killed, allow it with --ends-with-processes."};
+}
+
 void ControlGroup::remove_leftovers() {
   for (const auto& group : groups_below(own_control_group())) {
     const std::string name = group.filename();

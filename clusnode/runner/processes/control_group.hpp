@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "base/descriptor.hpp"
+#include "runner/processes/failures.hpp"
 
 namespace clus::runner::processes {
 
@@ -14,6 +15,9 @@ class ControlGroup {
  public:
   // Creates a cgroup. Returns null if the runner cannot, or the kernel lacks cgroup.kill, as before Linux 5.14.
   static std::unique_ptr<ControlGroup> make();
+
+  // Returns why an agent that requires fencing cannot start where make() fails, with the remedy.
+  static Failure unavailable();
 
   // Removes the empty cgroups that killed runners have left.
   static void remove_leftovers();

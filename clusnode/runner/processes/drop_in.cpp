@@ -54,7 +54,7 @@ std::string drop_in_text(const std::string& guard, const std::filesystem::path& 
   if (parameters.find('\0') != std::string::npos || valid_utf8(parameters) != parameters.size())
     throw Failure(Error::InvalidParameter, "StartupParameters has a null character, or is not UTF-8. Set it again.");
   std::string text = "# The cluster runs this unit. Its runner deletes this file afterwards.\n[Unit]\n";
-  if (!options.outlasts_runner) text += "BindsTo=" + guard + ".scope\n";
+  if (!options.lingers) text += "BindsTo=" + guard + ".scope\n";
   text += "After=" + guard + ".scope\n";
   // Order the unit before the runner, so that a shutdown stops the runner first, which then stops its units in order.
   text += "Before=" + guard + ".service " + kRunnerUnit + '\n';

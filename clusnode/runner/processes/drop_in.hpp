@@ -12,9 +12,8 @@ std::filesystem::path drop_in_of(const std::string& unit);
 
 struct UnitOptions {
   std::string parameters{};
-  bool lingers = false;          // the unit requires fencing, so systemd stops it normally instead of killing it
-  bool only_stops = false;       // start the unit as a no-op ("true"), only to get its stop commands run
-  bool outlasts_runner = false;  // systemd does not stop the unit when the runner ends
+  bool lingers = false;     // the unit requires fencing, so it outlasts the runner, and the next runner stops it
+  bool only_stops = false;  // start the unit as a no-op ("true"), only to get its stop commands run
 };
 
 // Suffixes of the marker files that show that all ExecStop, or ExecStopPost, commands of a unit that requires fencing

@@ -48,6 +48,7 @@ class Enclosure {
   // Starts the enclosure's first process, and returns its ID. Call this once.
   pid_t open(const std::stop_token& token);
   bool is_open() const;
+  bool has_namespaces() const { return output_ != nullptr && !group_; }
 
   // Starts a command in the enclosure, and returns once its exec has succeeded. By the time the child counts as ended,
   // all that it has printed is in the Output.
@@ -78,7 +79,6 @@ class Enclosure {
  private:
   void await_program(const Child& child, const std::stop_token& token);
   void send(const Child& child, int signal, bool to_group);
-  bool has_namespaces() const { return output_ != nullptr && !group_; }
   void kill_all();
   void serve();
   bool serve_once();

@@ -1,6 +1,7 @@
 #include "runner/processes/forecast.hpp"
 
 #include "runner/processes/command.hpp"
+#include "runner/processes/control_group.hpp"
 #include "runner/processes/shared_mounts.hpp"
 #include "runner/processes/unit_kind.hpp"
 
@@ -26,24 +27,25 @@ void require_program_of(const Unit& unit) {
 
 }  // namespace
 
-Forecast Forecaster::of(const Grant& grant) {
-  bool lingers = grant.lingers;
+Outcome Forecaster::of(const Grant& grant) {
   Outcome start = outcome_of([&] {
     if (const auto* application = std::get_if<ApplicationGrant>(&grant.what))
       require_executable(application->arguments.at(0));
-    if (const auto* script = std::get_if<ScriptGrant>(&grant.what)) require_executable(script->path);
+    if (const auto* script = std::get_if<ScriptGrant>(&grant.what)) {
+      require_executable(script->path);
+      if (grant.lingers && !ControlGroup::make()) throw ControlGroup::unavailable();
+    }
     const auto* const service = std::get_if<ServiceGrant>(&grant.what);
     if (service == nullptr) return;
     const Patience patience(kForecastPatience_ms, {});
     const Unit unit(bus_, service->unit, patience.token());
     admit(unit);
     require_program_of(unit);
-    lingers = service->ends_with_processes ? !*service->ends_with_processes : needs_stop_command(unit);
   });
-  if (start.status == Error::None && lingers)
+  if (start.status == Error::None && grant.lingers)
     start = outcome_of([&] { require_sandboxes_to_follow_unmounts(bus_, Patience(kForecastPatience_ms, {}).token()); });
   if (start.status == Error::Timeout) throw Failure(start.status, start.why);
-  return {start, lingers};
+  return start;
 }
 
 std::vector<std::string> Forecaster::dangers_of(const std::string& unit, const UnitNames& listed) {

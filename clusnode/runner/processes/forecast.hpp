@@ -9,15 +9,10 @@
 
 namespace clus::runner::processes {
 
-struct Forecast {
-  Outcome start{};
-  bool lingers = false;
-};
-
 // Predicts whether resources could start here. Methods throw a Failure if systemd does not answer within 10 seconds.
 class Forecaster {
  public:
-  Forecast of(const Grant& grant);
+  Outcome of(const Grant& grant);
 
   // Returns a warning for each mount, swap area or service that the unit pulls in outside the cluster's control.
   std::vector<std::string> dangers_of(const std::string& unit, const UnitNames& listed);

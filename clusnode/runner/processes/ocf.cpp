@@ -12,10 +12,11 @@
 namespace clus::runner::processes::ocf {
 namespace {
 
-// Returns OCF_RESOURCE_INSTANCE for a lock. Replaces colons, because agents read what follows a colon as a clone
+// Returns an agent's OCF_RESOURCE_INSTANCE. Replaces colons, because agents read what follows a colon as a clone
 // number.
-std::string instance_of(const std::string& lock) {
+std::string instance_of(const ScriptGrant& grant, const std::string& lock) {
   std::string name = flat_name(lock);
+  if (!grant.instance.empty()) name = name.substr(0, name.rfind('-') + 1) + grant.instance;
   std::replace(name.begin(), name.end(), ':', '_');
   return name;
 }
@@ -41,7 +42,7 @@ Command prepare(const ScriptGrant& grant, const std::string& lock, const Action&
   command.environment.insert(
       command.environment.end(),
       {"OCF_ROOT=/usr/lib/ocf", "OCF_RA_VERSION_MAJOR=1", "OCF_RA_VERSION_MINOR=1",
-       "OCF_RESOURCE_INSTANCE=" + instance_of(lock), "OCF_RESOURCE_TYPE=" + path.filename().string(),
+       "OCF_RESOURCE_INSTANCE=" + instance_of(grant, lock), "OCF_RESOURCE_TYPE=" + path.filename().string(),
        "OCF_RESOURCE_PROVIDER=" + path.parent_path().filename().string(),
        "OCF_EXIT_REASON_PREFIX=" + std::string(kReasonPrefix), "HA_LOGFACILITY=none"});
   if (std::string_view(action.name) == "monitor") {

@@ -9,7 +9,6 @@
 #include "runner/processes/script.hpp"
 #include "runner/processes/service.hpp"
 #include "runner/processes/shared_mounts.hpp"
-#include "runner/processes/unit_kind.hpp"
 
 namespace clus::runner {
 namespace {
@@ -40,7 +39,17 @@ class MachineProcesses final : public Processes {
     return processes::probe_script(grant, timeout_ms, scripts_, token);
   }
 
-  bool has_running_action(const std::string& lock) override { return scripts_.notes_of(lock).has_running_action(); }
+  bool has_running_action(const std::string& lock) override {
+    if (!lock.starts_with(kUnitLocks)) return scripts_.notes_of(lock).has_running_action();
+    bool is_starting = false;
+    const auto asked = ask_systemd([&](const std::stop_token& token) {
+      is_starting = std::ranges::any_of(guard_.taken_units(), [&](const std::string& name) {
+        const processes::Unit unit(watch_.bus(), name, token);
+        return lock_of_unit(name) == lock && guard_.is_start_open(unit) && unit.get("ActiveState") == "activating";
+      });
+    });
+    return !asked || is_starting;
+  }
 
   void forget_stop(const std::string& lock) override {
     processes::outcome_of([&] { scripts_.notes_of(lock).set_owes_stop(false); });
@@ -65,19 +74,9 @@ class MachineProcesses final : public Processes {
     });
   }
 
-  std::optional<bool> lingers(const Grant& grant) override {
-    const auto* const service = std::get_if<ServiceGrant>(&grant.what);
-    if (service == nullptr) return grant.lingers;
-    if (service->ends_with_processes) return !*service->ends_with_processes;
-    if (!processes::has_systemd() || !processes::is_service_name(service->unit)) return false;
-    bool needs_stop = false;  // stays false if systemd returns an error; the start then reports it
-    const auto asked = ask_systemd([&](const std::stop_token& token) {
-      needs_stop = processes::needs_stop_command(processes::Unit(watch_.bus(), service->unit, token));
-    });
-    return asked ? std::optional(needs_stop) : std::nullopt;
-  }
-
-  std::optional<Outcome> prepare_unmounts() override {
+  std::optional<Outcome> prepare_lingering(const Grant& grant) override {
+    if (std::holds_alternative<ScriptGrant>(grant.what) && !processes::ControlGroup::make())
+      return processes::outcome_of([] { throw processes::ControlGroup::unavailable(); });
     if (Outcome shared = processes::outcome_of(processes::share_mounts); shared.status != Error::None) return shared;
     return ask_systemd(
         [this](const std::stop_token& token) { processes::require_sandboxes_to_follow_unmounts(watch_.bus(), token); });

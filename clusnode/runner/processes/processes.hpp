@@ -36,8 +36,9 @@ class Processes {
   // could say otherwise. Returns only when the action has exited, which on a hung disk may be long after the timeout.
   virtual AgentState probe(const Grant& grant, Millis timeout_ms, const std::stop_token& token) = 0;
 
-  // Returns whether a driver of the agent with this lock, even an earlier runner's, is running an action. Does not see
-  // probe(), or an agent that needs no fencing.
+  // Returns whether the agent with this lock is running an action, or the unit is starting, even for an earlier runner.
+  // Does not see probe(), or a resource that needs no fencing. Returns soon, and must be called from the same thread as
+  // prepare_lingering().
   virtual bool has_running_action(const std::string& lock) = 0;
 
   // Clears the record of an agent's unconfirmed stop. No driver may be using the lock.
@@ -48,14 +49,10 @@ class Processes {
   // active.
   virtual Outcome write_off(const std::string& lock) = 0;
 
-  // Returns whether the resource requires fencing, which for a unit can depend on its file; false if systemd fails.
-  // Returns nothing if systemd is busy; ask again later. Returns soon, and must always be called from the same thread.
-  virtual std::optional<bool> lingers(const Grant& grant) = 0;
-
-  // Ensures that an unmount propagates to the mount namespaces of clusapi's own processes, or returns why it would not.
-  // Returns nothing if systemd is busy; ask again later. Returns soon, and must be called from the same thread as
-  // lingers().
-  virtual std::optional<Outcome> prepare_unmounts() = 0;
+  // Ensures that this machine can stop a resource that requires fencing, or returns why it could not: an unmount must
+  // propagate to the mount namespaces of clusapi's own processes, and an agent needs a cgroup. Returns nothing if
+  // systemd is busy; ask again later. Returns soon, and must always be called from the same thread.
+  virtual std::optional<Outcome> prepare_lingering(const Grant& grant) = 0;
 };
 
 struct ProcessFolders {

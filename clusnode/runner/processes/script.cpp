@@ -35,6 +35,7 @@ class ScriptDriver final : public Driver, private Agent {
       : grant_(std::get<ScriptGrant>(grant.what)),
         lock_(grant.lock),
         lingers_(grant.lingers),
+        is_new_(grant.is_new),
         timing_(timing),
         grace_ms_(ground.grace_ms),
         output_(ground.logs, lock_) {
@@ -90,6 +91,7 @@ class ScriptDriver final : public Driver, private Agent {
   Started start() override {
     Started started;
     started.outcome = outcome_of([&] {
+      if (lingers_ && enclosure_ && enclosure_->has_namespaces()) throw ControlGroup::unavailable();
       const ocf::Action action{"start", left_.ms()};
       output_.note(action.name);
       const Ending ending = run(action, token_, notes_ ? notes_->recording_of_start() : Recording{});
@@ -165,7 +167,8 @@ class ScriptDriver final : public Driver, private Agent {
 
   // Ensures that the agent's actions have a cgroup or PID namespace to run in, reusing an earlier runner's cgroup. A
   // cgroup lets the agent see the machine's processes, as agents expect, but is safe only if the resource requires
-  // fencing. The processes outlast the runner only if the note files record where they are.
+  // fencing. The processes outlast the runner only if the note files record where they are. Without cgroups, such a
+  // resource never starts, but a copy that was started by hand must still be found and stopped.
   void enclose(const std::stop_token& token) {
     if (enclosure_ && enclosure_->is_open()) return;
     if (auto earlier = !enclosure_ && notes_ ? notes_->find_control_group() : nullptr) {
@@ -225,11 +228,11 @@ class ScriptDriver final : public Driver, private Agent {
 
   const ScriptGrant grant_;
   const std::string lock_;
-  const bool lingers_;
+  const bool lingers_, is_new_;
   const Timing& timing_;
   const Millis grace_ms_;
   std::optional<AgentNotes> notes_;
-  AgentRules rules_{*this, lingers_, grant_.was_found};
+  AgentRules rules_{*this, lingers_, grant_.was_found, is_new_};
   TimeLeft left_{0};
   std::stop_token token_;
   Output output_;

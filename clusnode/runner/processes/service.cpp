@@ -4,10 +4,13 @@
 #include <utility>
 
 #include "runner/processes/alarm.hpp"
+#include "runner/processes/unit_commands.hpp"
 #include "runner/processes/unit_kind.hpp"
 
 namespace clus::runner::processes {
 namespace {
+
+constexpr Millis kToKillUnit_ms = 10'000;
 
 Failure failed_start(const Unit& unit, const std::string& result) {
   if (result == "dependency")
@@ -24,6 +27,7 @@ class ServiceDriver final : public Driver {
   ServiceDriver(const Grant& grant, Voice voice, UnitWatch& watch, UnitGuard& guard)
       : grant_(std::get<ServiceGrant>(grant.what)),
         lingers_(grant.lingers),
+        is_new_(grant.is_new),
         alarm_(std::move(voice)),
         watch_(watch),
         guard_(guard) {}
@@ -41,9 +45,7 @@ class ServiceDriver final : public Driver {
       if (lingers_) guard_.note_failed_stop(unit);
       const bool owes_stop =
           lingers_ && (was_starting || unit.has_failed_after_start() || guard_.has_failed_stop(unit));
-      guard_.take(unit, {grant_.parameters, lingers_, false, grant_.outlasts_runner}, token);
-      if (!lingers_ && !grant_.ends_with_processes && needs_stop_command(unit))
-        throw Failure(Error::BadConfiguration, "The file of " + unit.name() + " has just changed. Start it again.");
+      guard_.take(unit, {grant_.parameters, lingers_}, token);
       if (lingers_) guard_.open_start(unit);
       unit.forget_failures();  // resets systemd's start limit; the cluster counts restarts itself
       const std::string result = run_start_job(unit, owes_stop);
@@ -73,25 +75,30 @@ class ServiceDriver final : public Driver {
   }
 
   Outcome stop(std::stop_token token) override {
-    return end(token, [&](const Unit& unit) {
+    return end_or_kill(token, [&](const Unit& unit) {
       const bool had_ended = unit.is_at_rest();
       unit.stop();
-      if (lingers_ && (had_ended || guard_.is_start_open(unit))) confirm_stop(unit, token);
-      if (const auto failure = had_ended ? std::nullopt : unit.failure_of_stop(lingers_)) throw Failure(*failure);
+      const bool needs_proof = lingers_ && has_stop_command(unit);
+      if (needs_proof && (had_ended || guard_.is_start_open(unit))) confirm_stop(unit, token);
+      const bool blames_main = needs_proof && !guard_.has_completed_stop(unit);
+      if (const auto failure = had_ended ? std::nullopt : unit.failure_of_stop(blames_main)) throw Failure(*failure);
     });
   }
 
   Outcome terminate(std::stop_token token) override {
     const bool is_confirmed = is_confirmed_.exchange(false);
-    return end(token, [&](const Unit& unit) {
+    Outcome outcome = end_or_kill(token, [&](const Unit& unit) {
       if (!lingers_) return unit.kill();
       const bool accepts_confirmation = is_confirmed && unit.is_at_rest();
       unit.stop();
       if (accepts_confirmation)
         forgiven_ = kConfirmedByRoot;
-      else
+      else if (has_stop_command(unit))
         confirm_stop(unit, token);
     });
+    const bool hangs = outcome.status == Error::Timeout || outcome.status == kServiceTimeout;
+    outcome.spares_machine = outcome.status != Error::None && was_not_running_ && !hangs;
+    return outcome;
   }
 
   void confirm_stopped() override { is_confirmed_ = true; }
@@ -139,20 +146,22 @@ class ServiceDriver final : public Driver {
       if (guard_.has_failed_stop(unit)) forgiven_ = kConfirmedByRoot;
       return;
     }
+    if (guard_.has_completed_stop(unit)) return;
+    was_not_running_ = was_not_running_ || !guard_.has_failed_stop(unit) || unit.has_ended_while_active();
     if (!guard_.has_failed_stop(unit)) run_stop_commands(unit, token);
     if (!guard_.has_failed_stop(unit) && !unit.has_failed()) return;
     const auto failure = unit.failure_of_stop(true);
     if (!failure) throw Failure(kProcessAborted, "An earlier stop of " + unit.name() + " has failed. Its lock stays.");
-    // If the start had failed, count the failed stop as successful. The safety argument is exception 2 in
-    // core/agent_rules.cpp.
-    if (has_start_failed_) {
+    // If the resource's first start has failed, count the failed stop as successful. The safety argument is exception 2
+    // in core/agent_rules.cpp.
+    if (has_start_failed_ && is_new_) {
       forgiven_ = std::string("Its start had failed. ") + failure->what();
       return;
     }
     guard_.close_start(unit);
     throw Failure(failure->status, failure->what() +
                                        std::string(" Its lock stays. If you have stopped the service yourself, ") +
-                                       "confirm that by: systemctl reset-failed " + unit.name());
+                                       "confirm that with \"systemctl reset-failed " + unit.name() + "\".");
   }
 
   // Runs the unit's stop commands. systemd runs them only for an active unit, so this first starts the unit with a
@@ -165,6 +174,18 @@ class ServiceDriver final : public Driver {
     guard_.close_start(unit);
     unit.stop();
     guard_.note_failed_stop(unit);
+  }
+
+  // Like end(), but kills a unit that requires fencing once the call has timed out, if it has no stop command. Such a
+  // kill is the last step of the unit's own stop, and a hung server must not get its machine fenced.
+  Outcome end_or_kill(const std::stop_token& token, const std::function<void(const Unit&)>& means) {
+    Outcome outcome = end(token, means);
+    if (!lingers_ || outcome.status == Error::None || !token.stop_requested()) return outcome;
+    const Patience patience(kToKillUnit_ms, {});
+    return end(patience.token(), [&](const Unit& unit) {
+      if (has_stop_command(unit)) throw Failure(outcome.status, outcome.why);
+      unit.kill();
+    });
   }
 
   Outcome end(const std::stop_token& token, const std::function<void(const Unit&)>& means) {
@@ -183,12 +204,13 @@ class ServiceDriver final : public Driver {
   }
 
   const ServiceGrant grant_;
-  const bool lingers_;
+  const bool lingers_, is_new_;
   Alarm alarm_;
   UnitWatch& watch_;
   UnitGuard& guard_;
   bool may_run_ = true;  // initially true, because an earlier runner may have left the unit running
   bool has_start_failed_ = false;
+  bool was_not_running_ = false;  // the stop commands ran after a crash, or after a start that did not succeed
   std::atomic<bool> is_confirmed_{false};
   std::string forgiven_;  // why a failed stop counts as successful, so that the lock can be freed
   std::string run_;

@@ -90,11 +90,14 @@ bool Unit::has_failed_after_start() const {
   return has_failed() && active_since != 0 && active_since >= std::stoull(get("InactiveExitTimestampMonotonic"));
 }
 
-bool Unit::has_failed_while_active() const {
+bool Unit::has_ended_while_active() const {
   const auto main_ended_at = std::stoull(get_of_service("ExecMainExitTimestampMonotonic"));
-  const bool has_ended_while_active = main_ended_at > std::stoull(get("ActiveEnterTimestampMonotonic")) &&
-                                      main_ended_at <= std::stoull(get("ActiveExitTimestampMonotonic"));
-  return (has_ended_while_active && has_main_failed()) || get_of_service("Result") == "watchdog";
+  return main_ended_at > std::stoull(get("ActiveEnterTimestampMonotonic")) &&
+         main_ended_at <= std::stoull(get("ActiveExitTimestampMonotonic"));
+}
+
+bool Unit::has_failed_while_active() const {
+  return (has_ended_while_active() && has_main_failed()) || get_of_service("Result") == "watchdog";
 }
 
 bool Unit::has_main_failed() const {

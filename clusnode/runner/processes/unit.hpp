@@ -33,6 +33,8 @@ class Unit {
   bool has_failed() const { return get("ActiveState") == "failed"; }
   // Returns whether the unit has failed although its last start had succeeded.
   bool has_failed_after_start() const;
+  // Returns whether the main process ended while the unit was active, so before any stop began.
+  bool has_ended_while_active() const;
   // Returns whether the main process failed, or the watchdog fired, while the unit was active. systemd then skips
   // ExecStop.
   bool has_failed_while_active() const;

@@ -5,6 +5,7 @@
 #include <random>
 
 #include "base/log.hpp"
+#include "runner/processes/unit_commands.hpp"
 
 namespace clus::runner::processes {
 namespace {
@@ -86,7 +87,7 @@ void UnitGuard::take(const Unit& unit, const UnitOptions& options, const std::st
   const auto turn = await_turn(token);
   unit.reload_if_changed();
   const auto is_taken = [&] {
-    const Bus::Values bonds = unit.list(options.outlasts_runner ? "After" : "BindsTo");
+    const Bus::Values bonds = unit.list(options.lingers ? "After" : "BindsTo");
     return std::count(bonds.begin(), bonds.end(), scope) > 0 && unit.get_of_service("Restart") == "no";
   };
   if (options.only_stops || !is_taken()) bus_.call(token, "Reload", "");
@@ -99,13 +100,22 @@ void UnitGuard::take(const Unit& unit, const UnitOptions& options, const std::st
 
 void UnitGuard::forbid_start(const Unit& unit) { std::filesystem::remove(permit_of(unit)); }
 
+bool UnitGuard::has_mark(const Unit& unit, const char* suffix) const {
+  return std::filesystem::exists(folder_ / (unit.name() + suffix));
+}
+
 void UnitGuard::note_failed_stop(const Unit& unit) {
   if (!unit.has_failed_after_start()) return;
-  const auto has_mark = [&](const char* suffix) { return std::filesystem::exists(folder_ / (unit.name() + suffix)); };
-  const bool have_ended = has_mark(kCleanedUpSuffix) && (has_mark(kStoppedSuffix) || unit.has_failed_while_active());
-  // A timeout fails the stop even if the marker files exist, because systemd continues after a command that is allowed
-  // to fail has timed out.
-  if (!have_ended || unit.get_of_service("Result") == "timeout") put_file(stop_note_of(unit), "");
+  const bool have_ended =
+      has_mark(unit, kCleanedUpSuffix) && (has_mark(unit, kStoppedSuffix) || unit.has_failed_while_active());
+  // The marker files do not rule out a timeout, because systemd continues after a command that is allowed to fail has
+  // timed out.
+  if (!have_ended || may_stop_command_have_timed_out(unit)) put_file(stop_note_of(unit), "");
+}
+
+bool UnitGuard::has_completed_stop(const Unit& unit) const {
+  return unit.has_failed_after_start() && !is_start_open(unit) && !has_failed_stop(unit) &&
+         has_mark(unit, kStoppedSuffix) && has_mark(unit, kCleanedUpSuffix) && !may_stop_command_have_timed_out(unit);
 }
 
 std::string UnitGuard::guard_of(const std::string& unit) const {

@@ -5,8 +5,7 @@
 //                       first GUARD.service, whose ExecStop kills the units that are listed in a folder, then the units
 //
 // So the units keep their normal stop procedure, and are still killed if the runner ends during such a stop. A unit
-// that requires fencing is stopped, not killed. If one of its dependents requires fencing too, the unit keeps running
-// until the next runner stops it.
+// that requires fencing keeps running instead, until the next runner stops it in the order of the dependencies.
 #include <filesystem>
 #include <memory>
 #include <mutex>
@@ -19,8 +18,8 @@
 
 namespace clus::runner::processes {
 
-// Makes systemd kill or stop the cluster's units when the runner ends. May be used from several threads. Methods throw
-// on failure.
+// Makes systemd kill the cluster's units when the runner ends. May be used from several threads. Methods throw on
+// failure.
 class UnitGuard {
  public:
   UnitGuard(Bus& bus, std::filesystem::path folder);
@@ -41,6 +40,8 @@ class UnitGuard {
   // Records a failed stop if the unit's last start succeeded, and its stop commands did not all succeed. The record
   // survives a later start that fails. Only for units that require fencing.
   void note_failed_stop(const Unit& unit);
+  // Returns whether all stop commands have succeeded since the unit's last start, although the unit has failed.
+  bool has_completed_stop(const Unit& unit) const;
   bool has_failed_stop(const Unit& unit) const { return std::filesystem::exists(stop_note_of(unit)); }
   void forget_failed_stop(const Unit& unit) { std::filesystem::remove(stop_note_of(unit)); }
 
@@ -62,6 +63,7 @@ class UnitGuard {
   std::filesystem::path permit_of(const Unit& unit) const { return folder_ / (unit.name() + ".permit"); }
   std::filesystem::path start_note_of(const Unit& unit) const { return folder_ / (unit.name() + ".open"); }
   std::filesystem::path stop_note_of(const Unit& unit) const { return folder_ / (unit.name() + ".owed"); }
+  bool has_mark(const Unit& unit, const char* suffix) const;
   std::string guard_of(const std::string& unit) const;
   void post(const std::stop_token& token);
 

@@ -1,30 +1,18 @@
 #include "runner/processes/unit_kind.hpp"
 
 #include "base/text.hpp"
+#include "runner/processes/unit_commands.hpp"
 
 #include <set>
 
 namespace clus::runner::processes {
 namespace {
 
-// Returns whether a command list such as ExecStop is empty or just "true". systemd reports each command as its path,
-// its arguments and eight numbers.
-bool does_nothing(const Unit& unit, const char* commands) {
-  constexpr std::size_t kOneBareCommand = 10;
-  const Bus::Values values = unit.list_of_service(commands);
-  return values.empty() || (values.size() == kOneBareCommand && (values[0] == "true" || values[0].ends_with("/true")));
-}
-
-bool remains_after_exit(const Unit& unit) { return unit.get_of_service("RemainAfterExit") != "0"; }
-
-bool has_stop_command(const Unit& unit) {
-  return !does_nothing(unit, "ExecStop") || !does_nothing(unit, "ExecStopPost");
-}
-
 // Returns the services that do the work of a wrapper unit, such as Debian's postgresql.service. Empty for other units.
 std::set<std::string> wrapped_by(const Unit& unit) {
   std::set<std::string> services;
-  if (!remains_after_exit(unit) || has_stop_command(unit) || !does_nothing(unit, "ExecStart")) return services;
+  if (unit.get_of_service("RemainAfterExit") == "0" || has_stop_command(unit) || has_start_command(unit))
+    return services;
   for (const char* relation : {"ConsistsOf", "BoundBy", "Wants", "Requires", "BindsTo"})
     for (const std::string& other : unit.list(relation))
       if (is_service_name(other) && !other.starts_with("systemd-")) services.insert(other);
@@ -38,8 +26,6 @@ std::set<std::string> wrapped_by(const Unit& unit) {
 }
 
 }  // namespace
-
-bool needs_stop_command(const Unit& unit) { return remains_after_exit(unit) && has_stop_command(unit); }
 
 std::optional<Failure> flaw_of_name(const Unit& unit) {
   // Refuse an alias, because a unit with two names would have two locks.

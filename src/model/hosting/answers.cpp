@@ -96,14 +96,15 @@ void store_lease(Transaction& tx, const Assignment& assignment, const IpAddress&
   if (*parameters != before) tx.write(at, *parameters);
 }
 
-// Records the node, and the address or name, with which a resource has started successfully.
-void note_taken(Transaction& tx, const Assignment& assignment, AssignmentRow& found, const PropertyTexts& results) {
+// Records the node, and the address, name or instance, with which a resource has started successfully.
+void note_taken(Transaction& tx, const Assignment& assignment, AssignmentRow& found, const Answer& answer) {
   found.row.remove(kNeverStarted);
+  if (!answer.instance.empty()) found.row.set_text(kInstance, answer.instance);
   if (same_name(assignment.spec.type, "Network Name"))
     put_taken(found.row, {{}, assignment.spec.name.label, found.node});
   if (same_name(assignment.spec.type, "Generic Script")) put_taken(found.row, {.node = found.node});
   if (!is_address_type(assignment.spec.type)) return;
-  const auto leased = wants_lease(assignment.spec) ? parse_ip(text_among(results, "Address")) : std::nullopt;
+  const auto leased = wants_lease(assignment.spec) ? parse_ip(text_among(answer.results, "Address")) : std::nullopt;
   if (leased) store_lease(tx, assignment, *leased);
   put_taken(found.row, {leased ? ip_text(*leased) : text_among(assignment.spec.properties, "Address"), {}, found.node});
 }
@@ -133,7 +134,7 @@ Status answer(Context context, const Shift& shift, const Assignment& assignment,
     if (node_with_shift(tx, assignment.cluster_id, shift) != found->node) return {};
     if (maintenance_switches_in(found->row) != assignment.maintenance_switches) return {};
     if (found->resource.order.task == failover::Task::Start && report.status == Error::None)
-      note_taken(tx, assignment, *found, answer.results);
+      note_taken(tx, assignment, *found, answer);
     extend_track_record(tx, found->row, shift.machine, assignment, answer);
     store_results(tx, assignment, found->row, answer.results);
     tx.write(found->key, found->row);

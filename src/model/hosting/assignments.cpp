@@ -71,7 +71,8 @@ void complete_assignment(Transaction& tx, ResourceSpecs& specs, failover::NodeNu
   const Record row = tx.read(keys::run_resource(assignment.cluster_id, assignment.resource_id)).value_or(Record{});
   assignment.lacks_timeouts = row.number(kLacksTimeouts) != 0;
   if (row.number(kLimitsFirstCheck) != 0 && !key.find("PendingTimeout")) assignment.first_check_ms = kFirstCheck_ms;
-  if (assignment.is_to_stop()) assignment.providers = all_providers_of(tx, assignment);
+  assignment.providers = all_providers_of(tx, assignment);
+  assignment.instance = row.text(kInstance);
 }
 
 // Returns one cluster's Network Names, and the resources that the machine holding the lease `shift` must start, monitor

@@ -49,7 +49,8 @@ struct Assignment {
   std::uint32_t maintenance_switches = 0;  // how often maintenance mode was toggled; odd means on
   Millis first_check_ms = 0;               // time allowed to pass the first health check; 0: PendingTimeout
   bool lacks_timeouts = false;             // a new OCF agent whose default timeouts are not yet stored
-  std::vector<std::string> providers{};    // for a stop: ids of the resource's direct and indirect dependencies
+  std::vector<std::string> providers{};    // ids of the resource's direct and indirect dependencies
+  std::string instance{};                  // an OCF agent's stored kInstance; empty if it has none yet
   bool is_to_stop() const { return task == failover::Task::Stop || task == failover::Task::Terminate; }
   bool is_in_maintenance() const { return maintenance_switches % 2 == 1; }
   bool operator==(const Assignment&) const = default;
@@ -86,6 +87,7 @@ struct Answer {
   std::function<void(Transaction&)> beside{};
 
   bool is_refusal = false;  // the machine rejected the start without trying it
+  std::string instance{};   // the kInstance under which an OCF agent has started
 };
 
 // Stores the result of a resource operation and re-evaluates the group, in one transaction. Silently ignores the result

@@ -65,7 +65,7 @@ void write_witness(Transaction& tx, Context context, const Plan& plan, const std
   parameters.set_text("SharePath", "\\\\" + voter + '\\' + plan.name);
   tx.write(keys::reg_parameters(plan.cluster_id, id), parameters);
 
-  Record row = new_resource_row(tx, plan.cluster_id, kShareWitnessType, plan.core_group_id);
+  Record row = new_resource_row(tx, plan.cluster_id, id, kShareWitnessType, plan.core_group_id);
   row.set_number(value::kWanted, 1);
   tx.write(keys::run_resource(plan.cluster_id, id), row);
   put_into_group(tx, plan.cluster_id, {id}, plan.core_group_id);

@@ -123,7 +123,7 @@ Result<std::string> create_resource(Context context, const std::string& cluster_
     if (cluster->number(kHasReleaseDefaults) != 0 && version != 0) set_resource_defaults(key, version);
     write_object(tx, cluster_id, ObjectKind::Resource, key);
     tx.write(keys::reg_parameters(cluster_id, id), new_parameters(known->name, version));
-    Record row = new_resource_row(tx, cluster_id, known->name, group_id);
+    Record row = new_resource_row(tx, cluster_id, id, known->name, group_id);
     if (const std::string runner = runner_of_dll(*cluster, known->name); !runner.empty()) row.set_text(kRunnerValue, runner);
     tx.write(keys::run_resource(cluster_id, id), row);
     update_placeholder(tx, cluster_id, id);

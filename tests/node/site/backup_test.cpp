@@ -6,6 +6,8 @@
 
 #include "model/state/nodes/shifts.hpp"
 #include "node/refusal.hpp"
+#include "runner/core/locks.hpp"
+#include "runner/core/tenure.hpp"
 #include "scratch_folder.hpp"
 #include "store/memory/memory_store.hpp"
 
@@ -67,17 +69,30 @@ TEST_F(Backups, leave_out_what_belongs_to_machines_and_running_programs) {
   EXPECT_EQ(restored_.state(), (State{{"site/revoked/1", "x"}, {"addresses/1", "x"}, {"c/1/seq", "x"}}));
 }
 
-TEST_F(Backups, give_shifts_and_locks_to_a_recovery_and_tell_a_restore_which_locks_it_forgets) {
+TEST_F(Backups, give_shifts_and_locks_to_a_recovery) {
   const State of_runners{{"site/shift/N1", "x"}, {"site/pulse/N1", "x"}, {"site/lock/agent/a", "x"}};
   for (const auto& [key, value] : of_runners) site_.put(key, value);
   site_.put("site/interfaces/N1", "x");
   const ScratchFolder folder;
   save_state(site_, {}, folder.path() / "backup", 2);
   BackupReader backup(folder.path() / "backup");
-  EXPECT_EQ(load_state(backup, restored_), std::set<std::string>{"agent/a"});
+  load_state(backup, restored_);
   EXPECT_EQ(restored_.state(), State{});
-  EXPECT_TRUE(load_state(backup, restored_, Runners::Kept).empty());
+  load_state(backup, restored_, Runners::Kept);
   EXPECT_EQ(restored_.state(), of_runners);
+}
+
+TEST_F(Backups, keep_the_locks_that_require_fencing_without_their_watchdog) {
+  runner::Tenure tenure("n1", "7");
+  ASSERT_TRUE(site_.txn(tenure.opening(0, 0, 5'000).txn));
+  runner::Locks locks(site_, {"n1", "7", true}, "boot");
+  ASSERT_TRUE(locks.take({.name = "agent/a", .resource_id = "r1", .lingers = true, .watchdog_ms = 1'000}, 0));
+  ASSERT_TRUE(locks.take({.name = "address/b", .resource_id = "r2"}, 0));
+  save_and_load(2);
+  const std::vector<runner::Lock> kept = *runner::read_locks(restored_);
+  ASSERT_EQ(kept.size(), 1U);
+  EXPECT_EQ(kept[0].name + ' ' + kept[0].machine + ' ' + kept[0].boot, "agent/a n1 boot");
+  EXPECT_TRUE(kept[0].is_restored && kept[0].lingers && kept[0].watchdog_ms == 0);
 }
 
 TEST_F(Backups, keep_a_node_down_until_its_runner_is_back) {

@@ -64,7 +64,7 @@ class Owner final : public Hands {
 
   void begin_runner() {
     call_.reset();
-    rules_ = std::make_unique<Rules>(agent_, true, false);
+    rules_ = std::make_unique<Rules>(agent_, true, false, agent_.is_new());
     foreman_ = std::make_unique<Foreman>(*this);
     is_first_runner_ = !has_lock_;
     if (has_lock_) foreman_->adopt(assignment(Task::None, 0));
@@ -114,7 +114,8 @@ std::optional<Outcome> play_standby(ModelAgent& agent, bool& was_stuck) {
   agent.start_by_hand();
   for (int round = 0; round < kRounds; ++round) {
     try {
-      if (Outcome outcome = Rules(agent, true, false).stop(); outcome.status == Error::None) return outcome;
+      if (Outcome outcome = Rules(agent, true, false, agent.is_new()).stop(); outcome.status == Error::None)
+        return outcome;
       was_stuck = true;
     } catch (const RunnerEnds&) {
       continue;
@@ -163,7 +164,7 @@ TEST(AgentRules, NeverLetAnotherMachineMountTheOwnersDiskOutsideTheStatedLimits)
   const Findings inside = explore<AgentRules>(Machine::Owner, kServerInside);
   EXPECT_EQ(inside.second_mount, "");
   EXPECT_EQ(inside.needless_fence, "");
-  EXPECT_EQ(inside.limits, (Limits{kFirstStopIsBelieved, kFailedStartIsForgiven}));
+  EXPECT_EQ(inside.limits, (Limits{kFirstStopIsBelieved}));
   EXPECT_TRUE(inside.moves.contains(""));
   EXPECT_TRUE(inside.moves.contains("mount: fails. "));
   for (const std::string step : {"mount", "start of the server", "between calls", "stop of the server", "umount"})
@@ -172,9 +173,16 @@ TEST(AgentRules, NeverLetAnotherMachineMountTheOwnersDiskOutsideTheStatedLimits)
   const Findings outside = explore<AgentRules>(Machine::Owner, kServerOutside);
   EXPECT_EQ(outside.second_mount, "");
   EXPECT_EQ(outside.needless_fence, "");
-  EXPECT_EQ(outside.limits, (Limits{kFirstStopIsBelieved, kFailedStartIsForgiven, kServerEndsAfterProbe}));
+  EXPECT_EQ(outside.limits, (Limits{kFirstStopIsBelieved, kServerEndsAfterProbe}));
   EXPECT_TRUE(outside.moves.contains("between calls: the runner ends. "));
   EXPECT_TRUE(outside.moves.contains("stop of the server: fails. "));
+}
+
+// 0.8.0 treated every resource as a new one.
+TEST(AgentRules, ForgiveAFailedStopOnlyAfterTheFirstStart) {
+  const Findings findings = explore<AgentRules>(Machine::Owner, {.is_new = true}, 3);
+  EXPECT_EQ(findings.second_mount, "");
+  EXPECT_EQ(findings.limits, (Limits{kFirstStopIsBelieved, kFailedStartIsForgiven}));
 }
 
 TEST(AgentRules, NeverLetAnotherMachineMountTheStandbysDiskOutsideTheStatedLimits) {
@@ -190,7 +198,8 @@ TEST(AgentRules, NeverLetAnotherMachineMountTheStandbysDiskOutsideTheStatedLimit
 template <int Minor>
 class RulesOfRelease {
  public:
-  RulesOfRelease(Agent& agent, bool lingers, bool was_found) : agent_(agent), todays_(agent, lingers, was_found) {}
+  RulesOfRelease(Agent& agent, bool lingers, bool was_found, bool is_new)
+      : agent_(agent), todays_(agent, lingers, was_found, is_new) {}
 
   Outcome start() { return todays_.start(); }
   void confirm_stopped() {}
@@ -223,7 +232,8 @@ TEST(AgentRules, OfEarlierReleasesMountTheDiskTwiceAfterOneFault) {
 // 0.7.0 kills what an earlier runner has left, and then acts as today's rules do.
 class RulesOf070 {
  public:
-  RulesOf070(Agent& agent, bool lingers, bool was_found) : agent_(agent), todays_(agent, lingers, was_found) {}
+  RulesOf070(Agent& agent, bool lingers, bool was_found, bool is_new)
+      : agent_(agent), todays_(agent, lingers, was_found, is_new) {}
 
   Outcome start() { return after_kill(&AgentRules::start); }
   Outcome stop() { return after_kill(&AgentRules::stop); }

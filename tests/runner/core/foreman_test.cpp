@@ -174,6 +174,25 @@ TEST_F(ForemanTest, a_stop_cuts_a_start_short_and_succeeds) {
   EXPECT_EQ(ended(), "report 2: 0 and release");
 }
 
+TEST_F(ForemanTest, OnlyItsTimeoutEndsTheStartOfAResourceThatRequiresFencing) {
+  claim_.lingers = true;
+  EXPECT_EQ(given({assignment(Task::Start, 1)}), "start r");
+  EXPECT_EQ(given({assignment(Task::Terminate, 2)}), "");
+  foreman_.wind_up();
+  EXPECT_EQ(after(179'999), "");
+  EXPECT_EQ(after(1), "cancel r");
+  EXPECT_EQ(ended(), "terminate r");
+}
+
+TEST_F(ForemanTest, ResourcesThatHaveSwappedTheirDependencyDoNotWaitForEachOther) {
+  model::Assignment a = assignment(Task::Start, 1, "a"), b = assignment(Task::Start, 1, "b");
+  a.providers = {"b"};
+  b.providers = {"a"};
+  given({a, b});
+  for (const char* id : {"a", "b"}) ended({}, id);
+  EXPECT_EQ(given({}), "stop a, stop b");
+}
+
 TEST_F(ForemanTest, an_alternative_is_tried_without_a_report) {
   has_alternative_ = true;
   EXPECT_EQ(given({assignment(Task::Start, 1)}), "start r");
@@ -183,7 +202,9 @@ TEST_F(ForemanTest, an_alternative_is_tried_without_a_report) {
 
 TEST_F(ForemanTest, winding_up_stops_a_service_before_its_address) {
   bring_online();
-  EXPECT_EQ(given({assignment(Task::None, 1), assignment(Task::Start, 1, "service")}), "start service");
+  model::Assignment service = assignment(Task::Start, 1, "service");
+  service.providers = {"r"};
+  EXPECT_EQ(given({assignment(Task::None, 1), service}), "start service");
   EXPECT_EQ(ended({}, "service"), "report 1: 0");
   foreman_.wind_up();
   EXPECT_EQ(after(0), "stop service");

@@ -51,6 +51,15 @@ TEST_F(LocksTest, a_lock_that_lingers_outlasts_its_shift_until_the_machine_reboo
   EXPECT_TRUE(takes(of_b_, kMount));
 }
 
+TEST_F(LocksTest, the_lingering_lock_of_an_application_waits_only_for_the_next_runner_of_its_machine) {
+  const Lock application{.name = "application/sleep-1", .resource_id = "r3", .lingers = true};
+  ASSERT_TRUE(takes(of_a_, application));
+  lose_a();
+  EXPECT_FALSE(takes(of_b_, application, 1'000'000));
+  EXPECT_TRUE(Locks(*store_, open("A").shift(), "boot").sweep([](const Lock&) { return false; })->empty());
+  EXPECT_TRUE(takes(of_b_, application));
+}
+
 TEST_F(LocksTest, a_resource_with_new_properties_waits_for_the_lock_with_which_it_ran) {
   const Lock changed{.name = "agent/Filesystem-2", .resource_id = kMount.resource_id};
   ASSERT_TRUE(takes(of_a_, kMount));

@@ -62,7 +62,7 @@ class Choices {
 
 // The limits of docs/operations/fencing.md.
 inline constexpr char kFirstStopIsBelieved[] = "A first stop that exits with 0 is believed";
-inline constexpr char kFailedStartIsForgiven[] = "A start that fails halfway is trusted";
+inline constexpr char kFailedStartIsForgiven[] = "A first start that fails halfway is trusted";
 inline constexpr char kServerEndsAfterProbe[] = "A server outside the agent's processes ends directly after its probe";
 
 struct RunnerEnds {};  // is thrown
@@ -70,6 +70,7 @@ struct RunnerEnds {};  // is thrown
 struct AgentTraits {
   bool is_server_outside = false;  // not among the agent's processes, like one that it starts with systemctl
   bool dies_with_runner = false;   // as up to 0.7.0
+  bool is_new = false;             // the resource has never started on any machine
 };
 
 class ModelAgent final : public Agent {
@@ -142,6 +143,7 @@ class ModelAgent final : public Agent {
     return {};
   }
 
+  bool is_new() const { return traits_.is_new; }
   bool has_running_action() const { return static_cast<bool>(on_exit_); }
   void cancel_next_action(bool cancels) { is_cancelled_ = cancels; }
 

@@ -248,6 +248,15 @@ TEST_F(RootsFileTest, AnAgentGetsItsParametersAsRootSpellsThem) {
   EXPECT_EQ(status(spec_for(AgentEntry{program})), 5U);
 }
 
+TEST_F(RootsFileTest, EveryProgramRequiresFencingUnlessItEndsWithItsProcesses) {
+  for (Entry entry : {Entry(ApplicationEntry{program}), Entry(UnitEntry{"a.service"}), Entry(AgentEntry{program}),
+                      Entry(DllEntry{"My Type", program})}) {
+    EXPECT_TRUE(std::get<Grant>(grant_of(entry)).lingers) << lock_of(entry);
+    std::visit([](auto& each) { each.ends_with_processes = true; }, entry);
+    EXPECT_FALSE(std::get<Grant>(grant_of(entry)).lingers) << lock_of(entry);
+  }
+}
+
 TEST_F(RootsFileTest, AnAgentLingersByDefaultAndIsFoundByItsLock) {
   const std::string its_lock = lock(allow(AgentEntry{program}));
   EXPECT_TRUE(permissions->find(its_lock).value().lingers);

@@ -12,10 +12,11 @@ constexpr char kWholeFile[] = R"({"format": 1,
   "dns": {"server": "10.0.0.2", "port": 5353, "zone": "example.org.", "key_file": "/etc/k"},
   "watchdog": {"device": "/etc/stand-in", "timeout_seconds": 7},
   "applications": [{"command_line": "a \"b\"\n\u001b\u00e4"},
-                   {"command_line": "c", "directory": "/d", "use_network_name": true, "user": "u"}],
-  "units": [{"unit": "php8.2-fpm", "parameters": "-x"}, {"unit": "stack", "ends_with_processes": false}],
+                   {"command_line": "c", "directory": "/d", "use_network_name": true, "user": "u",
+                    "ends_with_processes": true}],
+  "units": [{"unit": "php8.2-fpm", "parameters": "-x"}, {"unit": "stack", "ends_with_processes": true}],
   "agents": [{"path": "/a", "parameters": {"Empty": "", "b": "\\"}, "ends_with_processes": true}, {"path": "/a"}],
-  "resource_dlls": [{"type": "My Type", "path": "/my.so"}]})";
+  "resource_dlls": [{"type": "My Type", "path": "/my.so", "ends_with_processes": true}]})";
 
 void expect_whole_file(const Result<Rules>& rules) {
   ASSERT_TRUE(rules) << cause::kept_for(rules.error());
@@ -29,12 +30,12 @@ void expect_whole_file(const Result<Rules>& rules) {
   EXPECT_EQ(rules->watchdog.value().device, "/etc/stand-in");
   EXPECT_EQ(rules->watchdog.value().timeout_ms, 7'000);
   const std::vector<Entry> entries{ApplicationEntry{"a \"b\"\n\x1B\xC3\xA4", "/", false, "nobody"},
-                                   ApplicationEntry{"c", "/d", true, "u"},
+                                   ApplicationEntry{"c", "/d", true, "u", "", true},
                                    UnitEntry{"php8.2-fpm.service", "-x"},
-                                   UnitEntry{"stack.service", "", "", false},
+                                   UnitEntry{"stack.service", "", "", true},
                                    AgentEntry{"/a", {{"Empty", ""}, {"b", "\\"}}, true},
                                    AgentEntry{"/a", {}, false},
-                                   DllEntry{"My Type", "/my.so"}};
+                                   DllEntry{"My Type", "/my.so", true}};
   EXPECT_TRUE(rules->entries == entries);
 }
 

@@ -29,7 +29,7 @@ constexpr StopRow kStopRows[] = {
     {"succeeded",                  true,  false, "exit 7", "exit 0",     {kFenced,   kFenced, kFenced, kFenced}},
     {"by_an_earlier_runner",       false, false, nullptr,  nullptr,      {kFenced,   kFenced, kFenced, kFenced}},
     {"first_by_an_earlier_runner", true,  false, nullptr,  nullptr,      {kKept,     kKept,   kKept,   kKept}},
-    {"failed",                     false, false, "exit 7", "exit 1",     {kForgiven, kFenced, kFenced, kFenced}},
+    {"failed",                     false, false, "exit 7", "exit 1",     {kKept,     kFenced, kFenced, kFenced}},
     {"first_failed",               true,  false, "exit 7", "exit 1",     {kForgiven, kKept,   kKept,   kKept}},
     {"killed",                     false, false, "exit 7", "kill -9 $$", {kFenced,   kFenced, kFenced, kFenced}},
     {"failed_where_it_ran",        false, false, "exit 0", "exit 1",     {kFenced,   kFenced, kFenced, kFenced}},
@@ -74,7 +74,8 @@ class LockAndFence : public DriverTest,
 
   std::string result() {
     const bool is_held = lock().has_value();
-    const bool is_fenced = !foreman_.stuck_since(now_ms_).empty() && record_.justifies_fence(is_held);
+    const bool is_fenced =
+        !foreman_.stuck_since(now_ms_).empty() && !foreman_.spares_machine("r") && record_.justifies_fence(is_held);
     return std::string(is_held ? kKept : last_.why.empty() ? kFreed : kForgiven) + (is_fenced ? ", fenced" : "");
   }
 
@@ -91,7 +92,8 @@ class LockAndFence : public DriverTest,
 
 TEST_P(LockAndFence, Follow) {
   const auto& [row, stop_fails, monitor] = GetParam();
-  const auto driver = drive({"agent/a", true, ScriptGrant{script("agent", ". ./$1"), {}, row.was_found}});
+  const auto driver =
+      drive({"agent/a", true, ScriptGrant{script("agent", ". ./$1"), {}, row.was_found}, {}, row.is_new});
   record_.has_started = !row.is_new;
   folder_.write("stop", "exit 0");
   if (row.start_action != nullptr) {

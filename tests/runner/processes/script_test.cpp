@@ -22,6 +22,12 @@ class Script : public DriverTest {
     return drive({"agent/a:1", lingers, ScriptGrant{file, parameters}});
   }
 
+  // Returns such an agent for a resource that has never started.
+  std::unique_ptr<Driver> new_agent(const std::string& cases) {
+    agent(cases);
+    return drive({.lock = "agent/a:1", .lingers = true, .what = ScriptGrant{path("agent")}, .is_new = true});
+  }
+
   std::string stubborn_start() const { return "start) " + stubborn_child() + ";;\n"; }
   std::string actions() const { return text_of(path("actions")); }
 };
@@ -73,6 +79,13 @@ TEST_F(Script, GetsItsParametersAndTheNameOfItsLock) {
   EXPECT_EQ(text_of(path("seen")), "agent-a_1 $(x) 'y' 0\nagent-a_1 $(x) 'y' 60000\n");
   EXPECT_EQ(driver->stop({}), Outcome{});
   EXPECT_TRUE(fails_with(agent("", true, {{"a=b", "c"}})->start({}), 87, "a=b"));
+}
+
+TEST_F(Script, KeepsItsInstanceNameUnderAnotherLock) {
+  agent("monitor) echo $OCF_RESOURCE_INSTANCE >>seen;;");
+  for (const char* lock : {"agent/my-db-1", "agent/my-db-2"})
+    processes_->probe({lock, true, ScriptGrant{.path = path("agent"), .instance = "1"}}, 600'000, {});
+  EXPECT_EQ(text_of(path("seen")), "agent-my-db-1\nagent-my-db-1\n");
 }
 
 TEST_F(Script, IsToldTheTimeoutsAndIntervalsThatItHasNow) {
@@ -171,8 +184,8 @@ TEST_F(Script, ThatLingersIsNotTerminatedUntilItsStopSucceeds) {
   EXPECT_EQ(driver->terminate({}), Outcome{});
 }
 
-TEST_F(Script, WhoseStartHasFailedIsForgivenAStopThatHangs) {
-  const auto driver = agent("start) exit 1;; stop) sleep 600;;");
+TEST_F(Script, WhoseFirstStartHasFailedIsForgivenAStopThatHangs) {
+  const auto driver = new_agent("start) exit 1;; stop) sleep 600;;");
   ASSERT_TRUE(fails_with(driver->start({}), 31, "start\""));
   std::stop_source timed_out;
   timed_out.request_stop();
@@ -180,7 +193,7 @@ TEST_F(Script, WhoseStartHasFailedIsForgivenAStopThatHangs) {
 }
 
 TEST_F(Script, ThatWasSeenRunningAfterItsFailedStartIsNotForgivenLater) {
-  const auto driver = agent("start) : >on; exit 1;; stop) exit 1;;");
+  const auto driver = new_agent("start) : >on; exit 1;; stop) exit 1;;");
   ASSERT_TRUE(fails_with(driver->start({}), 31, "start\""));
   EXPECT_TRUE(fails_with(driver->terminate({}), 31, "stop\""));
   std::filesystem::remove(path("on"));

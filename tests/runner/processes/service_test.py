@@ -11,6 +11,7 @@ from machines import LONG_S, soon  # noqa: E402
 
 UNITS = int(os.environ.get("CLUS_UNITS", 2))
 SLEEP = "ExecStart=/bin/sleep 600"
+SPARED = "(spares the machine)"
 
 
 class GenericService(machines.SystemdTest):
@@ -21,6 +22,7 @@ class GenericService(machines.SystemdTest):
 
     def setUp(self):
         self.name = self.id().rsplit(".test_", 1)[1] + ".service"
+        self.kind = "light"  # see unit_driver.cpp
         self.start_runner()
 
     def start_runner(self):
@@ -28,7 +30,7 @@ class GenericService(machines.SystemdTest):
         self.addCleanup(self.finish, self.runner, None)
 
     def ask(self, verb, status=0, words="", unit=None, parameters=b""):
-        print(verb, unit or self.name, parameters.hex(), file=self.runner.stdin, flush=True)
+        print(verb, unit or self.name, self.kind, parameters.hex(), file=self.runner.stdin, flush=True)
         self.assertTrue(select.select([self.runner.stdout], [], [], LONG_S)[0], verb + " hangs")
         code, why = self.runner.stdout.readline().rstrip("\n").split(" ", 1)
         self.assertEqual(int(code), status, why)
@@ -157,6 +159,7 @@ class GenericService(machines.SystemdTest):
 
     def install_oneshot(self, start="true"):
         """Returns the file of its calls. Its stop waits for /tmp/UNIT.go, and succeeds with /tmp/UNIT.mended."""
+        self.kind = "new"
         self.install("Type=oneshot", "RemainAfterExit=yes", "TimeoutStopSec=600",
                      f"ExecStart=/bin/sh -c 'echo start >>/tmp/%n; {start}'",
                      "ExecStop=/bin/sh -c 'echo stop >>/tmp/%n; until [ -e /tmp/%n.go ]; do sleep 0.1; done; "
@@ -193,7 +196,7 @@ class GenericService(machines.SystemdTest):
         self.ask("write-off", unit="unit/by_x2dhand.service")
 
     def test_confirmation_by_lock_clears_the_failed_stop_of_a_unit_that_has_a_backslash(self):
-        name = r"my\x2dapp.service"
+        name, self.kind = r"my\x2dapp.service", "known"
         self.install("Type=oneshot", "RemainAfterExit=yes", "ExecStart=/bin/true", "ExecStop=/bin/false", unit=name)
         self.ask("start", unit=name)
         self.ask("terminate", 1067, "Its lock stays", unit=name)
@@ -204,16 +207,57 @@ class GenericService(machines.SystemdTest):
 
     def install_client(self, stop):
         """Its main process fails when its stop command ends it, as that of "docker run" does."""
-        self.install("RemainAfterExit=yes", "ExecStart=/bin/sleep 600", "ExecStop=/bin/sh -c 'echo stop >>/tmp/%n; "
+        self.kind = "known"
+        self.install("ExecStart=/bin/sleep 600", "ExecStop=/bin/sh -c 'echo stop >>/tmp/%n; "
                      f"[ -z $MAINPID ] && exit; kill -9 $MAINPID; while kill -0 $MAINPID; do sleep 0.1; done; {stop}'")
         return self.file("n1", "/tmp/" + self.name)
 
     def test_failure_of_the_main_process_is_no_failed_stop(self):
-        self.install_client("true")
+        calls = self.install_client("true")
         self.ask("start")
-        self.ask("stop", 1067)
-        self.on("n1", "systemctl daemon-reload")
-        self.assertEqual(self.ask("terminate"), "")
+        self.assertEqual(self.ask("stop"), "")
+        self.assertEqual(calls.read_text().split(), ["stop"])
+
+    def test_unit_without_a_stop_command_has_stopped_when_its_processes_have(self):
+        self.kind = "known"
+        self.install(SLEEP, "ExecStop=/bin/kill -s TERM $MAINPID")
+        for signal in "KILL", "TERM":
+            self.ask("start")
+            self.on("n1", f"kill -{signal} {self.show('MainPID')}")
+            soon(lambda: self.show("ActiveState") == "failed")
+            self.assertEqual(self.ask("terminate"), "")
+
+    def test_hung_server_is_killed_after_its_own_timeout_or_that_of_the_call(self):
+        self.kind = "known"
+        for name, verb, *lines in (("soon", "terminate", "TimeoutStopSec=1"), ("late", "overdue"),
+                                   ("told", "terminate", "TimeoutStopSec=5", "ExecStop=/bin/echo")):
+            held = self.install_stubborn(*lines, unit=name + ".service")
+            self.ask("start", unit=name + ".service")
+            self.await_pipe(held, b"\n")
+            self.assertEqual(self.ask(verb, unit=name + ".service"), "")
+            self.await_pipe(held, b"")
+
+    def test_stop_command_that_fails_after_a_crash_keeps_the_lock_but_spares_the_machine(self):
+        self.kind = "known"
+        self.install(SLEEP, "ExecStop=/bin/false")
+        for signal in "KILL", "TERM":
+            self.ask("start")
+            self.on("n1", f"kill -{signal} {self.show('MainPID')}")
+            soon(lambda: self.show("ActiveState") == "failed")
+            for _ in range(2):
+                self.assertIn(SPARED, self.ask("terminate", 1067, "Its lock stays"))
+            self.ask("confirm", 0, "Root confirmed")
+        self.ask("start")
+        self.assertNotIn(SPARED, self.ask("terminate", 1067, "Its lock stays"))
+        self.ask("confirm")
+
+    def test_failed_start_of_a_unit_that_has_run_before_needs_its_stop_command(self):
+        self.install_oneshot(start="false")
+        self.kind = "known"
+        self.touch("go")
+        self.ask("start", 1067)
+        self.assertIn(SPARED, self.ask("terminate", 1067, "Its lock stays"))
+        self.ask("confirm")
 
     def test_failure_of_the_main_process_hides_no_failed_stop(self):
         calls = self.install_client("false")
@@ -223,6 +267,7 @@ class GenericService(machines.SystemdTest):
         self.ask("confirm")
 
     def test_stop_command_that_may_fail_must_not_time_out(self):
+        self.kind = "new"
         self.install("Type=oneshot", "RemainAfterExit=yes", "ExecStart=/bin/true", "TimeoutStopSec=1",
                      "ExecStop=-/bin/sh -c 'mkdir /tmp/%n && sleep 600'")
         self.ask("start")
@@ -280,6 +325,7 @@ class GenericService(machines.SystemdTest):
         self.expect_lock_stays_after("start", "stop")
 
     def test_oneshot_that_was_half_stopped_before_its_skipped_start_needs_its_stop_command(self):
+        self.kind = "new"
         self.install("Type=oneshot", "RemainAfterExit=yes", "ExecCondition=/bin/mkdir /tmp/%n.once",
                      "ExecStart=/bin/true", "ExecStop=/bin/false")
         self.on("n1", "systemctl start " + self.name)
@@ -287,6 +333,7 @@ class GenericService(machines.SystemdTest):
         self.ask("terminate", 1067, "Its lock stays")
 
     def test_oneshot_that_has_stopped_cleanly_before_its_failed_start_is_forgiven_its_stop(self):
+        self.kind = "new"
         self.install("Type=oneshot", "RemainAfterExit=yes", "ExecStart=/bin/mkdir /tmp/%n.started",
                      "ExecStop=/bin/mkdir /tmp/%n.stopped")
         self.on("n1", "systemctl start " + self.name)
@@ -319,12 +366,15 @@ class GenericService(machines.SystemdTest):
         self.ask("cancel", 1460)
         self.expect_stop_that_has_to_succeed(calls, "terminate")
 
-    def test_start_that_dies_with_the_runner_needs_its_stop_command(self):
+    def test_start_outlasts_the_runner_and_needs_its_stop_command_if_it_is_cut_short(self):
         calls = self.begin_endless_start(0)
         self.ask("die")
-        soon(lambda: self.show("ActiveState") == "inactive")
+        soon(lambda: "clusapi-guard" not in self.on("n1", "systemctl list-units --state active"))
         self.start_runner()
+        self.ask("starting", 0, "yes")
+        self.assertEqual(self.show("ActiveState"), "activating")
         self.expect_stop_that_has_to_succeed(calls, "terminate")
+        soon(lambda: self.ask("starting") == "no")
 
     def test_oneshot_starts_although_systemd_is_slow_to_take_the_connection(self):
         self.install_oneshot()
@@ -344,8 +394,9 @@ class GenericService(machines.SystemdTest):
     def test_stop_command_of_a_oneshot_outlasts_two_runners(self):
         calls = self.install_oneshot()
         self.ask("start")
-        self.ask("die")
+        self.ask("stop-later")
         soon(lambda: "stop" in calls.read_text())
+        self.ask("die")
         stopping = self.show("ControlPID")
         self.start_runner()
         self.ask("terminate", unit="missing.service")
@@ -404,7 +455,7 @@ class GenericService(machines.SystemdTest):
     def test_unit_dies_with_a_runner_whose_own_unit_goes_on(self):
         held = self.install_stubborn("ExecStop=/bin/sleep 600")
         self.file("n1", "/tmp/parent.sh").write_text(
-            f"(echo start {self.name}; until [ -e /tmp/die ]; do sleep 0.1; done; echo die) |\n"
+            f"(echo start {self.name} light; until [ -e /tmp/die ]; do sleep 0.1; done; echo die) |\n"
             f"{machines.BIN}/unit_driver >/tmp/answers\nsleep 600\n")
         self.ask("terminate")  # the other runner has cleaned up by now
         self.install("ExecStart=/bin/sh /tmp/parent.sh", unit="parent.service")

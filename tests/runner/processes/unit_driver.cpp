@@ -1,8 +1,11 @@
-// Plays a runner for service_test.py. It answers each line "VERB UNIT [PARAMETERS IN HEX]" with "STATUS WHY".
+// Plays a runner for service_test.py. It answers each line "VERB UNIT KIND [PARAMETERS IN HEX]" with "STATUS WHY".
+// KIND is "light" for a unit that ends with its processes, "new" if it has never started, and otherwise "known".
 //   start, check, stop, terminate   call the driver
 //   start-later, stop-later         begin such a call, and do not wait for it
 //   confirm                         confirms the stop as root, and terminates
 //   write-off                       confirms the stop of an unlisted unit, given its lock instead of its name
+//   overdue                         terminates with a timeout of a second
+//   starting                        answers with "yes" or "no": whether an earlier start is under way
 //   cancel                          cancels start-later, and answers with its outcome
 //   failure                         waits for the voice
 //   die                             stops this process, and has a timer kill it. It answers when, in monotonic ms
@@ -14,6 +17,7 @@
 #include <sstream>
 #include <thread>
 
+#include "runner/processes/posix.hpp"
 #include "runner/processes/processes.hpp"
 
 namespace {
@@ -27,7 +31,10 @@ struct Run {
   std::promise<Outcome> late_start;
 };
 
-void print(const Outcome& outcome) { std::cout << clus::to_win32(outcome.status) << ' ' << outcome.why << std::endl; }
+void print(const Outcome& outcome) {
+  std::cout << clus::to_win32(outcome.status) << ' ' << outcome.why
+            << (outcome.spares_machine ? " (spares the machine)" : "") << std::endl;
+}
 
 void die() {
   sigevent event{};
@@ -50,8 +57,8 @@ int main() {
   const auto processes = open_processes({"/run/unit-driver", "/run/unit-driver"});
   std::map<std::string, Run> runs;
   for (std::string line; std::getline(std::cin, line);) {
-    std::string verb, unit, hex, parameters;
-    std::istringstream(line) >> verb >> unit >> hex;
+    std::string verb, unit, kind, hex, parameters;
+    std::istringstream(line) >> verb >> unit >> kind >> hex;
     for (std::size_t at = 0; at < hex.size(); at += 2)
       parameters += static_cast<char>(std::stoi(hex.substr(at, 2), nullptr, 16));
     if (verb == "die") die();
@@ -62,10 +69,10 @@ int main() {
     if (verb == "start") runs.erase(unit);
     Run& run = runs[unit];
     if (!run.driver) {
-      Grant grant{.lock = "unit/" + unit, .what = ServiceGrant{unit, parameters}};
-      std::optional<bool> lingers;
-      while (!(lingers = processes->lingers(grant))) std::this_thread::sleep_for(std::chrono::milliseconds(50));
-      grant.lingers = *lingers;
+      const Grant grant{.lock = "unit/" + unit,
+                        .lingers = kind != "light",
+                        .what = ServiceGrant{unit, parameters},
+                        .is_new = kind == "new"};
       run.driver = processes->drive(grant, {[&run](const Outcome& outcome) { run.failure.set_value(outcome); }, {}},
                                     kDefaultTiming);
     }
@@ -79,6 +86,8 @@ int main() {
     if (verb == "stop-later") std::thread([&run] { run.driver->stop({}); }).detach();
     if (verb == "confirm") run.driver->confirm_stopped();
     if (verb == "terminate" || verb == "confirm") outcome = run.driver->terminate({});
+    if (verb == "overdue") outcome = run.driver->terminate(clus::runner::processes::Patience(1'000, {}).token());
+    if (verb == "starting") outcome.why = processes->has_running_action("unit/" + unit) ? "yes" : "no";
     if (verb == "failure") outcome = run.failure.get_future().get();
     print(outcome);
   }

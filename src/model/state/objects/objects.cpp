@@ -42,7 +42,7 @@ void write_resource(Transaction& tx, const Plan& plan, const std::string& id, co
     set_resource_defaults(key, version_of(plan));
   write_object(tx, plan.cluster_id, ObjectKind::Resource, key);
   tx.write(keys::reg_parameters(plan.cluster_id, id), parameters);
-  Record row = new_resource_row(tx, plan.cluster_id, type, is_core ? plan.core_group_id : plan.storage_group_id);
+  Record row = new_resource_row(tx, plan.cluster_id, id, type, is_core ? plan.core_group_id : plan.storage_group_id);
   row.set_number(value::kWanted, 1);
   if (is_core) row.set_number(value::kCore, 1);
   tx.write(keys::run_resource(plan.cluster_id, id), row);

@@ -23,8 +23,11 @@ bool is_real_resource(const Record& row);
 // metadata. kLimitsFirstCheck: unless PendingTimeout is set, the service or application has a fixed time to pass its
 // first health check. A resource with neither flag keeps its timeouts.
 inline constexpr char kLacksTimeouts[] = "LacksTimeouts", kLimitsFirstCheck[] = "LimitsFirstCheck";
-// Flags a new OCF agent resource until its first successful start.
+// Flags a new OCF agent or systemd unit until its first successful start.
 inline constexpr char kNeverStarted[] = "NeverStarted";
+// The end of an OCF agent's OCF_RESOURCE_INSTANCE, which never changes: the resource's ID. A row without this value
+// gets the end of its lock's name at the next successful start, because that is the name under which it has run.
+inline constexpr char kInstance[] = "Instance";
 
 // Returns the message that explains why a real resource's start is being delayed, or an empty string if it is not. A
 // delayed start has no deadline.

@@ -30,7 +30,7 @@ void write_contains(Transaction& tx, const std::string& cluster_id, const std::s
 
 }  // namespace
 
-Record new_resource_row(Transaction& tx, const std::string& cluster_id, std::string_view type,
+Record new_resource_row(Transaction& tx, const std::string& cluster_id, const std::string& id, std::string_view type,
                         const std::string& group_id) {
   Record row;
   row.set_number(value::kState, static_cast<std::uint32_t>(ResourceState::Offline));
@@ -38,8 +38,11 @@ Record new_resource_row(Transaction& tx, const std::string& cluster_id, std::str
   row.set_text(value::kGroup, group_id);
   if (!is_real_type(type) || !is_real(tx, cluster_id)) return row;
   row.set_text(kRunnerValue, kMachineRunner);
-  if (same_name(type, "Generic Script"))
-    for (const char* flag : {kLacksTimeouts, kNeverStarted}) row.set_number(flag, 1);
+  if (same_name(type, "Generic Script")) {
+    row.set_number(kLacksTimeouts, 1);
+    row.set_text(kInstance, id);
+  }
+  if (same_name(type, "Generic Script") || same_name(type, "Generic Service")) row.set_number(kNeverStarted, 1);
   if (same_name(type, "Generic Service") || same_name(type, "Generic Application"))
     row.set_number(kLimitsFirstCheck, 1);
   return row;

@@ -15,7 +15,7 @@ inline ResourceState resource_state(const Record& row) {
 }
 
 // Returns the run-time row of a resource that is being made. This decides for good whether it is real.
-Record new_resource_row(Transaction& tx, const std::string& cluster_id, std::string_view type,
+Record new_resource_row(Transaction& tx, const std::string& cluster_id, const std::string& id, std::string_view type,
                         const std::string& group_id);
 
 // Whether an object is to be online, as its key says: the property PersistentState.
