@@ -78,6 +78,9 @@ site_test(real_probes real_probes_test.py)
 site_test(real_stops real_stops_test.py)
 site_test(real_slow_stops real_slow_stops_test.py)
 site_test(postgresql postgresql_test.py)
+site_test(real_postgresql_faults real_database_faults_test.py PostgreSql)
+site_test(real_redis_faults real_database_faults_test.py Redis)
+site_test(real_defaults real_defaults_test.py)
 site_test(real_roles real_roles_test.py)
 site_test(real_units real_units_test.py)
 site_test(real_unmounts real_unmounts_test.py)
@@ -95,7 +98,7 @@ set_tests_properties(site.faults site.lost_machines site.real_smoke
 set_tests_properties(site.enrolment site.member_trouble site.recovery site.status
   PROPERTIES LABELS long)  # under sanitizers, too
 set_tests_properties(site.recovery site.real_failover site.real_steady site.real_resources site.real_random_losses
-  site.real_partial_faults site.postgresql
+  site.real_partial_faults site.postgresql site.real_postgresql_faults site.real_redis_faults
   PROPERTIES COST 250 TIMEOUT 1500)
 set_tests_properties(site.real_fencing PROPERTIES COST 250 TIMEOUT 2000)  # it waits for some 20 minutes
 set_tests_properties(site.history site.failovers PROPERTIES LABELS no-sanitizer COST 0)

@@ -14,6 +14,8 @@ case $1 in
   monitor) [ -e "/run/agent-$name" ] || exit 7 ;;
 esac
 """
+NAMING_PATH = "/etc/agents/naming"  # also notes each OCF_RESOURCE_INSTANCE
+NAMING_TEXT = '#!/bin/sh\necho $OCF_RESOURCE_INSTANCE >>/etc/agents/instances\nexec %s "$@"\n' % PATH
 
 
 class Agent:
@@ -27,13 +29,23 @@ class Agent:
         test.allow(name, options)
 
     @staticmethod
-    def install(test, path=PATH):
+    def install(test, path=PATH, text=TEXT):
         for machine in test.NODES:
             file = test.file(machine, path)
             if not file.exists():
                 file.parent.mkdir(mode=0o755, exist_ok=True)
-                file.write_text(TEXT)
+                file.write_text(text)
                 file.chmod(0o755)
+
+    def note_instances(self, **parameters):
+        """Makes the resource run NAMING_PATH with these parameters, and allows that."""
+        self.install(self.test, NAMING_PATH, NAMING_TEXT)
+        self.test.ctl(self.test.setting(self.name, ScriptFilepath=NAMING_PATH, **parameters))
+        self.test.allow(self.name)
+
+    def instances(self):
+        files = [self.test.file(machine, "/etc/agents/instances") for machine in self.test.NODES]
+        return {name for file in files if file.exists() for name in file.read_text().split()}
 
     def flag(self, machine, what):
         """Returns the file by which a call there fails or hangs, such as "stop-fails"."""

@@ -207,8 +207,8 @@ class SystemdTest(MachinesTest):
         super().setUpClass()
 
     @classmethod
-    def spawn(cls, *arguments):
-        return super().spawn("--systemd", *arguments)
+    def spawn(cls, *arguments, **variables):
+        return super().spawn("--systemd", *arguments, **variables)
 
     @classmethod
     def unit(cls, machine, name, key):

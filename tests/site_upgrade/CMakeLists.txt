@@ -15,7 +15,7 @@ add_test(NAME site_upgrade.build
 set_tests_properties(site_upgrade.build PROPERTIES
   FIXTURES_SETUP last_release SKIP_RETURN_CODE 77 TIMEOUT 1800 PROCESSORS 2 COST 200)
 
-foreach(name update real_fencing_update real_takeover_update)
+foreach(name update real_fencing_update real_takeover_update real_unit_update)
   add_test(NAME site_upgrade.${name} COMMAND python3 -B ${PROJECT_SOURCE_DIR}/tests/node/${name}_test.py)
   set_tests_properties(site_upgrade.${name} PROPERTIES FIXTURES_REQUIRED last_release SKIP_RETURN_CODE 77
     ENVIRONMENT "CLUSAPI_BIN=$<TARGET_FILE_DIR:clusnode>;CLUS_RELEASE=${release}/bin")
