@@ -19,6 +19,7 @@ class Containers(MachinesTest):
         cls.start("n3", "n2", "n1")
         cls.await_site("n1", "n2", "n3")
         cls.on("n1", "clusctl cluster create C1 --node n1,n2,n3 --ip 10.0.0.10/24")
+        cls.on("n1", "clusctl cluster set QuarantineThreshold=0")  # the tests fail the same machine again and again
 
     @classmethod
     def start(cls, *names, command=None):

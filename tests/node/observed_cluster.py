@@ -25,6 +25,7 @@ class ObservedCluster(MachinesTest):
         cls.observer = Observer([cls.socket_of(machine) for machine in cls.VOTERS])
         cls.addClassCleanup(cls.observer.close)
         cls.on("n1", "clusctl cluster create C1 --ip 10.0.0.10/24 --node " + ",".join(cls.MACHINES))
+        cls.on("n1", "clusctl cluster set QuarantineThreshold=0")  # the tests fail the same machine again and again
         for machine in cls.MACHINES:
             for command in ("group create G{0} --owner {0}", "group set G{0} AutoFailbackType=1",
                             "resource create R{0} --group G{0} --type 'Generic Application'", "group online G{0} {0} --wait"):
