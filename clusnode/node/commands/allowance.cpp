@@ -254,7 +254,8 @@ std::vector<NamedSpec> specs_for(const Files& files, const Settings& settings, c
 void keep_fencing(runner::UnitEntry& entry, const Rules& rules) {
   for (const runner::Entry& other : rules.entries)
     if (const auto* unit = std::get_if<runner::UnitEntry>(&other); unit != nullptr && unit->unit == entry.unit)
-      entry.ends_with_processes = unit->ends_with_processes;
+      std::tie(entry.ends_with_processes, entry.has_declaration) =
+          std::tie(unit->ends_with_processes, unit->has_declaration);
 }
 
 // Throws if the entry is an application or resource DLL without --ends-with-processes. Both are killed with the lease,

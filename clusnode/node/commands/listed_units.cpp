@@ -89,7 +89,10 @@ void lift_restriction(const std::string& name) {
   ::rmdir(standby_drop_in_of(name).parent_path().c_str());  // fails harmlessly if the unit has other drop-ins
   say(name + " can start without the cluster again" +
       (exists(processes::drop_in_of(name)) ? " once its resource is offline." : ".") +
-      (disables ? " It is now disabled, so that a boot does not start a second copy." : ""));
+      (!disables ? ""
+       : systemd_does({"is-enabled", name}, -1)
+           ? " It cannot be disabled. Mask it, if another unit would start a second copy at the next boot."
+           : " It is now disabled, so that a boot does not start a second copy."));
 }
 
 void impose_restriction(const std::string& name, const std::string& text) {

@@ -354,7 +354,10 @@ void MachineHands::tidy(runner::Foreman& foreman) {
   if (!winds_up_) record_forgiven_stops();
   follow_confirmations(foreman);
   std::vector<model::Assignment> stuck = foreman.stuck_since(boot_ms() - kFenceAfterStuck_ms);
-  std::erase_if(stuck, [&](const model::Assignment& each) { return foreman.spares_machine(each.resource_id); });
+  std::erase_if(stuck, [&](const model::Assignment& each) {
+    const auto& left = holdings_.at(each.resource_id).left;
+    return foreman.spares_machine(each.resource_id) || (left && left->is_restored);
+  });
   for (model::Assignment& assignment : stuck) assignment.resource_id = resource_of(assignment.resource_id);
   std::ranges::move(tools_.prober.stuck_since(boot_ms() - kFenceAfterStuck_ms), std::back_inserter(stuck));
   std::erase_if(stuck, [this](const model::Assignment& each) { return tools_.prober.is_confirmed(each.resource_id); });

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <variant>
 
 #include "runner/permissions/permissions.hpp"
@@ -27,7 +28,13 @@ struct UnitEntry {
   std::string parameters{};
   std::string health_check{};
   bool ends_with_processes = false;
-  bool operator==(const UnitEntry&) const = default;
+  // The file has the key, even if its value is false. A runner that has not been restarted since the upgrade treats
+  // false and a missing key differently, so rewriting the file must change neither.
+  bool has_declaration = false;
+  bool operator==(const UnitEntry& other) const {
+    return std::tie(unit, parameters, health_check, ends_with_processes) ==
+           std::tie(other.unit, other.parameters, other.health_check, other.ends_with_processes);
+  }
 };
 
 struct AgentEntry {

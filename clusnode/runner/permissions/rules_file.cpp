@@ -136,6 +136,7 @@ Entry unit_at(const Place& place) {
   place.read("parameters", entry.parameters);
   place.read("health_check", entry.health_check);
   place.read("ends_with_processes", entry.ends_with_processes);
+  entry.has_declaration = place.member("ends_with_processes").has_value();
   entry.unit = full_unit_name(entry.unit);
   return entry;
 }
@@ -248,10 +249,10 @@ std::string json_of(const ApplicationEntry& entry) {
 }
 
 std::string json_of(const UnitEntry& entry) {
-  return json_with_health_check(
-      entry.health_check,
-      {json_member("unit", json_text(entry.unit)), json_member("parameters", json_text(entry.parameters)),
-       json_member("ends_with_processes", json_flag(entry.ends_with_processes))});
+  Items members{json_member("unit", json_text(entry.unit)), json_member("parameters", json_text(entry.parameters))};
+  if (entry.ends_with_processes || entry.has_declaration)
+    members.push_back(json_member("ends_with_processes", json_flag(entry.ends_with_processes)));
+  return json_with_health_check(entry.health_check, members);
 }
 
 std::string json_of(const AgentEntry& entry) {

@@ -22,6 +22,16 @@ Failure failed_start(const Unit& unit, const std::string& result) {
               unit.whereabouts()};
 }
 
+Failure failure_of_kill(const Unit& unit) {
+  return {kServiceTimeout, "The unit " + unit.name() + " did not stop in time, and was killed. Its lock stays. " +
+                               "If it has left nothing behind, confirm that with \"systemctl reset-failed " +
+                               unit.name() + "\"."};
+}
+
+// Returns whether a unit counts as active without any process, as one that only mounts a disk does. If the stop of any
+// other unit fails, its processes have ended at least, and the machine is not fenced.
+bool remains_after_exit(const Unit& unit) { return unit.get_of_service("RemainAfterExit") != "0"; }
+
 class ServiceDriver final : public Driver {
  public:
   ServiceDriver(const Grant& grant, Voice voice, UnitWatch& watch, UnitGuard& guard)
@@ -80,6 +90,7 @@ class ServiceDriver final : public Driver {
       unit.stop();
       const bool needs_proof = lingers_ && has_stop_command(unit);
       if (needs_proof && (had_ended || guard_.is_start_open(unit))) confirm_stop(unit, token);
+      if (lingers_ && !needs_proof) confirm_exit(unit);
       const bool blames_main = needs_proof && !guard_.has_completed_stop(unit);
       if (const auto failure = had_ended ? std::nullopt : unit.failure_of_stop(blames_main)) throw Failure(*failure);
     });
@@ -95,9 +106,12 @@ class ServiceDriver final : public Driver {
         forgiven_ = kConfirmedByRoot;
       else if (has_stop_command(unit))
         confirm_stop(unit, token);
+      else
+        confirm_exit(unit);
     });
-    const bool hangs = outcome.status == Error::Timeout || outcome.status == kServiceTimeout;
-    outcome.spares_machine = outcome.status != Error::None && was_not_running_ && !hangs;
+    // A unit that has not ended in time, not even after a kill, shows that the machine is not healthy.
+    outcome.spares_machine =
+        outcome.status != Error::None && outcome.status != Error::Timeout && guard_.spares_machine(grant_.unit);
     return outcome;
   }
 
@@ -147,7 +161,9 @@ class ServiceDriver final : public Driver {
       return;
     }
     if (guard_.has_completed_stop(unit)) return;
-    was_not_running_ = was_not_running_ || !guard_.has_failed_stop(unit) || unit.has_ended_while_active();
+    // After a crash, or a start that did not succeed, the stop commands may fail only because nothing is left to stop.
+    const bool was_not_running = !guard_.has_failed_stop(unit) || unit.has_ended_while_active();
+    if (was_not_running || !remains_after_exit(unit)) guard_.spare_machine(unit);
     if (!guard_.has_failed_stop(unit)) run_stop_commands(unit, token);
     if (!guard_.has_failed_stop(unit) && !unit.has_failed()) return;
     const auto failure = unit.failure_of_stop(true);
@@ -176,15 +192,27 @@ class ServiceDriver final : public Driver {
     guard_.note_failed_stop(unit);
   }
 
-  // Like end(), but kills a unit that requires fencing once the call has timed out, if it has no stop command. Such a
-  // kill is the last step of the unit's own stop, and a hung server must not get its machine fenced.
+  // Throws if a unit without stop commands has not exited by itself. A kill proves nothing: it ends "docker run", but
+  // not the container.
+  void confirm_exit(const Unit& unit) {
+    const bool has_timed_out = unit.has_failed_after_start() && unit.get_of_service("Result") == "timeout";
+    if (!has_timed_out && !(guard_.has_failed_stop(unit) && unit.has_failed())) return;
+    guard_.spare_machine(unit);
+    throw failure_of_kill(unit);
+  }
+
+  // Like end(), but kills a unit that requires fencing once the call has timed out, so that a hung server does not get
+  // its machine fenced. The lock stays. Does not interrupt the stop command of a unit that has no process to kill.
   Outcome end_or_kill(const std::stop_token& token, const std::function<void(const Unit&)>& means) {
     Outcome outcome = end(token, means);
-    if (!lingers_ || outcome.status == Error::None || !token.stop_requested()) return outcome;
+    if (!lingers_ || outcome.status != Error::Timeout || !token.stop_requested()) return outcome;
     const Patience patience(kToKillUnit_ms, {});
     return end(patience.token(), [&](const Unit& unit) {
-      if (has_stop_command(unit)) throw Failure(outcome.status, outcome.why);
+      if (remains_after_exit(unit) && has_stop_command(unit)) throw Failure(outcome.status, outcome.why);
+      guard_.note_kill(unit);
       unit.kill();
+      guard_.spare_machine(unit);
+      throw failure_of_kill(unit);
     });
   }
 
@@ -210,7 +238,6 @@ class ServiceDriver final : public Driver {
   UnitGuard& guard_;
   bool may_run_ = true;  // initially true, because an earlier runner may have left the unit running
   bool has_start_failed_ = false;
-  bool was_not_running_ = false;  // the stop commands ran after a crash, or after a start that did not succeed
   std::atomic<bool> is_confirmed_{false};
   std::string forgiven_;  // why a failed stop counts as successful, so that the lock can be freed
   std::string run_;

@@ -113,6 +113,16 @@ void UnitGuard::note_failed_stop(const Unit& unit) {
   if (!have_ended || may_stop_command_have_timed_out(unit)) put_file(stop_note_of(unit), "");
 }
 
+void UnitGuard::forget_failed_stop(const Unit& unit) {
+  std::filesystem::remove(stop_note_of(unit));
+  std::filesystem::remove(sparing_note_of(unit.name()));
+}
+
+bool UnitGuard::spares_machine(const std::string& unit) const {
+  std::error_code unreadable;
+  return std::filesystem::exists(sparing_note_of(unit), unreadable);
+}
+
 bool UnitGuard::has_completed_stop(const Unit& unit) const {
   return unit.has_failed_after_start() && !is_start_open(unit) && !has_failed_stop(unit) &&
          has_mark(unit, kStoppedSuffix) && has_mark(unit, kCleanedUpSuffix) && !may_stop_command_have_timed_out(unit);

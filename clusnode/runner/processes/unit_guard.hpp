@@ -43,7 +43,14 @@ class UnitGuard {
   // Returns whether all stop commands have succeeded since the unit's last start, although the unit has failed.
   bool has_completed_stop(const Unit& unit) const;
   bool has_failed_stop(const Unit& unit) const { return std::filesystem::exists(stop_note_of(unit)); }
-  void forget_failed_stop(const Unit& unit) { std::filesystem::remove(stop_note_of(unit)); }
+  // Records a failed stop for a unit that had to be killed.
+  void note_kill(const Unit& unit) { put_file(stop_note_of(unit), ""); }
+  void forget_failed_stop(const Unit& unit);
+
+  // Records, until forget_failed_stop(), that a failed stop must not get the machine fenced. The record is a file, so
+  // that the next runner obeys it, too.
+  void spare_machine(const Unit& unit) { put_file(sparing_note_of(unit.name()), ""); }
+  bool spares_machine(const std::string& unit) const;
 
   // Records a started unit's cgroup, so that the kill script can use cgroup.kill instead of the slower systemctl.
   void locate(const Unit& unit);
@@ -63,6 +70,7 @@ class UnitGuard {
   std::filesystem::path permit_of(const Unit& unit) const { return folder_ / (unit.name() + ".permit"); }
   std::filesystem::path start_note_of(const Unit& unit) const { return folder_ / (unit.name() + ".open"); }
   std::filesystem::path stop_note_of(const Unit& unit) const { return folder_ / (unit.name() + ".owed"); }
+  std::filesystem::path sparing_note_of(const std::string& unit) const { return folder_ / (unit + ".spared"); }
   bool has_mark(const Unit& unit, const char* suffix) const;
   std::string guard_of(const std::string& unit) const;
   void post(const std::stop_token& token);

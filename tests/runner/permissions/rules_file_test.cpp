@@ -44,6 +44,10 @@ TEST(RulesFile, IsReadWithItsDefaults) { expect_whole_file(parse_rules(kWholeFil
 TEST(RulesFile, LosesNothingWhenItIsWrittenAgain) {
   expect_whole_file(parse_rules(text_of(*parse_rules(kWholeFile, "f")), "f"));
   EXPECT_TRUE(parse_rules(text_of({}), "f"));
+  for (const std::string setting : {"", R"(, "ends_with_processes": false)"}) {
+    const std::string text = text_of(*parse_rules(R"({"format": 1, "units": [{"unit": "u")" + setting + "}]}", "f"));
+    EXPECT_EQ(text.find("ends_with_processes") != std::string::npos, !setting.empty()) << text;
+  }
 }
 
 TEST(RulesFile, HasCommentsOnlyOutsideItsTexts) {

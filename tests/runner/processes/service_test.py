@@ -227,15 +227,37 @@ class GenericService(machines.SystemdTest):
             soon(lambda: self.show("ActiveState") == "failed")
             self.assertEqual(self.ask("terminate"), "")
 
-    def test_hung_server_is_killed_after_its_own_timeout_or_that_of_the_call(self):
+    def test_hung_server_is_killed_and_keeps_its_lock_but_spares_the_machine(self):
         self.kind = "known"
         for name, verb, *lines in (("soon", "terminate", "TimeoutStopSec=1"), ("late", "overdue"),
-                                   ("told", "terminate", "TimeoutStopSec=5", "ExecStop=/bin/echo")):
-            held = self.install_stubborn(*lines, unit=name + ".service")
-            self.ask("start", unit=name + ".service")
+                                   ("like-nginx", "terminate", "TimeoutStopSec=1", "ExecStop=-/bin/sleep 600"),
+                                   ("slow", "overdue", "ExecStop=/bin/sleep 600")):
+            unit = name + ".service"
+            held = self.install_stubborn(*lines, unit=unit)
+            self.ask("start", unit=unit)
             self.await_pipe(held, b"\n")
-            self.assertEqual(self.ask(verb, unit=name + ".service"), "")
+            self.assertIn(SPARED, self.ask(verb, 1053, "Its lock stays", unit=unit))
             self.await_pipe(held, b"")
+            self.ask("die")
+            self.start_runner()
+            print("terminate", unit, self.kind, "", file=self.runner.stdin, flush=True)
+            self.assertRegex(self.runner.stdout.readline(), r"^[1-9].*Its lock stays.*spares the machine")
+            self.ask("confirm", 0, "Root confirmed", unit=unit)
+
+    def test_hung_server_whose_stop_command_has_succeeded_has_stopped(self):
+        self.kind = "known"
+        held = self.install_stubborn("TimeoutStopSec=5", "ExecStop=/bin/echo")
+        self.ask("start")
+        self.await_pipe(held, b"\n")
+        self.assertEqual(self.ask("terminate"), "")
+        self.await_pipe(held, b"")
+
+    def test_failed_stop_of_a_unit_without_processes_does_not_spare_the_machine(self):
+        self.kind = "known"
+        self.install("Type=oneshot", "RemainAfterExit=yes", "ExecStart=/bin/true", "ExecStop=/bin/false")
+        self.ask("start")
+        self.assertNotIn(SPARED, self.ask("terminate", 1067, "Its lock stays"))
+        self.ask("confirm")
 
     def test_stop_command_that_fails_after_a_crash_keeps_the_lock_but_spares_the_machine(self):
         self.kind = "known"
@@ -247,9 +269,6 @@ class GenericService(machines.SystemdTest):
             for _ in range(2):
                 self.assertIn(SPARED, self.ask("terminate", 1067, "Its lock stays"))
             self.ask("confirm", 0, "Root confirmed")
-        self.ask("start")
-        self.assertNotIn(SPARED, self.ask("terminate", 1067, "Its lock stays"))
-        self.ask("confirm")
 
     def test_failed_start_of_a_unit_that_has_run_before_needs_its_stop_command(self):
         self.install_oneshot(start="false")
