@@ -141,7 +141,9 @@ public partial class TestCluster : IDisposable
         else DeleteFolder();
         advisories.ForEach(Show);
         found.ForEach(Warn);
-        if (failsNow) throw new ClusterWarningException(string.Join("\n", Warnings.Prepend("The test has warnings:")), failure.LastException);
+        if (!failsNow) return;
+        var thrown = failure.LastException is { } last ? $"\nThe test's last exception was {last.GetType().Name}: {last.Message}" : "";
+        throw new ClusterWarningException(string.Join("\n", Warnings.Prepend("The test has warnings:")) + thrown, failure.LastException);
     }
 
     internal void MarkSkipped() => isMarkedSkipped = true;

@@ -385,6 +385,11 @@ class Outcomes(Case):
         page.click("#nodes", "N1")
         page.click("#details", "Resume and fail back")
         self.becomes("group show Web", owner="N1", state="Online")
+        page.shows(".notice", '"node resume N1" succeeded')
+        self.served.ctl("node pause N3 --drain --wait")
+        page.click("#nodes", "N3")
+        page.click("#details", "Resume and fail back")
+        page.shows(".notice", "No group has returned to N3")
 
     def test_a_double_click_does_not_undo_itself(self):
         self.open_web_cluster()

@@ -52,9 +52,16 @@ void Applier::lift_faults() {
     if (fault.kind == FaultKind::Phase) return disturbs_all;
     return disturbed.contains({fault.kind, clus::fold_case(fault.name)});
   };
+  // Leave alone a fault that another program has added since the survey.
+  const auto is_newer = [&](const Fault& fault) {
+    return wanted_.present != nullptr && !options_.is_preflight &&
+           std::ranges::none_of(present_.faults,
+                                [&](const FaultEntry& each) { return each.fault.number == fault.number; });
+  };
   FaultEntries lifted = beyond_.faults();
-  std::erase_if(lifted,
-                [&](const FaultEntry& each) { return fault_stays(wanted_, each.fault) && !is_in_the_way(each.fault); });
+  std::erase_if(lifted, [&](const FaultEntry& each) {
+    return is_newer(each.fault) || (fault_stays(wanted_, each.fault) && !is_in_the_way(each.fault));
+  });
   beyond_.clear_faults(lifted);
   lifted_ = std::move(lifted);
 }

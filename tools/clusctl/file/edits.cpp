@@ -60,17 +60,24 @@ void name_as_cluster(const Opened& resource, const Handle& core_group) {
   if (!names.empty()) resource.tell(CLCTL_SET_PRIVATE_PROPERTIES, property_list_of(names));
 }
 
-// Brings a disk of Available Storage online, and makes it a shared volume.
-void share(const Opened& disk) {
+// Brings a disk of Available Storage online, and makes it a shared volume. If `folder` is refused, the disk returns to
+// Available Storage.
+void share(const Opened& disk, const std::string& folder) {
   if (state_of(disk) != ClusterResourceOnline) {
     check_begun(OnlineClusterResource(disk.resource()));
     wait_until({kUsualLimit_ms}, [&] { return tasks::has_reached(disk, CLUSAPI_GOAL_ONLINE); });
   }
   check(AddResourceToClusterSharedVolumes(disk.resource()));
+  try {
+    if (!folder.empty()) set_folder(disk, folder);
+  } catch (const Failure&) {
+    RemoveResourceFromClusterSharedVolumes(disk.resource());
+    throw;
+  }
 }
 
 // Makes a role's disk a shared volume. After a failure, the disk returns to its role with its dependencies.
-void share_from_role(const Opened& disk, const Handle& role, const Handle& storage) {
+void share_from_role(const Opened& disk, const std::string& folder, const Handle& role, const Handle& storage) {
   if (const Names dependents = disk.list(CLUSTER_RESOURCE_ENUM_PROVIDES); !dependents.empty())
     throw Failure{kFailed, "Resource \"" + dependents.front() + "\" depends on this disk.",
                   "Remove that dependency first."};
@@ -82,7 +89,7 @@ void share_from_role(const Opened& disk, const Handle& role, const Handle& stora
   set_needs({});
   try {
     tasks::change_group(task_caller(), disk, storage);
-    share(disk);
+    share(disk, folder);
   } catch (const Failure&) {
     try {
       if (group_of(disk.resource()) != role.name()) tasks::change_group(task_caller(), disk, role);
@@ -214,15 +221,9 @@ int add_volume(const Call& call) {
   const DWORD type = tasks::group_type_of(group);
   if (type == ClusGroupTypeSharedVolume) throw Failure{kFailed, "The disk is already a Cluster Shared Volume.", {}};
   if (type == ClusGroupTypeAvailableStorage)
-    share(disk);
+    share(disk, call.text("--folder"));
   else
-    share_from_role(disk, group, tasks::system_group(cluster, ClusGroupTypeAvailableStorage));
-  try {
-    if (!call.text("--folder").empty()) set_folder(disk, call.text("--folder"));
-  } catch (Failure& failed) {
-    failed.hint = "The volume was added with the folder " + folder_of_volume(cluster.cluster(), call.word(0)) + '.';
-    throw;
-  }
+    share_from_role(disk, call.text("--folder"), group, tasks::system_group(cluster, ClusGroupTypeAvailableStorage));
   return kDone;
 }
 

@@ -67,6 +67,18 @@ void warn_of_move(const Handle& group, const std::string& from, const std::strin
   warn_if_failed(group.group());
 }
 
+Json outcome_of_failback(const Handle& cluster, const std::string& node) {
+  bool has_group = false;
+  for (const std::string& name : cluster.list(CLUSTER_ENUM_GROUP)) {
+    const Handle group = open_group(cluster.cluster(), name);
+    if (!tasks::has_reached(group, CLUSAPI_GOAL_SETTLED)) return Json::object({{"pending", true}});
+    has_group = has_group || same_name(clus::client::group_state(group.group()).second, node);
+  }
+  const CollectedWarnings warnings;
+  if (!has_group) warn("No group has returned to " + node + '.');
+  return reply_with(warnings);
+}
+
 bool is_among(const auto& all, const std::string& words) {
   return std::find(std::begin(all), std::end(all), words) != std::end(all);
 }
@@ -122,6 +134,7 @@ Json run_for_page(const std::string& cluster, const std::string& command, std::v
 }
 
 Json outcome_for_page(const std::string& cluster_name, const Json& goal) {
+  if (goal.at("state") == "failed back") return outcome_of_failback(open_cluster(cluster_name), goal.at("name"));
   const auto* const wanted = std::ranges::find(kGoals, goal.at("state").get<std::string>(), &Goal::state);
   if (wanted == std::end(kGoals)) throw WrongUsage{"The page cannot wait for this state.", {}};
   const Handle cluster = open_cluster(cluster_name);

@@ -16,7 +16,7 @@ Json run_for_page(const std::string& cluster, const std::string& command, std::v
 
 // Tells without blocking how a change has ended: returns "pending", or else any "warnings", or throws the reason for its
 // failure. `goal` has the "kind" and "name" of an object, and the "state" that the object is to reach: "online",
-// "offline", "drained" or "moved". A move also has "from", and "to" if the user chose a node.
+// "offline", "drained", "failed back" or "moved". A move also has "from", and "to" if the user chose a node.
 Json outcome_for_page(const std::string& cluster, const Json& goal);
 
 // Receives each progress report of CreateCluster, with "phase", "type", "severity", "percent", "object" and "status".

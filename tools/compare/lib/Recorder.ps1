@@ -6,7 +6,8 @@ function Export-ClusterText([string] $Cluster, [int] $Seconds) {
         param([string] $Folder)
         $alone = Join-Path $Folder 'clusctl.exe'  # without our DLL next to it, it loads the system's
         [IO.File]::Copy($Clusctl, $alone)
-        $export = Invoke-Program @($alone, 'export'; if ($Cluster) { '--cluster', $Cluster }) $Seconds
+        # Copy.ps1 replaces every string of the export, but must see which command lines are set.
+        $export = Invoke-Program @($alone, 'export', '--secrets'; if ($Cluster) { '--cluster', $Cluster }) $Seconds
         if ($export.Failure) { throw "Cannot export the cluster ($($export.Failure)). $($export.Errors)" }
         $export.Output
     }

@@ -94,6 +94,8 @@ class AtOnce(Case):
         self.assertIn(0, [done.returncode for done in results], (lines, results))
         for command, side, done in zip(pair, SIDES, results):
             self.assertTrue(done.returncode != 0 or holds(COMMANDS[command], cluster, side), (lines, side))
+            if done.returncode != 0:  # a command may lose the race, but must work afterward
+                self.ctl(*shlex.split(lines[side - 1]))
 
     def test_of_two_commands_both_changes_stay_or_one_fails(self):
         self.ctl.apply(FILE)
@@ -123,6 +125,12 @@ class AtOnce(Case):
         cluster = self.ctl.exported()
         self.assertEqual((len(cluster["readAccess"]), len(cluster["networks"])), (8, 9))
         self.assertEqual(sorted(cluster["groups"]["G"]["preferredOwners"]), nodes)
+
+    def test_refused_folder_leaves_the_disk_in_its_role(self):
+        self.ctl.apply({"name": "C1", "nodes": {"N1": {}}, "groups": {"G": {"resources": {"A": disk(1), "B": disk(2)}}}})
+        self.ctl("volume", "add", "A", "--folder", "Data")
+        self.assertEqual(self.ctl.run("volume", "add", "B", "--folder", "Data").returncode, 1)
+        self.assertEqual(list(self.ctl.exported()["groups"]["G"]["resources"]), ["B"])
 
     def test_level_follows_the_oldest_of_nodes_that_change_at_once(self):
         self.ctl("cluster", "create", "C1", "--node", "N0,N1,N2,N3,N4,N5")

@@ -8,7 +8,7 @@ import {clusterName, state, withLabels} from './state.js';
  * @typedef {object} Goal what a command goes on to reach after it has returned, as changes.hpp describes it
  * @property {'node' | 'group' | 'resource'} kind
  * @property {string} name
- * @property {'online' | 'offline' | 'drained' | 'moved'} state
+ * @property {'online' | 'offline' | 'drained' | 'failed back' | 'moved'} state
  * @property {string} [from]
  * @property {string} [to]
  */

@@ -82,7 +82,8 @@ const PARTS = {
     actions: [
       ...nodeButtons(node),
       node.state === 'Paused' ?
-        button('Resume and fail back', runner('node resume', [node.name], {'--failback-now': []})) :
+        button('Resume and fail back', runner('node resume', [node.name], {'--failback-now': []},
+          {kind: 'node', name: node.name, state: 'failed back'})) :
         button('Pause and drain', node.state === 'Up' &&
           runner('node pause', [node.name], {'--drain': []}, {kind: 'node', name: node.name, state: 'drained'})),
       button('List its groups', () => listGroupsOf(node.name)),
