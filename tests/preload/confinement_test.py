@@ -106,14 +106,16 @@ class Files(Host):
                 "echo e >>/dev/stdout")
         for options in AS_NODE, EXPLORED:
             with open(self.outside / "output", "w+", encoding="ascii") as output:
-                subprocess.run([CLUSCTL, *options, "sh", "-c", line], stdout=output, stderr=subprocess.DEVNULL, check=True)
+                subprocess.run([CLUSCTL, *options, "sh", "-c", line], stdout=output, stderr=subprocess.DEVNULL,
+                               check=True)
             self.assertIn("e", (self.outside / "output").read_text().splitlines())
             shutil.rmtree(self.home / ".cache")
 
     def test_current_folder_keeps_its_files_under_explore_and_at_home(self):
         self.shell(EXPLORED, "rm canary")
         self.shell(AS_NODE, "rm canary; touch report", cwd=self.home)
-        self.assertTrue(all(each.exists() for each in (self.work / "canary", self.home / "canary", self.home / "report")))
+        for each in self.work / "canary", self.home / "canary", self.home / "report":
+            self.assertTrue(each.exists(), each)
         self.check_canaries(self.shell(AS_NODE, self.attack().replace("link", "$TMPDIR/link"), cwd="/").stdout)
         self.shell(AS_NODE, "rm canary")
         self.assertFalse((self.work / "canary").exists())
@@ -142,7 +144,8 @@ class Files(Host):
         self.assertNotIn("--writable", self.shell(AS_NODE, "true").stderr + self.shell(["run"], "false").stderr)
 
     def test_kernel_without_landlock_runs_nothing_unless_files_are_allowed(self):
-        for options, line in (AS_NODE, "echo ran"), (EXPLORED, "echo ran"), (["run"], "CLUSAPI_COMPUTER_NAME=N1 /bin/echo ran"):
+        named = "CLUSAPI_COMPUTER_NAME=N1 /bin/echo ran"
+        for options, line in (AS_NODE, "echo ran"), (EXPLORED, "echo ran"), (["run"], named):
             done = self.shell(options, line, preexec_fn=without_landlock)
             self.assertNotEqual(done.returncode, 0)
             self.assertNotIn("ran", done.stdout)

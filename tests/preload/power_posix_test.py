@@ -166,7 +166,7 @@ class Wsl(unittest.TestCase):
             self.assertIn("may not shut down", self.on_node("sh", "-c", line).stderr, line)
 
     def test_other_programs_are_refused(self):
-        for line in "reg.exe query key", "cmd.exe /c patch.cmd", "powershell.exe -File patch.ps1", "wmic.exe os call reboot":
+        for line in "reg.exe query key", "cmd.exe /c patch.cmd", "powershell.exe -File a.ps1", "wmic.exe os get":
             for done in self.on_node("sh", "-c", line), call([CLUSCTL, "run", "--keep=never", "sh", "-c", line]):
                 self.assertEqual(done.returncode, 5, line)
                 self.assertIn("CLUSAPI_ALLOW_ON_HOST=" + line.split()[0], done.stderr)

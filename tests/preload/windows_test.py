@@ -16,7 +16,8 @@ import unittest
 
 WINE, BUILD, *OTHER = (pathlib.Path(each).absolute() for each in sys.argv[1:])
 ON_WINDOWS = os.name == "nt"
-PACKAGE = "clusctl.exe", "clusapi.dll", "resutils.dll", "clusapi_preload.dll", "cluspreload.exe", "mi.dll", "clusapi-cim.dll"
+PACKAGE = ("clusctl.exe", "clusapi.dll", "resutils.dll", "clusapi_preload.dll", "cluspreload.exe", "mi.dll",
+           "clusapi-cim.dll")
 BOTH_OURS = ["ours", "ours"]
 
 

@@ -127,7 +127,8 @@ class AtOnce(Case):
         self.assertEqual(sorted(cluster["groups"]["G"]["preferredOwners"]), nodes)
 
     def test_refused_folder_leaves_the_disk_in_its_role(self):
-        self.ctl.apply({"name": "C1", "nodes": {"N1": {}}, "groups": {"G": {"resources": {"A": disk(1), "B": disk(2)}}}})
+        self.ctl.apply({"name": "C1", "nodes": {"N1": {}},
+                        "groups": {"G": {"resources": {"A": disk(1), "B": disk(2)}}}})
         self.ctl("volume", "add", "A", "--folder", "Data")
         self.assertEqual(self.ctl.run("volume", "add", "B", "--folder", "Data").returncode, 1)
         self.assertEqual(list(self.ctl.exported()["groups"]["G"]["resources"]), ["B"])
