@@ -121,11 +121,11 @@ class Derivation {
   }
 
   // Ends forced quorum once the members and an online witness hold a majority of all weights. Until then, absent nodes
-  // have no vote.
+  // have no vote, unless the votes are fixed.
   void conclude_force() {
     cluster_.is_forced = !has_majority_of_weights();
     if (cluster_.is_forced)
-      take_votes(elect(attendance_of(cluster_), proven_witness(), {.yields = cluster_.rules.yields}));
+      take_votes(elect(attendance_of(cluster_), proven_witness(), cluster_.rules));
     else
       renew_votes(&recount, cluster_.rules);
   }

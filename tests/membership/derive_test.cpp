@@ -123,6 +123,23 @@ TEST(Derive, a_forced_quorum_outlasts_the_loss_of_either_of_two_members_but_not_
   }
 }
 
+TEST(Derive, a_forced_quorum_leaves_fixed_votes_alone) {
+  for (const bool is_disk_only : {false, true}) {
+    ClusterFacts facts = cluster_from(is_disk_only ? "U0w Do0 Do0 lost" : "U Do Do lost");
+    facts.witness.up = false;
+    facts.rules = {.kind = is_disk_only ? QuorumKind::DiskOnly : QuorumKind::Majority, .dynamic = is_disk_only};
+    const std::string votes = is_disk_only ? "000" : "111";
+    const Derived forced = derive(facts, {Occasion::Kind::Force, 1});
+    EXPECT_EQ(outcome_in(forced), "Up Off Off " + votes + " regained");
+    facts = forced.cluster;
+    for (const Service service : {Service::Off, Service::Started}) {
+      facts.nodes[0].service = service;
+      facts = derive(facts).cluster;
+    }
+    EXPECT_FALSE(facts.has_quorum) << votes;
+  }
+}
+
 TEST(Derive, a_site_keeps_its_votes_and_needs_one_member) {
   ClusterFacts facts = cluster_from("Uo Uo U0");
   facts.has_site_votes = true;

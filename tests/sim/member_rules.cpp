@@ -26,6 +26,15 @@ bool outvote(const std::set<std::uint32_t>& some, bool with_witness, const Clust
   return !some.empty() && lead > 0;
 }
 
+bool is_disk_only(const membership::ClusterFacts& facts) {
+  return facts.rules.kind == membership::QuorumKind::DiskOnly && facts.witness.configured;
+}
+
+// Returns whether quorum is forced against fixed votes. Dynamic votes go to the forced side instead.
+bool overrules_votes(const membership::ClusterFacts& facts) {
+  return facts.is_forced && (!facts.rules.dynamic || is_disk_only(facts));
+}
+
 }  // namespace
 
 MemberRules::Numbers MemberRules::reached_by(std::uint32_t number) const {
@@ -49,7 +58,7 @@ void MemberRules::judge(const Facts& before, const Facts& now, const Licence& li
 void MemberRules::judge_force(const Facts& before, const Facts& now, const Licence& licence,
                               bool is_witness_online) const {
   const Numbers members = members_in(now);
-  if (licence.forces && now.has_quorum)
+  if (licence.forces && now.has_quorum && !overrules_votes(now))
     world_.check(outvote(members, is_witness_online, now), "force relies on a witness that does not start");
   int lead = !now.witness.configured ? 0 : is_witness_online ? 1 : -1;
   if (now.rules.kind != membership::QuorumKind::DiskOnly)
@@ -66,15 +75,17 @@ void MemberRules::judge_force(const Facts& before, const Facts& now, const Licen
 
 void MemberRules::judge_partitions(const Facts& now) const {
   const Numbers members = members_in(now);
-  world_.check(!now.has_quorum || outvote(members, true, now), "quorum without a majority");
+  const bool overrules = overrules_votes(now);
+  world_.check(!now.has_quorum || overrules || outvote(members, true, now), "quorum without a majority");
   for (const NodeFacts& node : now.nodes) {
+    world_.check(!overrules || node.vote == (is_disk_only(now) ? 0 : node.weight), "a force has changed fixed votes");
     world_.check(node.service == nodes.at(node.number).service, "a start or a stop is forgotten");
     const Numbers reached = reached_by(node.number);
     if (node.is_member) {
       world_.check(std::ranges::includes(reached, members), "members do not reach each other");
       world_.check(!node.is_split_off, "a member is split off");
     } else if (members.empty() || !reached.contains(*members.begin())) {
-      world_.check(!now.has_quorum || !outvote(reached, false, now), "two sides have quorum");
+      world_.check(!now.has_quorum || overrules || !outvote(reached, false, now), "two sides have quorum");
     } else if (node.service == Service::Started) {
       world_.check(now.has_quorum && node.quarantined_until_ms > now.now_ms, "a node is kept out for no reason");
     }

@@ -302,10 +302,10 @@ class MembersRun {
     int lead = seen_.witness_votes ? -1 : 0;
     for (const membership::NodeFacts& node : seen_.nodes)
       if (node.vote != 0) lead += node.is_member ? 1 : -1;
-    const bool had_quorum = seen_.has_quorum;
+    const bool had_quorum = seen_.has_quorum, does_without = lead > 0 || seen_.is_forced;
     const bool stopped = said("stop the witness", model::offline_resource(context(), id_, witness_, {}));
     judge({.concerns_witness = true});
-    world_.check(stopped == (had_quorum && lead > 0), "the stop of the witness does not go by the votes");
+    world_.check(stopped == (had_quorum && does_without), "the stop of the witness does not go by the votes");
     world_.check(seen_.has_quorum == had_quorum, "the stop of the witness costs the quorum");
     world_.check(stopped == is_witness_stopped(), "the stop of the witness is forgotten");
   }

@@ -70,7 +70,7 @@ class Nodes(Case):
         self.assertEqual(copy("cluster", "get", "FixQuorum"), "0\n")
 
     def test_a_copy_of_a_minority_that_is_no_longer_forced_is_not_forced(self):
-        self.ctl.apply({**PLAIN, "properties": {"DynamicQuorumEnabled": 0}})
+        self.ctl.apply(PLAIN)
         self.ctl("quorum", "cut")
         self.ctl("node", "up", "N1", "--force")
         self.ctl("node", "down", "N1")
