@@ -127,7 +127,7 @@ DWORD WINAPI EvictClusterNode(HNODE hNode);
 typedef DWORD(WINAPI *PCLUSAPI_EVICT_CLUSTER_NODE)(HNODE hNode);
 
 /* EvictClusterNode with a limit for the clean-up.
- *   dwTimeOut         milliseconds; INFINITE waits for its end.
+ *   dwTimeOut         milliseconds. No value, not even INFINITE, waits longer than timeouts.create_ms.
  *   phrCleanupStatus  receives the HRESULT of the clean-up; may be null. For a simulated computer that is off or cut
  *                     off, the call returns ERROR_CLUSTER_EVICT_WITHOUT_CLEANUP.
  * Source: Microsoft Learn, "EvictClusterNodeEx function". */

@@ -70,7 +70,8 @@ class NameMatcher {
     if (!match_.cluster) return false;
     const std::string& name = match_.name;
     match_.views = engine_.views(*match_.cluster);
-    const auto read = match_.views->get(engine_.model());
+    const auto settled = engine_.look(*match_.views);
+    const auto read = settled ? settled : match_.views->get(engine_.model());  // get() needs no quorum
     if (!was_read(read) || name.empty()) return false;
     const model::ClusterView& view = **read;
     if (const auto address = parse_ip(name)) return by_address(*address);
@@ -176,6 +177,10 @@ class NameMatcher {
 }  // namespace
 
 NameMatch match_name(Engine& engine, const std::string& name, const std::string& default_domain) {
+  const std::uint64_t changes = engine.model().store.change_count();
+  NameMatch match = NameMatcher(engine, name, default_domain).run();
+  if (engine.model().store.change_count() == changes) return match;
+  // Match again, because the timers that the search has applied can give a cluster its new name.
   return NameMatcher(engine, name, default_domain).run();
 }
 

@@ -8,7 +8,7 @@
 //   3. the name of a role that is online
 //   4. a computer that a test has described, or a former node
 //   5. the name of any other network name resource
-// Thread-safe. Matching a role's name applies the due timers of that role's cluster.
+// Thread-safe. Matching applies the due timers of the cluster to which the name belongs.
 #include <optional>
 #include <string>
 #include <vector>

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/contains.hpp"
 #include "base/result.hpp"
 #include "failover/candidates.hpp"
 #include "failover/links.hpp"
@@ -156,7 +157,7 @@ Error move(Group& group, const World& world, const Destination& to) {
   const bool waits = is_held || has_pending(group);
   if (waits && !to.queues) return Error::InvalidState;
   place.send(*node, to.returns, to.is_live ? MoveReason::Migration : MoveReason::Command);
-  if (waits) place.queue(to.ignores_locks ? MoveKind::QueuedPastLocks : MoveKind::Queued);
+  if (waits) place.queue();
   if (to.to_persistent) want_what_persists(group);
   if (to.ignores_rules) place.exempt();
   if (is_stuck(group)) Running(group, world).retry_stuck();
@@ -199,7 +200,8 @@ Error start(Group& group, std::size_t resource, const World& world, const Wish& 
   // group moves there.
   if (on_standby(group, there)[resource] && group.resources[resource].other_sites.empty()) return kNetworkNotAvailable;
   if (node != place.owner()) {
-    if (!wish.ignores_locks && has_lock(group) && world.is_up(place.owner())) return Error::ResourceLocked;
+    const bool is_locked = group.locked || has_lock(group);
+    if (is_locked && !wish.ignores_locks && world.is_up(place.owner())) return Error::ResourceLocked;
     place.move(node, MoveReason::Start);
   }
   place.release();

@@ -50,7 +50,7 @@ void Place::send(NodeNumber to, bool may_return, MoveReason reason) {
   memory_.activated_on = to;
 }
 
-void Place::queue(MoveKind kind) { memory_.move = kind; }
+void Place::queue() { memory_.move = MoveKind::Queued; }
 void Place::begin_move() { memory_.move = MoveKind::Plain; }
 
 void Place::redirect(NodeNumber to) {
@@ -60,6 +60,7 @@ void Place::redirect(NodeNumber to) {
 
 void Place::arrive() {
   const NodeNumber left = std::exchange(owner_, std::exchange(target_, 0));
+  if (is_drained() && memory_.drained_from != left) memory_.away = true;  // no end_drain() follows for `left`
   memory_.move = MoveKind::Plain;
   memory_.reason = MoveReason::Unknown;
   end_exemption_elsewhere();
@@ -117,6 +118,12 @@ void Place::drain(NodeNumber target, bool forced) {
   move(target, MoveReason::Drain);
   memory_.move = forced ? MoveKind::ForcedDrain : MoveKind::Drain;
   set_drained_from(owner_);
+}
+
+void Place::drain_for_shutdown() {
+  if (memory_.drained_from == 0 || memory_.drained_from == owner_) return drain(kAnyNode, true);
+  move(kAnyNode, MoveReason::Drain);
+  memory_.move = MoveKind::ForcedDrain;
 }
 
 void Place::survive_drain() { memory_.has_survived_drain = true; }

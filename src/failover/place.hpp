@@ -30,10 +30,9 @@ enum class DrainedGroups : std::uint32_t { Stay = 0, ComeBack = 1, AsTheyMay = 2
 // How the current move of a group treats pending resources, locks and ineligible targets.
 enum class MoveKind : std::uint32_t {
   Plain = 0,
-  Queued = 1,           // the move waits until no resource is pending or locked
-  Drain = 2,            // unforced drain: locks, rules and possible owners can keep the group on its node
-  ForcedDrain = 3,      // the group leaves despite locks and rules, and may stay offline on its new owner
-  QueuedPastLocks = 4,  // the move waits until no resource is pending, but ignores locked resources
+  Queued = 1,       // the move waits until no resource is pending or locked
+  Drain = 2,        // unforced drain: locks, rules and possible owners can keep the group on its node
+  ForcedDrain = 3,  // the group leaves despite locks and rules, and may stay offline on its new owner
 };
 
 // Why a group moves to another node. The numeric values are stored, so they must not change.
@@ -79,9 +78,7 @@ class Place {
   NodeNumber target() const { return target_; }  // the destination of the current move, or 0
   NodeNumber source() const { return source_; }  // the node to return to if the move fails, or 0
   bool is_moving() const { return target_ != 0; }
-  bool is_queued() const {
-    return state_ == State::Moving && (memory_.move == MoveKind::Queued || memory_.move == MoveKind::QueuedPastLocks);
-  }
+  bool is_queued() const { return state_ == State::Moving && memory_.move == MoveKind::Queued; }
   bool is_drained() const { return memory_.move == MoveKind::Drain || memory_.move == MoveKind::ForcedDrain; }
   // Returns the node from which the group was drained, if that node has been resumed with immediate failback; otherwise
   // 0.
@@ -95,9 +92,9 @@ class Place {
 
   // Begins a move that a caller requested, and cancels any pending failback.
   void send(NodeNumber to, bool may_return, MoveReason reason = MoveReason::Command);
-  void queue(MoveKind kind = MoveKind::Queued);  // makes the move wait for pending or locked resources
-  void begin_move();                             // lets a queued move proceed
-  void redirect(NodeNumber to);                  // changes the target of the current move
+  void queue();                  // makes the move wait for pending or locked resources
+  void begin_move();             // lets a queued move proceed
+  void redirect(NodeNumber to);  // changes the target of the current move
   void arrive();
   void give_up();
   // Begins a move back to source(), if `takes_it` says that this node accepts the group. Returns whether the move
@@ -111,6 +108,9 @@ class Place {
   void wait_on(NodeNumber node);  // sets the owner on which the group starts when quorum returns
 
   void drain(NodeNumber target, bool forced = false);  // begins to move the group off its drained owner
+  // Begins a forced drain off an owner that shuts down. A group that another node's drain has brought here stays that
+  // node's to recall.
+  void drain_for_shutdown();
   void survive_drain();
   void note_lock_in_drain();
   void end_drain(DrainedGroups then);

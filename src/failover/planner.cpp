@@ -67,9 +67,7 @@ class Planner {
   }
 
   // A lock does not keep a failed resource on its node.
-  bool waits_for_lock() const {
-    return group_.place.memory().move == MoveKind::Queued && has_lock(group_) && group_state(group_) != GroupState::Failed;
-  }
+  bool waits_for_lock() const { return has_lock(group_) && group_state(group_) != GroupState::Failed; }
 
   void hand_over() {
     if (group_.place.is_drained()) want_what_persists(group_);

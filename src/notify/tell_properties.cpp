@@ -51,8 +51,10 @@ std::vector<model::ListedProperty> read_common(Mirror& mirror, const Id& id, con
   });
 }
 
-bool has_own_flag(const Id& id, const ValueChange& change) {
-  if (id.first == ObjectType::Cluster) return change.name == "CLUSTERNAME";
+// Returns whether the value is no common property: its change has another event, or the value is internal.
+bool is_no_property(const Id& id, const ValueChange& change) {
+  if (id.first == ObjectType::Cluster)
+    return change.name == "CLUSTERNAME" || change.name == "DNSDOMAIN" || change.name == "ACCOUNTNAMES";
   if (id.first == ObjectType::Interface && model::same_name(change.name, model::kNoCarrierValue)) return true;
   if (id.first == ObjectType::Interface && model::same_name(change.name, model::kConnectivityValue)) return true;
   if (id.first == ObjectType::Interface && model::same_name(change.name, model::kLinkReturnValue)) return true;
@@ -62,7 +64,7 @@ bool has_own_flag(const Id& id, const ValueChange& change) {
 
 bool has_common(const Id& id, const KeyChange& key) {
   return std::any_of(key.values.begin(), key.values.end(),
-                     [&](const auto& change) { return !has_own_flag(id, change); });
+                     [&](const auto& change) { return !is_no_property(id, change); });
 }
 
 // Emits the common property event for an object whose registry key has changed. The event lists the changed properties,
@@ -73,7 +75,7 @@ void tell_common(Transition& transition, const Id& id, model::ObjectKind kind, c
   if (auto found = derived.extract(id)) names = std::move(found.mapped());
   std::vector<model::ListedProperty> unknown;
   for (const ValueChange& change : key.values) {
-    if (has_own_flag(id, change) || change.name.empty()) continue;
+    if (is_no_property(id, change) || change.name.empty()) continue;
     bool is_known = false;
     for (const model::Property& property : model::common_properties(kind)) {
       if (property.is_alias || !model::same_name(model::value_name(property), change.name)) continue;

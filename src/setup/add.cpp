@@ -19,25 +19,25 @@ using membership::Change;
 using membership::Committed;
 
 AddCall::AddCall(const Environment& environment, NodeLink& link, std::string cluster_id, std::string node,
-                 Progress progress, PhaseFaults injected, std::string spelling)
+                 Progress progress, PhaseFaults injected, std::string spelling, model::Precondition precondition)
     : Call(environment, link, std::move(progress), std::move(injected)),
       cluster_id_(std::move(cluster_id)),
       node_(std::move(node)),
       spelling_(spelling.empty() ? node_ : std::move(spelling)),
+      precondition_(std::move(precondition)),
       machine_(environment.config.timeouts.retries) {}
 
 Committed AddCall::commit(const membership::Commit& commit) {
   const auto model = environment_.model();
   switch (commit.change) {
     case Change::AddMember: {
-      const auto number = model::add_member(model, cluster_id_, attempt_id_, node_, environment_.config.release);
+      const auto number = model::add_member(model, cluster_id_, attempt_id_, node_, environment_.config.release, precondition_);
       if (number) number_ = *number;
       return {commit.change, number.error()};
     }
     case Change::MemberUp: {
       const Status risen = model::member_up(model, cluster_id_, attempt_id_, number_);
       up_ = static_cast<bool>(risen);
-      if (risen.error() == Error::NodeUnreachable) why_unreachable_ = cause::kept_for(risen.error());
       return {commit.change, risen.error()};
     }
     case Change::Undo: return {commit.change, undo().error()};
@@ -71,7 +71,7 @@ Status AddCall::undo() {
 }
 
 std::string AddCall::why(Error status) const {
-  if (status == Error::NodeUnreachable && !why_unreachable_.empty()) return why_unreachable_;
+  if (std::string told = why_commit_failed(status); !told.empty()) return told;
   if (!failures_.is_injected(status) && number_ == 0 && check_computer().error() == status) {
     if (const std::string_view told = cause::kept_for(status); !told.empty()) return std::string(told);
   }
@@ -85,7 +85,7 @@ void AddCall::explain() const {
 }
 
 Result<std::uint32_t> add_node(const Environment& environment, WaitingLink& link, const std::string& cluster_id,
-                               const std::string& node, const Progress& progress) {
+                               const std::string& node, const Progress& progress, const model::Precondition& precondition) {
   std::string reason;
   auto name = model::check_name(node, reason);
   if (!name) {
@@ -101,7 +101,7 @@ Result<std::uint32_t> add_node(const Environment& environment, WaitingLink& link
   if (!injected) return injected.error();
   const auto of_cluster = for_cluster(environment, cluster_id);
   if (!of_cluster) return of_cluster.error();
-  AddCall call(*of_cluster, link, cluster_id, *name, progress, std::move(*injected), node);
+  AddCall call(*of_cluster, link, cluster_id, *name, progress, std::move(*injected), node, precondition);
   try {
     run(call, link);
     if (call.status() == Error::None) {

@@ -1,6 +1,7 @@
 #pragma once
 // AddClusterNode.
 #include "membership/join.hpp"
+#include "model/cluster/members.hpp"
 #include "setup/call.hpp"
 
 namespace clus::setup {
@@ -8,7 +9,7 @@ namespace clus::setup {
 class AddCall final : public Call {
  public:
   AddCall(const Environment& environment, NodeLink& link, std::string cluster_id, std::string node, Progress progress,
-          PhaseFaults injected = {}, std::string spelling = {});
+          PhaseFaults injected = {}, std::string spelling = {}, model::Precondition precondition = {});
 
   std::uint32_t number() const { return number_; }    // of the node, once it is a member
 
@@ -34,15 +35,15 @@ class AddCall final : public Call {
 
   std::string cluster_id_, node_;
   std::string spelling_;                              // of the node's name by the caller, perhaps with a domain
+  model::Precondition precondition_;
   std::uint32_t number_ = 0;
   bool up_ = false;                                   // and no attempt any more
-  std::string why_unreachable_;     // as the model has told it: the node answers, but cannot come up
   membership::Join machine_;
 };
 
 // Returns the number of the node. Errors: InvalidName, NodeAlreadyMember, the status of the step that failed, Timeout.
 Result<std::uint32_t> add_node(const Environment& environment, WaitingLink& link, const std::string& cluster_id,
-                               const std::string& node, const Progress& progress);
+                               const std::string& node, const Progress& progress, const model::Precondition& precondition = {});
 
 // Undoes an add that has succeeded and whose caller cannot be told so.
 Status take_back_node(const Environment& environment, const std::string& cluster_id, std::uint32_t number, const std::string& node);

@@ -80,6 +80,15 @@ void Call::effect(const membership::ArmGrace& grace) {
   link_.arm(membership::GracePassed{grace.round}, environment_.config.timeouts.grace_ms);
 }
 
+void Call::effect(const membership::Commit& wanted) {
+  membership::Committed done = commit(wanted);
+  if (done.status != Error::None && refused_commit_ == Error::None) {
+    refused_commit_ = done.status;
+    why_refused_ = cause::kept_for(done.status);
+  }
+  queue_.push_back(std::move(done));
+}
+
 // A phase takes its share of the pace after its start is reported. A rollback is not paced.
 void Call::effect(const membership::Report& line) {
   report(line);
@@ -101,7 +110,7 @@ void Call::report(const membership::Report& line) {
   tell({line.phase, line.mark, line.severity, line.percent, object, line.status});
 }
 
-// A callback that throws undoes the call. What is left of the present effects is still performed, so that every phase
+// A callback that throws fails the call. What is left of the present effects is still performed, so that every phase
 // that was begun gets its end; a further exception changes nothing.
 void Call::tell(const ProgressLine& line) {
   try {
@@ -111,7 +120,9 @@ void Call::tell(const ProgressLine& line) {
   } catch (...) {
     if (caller_failed_) return;
     caller_failed_ = true;
-    const Error error = cause::tell(Error::InternalError, "The progress callback threw an exception: the call is rolled back.");
+    const Error error = cause::tell(Error::InternalError, can_roll_back()
+        ? "The progress callback threw an exception: the call is rolled back."
+        : "The progress callback threw an exception. That does not stop the call, which cannot be rolled back.");
     queue_.push_front(membership::CallerFailed{error});
   }
 }

@@ -35,7 +35,7 @@ struct ProgressLine {
   const std::string& object;
   Error status;
 };
-using Progress = std::function<void(const ProgressLine&)>;   // may be empty; may throw: the call is then undone
+using Progress = std::function<void(const ProgressLine&)>;   // may be empty; may throw: the call then fails
 
 class Call {
  public:
@@ -61,6 +61,10 @@ class Call {
   virtual std::string why_fatal(const membership::Report&) const { return {}; }
   virtual std::string node_name(membership::NodeIndex node) const = 0;
   virtual std::string cluster_id() const = 0;
+  virtual bool can_roll_back() const { return true; }
+
+  // Returns the cause that the model gave when it refused a commit with `status`, or an empty string.
+  std::string why_commit_failed(Error status) const { return status == refused_commit_ ? why_refused_ : std::string(); }
 
   Environment environment_;
   PhaseFaults faults_;
@@ -78,7 +82,7 @@ class Call {
   void effect(const membership::ArmRetry& retry);
   void effect(const membership::ArmGrace& grace);
   void effect(const membership::Report& line);
-  void effect(const membership::Commit& wanted) { queue_.push_back(commit(wanted)); }
+  void effect(const membership::Commit& wanted);
   void effect(const membership::Finish& finish);
 
   NodeLink& link_;
@@ -87,7 +91,8 @@ class Call {
   std::unique_ptr<store::Owners::Hold> hold_;   // tells other programs that the attempt's caller is alive
   std::deque<membership::Event> queue_;
   bool caller_failed_ = false, over_ = false;
-  Error status_ = Error::None;
+  Error status_ = Error::None, refused_commit_ = Error::None;
+  std::string why_refused_;
 };
 
 // Begins the call and waits on the link until it is over.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/cause.hpp"
 #include "base/log.hpp"
 #include "model/cluster/members.hpp"
 #include "model/keys.hpp"
@@ -95,7 +96,12 @@ Result<std::string> create_cluster(const Environment& environment, WaitingLink& 
   // Made now, because nothing may throw once the cluster exists.
   const std::string success = "cluster " + prepared->plan.name + " was created with " + std::to_string(request.nodes.size()) + " nodes";
 
-  auto cluster_id = create_prepared(environment, link, std::move(*prepared), progress);
+  Environment of_caller = environment;
+  if (request.administers) of_caller.is_administrator = request.administers(prepared->plan.domain);
+  if (!of_caller.is_administrator && request.nodes.empty())   // with nodes, their validation fails
+    return cause::tell(Error::AccessDenied, "The account of CLUSAPI_ACCOUNT is not an administrator. Add the group Administrators to it.");
+
+  auto cluster_id = create_prepared(of_caller, link, std::move(*prepared), progress);
 
   if (cluster_id) log::info(success);
   else note_nodes_asked_for(environment.config.scenario, environment.store, request.nodes);

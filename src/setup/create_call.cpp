@@ -88,6 +88,8 @@ Committed CreateCall::commit(const membership::Commit& commit) {
       if (taken) {
         is_reserved_ = true;
         taken_ = std::move(taken->refused);
+        for (const auto& [node, defect] : taken->unusable)
+          refusals_.insert({{Phase::ValidateNodeState, static_cast<membership::NodeIndex>(node)}, defect});
         plan_.given = std::move(taken->given);
       }
       return {commit.change, taken.error()};
@@ -185,6 +187,7 @@ std::string CreateCall::why(Error status) const {
     return "No majority of the " + std::to_string(plan_.nodes.size()) +
            " nodes joined in time. timeouts.create_ms allows " +
            std::to_string(environment_.config.timeouts.create_ms) + " ms." + faults_.hint_at_timeout();
+  if (std::string told = why_commit_failed(status); !told.empty()) return told;
   const std::string node = failures_.cause_of(status);
   return !node.empty() && plan_.nodes.size() > 1 && !machine_.was_refused()
              ? node + " The other nodes are not a majority."

@@ -16,6 +16,8 @@ namespace clus::setup {
 using membership::Change;
 using membership::Committed;
 
+constexpr char kClearingRemedy[] = "When it is back, it needs Clear-ClusterNode, or \"clusctl computer clear\".";
+
 DestroyCall::DestroyCall(const Environment& environment, NodeLink& link, std::string cluster_id, std::string name,
                          std::vector<std::string> nodes, Progress progress, PhaseFaults injected)
     : Call(environment, link, std::move(progress), std::move(injected)),
@@ -30,7 +32,11 @@ Committed DestroyCall::commit(const membership::Commit& commit) {
     case Change::Condemn: {
       const bool deletes = deletes_account_ && !faults_.predict(Phase::CleanupCOs).has_outcome();
       const auto account = deletes ? model::AccountFate::Deleted : model::AccountFate::Disabled;
-      return {commit.change, model::condemn(model, cluster_id_, attempt_id_, account).error()};
+      const Status condemned = model::condemn(model, cluster_id_, attempt_id_, account, precondition_);
+      if (!condemned) return {commit.change, condemned.error()};
+      // Only now, because the computers of a condemned cluster can no longer be switched off.
+      if (auto lost = model::computers_out_of_reach(model, cluster_id_)) out_of_reach_ = *std::move(lost);
+      return {commit.change, Error::None};
     }
     case Change::Undo: return {commit.change, model::forget_condemned(model, cluster_id_, attempt_id_).error()};
     default: return {commit.change, Error::InternalError};
@@ -53,18 +59,28 @@ std::string DestroyCall::hint_at_limit() const {
                                             : " timeouts.create_ms allows " + std::to_string(limits.create_ms) + " ms.";
 }
 
+Error DestroyCall::check_newcomers() const {
+  std::set<std::string> missed = out_of_reach_;
+  for (const std::string& node : nodes_) missed.erase(model::name_key(node));
+  if (missed.empty()) return Error::None;
+  return cause::tell(model::refusal::kNoNetworkPath,
+                     "Cluster " + name_ + " is destroyed, but node " + *missed.begin() + " missed its cleanup. " + kClearingRemedy);
+}
+
 void DestroyCall::explain() const {
   if (failures_.is_injected(status()))
     (void)cause::tell(status(), "Cluster " + name_ + (destroyed() ? " is destroyed, but with errors. " : " is not destroyed. ") +
                                     failures_.cause_of(status()));
+  else if (const std::string why = why_commit_failed(status()); !why.empty())
+    (void)cause::keep(status(), why);
   else if (const Failure* const node = destroyed() ? failures_.last_with(status()) : nullptr)
     (void)cause::tell(status(), "Cluster " + name_ + " is destroyed, but node " + node->node + " did not confirm its cleanup. " +
-                                    (out_of_reach_.contains(model::name_key(node->node)) ? "When it is back, it needs Clear-ClusterNode, or \"clusctl computer clear\"." : "It can still join another cluster.") +
+                                    (out_of_reach_.contains(model::name_key(node->node)) ? kClearingRemedy : "It can still join another cluster.") +
                                     (status() == Error::Timeout ? hint_at_limit() + faults_.hint_at_timeout() + hint_at_running(environment_, node->node) : ""));
 }
 
 Status destroy_cluster(const Environment& environment, WaitingLink& link, const std::string& cluster_id,
-                       const Progress& progress, bool deletes_account) {
+                       const Progress& progress, bool deletes_account, const model::Precondition& precondition) {
   if (const Status recovered = recover(environment); !recovered) return recovered;
   const auto view = model::read_view(environment.model(), cluster_id);
   if (!view) return view.error();
@@ -78,7 +94,7 @@ Status destroy_cluster(const Environment& environment, WaitingLink& link, const 
   config::Config config = environment.config;
   if (of_cluster->is_real) config.timeouts.grace_ms = config.timeouts.create_ms;     // a real stop takes its time
   DestroyCall call(of_cluster->with(config), link, cluster_id, view->name, std::move(nodes), progress, std::move(*injected));
-  if (auto lost = model::computers_out_of_reach(environment.model(), cluster_id)) call.set_out_of_reach(*std::move(lost));
+  call.set_precondition(precondition);
   call.set_deletes_account(deletes_account);
   run(call, link);
   const std::string status = ": " + call.failure_in_words();
@@ -86,7 +102,7 @@ Status destroy_cluster(const Environment& environment, WaitingLink& link, const 
   else if (call.status() != Error::None) log::warning("cluster " + view->name + " was destroyed with errors" + status);
   else log::info("cluster " + view->name + " was destroyed");
   call.explain();
-  return call.status();
+  return call.status() == Error::None ? call.check_newcomers() : call.status();
 }
 
 }  // namespace clus::setup

@@ -3,6 +3,7 @@
 #include <set>
 
 #include "membership/destroy.hpp"
+#include "model/cluster/members.hpp"
 #include "setup/call.hpp"
 
 namespace clus::setup {
@@ -17,8 +18,10 @@ class DestroyCall final : public Call {
   // Tells that it is destroyed, where a node or a fault has made the call fail.
   void explain() const;
 
-  // These computers, by their folded names, miss their cleanup.
-  void set_out_of_reach(std::set<std::string> computers) { out_of_reach_ = std::move(computers); }
+  // Fails if a node that was added after the call began has missed its cleanup. Such a node has no phases.
+  Error check_newcomers() const;
+
+  void set_precondition(model::Precondition precondition) { precondition_ = std::move(precondition); }
 
   // Otherwise the account is disabled.
   void set_deletes_account(bool deletes) { deletes_account_ = deletes; }
@@ -31,13 +34,15 @@ class DestroyCall final : public Call {
   std::string object_of(const membership::Report& report) const override;
   std::string node_name(membership::NodeIndex node) const override { return nodes_[node]; }
   std::string cluster_id() const override { return cluster_id_; }
+  bool can_roll_back() const override { return false; }
 
  private:
   std::string hint_at_limit() const;
 
   std::string cluster_id_, name_;
   std::vector<std::string> nodes_;
-  std::set<std::string> out_of_reach_;
+  model::Precondition precondition_;
+  std::set<std::string> out_of_reach_;   // the folded names of the computers that miss their cleanup
   bool deletes_account_ = false;
   membership::Destroy machine_;
 };
@@ -45,6 +50,6 @@ class DestroyCall final : public Call {
 // None only when everything is gone; else the code of the last operation that failed. In a real cluster the clean-up
 // of a node waits until its machine has stopped its resources.
 Status destroy_cluster(const Environment& environment, WaitingLink& link, const std::string& cluster_id,
-                       const Progress& progress, bool deletes_account = false);
+                       const Progress& progress, bool deletes_account = false, const model::Precondition& precondition = {});
 
 }  // namespace clus::setup

@@ -66,7 +66,12 @@ void EvictCall::explain() const {
 }
 
 void EvictCall::leave_uncleaned() {
-  if (const Status ended = model::end_eviction(environment_.model(), attempt_id_); !ended)
+  // A simulated computer finishes a cleanup that it has begun (MS-CSVP 3.8.4.1).
+  const Injection injected = faults_.last_injection(Phase::CleanupNode, node_);
+  std::optional<Millis> cleaned_ms;
+  if (!environment_.of_machines && cleanup_status() == Error::Timeout && !injected.effect.has_outcome())
+    cleaned_ms = environment_.clock.now() + std::max<Millis>(injected.delay_ms() - environment_.config.timeouts.create_ms, 0);
+  if (const Status ended = model::end_eviction(environment_.model(), attempt_id_, cleaned_ms); !ended)
     log::warning("the eviction of " + node_ + " could not be completed: " + error_in_words(ended.error()));
 }
 

@@ -16,7 +16,7 @@ class EvictCall final : public Call {
   bool is_out_of_reach() const { return is_left_uncleaned() && eviction_.cleanup == model::Cleanup::Impossible; }
   Failure failure() const;    // of the cleanup if the node is out, and else of the eviction
   void explain() const;       // tells why its cleanup has failed, or of a fault that has made it fail
-  void leave_uncleaned();     // the node stays taken until somebody cleans it up
+  void leave_uncleaned();     // the node stays taken until its cleanup ends, or somebody cleans it up
 
  protected:
   membership::Effects first() override { return machine_.begin(); }

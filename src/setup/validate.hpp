@@ -28,6 +28,8 @@ struct CreateRequest {
   std::string default_domain{};         // for names that have none
   bool is_of_tool = false;                 // clusctl, a cmdlet or WMI asks, not a program's own call
   bool is_supplied = false;                // by the test kit: it stands for an existing cluster, and has settled
+  // Tells whether the caller is an administrator of the computers of a domain. Null: of every domain.
+  bool (*administers)(const std::string& domain) = nullptr;
 };
 
 // Returns the domain in the name of the cluster, or else of the first node that has one. Empty: no name has a domain.

@@ -150,17 +150,12 @@ TEST_F(Command, start_of_a_resource_on_the_best_node_moves_no_locked_resource) {
   EXPECT_FALSE(group_.place.is_moving());
 }
 
-TEST_F(Command, queued_move_that_ignores_locks_waits_only_for_pending_resources) {
-  add("a", {}, S::Online).is_locked = true;
-  add("b");
-  online_ms_ = 10;
-  play();
-  Destination to{2};
-  to.ignores_locks = to.queues = true;
-  EXPECT_EQ(move(group_, world_, to), Error::None);
-  EXPECT_TRUE(group_.place.is_queued());
-  play_out();
-  EXPECT_EQ(group_.place.owner(), 2U);
+TEST_F(Command, start_of_a_resource_on_the_best_node_moves_no_group_that_is_locked_from_moving) {
+  add("a").wanted = false;
+  group_.preferred = {2};
+  group_.locked = true;
+  EXPECT_EQ(start(group_, 0, world_, {.best_node = true}), Error::ResourceLocked);
+  EXPECT_FALSE(group_.place.is_moving());
 }
 
 TEST_F(Command, restart_brings_a_failed_resource_to_its_persistent_state) {

@@ -16,6 +16,7 @@
 #include "base/cause.hpp"
 #include "base/error_names.hpp"
 #include "base/log.hpp"
+#include "base/text.hpp"
 #include "engine/computer_state.hpp"
 #include "engine/introduction.hpp"
 #include "engine/name_match.hpp"
@@ -57,10 +58,9 @@ Result<void*> create(const CREATE_CLUSTER_CONFIG* config, Naming naming, const s
   request->default_domain = *domain;
   request->is_of_tool = (*engine)->played_computers().is_direct();
   request->is_supplied = (*engine)->played_computers().is_of_test_kit();
-  setup::Environment environment = (*engine)->setup();
-  environment.is_administrator = is_administrator(setup::domain_of_request(*request));
+  request->administers = is_administrator;
   const auto link = setup::make_link((*engine)->setup());
-  auto id = setup::create_cluster(environment, *link, *request, progress);
+  auto id = setup::create_cluster((*engine)->setup(), *link, *request, progress);
   if (!id) return id.error() == Error::NodeUnreachable ? cause::restate(Error::RpcServerUnavailable) : id.error();
   const auto open = [&] {
     return open_handle<ClusterObject>(*engine, *id, true, engine::connection_of_creator(**engine, *id));
@@ -148,6 +148,13 @@ bool is_too_long(LPCWSTR name) {
   return length > MAX_CLUSTERNAME_LENGTH;
 }
 
+void advise_of_dropped_domain(const ClusterObject& cluster, const std::string& name) {
+  const auto view = cluster.views->last();
+  const std::string_view domain = model::domain_of(name);
+  if (view && !view->domain.empty() && !domain.empty() && !same_folded(domain, view->domain))
+    cluster.engine->config().warnings().advise_of_no_effect("The domain in lpszNewClusterName", "the cluster has another one");
+}
+
 Status rename(HCLUSTER hCluster, LPCWSTR lpszNewClusterName) {
   if (is_too_long(lpszNewClusterName))
     return cause::tell(model::refusal::kNameTooLong, "SetClusterName: the name has more than 63 characters");
@@ -162,9 +169,11 @@ Status rename(HCLUSTER hCluster, LPCWSTR lpszNewClusterName) {
   }
   if (const Status met = (*cluster)->reach(); !met) return met;
   (*cluster)->engine->recover();   // a creation whose caller has died may hold the name
+  engine::settle_all_clusters(*(*cluster)->engine);   // another cluster may be due to give the name up
   const Status renamed = model::rename_cluster((*cluster)->engine->model(), (*cluster)->id(), *checked);
   if (renamed.error() == Error::InvalidName)
     return cause::tell(renamed.error(), "SetClusterName: a node of the cluster has this name");
+  if (renamed || renamed.error() == Error::ResourcePropertiesStored) advise_of_dropped_domain(**cluster, *name);
   return renamed;
 }
 
@@ -202,13 +211,15 @@ DWORD WINAPI DestroyCluster(HCLUSTER hCluster, PCLUSTER_SETUP_PROGRESS_CALLBACK 
     const auto cluster = changeable_cluster(hCluster);
     if (!cluster) return cluster.error();
     auto& engine = *(*cluster)->engine;
+    if (const Status met = (*cluster)->reach(); !met) return met;
     const auto view = (*cluster)->views->get(engine.model());
     if (!view) return view.error();
-    if (const Status met = (*cluster)->reach(); !met) return met;
-    if (const Status empty = check_no_roles(engine, **view); !empty) return empty;
+    const auto stays_empty = check_no_roles(engine, **view);
+    if (!stays_empty) return stays_empty.error();
     const auto link = setup::make_link(engine.setup(**view));
     return setup::destroy_cluster(engine.setup(**view), *link, (*cluster)->id(),
-                                  progress_to(pfnProgressCallback, pvCallbackArg), fdeleteVirtualComputerObjects != FALSE);
+                                  progress_to(pfnProgressCallback, pvCallbackArg), fdeleteVirtualComputerObjects != FALSE,
+                                  *stays_empty);
   });
 }
 

@@ -4,9 +4,26 @@
 #include "base/ip_address.hpp"
 #include "base/text.hpp"
 #include "config/caller.hpp"
+#include "model/keys.hpp"
 #include "model/names.hpp"
+#include "model/state/computers/computer.hpp"
 
 namespace clus::api {
+namespace {
+
+// Returns the domain of the node's computer, or else that of the cluster.
+Result<std::string> domain_of_node(engine::Engine& engine, const model::ClusterView& view,
+                                   const model::NodeView& node) {
+  std::string domain;
+  const Status read = model::inspect(engine.model(), {std::string(model::keys::kSeq)}, [&](model::Transaction& tx) {
+    domain = model::read_computer(tx, node.name).domain.value_or("");
+    return Status();
+  });
+  if (!read) return read.error();
+  return domain.empty() ? view.domain : domain;
+}
+
+}  // namespace
 
 Result<std::string> domain_of_caller() {
   std::string domain = config::caller_domain(), why;
@@ -29,11 +46,15 @@ Status check_resolves(engine::Engine& engine, const model::ClusterView& view, co
   if (own->empty() && (!is_whole || model::domain_of(name).empty())) return {};
   const std::string asked = model::qualified_name(name, *own);
   const bool is_shortened = !is_whole && model::name_key(name) == model::netbios_name(view.name);
-  if (same_folded(model::domain_of(asked), view.domain) && !is_shortened) return {};
+  const model::NodeView* const node = is_whole || is_shortened ? nullptr : view.find_by_either_name(name);
+  const auto domain = node != nullptr ? domain_of_node(engine, view, *node) : view.domain;
+  if (!domain) return domain.error();
+  if (same_folded(model::domain_of(asked), *domain) && !is_shortened) return {};
   if (!is_whole && engine.is_own_name(name)) return {};
-  return cause::keep(Error::RpcServerUnavailable, "The name " + printable(asked) +
-                                                      " does not resolve. The cluster is " +
-                                                      model::qualified_name(view.name, view.domain) + ".");
+  const bool is_elsewhere = node != nullptr && !same_folded(*domain, view.domain);
+  return cause::keep(Error::RpcServerUnavailable,
+                     "The name " + printable(asked) + " does not resolve. The " + (is_elsewhere ? "node" : "cluster") +
+                         " is " + model::qualified_name(is_elsewhere ? node->name : view.name, *domain) + ".");
 }
 
 }  // namespace clus::api

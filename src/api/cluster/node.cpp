@@ -36,12 +36,13 @@ Result<void*> add(HCLUSTER hCluster, PCWSTR lpszNodeName, const setup::Progress&
   if (!view) return view.error();
   auto& engine = *(*cluster)->engine;
   *name = engine.node_name(*name);
-  if (const Status room = check_room_for_node(engine, **view); !room) return room.error();
+  const auto has_room = check_room_for_node(engine, **view);
+  if (!has_room) return has_room.error();
   if (const Status ready = check_age(engine, **view); !ready) return ready.error();
   const auto link = setup::make_link(engine.setup(**view));
   setup::Environment environment = engine.setup(**view);
   environment.is_administrator = is_administrator((*view)->domain);
-  auto number = setup::add_node(environment, *link, (*cluster)->id(), *name, progress);
+  auto number = setup::add_node(environment, *link, (*cluster)->id(), *name, progress, *has_room);
   if (!number) return number.error();
   const std::string node(first_label(*name));
   return open_created([&] { return open_added(*cluster, *number, node); },

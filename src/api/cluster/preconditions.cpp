@@ -3,6 +3,7 @@
 #include "api/edge/strict_mode.hpp"
 #include "base/clock.hpp"
 #include "model/groups/groups.hpp"
+#include "model/keys.hpp"
 #include "model/state/refusals.hpp"
 #include "setup/validate.hpp"
 
@@ -55,21 +56,31 @@ Status check_age(engine::Engine& engine, const model::ClusterView& view) {
                             "Wait that long, or pass the node to CreateCluster. A test can advance the clock."});
 }
 
-Status check_room_for_node(engine::Engine& engine, const model::ClusterView& view) {
-  if (view.nodes.size() < setup::kMaxSupportedNodes || engine.played_computers().is_of_test_kit()) return {};
-  return Violation{model::refusal::kClusterIsFull,
-                   "Cluster " + view.name + " has " + std::to_string(view.nodes.size()) + " nodes.",
-                   "Use at most 64. Only clusctl can make a larger cluster."}.refuse();
+Result<model::Precondition> check_room_for_node(engine::Engine& engine, const model::ClusterView& view) {
+  if (engine.played_computers().is_of_test_kit()) return model::Precondition();
+  const auto has_room = [name = view.name](std::size_t nodes) -> Status {
+    if (nodes < setup::kMaxSupportedNodes) return {};
+    return Violation{model::refusal::kClusterIsFull, "Cluster " + name + " has " + std::to_string(nodes) + " nodes.",
+                     "Use at most 64. Only clusctl can make a larger cluster."}.refuse();
+  };
+  if (const Status room = has_room(view.nodes.size()); !room) return room.error();
+  return model::Precondition([has_room, id = view.id](model::Transaction& tx) {
+    return has_room(tx.list(model::keys::run_nodes(id)).size());
+  });
 }
 
-// A cluster with damaged groups can still be destroyed.
-Status check_no_roles(engine::Engine& engine, const model::ClusterView& view) {
-  if (!view.quorum || engine.played_computers().is_direct()) return {};
-  const auto role = model::first_role(engine.model(), view.id);
-  if (!role) return role.error() == Error::DatabaseCorrupt ? Error::None : role.error();
-  if (role->empty()) return {};
-  return Violation{model::refusal::kRolesFound, "Cluster " + view.name + " has the role \"" + *role + "\".",
-                   "Delete all roles first, with DestroyClusterGroup or Remove-ClusterGroup."}.refuse();
+Result<model::Precondition> check_no_roles(engine::Engine& engine, const model::ClusterView& view) {
+  if (engine.played_computers().is_direct()) return model::Precondition();
+  const model::Precondition has_no_role = [id = view.id, name = view.name](model::Transaction& tx) -> Status {
+    const std::string role = model::first_role(tx, id);
+    if (role.empty()) return {};
+    return Violation{model::refusal::kRolesFound, "Cluster " + name + " has the role \"" + role + "\".",
+                     "Delete all roles first, with DestroyClusterGroup or Remove-ClusterGroup."}.refuse();
+  };
+  const Status empty = view.quorum ? model::inspect(engine.model(), {model::keys::seq(view.id)}, has_no_role) : Status();
+  if (empty.error() == Error::DatabaseCorrupt) return model::Precondition();   // a cluster with damaged groups can be destroyed
+  if (!empty) return empty.error();
+  return has_no_role;
 }
 
 }  // namespace clus::api

@@ -6,6 +6,7 @@
 #include "api/security/rights.hpp"
 #include "base/cause.hpp"
 #include "clusapi/testing.h"
+#include "engine/name_match.hpp"
 
 namespace clus::api {
 
@@ -30,13 +31,14 @@ bool ClusterObject::tolerates_use_after_close() const {
 }
 
 Status ClusterObject::reach() const {
-  if (connection.depends_on_nodes()) {
-    if (!engine->look(*views)) cause::forget();
-    const auto view = views->last();
-    if (view && view->exists)
-      if (const Status connected = engine::check_connection(connection, *view); !connected) return connected;
-  }
-  return meet_faults(*engine, *views, connection.played);
+  const engine::ExportCall* const function = Call::take_name();
+  const auto view = engine::settled_view(*engine, *views);
+  if (!view) return {};
+  if (view->exists)
+    if (const Status connected = engine::check_connection(connection, *view); !connected) return connected;
+  const Status met = engine->meet_faults(*view, function, connection.played);
+  if (met && !view->faulty_functions.empty()) engine::settled_view(*engine, *views);   // a fault may have delayed the call
+  return met;
 }
 
 Result<std::shared_ptr<ClusterObject>> cluster_of(HCLUSTER handle) {

@@ -29,7 +29,7 @@ struct ClusterObject : Object {
   }
   Result<std::shared_ptr<const model::ClusterView>> look_through_node() const;
 
-  // For a call that needs no view, or no quorum: checks the connection, and meets the faults of its function.
+  // For a call that needs no view, or no quorum: applies what is due, checks the connection, and meets the faults of its function.
   Status reach() const;
 
   const std::string& id() const { return views->cluster_id(); }

@@ -69,7 +69,7 @@ Status NotifyPortObject::meet_faults() {
   const std::string played = played_;
   lock.unlock();
   if (!engine || !views) return {};
-  if (!port->holds_event()) return api::meet_faults(*engine, *views, played);
+  if (!port->holds_event() && !views->get(engine->model())) cause::forget();
   const auto view = views->last();
   return view ? api::meet_faults(*engine, *view, played) : Status();
 }

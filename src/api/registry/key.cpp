@@ -2,6 +2,7 @@
 #include "api/edge/guard.hpp"
 #include "api/registry/key_object.hpp"
 #include "api/edge/text_io.hpp"
+#include "engine/name_match.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/refusals.hpp"
 
@@ -81,9 +82,10 @@ Result<registry::Subkey> subkey_at(HKEY hKey, DWORD index) {
   const auto id = (*engine)->find("");
   if (!id) return id.error();
   const auto views = (*engine)->views(*id);
-  if (const auto view = views->get((*engine)->model()); view)
-    if (const Status runs = engine::check_local_node(**engine, **view); !runs) return runs.error();
-  if (const Status met = meet_faults(**engine, *views); !met) return met.error();
+  if (const auto view = engine::settled_view(**engine, *views)) {
+    if (const Status runs = engine::check_local_node(**engine, *view); !runs) return runs.error();
+    if (const Status met = meet_faults(**engine, *view); !met) return met.error();
+  }
   auto root = registry::open_root((*engine)->model(), *id);
   if (!root) return root.error();
   return registry::KeyReader(std::move(*root)).subkey_at((*engine)->model(), index);

@@ -7,6 +7,7 @@
 #include "base/cause.hpp"
 #include "base/text.hpp"
 #include "engine/explain.hpp"
+#include "engine/name_match.hpp"
 #include "model/copy.hpp"
 #include "model/describe.hpp"
 #include "model/enumerate.hpp"
@@ -26,7 +27,7 @@ namespace {
 Result<Json> list_all_clusters(const TestRequest& request) {
   // Roll back any CreateCluster whose caller was killed, so that its remains are not listed as a cluster.
   (void)setup::recover(request.engine().setup());
-  cause::forget();
+  engine::settle_all_clusters(request.engine());
   const model::Context context = request.engine().model();
   const auto ids = model::list_clusters(context);
   if (!ids) return ids.error();

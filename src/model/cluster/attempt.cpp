@@ -11,6 +11,7 @@
 #include "model/hosting/first_start.hpp"
 #include "model/hosting/site_witness.hpp"
 #include "model/keys.hpp"
+#include "model/names.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/computers/computer.hpp"
 #include "model/state/computers/directory.hpp"
@@ -77,6 +78,26 @@ AddressHolders planned_holders(const Plan& plan, const Reservation& reservation)
 Error undone_by_another(const Plan& plan) {
   return cause::keep(Error::Aborted, "Another program rolled back the creation of " + plan.name +
                                          ", because contact with this one was lost. The call can be repeated.");
+}
+
+// A reserved computer cannot change, but may have since the plan was made.
+std::map<std::size_t, Defect> unusable_computers(Transaction& tx, const Plan& plan) {
+  std::map<std::size_t, Defect> found;
+  if (plan.of_machines || !tx.any(std::string(kComputerRows))) return found;
+  for (std::size_t i = 0; i < plan.nodes.size(); ++i)
+    if (const auto defects = defects_of(read_computer(tx, plan.nodes[i])); !defects.empty()) found.emplace(i, defects.front());
+  return found;
+}
+
+// The reserved name keeps rivals from the account, unless other names have the same first 15 characters.
+bool may_share_account(const Plan& plan) {
+  return gets_account(plan) && !plan.of_machines && !plan.is_refused && may_be_shortened(netbios_name(plan.name));
+}
+
+Status check_account(Transaction& tx, const Plan& plan) {
+  const NameHolders rivals{.clusters = holders_of_name(tx, plan.name).clusters};
+  const auto violation = violation_of_claim(rivals, {plan.name, plan.domain, plan.cluster_id});
+  return violation ? cause::keep(violation->error, violation->cause()) : Error::None;
 }
 
 // All traces of it.
@@ -147,6 +168,7 @@ Result<Reservation> reserve(Context context, const Plan& plan) {
       host.set_list(value::kAddresses, addresses_of(plan, reservation.given, i));
       tx.write(key, host);
     }
+    reservation.unusable = unusable_computers(tx, plan);
     write_holders(tx, planned_holders(plan, reservation));
     return {};
   };
@@ -218,8 +240,11 @@ void give_votes(Transaction& tx, std::map<std::string, Record>& rows) {
 Result<std::vector<Error>> complete(Context context, const Plan& plan, const std::vector<PlannedMember>& members,
                                     const std::vector<faults::Fault>& first_faults, std::vector<faults::Fault>* consumed) {
   std::vector<Error> statuses;
-  const Status completed = run(context, {keys::seq(plan.cluster_id)}, [&](Transaction& tx) -> Status {
+  std::vector<std::string> scopes{keys::seq(plan.cluster_id)};
+  if (may_share_account(plan)) scopes.insert(scopes.begin(), std::string(keys::kSeq));
+  const Status completed = run(context, scopes, [&](Transaction& tx) -> Status {
     if (!tx.read(keys::attempt(plan.attempt_id))) return undone_by_another(plan);
+    if (const Status free = may_share_account(plan) ? check_account(tx, plan) : Status(); !free) return free;
     std::map<std::string, Record> rows;
     for (auto& [key, row] : tx.list(keys::run_nodes(plan.cluster_id))) rows.emplace(key, std::move(row));
     std::uint32_t owner = 0, with_runner = 0, up = 0;

@@ -6,11 +6,13 @@
 //   form       the cluster is to be seen, with its nodes, networks and interfaces
 //   complete   it has its properties, types, groups and resources; the attempt is over. That of a refused plan stays, so
 //              that the cluster does not outlive a caller who dies before it has reported the refusal
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "faults/fault.hpp"
+#include "model/state/computers/validation.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/objects/plan.hpp"
 #include "model/state/standing.hpp"
@@ -20,6 +22,7 @@ namespace clus::model {
 
 struct Reservation {
   std::set<std::size_t> refused;        // nodes, by their position, that belong somewhere already
+  std::map<std::size_t, Defect> unusable;   // simulated computers that are off, or lack the feature, by their position
   PlannedAddresses given;               // for the plan, before form()
 };
 // ClusterNameExists: the name is a cluster's, or taken by an attempt under way.
@@ -42,6 +45,7 @@ Status form(Context context, const Plan& plan, const std::vector<PlannedMember>&
 // Brings the resources online, and returns what came of each address that is not omitted, then of the name. `members` as at
 // form(), in their present states. NodeUnreachable: they are machines, and no majority of them has an alive key. `first_faults`: of core
 // resources, by their ids, for their first start only. Real resources are only ordered to start: see look_at_starts().
+// refusal::kAccountExists: another cluster has taken the computer account since the plan was made.
 // The cluster takes the faults that were stored under its name. `consumed` receives those that the starts have counted down.
 Result<std::vector<Error>> complete(Context context, const Plan& plan, const std::vector<PlannedMember>& members,
                                     const std::vector<faults::Fault>& first_faults = {}, std::vector<faults::Fault>* consumed = nullptr);

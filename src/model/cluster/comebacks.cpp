@@ -50,8 +50,8 @@ bool Comebacks::apply_first(Transaction& tx, Millis until_ms) {
   for (auto [key, row] : rows) {
     const Millis first_ms = power::first_timer(row, time_in(row, value::kDue));
     if (first_ms == 0 || due_in(row, until_ms) > at_ms) continue;
-    if (first_ms == power::isolation_timer(row)) {
-      row.remove(power::kIsolationTimer);
+    if (first_ms == power::status_timer(row)) {
+      row.remove(power::kStatusTimer);
       tx.write(key, row);
       return true;
     }

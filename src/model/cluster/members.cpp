@@ -14,6 +14,7 @@
 #include "model/keys.hpp"
 #include "model/names.hpp"
 #include "model/state/addresses/addresses.hpp"
+#include "model/state/cluster.hpp"
 #include "model/state/computers/directory.hpp"
 #include "model/state/computers/validation.hpp"
 #include "model/state/faults/stored_faults.hpp"
@@ -138,11 +139,12 @@ Status may_be_named(Context context, const std::string& cluster_id, const std::s
 }
 
 Result<std::uint32_t> add_member(Context context, const std::string& cluster_id, const std::string& attempt_id,
-                                 const std::string& node, const WindowsRelease* configured) {
+                                 const std::string& node, const WindowsRelease* configured, const Precondition& precondition) {
   std::uint32_t number = 0;
   const Status added = run(context, both_scopes(cluster_id), [&](Transaction& tx) -> Status {
     auto cluster = complete_cluster(tx, cluster_id);
     if (!cluster) return cluster.error();
+    if (const Status holds = precondition ? precondition(tx) : Status(); !holds) return holds;
     if (const Status fits = check_newcomer(tx, cluster_id, node, configured); !fits) return fits;
     if (is_name_of(tx, cluster_id, node)) return Error::InvalidName;
     const std::uint32_t version = cluster_version_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{}));
@@ -184,6 +186,8 @@ Status member_up(Context context, const std::string& cluster_id, const std::stri
     if (!row || !tx.read(keys::attempt(attempt_id)))
       return cause::keep(Error::JoinAborted, "Another program evicted the joining node, destroyed the cluster, or rolled "
                                              "back the call because contact with this one was lost.");
+    if (const auto cluster = complete_cluster(tx, cluster_id); !cluster)
+      return cause::keep(cluster.error(), "The cluster lost its quorum, or was destroyed, while the node joined.");
     tx.erase(keys::attempt(attempt_id));
     is_newer = note_release_of_member(tx, cluster_id, number);
     drop_witness_on(tx, context, cluster_id, number);
@@ -256,17 +260,26 @@ Status release_host(Context context, const std::string& node, const std::string&
   });
 }
 
-Status end_eviction(Context context, const std::string& attempt_id) {
+Status end_eviction(Context context, const std::string& attempt_id, std::optional<Millis> cleaned_ms) {
   return run(context, {std::string(keys::kSeq)}, [&](Transaction& tx) -> Status {
-    if (tx.read(keys::attempt(attempt_id))) tx.erase(keys::attempt(attempt_id));
+    const auto attempt = tx.read(keys::attempt(attempt_id));
+    if (!attempt) return {};
+    tx.erase(keys::attempt(attempt_id));
+    const std::string key = keys::host(attempt->text(value::kNode));
+    auto host = cleaned_ms ? tx.read(key) : std::nullopt;
+    if (!host || host->number(value::kEvicted) == 0 || host->number(kNeedsClearing) != 0) return {};
+    put_time(*host, kCleanedAt, *cleaned_ms);
+    tx.write(key, *host);
     return {};
   });
 }
 
-Status condemn(Context context, const std::string& cluster_id, const std::string& attempt_id, AccountFate account) {
+Status condemn(Context context, const std::string& cluster_id, const std::string& attempt_id, AccountFate account,
+               const Precondition& precondition) {
   return run(context, both_scopes(cluster_id), [&](Transaction& tx) -> Status {
     auto cluster = complete_cluster(tx, cluster_id);
     if (!cluster) return cluster.error();
+    if (const Status holds = precondition ? precondition(tx) : Status(); !holds) return holds;
     cluster->set_number(value::kStage, static_cast<std::uint32_t>(Stage::Condemned));
     cluster->set_text(value::kAttempt, attempt_id);
     if (account != AccountFate::Restored) retire_account(tx, cluster_id, *cluster, account == AccountFate::Deleted);

@@ -1,5 +1,7 @@
 #pragma once
 // Nodes of a cluster that is complete: joining and leaving.
+#include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -8,6 +10,9 @@
 #include "model/transaction.hpp"
 
 namespace clus::model {
+
+// A check of the caller's, which a commit makes before it writes. May be empty, and may run several times.
+using Precondition = std::function<Status(Transaction&)>;
 
 // ---- joining: add_member() and member_up(), undone by undo_add() -------------------------------------------------
 
@@ -18,9 +23,10 @@ Status may_be_named(Context context, const std::string& cluster_id, const std::s
 // NodeAlreadyMember: of a cluster, or reserved by an attempt. RpcServerUnavailable: there is no such cluster any more.
 // InvalidName as above. It has the release of its computer, or else the configured one, or else the cluster's. See check_newcomer().
 Result<std::uint32_t> add_member(Context context, const std::string& cluster_id, const std::string& attempt_id,
-                                 const std::string& node, const WindowsRelease* configured = nullptr);
+                                 const std::string& node, const WindowsRelease* configured = nullptr,
+                                 const Precondition& precondition = {});
 // JoinAborted: it was evicted, or the cluster destroyed, while it joined. NodeUnreachable: its machine has no alive key, or no
-// network connects it to the cluster.
+// network connects it to the cluster. RpcServerUnavailable: the cluster has no quorum.
 Status member_up(Context context, const std::string& cluster_id, const std::string& attempt_id, std::uint32_t number);
 Status undo_add(Context context, const std::string& cluster_id, const std::string& attempt_id);
 
@@ -39,15 +45,15 @@ Status evict_member(Context context, const std::string& cluster_id, std::uint32_
 // The same whatever becomes of the rest, also without quorum: to undo what add_member() and member_up() have done.
 Status remove_member(Context context, const std::string& cluster_id, std::uint32_t number, const std::string& node = {});
 Status release_host(Context context, const std::string& node, const std::string& attempt_id = {});
-// The attempt is over, and the node stays taken.
-Status end_eviction(Context context, const std::string& attempt_id);
+// The attempt is over, and the node stays taken: until `cleaned_ms`, if its cleanup goes on and ends then.
+Status end_eviction(Context context, const std::string& attempt_id, std::optional<Millis> cleaned_ms = {});
 
 // What becomes of the account of a cluster. A rollback restores what there was before the creation, also the stored faults.
 enum class AccountFate { Restored, Disabled, Deleted };
 
 // From here on nobody finds the cluster; forget_condemned() lets its nodes go and erases it.
 Status condemn(Context context, const std::string& cluster_id, const std::string& attempt_id,
-               AccountFate account = AccountFate::Restored);
+               AccountFate account = AccountFate::Restored, const Precondition& precondition = {});
 Status forget_condemned(Context context, const std::string& cluster_id, const std::string& attempt_id);
 
 // Erases a cluster without quorum, which no call can destroy. InvalidState: it has its quorum.

@@ -71,13 +71,13 @@ Status bring_up(Context context, const std::string& cluster_id, const Numbers& n
     for (const std::uint32_t number : numbers) {
       NodeFacts* const node = rows.find(number);
       if (node == nullptr) return Error::NodeNotFound;
+      if (is_left_to_setup_call(*node))
+        return cause::keep(Error::JoinInProgress, "AddClusterNode is still adding the node. Wait until it returns.");
       if (node->is_member && !forces) return Error::NodeAlreadyUp;
       if (const Status started = node->is_member ? Status() : rows.start(*node); !started) return started.error();
       if (mode == StartMode::EndsQuarantine) node->quarantined_until_ms = 0;
     }
     reconcile(rows, context, forces ? Occasion{Occasion::Kind::Force, numbers.front()} : Occasion{});
-    if (forces && !rows.facts().has_quorum)
-      return cause::keep(Error::InvalidState, "The quorum disk failed, and the cluster uses disk-only quorum. Clear its fault.");
     const bool has_helped = std::ranges::any_of(numbers, [&](std::uint32_t number) { return rows.find(number)->is_member; });
     return has_helped ? Status() : Status(rows.refusal_of(*rows.find(numbers.front())));
   });

@@ -26,7 +26,7 @@ Status shut_nodes_down(Context context, const std::string& cluster_id, const std
 
 // They are up, and take groups again unless they are paused. NodeNotFound; NodeAlreadyUp; NodeUnreachable: a machine has no
 // alive key, or its shift is closed. One that is split off or disconnected (NodeUnreachable), or that is in quarantine (NodeQuarantined),
-// joins when that ends.
+// joins when that ends. JoinInProgress: a setup call is adding the node.
 Status bring_nodes_up(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers);
 
 // The same, and their quarantine ends.
@@ -35,8 +35,7 @@ Status release_nodes(Context context, const std::string& cluster_id, const std::
 // Takes down a node that says goodbye: the others take over its vote. InvalidState: they would have no quorum all the same.
 Status stop_nodes(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers);
 
-// The nodes are up, and the cluster runs with those that are, also as a minority. NodeNotFound; NodeUnreachable; InvalidState: a
-// disk that decides alone has failed.
+// The nodes are up, and the cluster runs with those that are, also as a minority. NodeNotFound; NodeUnreachable; JoinInProgress.
 Status force_nodes_up(Context context, const std::string& cluster_id, const std::vector<std::uint32_t>& numbers);
 
 // As few of the nodes as it takes are down, and the cluster with them; every node that is down is up again, and the cluster with

@@ -103,7 +103,7 @@ void NodePower::check_drain() {
   for (const char* name : {power::kDrainCheckAt, power::kDrainUntil, power::kDrainInBoot, power::kRestarts})
     draining.remove(name);
   tx_.write(key_, draining);
-  if (draining.number(value::kPaused) == 0) {
+  if (draining.number(value::kPaused) == 0 && draining.find(power::kFailbackAtReturn) == nullptr) {
     Hosting hosting(tx_, context_, cluster_id_);
     hosting.end_drain(number_, DrainedGroups::AsTheyMay);
     if (!is_wanted) hosting.nodes_have_come({number_});

@@ -5,6 +5,7 @@
 #include "failover/candidates.hpp"
 #include "failover/needs.hpp"
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/obstacles.hpp"
 #include "model/hosting/reconcile.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
@@ -45,6 +46,7 @@ Error objection(const HostedResource& chosen) {
 Status move_to_core_group(Transaction& tx, Hosting& hosting, const std::string& cluster_id, const HostedResource& chosen) {
   const auto core = hosting.load(group_of_type(tx, cluster_id, kGroupTypeCore));
   if (!core || core->id == chosen.group.id) return {};
+  if (const Error error = objection_to_transfer(chosen.group, *core, hosting.world()); error != Error::None) return error;
   if (core->place.owner() != chosen.group.place.owner()) {
     if (const Status ended = hosting.withdraw(chosen, core->place.owner()); !ended) return ended;
   }

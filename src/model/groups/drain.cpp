@@ -9,6 +9,7 @@
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/running_groups.hpp"
+#include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/standing.hpp"
@@ -39,7 +40,9 @@ Status settled(Context context, const std::string& cluster_id, std::uint32_t num
 
 bool is_draining(Transaction& tx, const std::string& cluster_id, std::uint32_t number) {
   if (Backlog(tx, cluster_id).has_drain_of(number)) return true;
-  const auto groups = groups_drained_from(tx, cluster_id, number);
+  // A shutdown also drains groups that still count as drained from another node.
+  const bool shuts_down = power::is_shutting_down(tx.read(keys::run_node(cluster_id, number)).value_or(Record{}));
+  const auto groups = shuts_down ? groups_of_node(tx, cluster_id, number) : groups_drained_from(tx, cluster_id, number);
   return std::any_of(groups.begin(), groups.end(), [&](const auto& group) {
     const failover::Place place = read_place(group.second);
     return place.owner() == number && place.is_moving();
@@ -64,6 +67,7 @@ Status pause_node(Context context, const std::string& cluster_id, std::uint32_t 
     }
     const Record before = *row;
     row->set_number(value::kPaused, 1);
+    row->remove(power::kFailbackAtReturn);
     if (drain.wanted) {
       row->remove(value::kDrainTarget);
       row->set_number(value::kDrained, 1);
@@ -88,7 +92,10 @@ Status resume_node(Context context, const std::string& cluster_id, std::uint32_t
     row->set_number(value::kPaused, 0);
     row->remove(value::kDrainTarget);
     row->remove(value::kDrained);
+    const bool shuts_down = power::is_shutting_down(*row);
+    if (shuts_down) put_number(*row, power::kFailbackAtReturn, static_cast<std::uint32_t>(groups));
     tx.write(key, *row);
+    if (shuts_down) return {};   // the drain of the shutdown goes on
     Hosting hosting(tx, context, cluster_id);
     hosting.end_drain(number, groups);
     hosting.nodes_have_come({number});

@@ -144,15 +144,13 @@ Status destroy_group(Context context, const std::string& cluster_id, const std::
   return remove_group(context, cluster_id, id, true);
 }
 
-Result<std::string> first_role(Context context, const std::string& cluster_id) {
+std::string first_role(Transaction& tx, const std::string& cluster_id) {
   constexpr std::uint32_t kPool = 5, kTaskScheduler = 116, kUpdateAgent = 117, kSddc = 123, kUserManager = 124;   // CLUSGROUP_TYPE
   const std::set<std::uint32_t> own{kGroupTypeCore, kGroupTypeStorage, kGroupTypeSharedVolume, kPool, kTaskScheduler, kUpdateAgent, kSddc,
                                     kUserManager};
-  return look<std::string>(context, cluster_id, [&](Transaction& tx) -> Result<std::string> {
-    for (const auto& [key, group] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Group)))
-      if (!own.contains(group.number("GroupType"))) return group.text("Name");
-    return std::string();
-  });
+  for (const auto& [key, group] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Group)))
+    if (!own.contains(group.number("GroupType"))) return group.text("Name");
+  return {};
 }
 
 namespace {

@@ -51,6 +51,6 @@ void erase_group(Transaction& tx, Hosting& hosting, const std::string& cluster_i
 Status online_with_providers(Context context, const std::string& cluster_id, const std::string& id, const Destination& to);
 
 // Returns the name of a group that the cluster does not keep for itself; empty: there is none.
-Result<std::string> first_role(Context context, const std::string& cluster_id);
+std::string first_role(Transaction& tx, const std::string& cluster_id);
 
 }  // namespace clus::model

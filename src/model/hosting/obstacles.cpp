@@ -184,4 +184,14 @@ Error with_cause(Error answer, const failover::Group& group, Part part, const fa
   return text.empty() ? answer : cause::keep(answer, text);
 }
 
+bool is_on_the_move(const failover::Group& group) {
+  return group.place.is_moving() || group.place.state() == failover::Place::State::Lost;
+}
+
+Error objection_to_transfer(const failover::Group& from, const failover::Group& to, const failover::World& world) {
+  for (const failover::Group* each : {&from, &to})
+    if (failover::has_lock(*each)) return with_cause(Error::ResourceLocked, *each, std::nullopt, world);
+  return is_on_the_move(to) ? Error::GroupMoving : Error::None;
+}
+
 }  // namespace clus::model

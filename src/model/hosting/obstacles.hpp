@@ -34,4 +34,11 @@ std::string why_not_on(const failover::Group& group, const failover::World& worl
 Error with_cause(Error answer, const failover::Group& group, Part part, const failover::World& world,
                  failover::NodeNumber node = 0);
 
+// Returns whether the group is moving, or is about to because its owner is lost.
+bool is_on_the_move(const failover::Group& group);
+
+// Returns why no resource can pass between the groups now: ResourceLocked if either is locked, GroupMoving if `to` is
+// on the move, or None.
+Error objection_to_transfer(const failover::Group& from, const failover::Group& to, const failover::World& world);
+
 }  // namespace clus::model

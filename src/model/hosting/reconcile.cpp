@@ -7,6 +7,7 @@
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/network_changes.hpp"
 #include "model/keys.hpp"
+#include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/resiliency.hpp"
 #include "model/state/nodes/witness.hpp"
 #include "model/state/objects/objects.hpp"
@@ -66,6 +67,22 @@ void try_witness(MembershipRows& rows, Context context, membership::Occasion occ
   if (node != 0) hosting.wait_on(witness->group.id, node);
 }
 
+// Begins the failback to each returning node that was resumed while it shut down.
+void fail_back_to_resumed(MembershipRows& rows, Hosting& hosting, const membership::Derived& derived) {
+  if (!derived.cluster.has_quorum) return;
+  for (const membership::NodeFacts& node : derived.cluster.nodes) {
+    if (!node.is_member || !(derived.quorum_regained || std::ranges::binary_search(derived.came, node.number)))
+      continue;
+    const std::string key = keys::run_node(rows.cluster_id(), node.number);
+    Record row = rows.tx().read(key).value_or(Record{});
+    const std::uint32_t type = row.number(power::kFailbackAtReturn);
+    if (type == 0 || power::is_shutting_down(row)) continue;
+    row.remove(power::kFailbackAtReturn);
+    rows.tx().write(key, row);
+    hosting.end_drain(node.number, static_cast<failover::DrainedGroups>(type));
+  }
+}
+
 }  // namespace
 
 membership::Derived reconcile(MembershipRows& rows, Context context, membership::Occasion occasion) {
@@ -81,6 +98,7 @@ membership::Derived reconcile(MembershipRows& rows, Hosting& hosting, membership
   isolate_hosts(rows.tx(), rows.cluster_id(), derived.lost);
   if (derived.quorum_lost) end_all_isolation(rows.tx(), rows.cluster_id());
   hosting.follow(derived);
+  fail_back_to_resumed(rows, hosting, derived);
   if (!derived.came.empty() || !derived.gone.empty()) follow_lost_routes(rows.tx(), hosting, rows.cluster_id());
   return derived;
 }

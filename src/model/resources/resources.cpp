@@ -232,8 +232,7 @@ Status change_resource_group(Context context, const std::string& cluster_id, con
     const auto target = hosting.load(group_id);
     if (!target) return refusal::kGroupGone;
     if (source.id == group_id) return Error::AlreadyExists;
-    for (const Group* each : {&source, &*target})
-      if (failover::has_lock(*each)) return with_cause(Error::ResourceLocked, *each, std::nullopt, hosting.world());
+    if (const Error error = objection_to_transfer(source, *target, hosting.world()); error != Error::None) return error;
     const bool to_volume = is_of_shared_volume(tx, cluster_id, group_id);
     if (to_volume != (kind == NewGroup::OfSharedVolume)) return to_volume ? Error::UseSharedVolumesApi : Error::InvalidRequest;
     const auto tree = failover::whole_tree(source, member.at);
@@ -241,8 +240,7 @@ Status change_resource_group(Context context, const std::string& cluster_id, con
       return std::any_of(tree.begin(), tree.end(), [&](std::size_t each) { return is(source.resources[each]); });
     };
     if (any([&](const Resource& each) { return is_shared_volume(tx, cluster_id, each.id); })) return Error::UseSharedVolumesApi;
-    for (const failover::Place& place : {source.place, target->place})   // a lost group is about to move
-      if (place.is_moving() || place.state() == failover::Place::State::Lost) return Error::GroupMoving;
+    if (is_on_the_move(source)) return Error::GroupMoving;
     const auto group_key = tx.read(keys::reg_group(cluster_id, group_id));
     if (group_key->number("GroupType") == kGroupTypeStorage && is_witness(tx, cluster_id, id)) return refusal::kNotInThisGroup;
     const failover::NodeNumber there = target->place.owner();

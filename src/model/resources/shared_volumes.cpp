@@ -9,6 +9,7 @@
 #include "failover/needs.hpp"
 #include "model/groups/groups.hpp"
 #include "model/hosting/hosting.hpp"
+#include "model/hosting/obstacles.hpp"
 #include "model/hosting/settle.hpp"
 #include "model/keys.hpp"
 #include "model/resources/disks.hpp"
@@ -62,7 +63,7 @@ Error objection(Transaction& tx, Hosting& hosting, const std::string& cluster_id
       return Error::DependentExists;
     }
   }
-  return Error::None;
+  return objection_to_transfer(*group, failover::Group{}, hosting.world());   // the volume gets a new group
 }
 
 bool is_taken(const Disks& disks, const std::string& name, const std::string& but) {
@@ -151,6 +152,7 @@ Status remove_shared_volume(Context context, const std::string& cluster_id, cons
     const auto source = hosting.load(from), target = hosting.load(storage);
     if (!source || !target) return Error::GroupNotFound;
     if (source->resources.size() != 1) return Error::InvalidRequest;  // its group would be deleted under the others
+    if (const Error error = objection_to_transfer(*source, *target, hosting.world()); error != Error::None) return error;
     resource.remove(kSharedVolume);
     resource.remove(kSharedVolumeGuid);
     tx.write(keys::reg_resource(cluster_id, resource_id), resource);

@@ -121,7 +121,11 @@ Result<std::optional<Host>> find_host(Context context, std::string_view name) {
   return std::move(found->front());
 }
 
-Result<std::vector<std::optional<Host>>> find_hosts(Context context, const std::vector<std::string>& names) {
+bool is_cleaned(const Record& host, Millis now_ms) {
+  return host.find(kCleanedAt) != nullptr && static_cast<Millis>(host.big(kCleanedAt)) <= now_ms;
+}
+
+static Result<std::vector<std::optional<Host>>> read_hosts(Context context, const std::vector<std::string>& names, bool with_cleaned) {
   store::Txn reads;
   for (const auto& name : names) reads.then.push_back(store::Range{keys::host(name), "", 1});
   const auto answer = context.store.txn(reads);
@@ -132,13 +136,18 @@ Result<std::vector<std::optional<Host>>> find_hosts(Context context, const std::
     if (found.empty()) continue;
     const auto host = decode(found.front().value);
     if (!host) return Error::DatabaseCorrupt;
+    if (!with_cleaned && is_cleaned(*host, context.clock.now())) continue;
     hosts[i] = Host{host->text(value::kCluster), host->number(value::kEvicted) != 0};
   }
   return hosts;
 }
 
+Result<std::vector<std::optional<Host>>> find_hosts(Context context, const std::vector<std::string>& names) {
+  return read_hosts(context, names, false);
+}
+
 Result<std::vector<std::string>> evicted_among(Context context, const std::vector<std::string>& nodes) {
-  const auto hosts = find_hosts(context, nodes);
+  const auto hosts = read_hosts(context, nodes, true);
   if (!hosts) return hosts.error();
   std::vector<std::string> evicted;
   for (std::size_t i = 0; i < nodes.size(); ++i)

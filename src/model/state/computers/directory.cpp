@@ -193,6 +193,10 @@ void take_account_later(Transaction& tx, const std::string& cluster_id, const st
   give_back_account(tx, cluster);
   take_disabled_account(tx, name, cluster);
   const bool has_name = access_point_in(tx.read(keys::reg(cluster_id, "")).value_or(Record{})) != ManagementPoint::None;
+  // The ID of an existing name resource may have been the GUID of a deleted account.
+  if (has_name && !cluster.find(kAccountGuid) && cluster.number(value::kOfMachines) == 0 &&
+      !domain_of_cluster(tx, cluster_id).empty())
+    cluster.set_text(kAccountGuid, digits_of_guid(make_guid(tx.context().clock, tx.context().random)));
   if (has_name && netbios_name(name) != netbios_name(cluster.text(value::kName)))
     cluster.set_number(kAccountOfNewName, 1);
   tx.write(keys::cluster(cluster_id), cluster);

@@ -9,8 +9,8 @@
 //                               disabled
 //
 // An account in use is not stored separately, but derived from its cluster, so it follows a change of name or domain.
-// The cluster's record holds the GUID only of an account that was or will be disabled. Disabled accounts have their own
-// key prefix, and all of accounts/ are enabled.
+// The cluster's record holds the GUID only of an account that was or will be disabled, or is newer than the name
+// resource. Disabled accounts have their own key prefix, and all of accounts/ are enabled.
 //
 // Functions that write need a transaction that guards the global key keys::kSeq.
 // Source: Microsoft, "Prestage cluster computer objects in Active Directory Domain Services".

@@ -93,15 +93,9 @@ class ComputerValidator {
     const bool is_node = status.cluster_id == cluster_id_ && status.node != 0;
     const std::size_t at = size();
     Computer& computer = found_.computers.emplace_back(status.computer);
-    found_.defects.emplace_back();
+    found_.defects.push_back(defects_of(computer));
     if (is_node) computer.release = inventory_.full_status(name).computer.release;
     if (!computer.release) computer.release = expected_.release;
-    if (computer.is_off && computer.is_described)
-      add_defect(at, "power", refusal::kNoNetworkPath, "is switched off.", nullptr,
-                 R"(Switch it on with "clusctl computer on".)");
-    if (!computer.has_feature)
-      add_defect(at, "feature", refusal::kNoClusterService, "does not have the Failover Clustering feature.", nullptr,
-                 R"(Install it, or run "clusctl computer set" with --feature installed.)");
     if (const std::string why = is_node ? std::string() : why_taken(status); !why.empty())
       add_defect(at, "membership", Error::NodeAlreadyMember, why);
   }
@@ -241,6 +235,18 @@ class ComputerValidator {
 };
 
 }  // namespace
+
+std::vector<Defect> defects_of(const Computer& computer) {
+  std::vector<Defect> defects;
+  if (computer.is_off && computer.is_described)
+    defects.push_back({"power", refusal::kNoNetworkPath, "Computer " + computer.name + " is switched off.", nullptr,
+                       R"(Switch it on with "clusctl computer on".)"});
+  if (!computer.has_feature)
+    defects.push_back({"feature", refusal::kNoClusterService,
+                       "Computer " + computer.name + " does not have the Failover Clustering feature.", nullptr,
+                       R"(Install it, or run "clusctl computer set" with --feature installed.)"});
+  return defects;
+}
 
 const Defect* Validation::refusal_of(std::size_t computer) const {
   for (const Defect& each : defects[computer])

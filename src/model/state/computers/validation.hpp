@@ -24,6 +24,9 @@ struct Defect {
   std::string with_remedy() const { return remedy ? why + " " + remedy : why; }
 };
 
+// Returns the defects that keep a computer out of every cluster: it has no power, or lacks the feature.
+std::vector<Defect> defects_of(const Computer& computer);
+
 inline constexpr char kDuplicateAddressAdvice[] = "Give each node its own address, unless the adapter is behind NAT.";
 
 // Defaults and constraints for validating computers, from the caller's request and the configuration.

@@ -140,6 +140,11 @@ bool PlaceChanges::apply(const GroupEvent& event, const std::string& group_id, c
       return failover::nodes_came(place, event.nodes, is_up(place.owner()), waits()) ||
              is_back_from_isolation(event, place.owner());
     case Kind::NodeDrained:
+      if (const Record& node = row_of(event.node());
+          power::is_shutting_down(node) && node.number(value::kDrained) == 0 && place.owner() == event.node()) {
+        place.drain_for_shutdown();
+        return true;
+      }
       // A stored backlog may lack the event of the node's resumption, so check that the node is still paused.
       return is_paused(event.node()) && failover::node_drained(place, event.node(), event.target, event.is_forced);
     case Kind::NodeResumed: {

@@ -174,6 +174,10 @@ void MembershipRows::store_node(const Node& before, const Node& node) {
   if (was_off && node.service != before.service && cluster_.number(value::kOfMachines) == 0)
     put_time(row_of(node), power::kBootedAt, facts_.now_ms);
   put_facts(row_of(node), node);
+  // A node that joins at the end of its quarantine has a timer for that already.
+  if (const Millis until_ms = node.quarantined_until_ms;
+      std::max(until_ms, before.quarantined_until_ms) > facts_.now_ms)
+    put_time(row_of(node), power::kStatusTimer, until_ms == node.due_ms ? 0 : until_ms);
   tx_.write(keys::run_node(cluster_id_, node.number), row_of(node));
   if (node.weight != before.weight) {
     const std::string key = keys::reg(cluster_id_, node_path(node.number));

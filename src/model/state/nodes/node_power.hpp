@@ -13,6 +13,9 @@ namespace clus::model::power {
 inline constexpr char kDrainCheckAt[] = "DrainCheckAt", kDrainUntil[] = "DrainUntil", kDrainInBoot[] = "DrainInBoot";
 inline constexpr char kRestarts[] = "Restarts";
 
+// Value in the row of a node that was resumed while it shut down: the failback type, which applies when it is up again.
+inline constexpr char kFailbackAtReturn[] = "FailbackAtReturn";
+
 // Flag in a node's row: the node is not up yet because its cluster service is starting or its computer is rebooting.
 inline constexpr char kStarting[] = "Starting";
 
@@ -40,14 +43,14 @@ inline bool is_shutting_down(const Record& row) {
 // Returns whether group placement treats the node as paused, which includes a node that drains before a shutdown.
 inline bool acts_paused(const Record& row) { return row.number(value::kPaused) != 0 || is_shutting_down(row); }
 
-// When the isolation of a node ends. The row is written at that time, so that ports report the node's new status.
-inline constexpr char kIsolationTimer[] = "IsolationTimer";
-inline Millis isolation_timer(const Record& row) { return static_cast<Millis>(row.big(kIsolationTimer)); }
+// When a node's isolation or quarantine ends. The row is written at that time, so that ports report the new status.
+inline constexpr char kStatusTimer[] = "IsolationTimer";
+inline Millis status_timer(const Record& row) { return static_cast<Millis>(row.big(kStatusTimer)); }
 
-// Returns the earliest of `due_ms`, the node's next drain check and the end of its isolation. A time of 0 means that
-// there is no such timer.
+// Returns the earliest of `due_ms`, the node's next drain check and its status timer. A time of 0 means that there is
+// no such timer.
 inline Millis first_timer(const Record& row, Millis due_ms) {
-  for (const Millis each_ms : {drain_check_at(row), isolation_timer(row)})
+  for (const Millis each_ms : {drain_check_at(row), status_timer(row)})
     if (each_ms != 0 && (due_ms == 0 || each_ms < due_ms)) due_ms = each_ms;
   return due_ms;
 }

@@ -98,7 +98,7 @@ void isolate_hosts(Transaction& tx, const std::string& cluster_id, const std::ve
     const Millis until_ms = now_ms + period_ms;
     put_time(row, kIsolatedAt, now_ms);
     put_time(row, kIsolatedUntil, until_ms);
-    put_time(row, power::kIsolationTimer, until_ms);
+    put_time(row, power::kStatusTimer, until_ms);
     tx.write(keys::run_node(cluster_id, number), row);
     Record quorum = tx.read(keys::run_quorum(cluster_id)).value_or(Record{});
     put_time(quorum, kIsolatedUntil, std::max(time_in(quorum, kIsolatedUntil), until_ms));
@@ -115,7 +115,7 @@ bool was_isolated(const Record& node_row) { return node_row.find(kIsolatedUntil)
 void end_isolation(Record& node_row) {
   node_row.remove(kIsolatedAt);
   node_row.remove(kIsolatedUntil);
-  node_row.remove(power::kIsolationTimer);
+  node_row.remove(power::kStatusTimer);
 }
 
 void end_all_isolation(Transaction& tx, const std::string& cluster_id) {
