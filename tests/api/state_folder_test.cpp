@@ -51,6 +51,22 @@ TEST_F(Broken, record_is_told_from_what_was_written) {
   EXPECT_EQ(GetLastError(), DWORD{ERROR_FILE_CORRUPT});
 }
 
+TEST_F(Broken, affinity_rule_fails_the_list_of_rules) {
+  ASSERT_EQ(
+      ClusterCreateAffinityRule(create("C1", {"N1"}).get(), wide("Together").c_str(), CLUS_AFFINITY_RULE_SAME_NODE),
+      kSuccess);
+  std::string bytes = bytes_of(folder_ / "cluster.db");
+  const std::string name("T\0o\0g\0e\0t\0h\0e\0r\0", 16);
+  for (auto at = bytes.find(name); at != std::string::npos; at = bytes.find(name, at)) bytes[at] = 'X';
+  folder_.write("cluster.db", bytes);
+  const Cluster cluster = open("C1");
+  ASSERT_NE(cluster, nullptr);
+  DWORD size = 0;
+  EXPECT_EQ(
+      ClusterControl(cluster.get(), nullptr, CLUSCTL_CLUSTER_ENUM_AFFINITY_RULE_NAMES, nullptr, 0, nullptr, 0, &size),
+      DWORD{ERROR_FILE_CORRUPT});
+}
+
 TEST_F(Broken, state_folder_that_is_a_file_is_refused) {
   const std::string state = folder_.write("file", "not a folder");
   set_variable("CLUSAPI_STATE_DIR", &state);

@@ -69,7 +69,9 @@ class Quick(Refusals):
     def test_deleting_a_resource_that_wants_all_nodes(self, lab):
         with resource_of_dll(lab, "Everywhere") as resource:
             lab.run("node down N3", "resource create Other --group G --type Diary", "resource delete Other")
-            return lab.api.DeleteClusterResource(resource)
+            refusal = lab.api.DeleteClusterResource(resource)
+            self.assertEqual(lab.api.DestroyClusterGroup(lab.api.OpenClusterGroup(lab.handle, "G")), 0)
+            return refusal
 
     @cause(5054)
     def test_an_address_on_a_cluster_only_network(self, lab):

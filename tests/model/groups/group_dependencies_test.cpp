@@ -1,5 +1,8 @@
 #include "model/groups/group_dependencies.hpp"
 
+#include <random>
+#include <set>
+
 #include "group_fixture.hpp"
 #include "model/state/groups/group_graph.hpp"
 #include "model/state/refusals.hpp"
@@ -97,6 +100,51 @@ TEST_F(GroupDependencies, of_sets_without_groups_are_refused) {
   EXPECT_EQ(add("@Empty", "@X"), Error::InvalidParameter);
   EXPECT_EQ(set("@X", "Empty"), Error::InvalidParameter);
   EXPECT_EQ(expression("@X"), "");
+}
+
+// A plain model: a group waits for its providers and, unless it is in the global set, for the groups of that set.
+struct WaitModel {
+  std::set<std::pair<char, char>> edges;  // dependent, provider
+  std::set<char> global;
+
+  bool has_cycle() const {
+    std::set<char> waiting{'A', 'B', 'C', 'D', 'E', 'F'};
+    const auto can_start = [&](char group) {
+      return std::ranges::none_of(waiting, [&](char other) {
+        return edges.contains({group, other}) || (!global.contains(group) && global.contains(other));
+      });
+    };
+    while (!waiting.empty()) {
+      const auto next = std::ranges::find_if(waiting, can_start);
+      if (next == waiting.end()) return true;
+      waiting.erase(next);
+    }
+    return false;
+  }
+};
+
+TEST_F(GroupDependencies, refuse_exactly_the_random_changes_that_make_a_cycle) {
+  make_set(c_, "G", {}, [](Record& key) { key.set_number("IsGlobal", 1); });
+  std::mt19937 random(1);
+  WaitModel model;
+  for (int step = 0; step < 1'000 && !HasFailure(); ++step) {
+    const char one = static_cast<char>('A' + random() % 6), other = static_cast<char>('A' + random() % 6);
+    const std::string group(1, one), provider(1, other);
+    WaitModel next = model;
+    Error answer = Error::None;
+    if (one != other && random() % 2 == 0) {
+      const bool had_it = next.edges.erase({one, other}) != 0;
+      if (!had_it) next.edges.insert({one, other});
+      answer = had_it ? remove(group, provider) : add(group, provider);
+    } else if (next.global.erase(one) != 0) {
+      answer = remove_group_from_set(context_, c_.id, c_.ids.at(group)).error();
+    } else {
+      next.global.insert(one);
+      answer = add_group_to_set(context_, c_.id, c_.ids.at("G"), c_.ids.at(group)).error();
+    }
+    EXPECT_EQ(answer, next.has_cycle() ? Error::CircularDependency : Error::None) << "step " << step;
+    if (answer == Error::None) model = next;
+  }
 }
 
 TEST_F(GroupDependencies, of_a_global_set_are_on_global_ones_only) {
