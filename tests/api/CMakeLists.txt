@@ -33,7 +33,7 @@ clus_test_in_memory(api_tests)
 # Setup with described computers and an advancing clock, which a site does not have.
 clus_test(setup_outcome_tests
   SOURCES cluster/late_node_test.cpp cluster/setup_names_test.cpp cluster/setup_outcome_test.cpp
-    cluster/setup_random_test.cpp cluster/second_event_test.cpp
+    cluster/setup_random_test.cpp cluster/second_event_test.cpp cluster/setup_race_test.cpp
   USES cluster_fixture deps::json)
 clus_test_in_memory(setup_outcome_tests)
 
@@ -48,6 +48,11 @@ add_dependencies(create_contract_tests clusapi)
 
 if(MSVC)  # the other tests need awk or options of gcc
   return()
+endif()
+
+if(NOT WIN32)  # the program replaces the clock of the C library
+  clus_test(unread_tests SOURCES testing/unread_test.cpp USES cluster_fixture deps::json)
+  clus_test_in_memory(unread_tests)
 endif()
 
 add_executable(c_caller_test c_caller_test.c)
