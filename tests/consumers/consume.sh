@@ -45,7 +45,8 @@ find_package() {
 copy_example() {
   install_library
   cp -r "$prefix/share/clusapi/examples/$1" "$temp/example"
-  (($(cat "$temp/example"/* | wc -l) < 20)) || { echo "FAILED: the example has 20 lines or more"; exit 1; }
+  # conftest.py does not count, because a user of pip does not need it.
+  (($(find "$temp/example" -type f ! -name conftest.py -exec cat {} + | wc -l) < 20)) || { echo "FAILED: the example has 20 lines or more"; exit 1; }
 }
 
 ctest_example() {

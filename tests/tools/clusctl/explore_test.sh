@@ -117,7 +117,7 @@ END
 }
 
 interrupted_exploration_has_an_error_in_its_report() {
-  "$clusctl" explore "${on_cluster[@]}" --jobs 1 --junit "$temp/report.xml" -- \
+  "$clusctl" explore "${on_cluster[@]}" --jobs 1 --junit "$temp/report.xml" --writable "$temp" -- \
     sh -c "'$agent' list; mkdir '$temp/first' || { touch '$temp/second'; sleep 600; }" >"$out" 2>"$err" &
   until [[ -e $temp/second ]] || ! kill -0 $!; do sleep 0.05; done
   expect_in "$temp/report.xml" -F '<error message="The exploration did not finish.'
