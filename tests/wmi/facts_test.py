@@ -23,12 +23,12 @@ FACTS = {"display": "Cluster Service", "name": "N2", "domain": "invalid", "build
          "account": "found"}
 
 
-def ask(change, names, start):
+def ask(change, names, start, **variables):
     """Returns the answers, and the functions of the system that got a name."""
     steps = SETUP + (["node down N2", "node up N2"] * 3 if change == "quarantine" else [change or "node list"])
     lines = [f"@clusctl {each} >nul" for each in steps] + [f"@{start} facts_client {' '.join(names)}"]
     environment = {**os.environ, "WINEPATH": f"Z:{BUILD}/bin;Z:{BUILD}/tests/wmi/programs", "CLUSAPI_RELEASE": "2019",
-                   "WINEDEBUG": ",".join(["-all", *("+" + each for each in CHANNELS)])}
+                   "WINEDEBUG": ",".join(["-all", *("+" + each for each in CHANNELS)]), **variables}
     with tempfile.TemporaryDirectory() as folder:
         pathlib.Path(folder, "steps.cmd").write_text("\n".join(lines), newline="\r\n")
         done = subprocess.run(
@@ -68,7 +68,7 @@ class Facts(unittest.TestCase):
         self.check(STATES[0], ["N2", "web"], "")
 
     def test_the_system_records_a_name_that_is_not_simulated(self):
-        _, reached = ask("", ["elsewhere.invalid"], "")
+        _, reached = ask("", ["elsewhere.invalid"], "", CLUSAPI_ALLOW_ON_HOST="elsewhere.invalid")
         self.assertLessEqual({"OpenSCManagerW", "RegConnectRegistryW", "NetWkstaGetInfo", "LookupAccountNameW",
                               "wbem_locator_ConnectServer", "GetAddrInfoW"}, reached)
 

@@ -64,12 +64,12 @@ void mark_windows_powershell() {
 
 bool protects_key(HANDLE root, std::wstring_view below, Addressed addressed) {
   if (!protects(L"registry", addressed)) return false;
-  bool is_of_pester = false;
-  error_of([&] {
-    is_of_pester = matches_any(LR"(\REGISTRY\USER\%\Software\Pester,\REGISTRY\USER\%\Software\Pester\*)",
-                               hive::full_path_of(root, below).value_or(L""));
-  });
-  return !is_of_pester;
+  constexpr const wchar_t* kWritable =
+      LR"(\REGISTRY\USER\%\Software\Pester,\REGISTRY\USER\%\Software\Pester\*,)"
+      LR"(\REGISTRY\MACHINE\Software\Classes\TypeLib\{60254CA0-953B-11CF-8C96-00AA00B8708C}*)";
+  bool is_writable = false;
+  error_of([&] { is_writable = matches_any(kWritable, hive::full_path_of(root, below).value_or(L"")); });
+  return !is_writable;
 }
 
 DWORD key_rights(DWORD requested, HANDLE root, std::wstring_view below, Addressed addressed) {

@@ -23,7 +23,8 @@ void check_own_program();
 void mark_windows_powershell();
 
 // Returns whether the real key `below` of the open key `root` must not be changed. HKCU\Software\Pester is exempt,
-// because Pester cannot run a test without creating a key there.
+// because Pester cannot run a test without creating a key there. The key of the Windows Script Host's type library is
+// exempt, because Wine's cscript registers the library at every start and runs no script if the registration fails.
 bool protects_key(HANDLE root, std::wstring_view below, Addressed addressed);
 
 // Return the requested access rights, reduced to read access if the real registry or services must be protected.
