@@ -54,7 +54,7 @@ if(CLUSAPI_COVERAGE)
 endif()
 add_subdirectory(src)
 add_library(clusapi::clusapi ALIAS clusapi)  # its name after find_package(clusapi), too
-if(clus_with_clusctl OR CLUSAPI_FUZZ)
+if(CLUSAPI_SAMPLES OR CLUSAPI_TESTS OR CLUSAPI_FUZZ OR CLUSAPI_BENCH)
   add_subdirectory(management)
 endif()
 if(CMAKE_SYSTEM_NAME STREQUAL Linux AND (CLUSAPI_SAMPLES OR CLUSAPI_TESTS OR CLUSAPI_FUZZ OR CLUSAPI_BENCH))

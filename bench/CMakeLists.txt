@@ -19,8 +19,8 @@ figure(read clusapi)
 figure(groups clusapi)
 figure(registry clusapi clus_store deps::sqlite $<$<PLATFORM_ID:Windows>:psapi>)
 
-if(TARGET clus_store_replica)
-  figure(copy clus_store_replica)
+if(TARGET clus_replica)
+  figure(copy clus_replica)
   set(copy bench_copy)
 endif()
 

@@ -8,7 +8,7 @@
 #include "../tests/files.hpp"
 #include "figure.hpp"
 #include "store/copy/copy_store.hpp"
-#include "store/copy/replica.hpp"
+#include "replica/replica.hpp"
 #include "store/open.hpp"
 
 using namespace clus::bench;

@@ -1,6 +1,11 @@
 # The daemon of real clusters, with its etcd store. The library links none of it.
 add_subdirectory(etcd)
+add_subdirectory(replica)
 add_subdirectory(runner)
+add_subdirectory(service)
+if(CLUSAPI_TLS)
+  add_subdirectory(certificates)
+endif()
 if(clus_with_clusnode)
   add_subdirectory(keeper)
   add_subdirectory(node)

@@ -40,13 +40,13 @@ if(TARGET clus_cim)
 endif()
 
 # What a daemon makes of requests. Its check of rights is compiled once more, so that the rest of it need not be built.
-if(TARGET clus_store_service)
+if(TARGET clus_service)
   set(shown ${PROJECT_BINARY_DIR}/layers/fuzz_node)
   clus_expose(${PROJECT_SOURCE_DIR}/clusnode/node ${shown}/node)
-  fuzz_target(daemon_requests 20000 clus_store_service)
+  fuzz_target(daemon_requests 20000 clus_service)
   target_sources(fuzz_daemon_requests PRIVATE ${PROJECT_SOURCE_DIR}/clusnode/node/access/rights.cpp)
   target_include_directories(fuzz_daemon_requests PRIVATE ${shown})
-  fuzz_target(http_session 3000 clus_net_server deps::asio)
+  fuzz_target(http_session 3000 clus_http deps::asio)
   add_dependencies(fuzz fuzz_daemon_requests fuzz_http_session)
 endif()
 

@@ -3,7 +3,7 @@
 #include <memory>
 
 #include "base/crc32.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/registry/follow.hpp"
 #include "store/sqlite/batch.hpp"
 #include "input.hpp"

@@ -3,7 +3,7 @@
 #include "input.hpp"
 #include "node/access/rights.hpp"
 #include "store/open.hpp"
-#include "store/remote/read_limit.hpp"
+#include "service/read_limit.hpp"
 #include "store/remote/wire.hpp"
 #include "store/rules.hpp"
 

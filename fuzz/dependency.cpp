@@ -1,6 +1,6 @@
 // Dependency expressions: any text is refused or has one canonical form, which means the same.
 #include "input.hpp"
-#include "model/dependency.hpp"
+#include "model/catalog/dependency.hpp"
 
 using clus::fuzz::require;
 using namespace clus::model;

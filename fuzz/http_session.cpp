@@ -1,6 +1,6 @@
 // One connection to a daemon's server: the first byte says how many bytes arrive at once, and the rest is what the client
 // sends. Each request that reaches the handler keeps to the limits and gets an answer, and the session ends with its client.
-#include "net/server/session.hpp"
+#include "http/session.hpp"
 
 #include <algorithm>
 #include <boost/asio/io_context.hpp>

@@ -4,7 +4,7 @@
 #include <iterator>
 
 #include "input.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/registry/follow.hpp"
 #include "model/registry/key_reader.hpp"
 #include "model/registry/read.hpp"

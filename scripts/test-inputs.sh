@@ -67,11 +67,11 @@ declare -A subjects=(
     tests/@(host|keeper|net|node|resutils|runner|supervisor)/*pp'
   [tsan]='src/@(base|engine|net|notify|setup|store|api/edge|api/notify)/* tests/stress/*'
   [system-sqlite]='@(src|tests)/store/sqlite/*'
-  [newest-tools]='@(src|tests)/net/*'
+  [newest-tools]='@(src|tests)/net/* management/http/*'
   [release]='src/@(base|baseline|api/edge)/* tests/lifecycle/*'
   [more-wine]="$on_windows @(src|tests)/@(base|config|error_table|host|net|store/sqlite|supervisor)/*
     samples/* tests/@(preload|samples|tools)/*"
-  [mixed]='src/@(net|store/sqlite|store/remote)/* scripts/@(wine|machines*) tests/preload/*'
+  [mixed]='src/@(net|store/sqlite|store/remote)/* clusnode/service/* scripts/@(wine|machines*) tests/preload/*'
   [newer-wine]="$on_windows scripts/newer-wine src/launch/* tests/preload/*"
   [wine-pwsh]='scripts/*wine src/base/callback*'
   [wmi]='tests/wmi/* scripts/@(*wine|windows-*)'

@@ -18,9 +18,8 @@ clus_layer(node
           site/stored_voters.cpp site/supervisor.cpp site/survey.cpp site/etcd_failure.cpp site/voters.cpp
           daemon/leader_watch.cpp site/leadership.cpp
           metrics/exporter.cpp metrics/exposition.cpp metrics/listening.cpp
-  USES clus_config clus_store_etcd clus_net_tls deps::json
-  HIDES clus_keeper clus_runner_core clus_runner_interfaces clus_runner_permissions clus_runner_processes
-        clus_store_service)
+  USES clus_certificates clus_config clus_service clus_store_etcd deps::json
+  HIDES clus_keeper clus_runner_core clus_runner_interfaces clus_runner_permissions clus_runner_processes)
 target_compile_definitions(clus_node PRIVATE CLUSAPI_VERSION_TEXT="${PROJECT_VERSION}")
 if(NOT clus_sqlite_is_hidden)
   target_compile_definitions(clus_node PRIVATE CLUS_SYSTEM_SQLITE)

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "base/text.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 #include "property_list/property_list.hpp"
 #include "tasks/networks.hpp"
 #include "tasks/parts.hpp"

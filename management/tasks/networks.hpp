@@ -1,6 +1,6 @@
 #pragma once
 // Parses the IP addresses that users give, and finds the cluster networks that contain them.
-#include "model/state/addresses/subnet.hpp"
+#include "model/catalog/subnet.hpp"
 #include "tasks/task.hpp"
 
 namespace clus::tasks {

@@ -5,7 +5,7 @@
 
 #include "base/health_check.hpp"
 #include "base/text.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 #include "property_list/property_list.hpp"
 #include "tasks/networks.hpp"
 

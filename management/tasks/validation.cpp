@@ -5,7 +5,7 @@
 #include "base/guid_text.hpp"
 #include "base/text.hpp"
 #include "base/user_values.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 #include "tasks/disks.hpp"
 #include "tasks/parts.hpp"
 #include "tasks/storage_spaces.hpp"

@@ -6,7 +6,7 @@
 
 #include "base/cause.hpp"
 #include "engine/computer_name.hpp"
-#include "model/look.hpp"
+#include "model/ground/look.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/nodes/membership_rows.hpp"
 #include "model/state/nodes/network_states.hpp"

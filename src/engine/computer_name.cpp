@@ -4,7 +4,7 @@
 
 #include "base/ip_address.hpp"
 #include "base/text.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 
 #if defined(_WIN32)
 #include <windows.h>

@@ -4,7 +4,7 @@
 
 #include "base/cause.hpp"
 #include "base/sleep.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/computers/inventory.hpp"
 
 namespace clus::engine {

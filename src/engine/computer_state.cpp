@@ -1,7 +1,7 @@
 #include "engine/computer_state.hpp"
 
 #include "base/cause.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/computers/inventory.hpp"
 
 namespace clus::engine {

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "base/cause.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 
 namespace clus::engine {
 namespace {

@@ -16,7 +16,7 @@
 #include "engine/site.hpp"
 #include "engine/state_folder.hpp"
 #include "model/cluster/outage.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/computers/computer.hpp"
 #include "model/state/nodes/machines.hpp"

@@ -5,7 +5,7 @@
 #include "faults/phases.hpp"
 #include "faults/words.hpp"
 #include "model/faults/followed_name.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 #include "model/state/cluster.hpp"
 
 namespace clus::engine {

@@ -1,35 +1,20 @@
-# The catalog: the constants, tables and syntax that describe any cluster. It knows no store and has no state, so clusctl
-# can check a cluster file with it.
-set(shown ${PROJECT_BINARY_DIR}/layers/catalog/model)
-foreach(name dependency names object_kind record state/addresses/subnet state/nodes/release_defaults
-    state/objects/common_properties state/objects/plan state/objects/private_properties state/objects/property
-    state/objects/standard_objects state/resources/standard_types unverified_record)
-  clus_expose(${CMAKE_CURRENT_SOURCE_DIR}/${name}.hpp ${shown}/${name}.hpp)
-endforeach()
-add_library(clus_catalog STATIC dependency.cpp names.cpp record.cpp
-  state/objects/common_properties.cpp state/objects/private_properties.cpp state/resources/standard_types.cpp)
-target_include_directories(clus_catalog PUBLIC ${PROJECT_BINARY_DIR}/layers/catalog)
+# The catalog: the constants, tables and syntax that describe any cluster. The catalog has no store and no state, so
+# clusctl can use it to check a cluster file.
+set(shown ${PROJECT_BINARY_DIR}/layers/model_catalog)
+clus_expose(${CMAKE_CURRENT_SOURCE_DIR}/catalog ${shown}/model/catalog)
+add_library(clus_catalog STATIC catalog/dependency.cpp catalog/names.cpp catalog/record.cpp
+  catalog/common_properties.cpp catalog/private_properties.cpp catalog/standard_types.cpp)
+target_include_directories(clus_catalog PUBLIC ${shown})
 target_link_libraries(clus_catalog PUBLIC clus_options clus_base)
 
-# The ground of the model: the keys of records, and transactions over them. It is shown no other header of this
-# folder, so that it cannot use the subjects that stand on it: the cluster, its groups, resources, properties and registry.
-set(shown ${PROJECT_BINARY_DIR}/layers/model_ground/model)
-foreach(header indexes key_use keys look signature transaction turn)
-  clus_expose(${CMAKE_CURRENT_SOURCE_DIR}/${header}.hpp ${shown}/${header}.hpp)
-endforeach()
-add_library(clus_model_ground STATIC
-  indexes.cpp key_use.cpp keys.cpp signature.cpp transaction.cpp transaction_indexes.cpp turn.cpp)
-target_include_directories(clus_model_ground PUBLIC ${PROJECT_BINARY_DIR}/layers/model_ground)
-target_link_libraries(clus_model_ground PUBLIC clus_catalog clus_store)
-
-# Each folder here is a library, too. It sees those that its link line names, so they use each other in one direction only.
+# Each other folder is a library, too. It sees those that its link line names, so they use each other in one direction only.
 # A quick build leaves that check to the others, and compiles all folders as one library, in fewer batches.
 function(clus_model_room name)
   cmake_parse_arguments(ROOM "" "" "SOURCES;USES" ${ARGN})
   set(shown ${PROJECT_BINARY_DIR}/layers/model_${name})
   clus_expose(${CMAKE_CURRENT_SOURCE_DIR}/${name} ${shown}/model/${name})
   list(TRANSFORM ROOM_SOURCES PREPEND ${name}/)
-  if(clus_quick_build)
+  if(clus_quick_build AND NOT name MATCHES "^(ground|top)$")
     set(library clus_model_ground)
     add_library(clus_model_${name} ALIAS ${library})
     list(FILTER ROOM_USES EXCLUDE REGEX ^clus_model_)
@@ -42,6 +27,10 @@ function(clus_model_room name)
   target_link_libraries(${library} PUBLIC ${ROOM_USES})
 endfunction()
 
+# The keys of records, and transactions over them.
+clus_model_room(ground
+  SOURCES indexes.cpp key_use.cpp keys.cpp signature.cpp transaction.cpp transaction_indexes.cpp turn.cpp
+  USES clus_catalog clus_store)
 clus_model_room(state
   SOURCES addresses/address_index.cpp addresses/address_resources.cpp addresses/addresses.cpp cluster.cpp
           computers/access_names.cpp computers/directory.cpp computers/volume_paths.cpp
@@ -101,8 +90,9 @@ clus_model_room(cluster
 clus_model_room(properties
   SOURCES present_values.cpp properties.cpp property_list.cpp
   USES clus_model_groups clus_model_registry clus_property_list)
-
-clus_layer(model
+# What spans several subjects, such as listing, copying and diagnosing a cluster.
+clus_model_room(top
   SOURCES access.cpp copy.cpp describe.cpp enumerate.cpp enumerate_objects.cpp group_settings.cpp history.cpp rename.cpp
           draft.cpp health.cpp snapshot.cpp
   USES clus_model_cluster clus_model_faults clus_model_properties clus_model_resources)
+add_library(clus_model ALIAS clus_model_top)

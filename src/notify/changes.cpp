@@ -5,7 +5,7 @@
 #include <map>
 
 #include "base/text.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/objects/objects.hpp"
 
 namespace clus::notify {

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/record.hpp"
+#include "model/catalog/record.hpp"
 #include "store/store.hpp"
 
 namespace clus::notify {

@@ -3,7 +3,7 @@
 #include <set>
 
 #include "base/cause.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "notify/changes.hpp"
 

@@ -4,7 +4,7 @@
 #include <cstdlib>
 
 #include "base/text.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/properties/present_values.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/drain_arrival.hpp"

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 
 namespace clus::notify {
 namespace {

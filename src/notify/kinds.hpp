@@ -2,7 +2,7 @@
 // The kinds of objects that stand in the registry below a key of their own: what their events are called.
 #include <string_view>
 
-#include "model/object_kind.hpp"
+#include "model/catalog/object_kind.hpp"
 #include "notify/event.hpp"
 
 namespace clus::notify {

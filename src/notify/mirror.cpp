@@ -4,8 +4,8 @@
 #include <cstdlib>
 
 #include "base/text.hpp"
-#include "model/history.hpp"
-#include "model/keys.hpp"
+#include "model/top/history.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/group_set.hpp"

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 
 namespace clus::notify {
 namespace {

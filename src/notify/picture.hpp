@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "model/look.hpp"
+#include "model/ground/look.hpp"
 #include "notify/interest.hpp"
 #include "store/store.hpp"
 

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "base/cause.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 
 namespace clus::notify {
 namespace {

@@ -2,7 +2,7 @@
 #include <set>
 
 #include "model/properties/property_list.hpp"
-#include "model/state/objects/common_properties.hpp"
+#include "model/catalog/common_properties.hpp"
 #include "notify/tell.hpp"
 
 namespace clus::notify {

@@ -5,8 +5,8 @@
 #include <set>
 
 #include "base/text.hpp"
-#include "model/dependency.hpp"
-#include "model/enumerate.hpp"
+#include "model/catalog/dependency.hpp"
+#include "model/top/enumerate.hpp"
 #include "model/resources/dependencies.hpp"
 #include "notify/tell.hpp"
 

@@ -5,7 +5,7 @@
 #include "model/properties/property_list.hpp"
 #include "model/state/nodes/witness.hpp"
 #include "model/state/objects/objects.hpp"
-#include "model/state/resources/standard_types.hpp"
+#include "model/catalog/standard_types.hpp"
 #include "notify/membership.hpp"
 #include "notify/shared_volume.hpp"
 #include "notify/tell.hpp"

@@ -1,6 +1,6 @@
 #include "setup/computer_plan.hpp"
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/computers/contradictions.hpp"
 #include "model/state/computers/directory.hpp"
 #include "model/state/refusals.hpp"

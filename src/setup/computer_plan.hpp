@@ -6,7 +6,7 @@
 #include "config/config.hpp"
 #include "membership/machine.hpp"
 #include "model/state/computers/validation.hpp"
-#include "model/state/objects/plan.hpp"
+#include "model/catalog/plan.hpp"
 #include "setup/validate.hpp"
 
 namespace clus::setup {

@@ -6,7 +6,7 @@
 #include "base/cause.hpp"
 #include "base/log.hpp"
 #include "model/cluster/members.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "setup/create_call.hpp"
 #include "setup/embedded_link.hpp"

@@ -6,8 +6,8 @@
 #include "base/log.hpp"
 #include "model/cluster/members.hpp"
 #include "model/cluster/view.hpp"
-#include "model/names.hpp"
-#include "model/state/objects/plan.hpp"
+#include "model/catalog/names.hpp"
+#include "model/catalog/plan.hpp"
 #include "model/state/refusals.hpp"
 #include "setup/recover.hpp"
 

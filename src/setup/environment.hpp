@@ -2,7 +2,7 @@
 // The dependencies of a setup call, such as CreateCluster. The caller owns them, and keeps them alive during the call.
 #include "base/guid.hpp"
 #include "config/config.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 #include "store/owner.hpp"
 
 namespace clus::setup {

@@ -22,7 +22,7 @@
 #include "base/cluster_types.hpp"
 #include "config/config.hpp"
 #include "faults/fault.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::setup {
 

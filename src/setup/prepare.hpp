@@ -2,7 +2,7 @@
 // Validates a CreateCluster request, and plans the cluster. prepare() defines the order of the checks.
 //
 // src/api/cluster has already rejected null pointers and too many nodes, and in strict mode threads without COM.
-#include "model/state/objects/plan.hpp"
+#include "model/catalog/plan.hpp"
 #include "setup/computer_plan.hpp"
 #include "setup/environment.hpp"
 #include "setup/validate.hpp"

@@ -12,7 +12,7 @@
 
 #include "membership/form.hpp"
 #include "model/hosting/prospects.hpp"
-#include "model/state/objects/plan.hpp"
+#include "model/catalog/plan.hpp"
 #include "setup/environment.hpp"
 #include "setup/failures.hpp"
 #include "setup/node_link.hpp"

@@ -5,7 +5,7 @@
 #include "base/cause.hpp"
 #include "base/ip_address.hpp"
 #include "base/text.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 
 namespace clus::setup {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "base/result.hpp"
 #include "config/config.hpp"
-#include "model/state/objects/plan.hpp"
+#include "model/catalog/plan.hpp"
 
 namespace clus::setup {
 

@@ -4,7 +4,7 @@
 
 #include "base/error_names.hpp"
 #include "model/hosting/reports.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 #include "model/state/resources/dll_rows.hpp"
 
 namespace clus::supervisor {

@@ -5,7 +5,7 @@
 #include "model/cluster/machine_nodes.hpp"
 #include "model/cluster/outage.hpp"
 #include "model/cluster/witness.hpp"
-#include "model/look.hpp"
+#include "model/ground/look.hpp"
 #include "model/properties/properties.hpp"
 #include "model/resources/resources.hpp"
 #include "model/state/nodes/quorum.hpp"

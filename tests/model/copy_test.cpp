@@ -1,4 +1,4 @@
-#include "model/copy.hpp"
+#include "model/top/copy.hpp"
 
 #include "hosting/real_cluster.hpp"
 

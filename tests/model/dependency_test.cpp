@@ -1,4 +1,4 @@
-#include "model/dependency.hpp"
+#include "model/catalog/dependency.hpp"
 
 #include <gtest/gtest.h>
 

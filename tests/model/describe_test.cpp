@@ -1,4 +1,4 @@
-#include "model/describe.hpp"
+#include "model/top/describe.hpp"
 
 #include "fixture.hpp"
 #include "model/groups/groups.hpp"

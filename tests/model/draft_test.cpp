@@ -1,4 +1,4 @@
-#include "model/draft.hpp"
+#include "model/top/draft.hpp"
 
 #include "fixture.hpp"
 

@@ -17,7 +17,7 @@
 #include "model/cluster/outage.hpp"
 #include "model/cluster/view.hpp"
 #include "model/groups/drain.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/cluster.hpp"
 #include "store/open.hpp"
 

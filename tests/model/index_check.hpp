@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "model/keys.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/keys.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model::test {
 

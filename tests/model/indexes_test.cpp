@@ -1,5 +1,5 @@
 // What an index answers is what the rows say, whoever has changed them.
-#include "model/indexes.hpp"
+#include "model/ground/indexes.hpp"
 
 #include <cstdlib>
 #include <random>
@@ -7,14 +7,14 @@
 #include "fixture.hpp"
 #include "index_check.hpp"
 #include "model/cluster/outage.hpp"
-#include "model/enumerate.hpp"
+#include "model/top/enumerate.hpp"
 #include "model/groups/affinity.hpp"
 #include "model/groups/group_dependencies.hpp"
 #include "model/groups/group_sets.hpp"
 #include "model/groups/groups.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/registry/registry.hpp"
-#include "model/rename.hpp"
+#include "model/top/rename.hpp"
 #include "model/resources/dependencies.hpp"
 #include "model/resources/resources.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"

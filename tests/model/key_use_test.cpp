@@ -1,8 +1,8 @@
-#include "model/key_use.hpp"
+#include "model/ground/key_use.hpp"
 
 #include <gtest/gtest.h>
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 
 namespace clus::model::keys {
 namespace {

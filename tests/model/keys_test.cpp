@@ -1,4 +1,4 @@
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "model/record.hpp"
+#include "model/catalog/record.hpp"
 
 #include <gtest/gtest.h>
 

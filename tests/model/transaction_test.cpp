@@ -1,4 +1,4 @@
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 #include <set>
 

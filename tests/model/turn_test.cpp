@@ -1,5 +1,5 @@
 // Transactions over a store that several machines share.
-#include "model/turn.hpp"
+#include "model/ground/turn.hpp"
 
 #include <atomic>
 #include <thread>

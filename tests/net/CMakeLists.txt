@@ -18,9 +18,9 @@ clus_test(net_tests
   SOURCES ../child.cpp ../loopback.cpp clients_test.cpp http_connection_test.cpp kept_connections_test.cpp
           resolver_test.cpp server/http_server_test.cpp tls/identity_test.cpp tls/site_certificates_test.cpp
           tls/site_key_test.cpp tls/versions_test.cpp
-  USES clus_net_server clus_net_tls deps::openssl ${CMAKE_DL_LIBS})
+  USES clus_certificates clus_http deps::openssl ${CMAKE_DL_LIBS})
 target_compile_definitions(net_tests PRIVATE CLUS_NET_NATIVE_CLIENT="$<TARGET_FILE:net_client>")
 add_dependencies(net_tests net_client)
 
-clus_test(net_etcd_tests SOURCES ../child.cpp ../loopback.cpp tls/etcd_test.cpp USES clus_net_tls)
+clus_test(net_etcd_tests SOURCES ../child.cpp ../loopback.cpp tls/etcd_test.cpp USES clus_certificates)
 set_tests_properties(net_etcd_tests PROPERTIES LABELS "long;no-sanitizer" SKIP_REGULAR_EXPRESSION "etcd is not installed")

@@ -6,7 +6,7 @@
 
 #include "../child.hpp"
 #include "../files.hpp"
-#include "net/server/http_server.hpp"
+#include "http/http_server.hpp"
 #include "site.hpp"
 
 namespace clus::net {

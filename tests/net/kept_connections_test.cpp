@@ -4,7 +4,7 @@
 
 #include <optional>
 
-#include "net/server/http_server.hpp"
+#include "http/http_server.hpp"
 #include "site.hpp"
 
 namespace clus::net {

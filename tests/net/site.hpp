@@ -3,7 +3,7 @@
 #include <stdexcept>
 
 #include "net/http_connection.hpp"
-#include "net/tls/site_certificates.hpp"
+#include "certificates/site_certificates.hpp"
 
 namespace clus::net::test {
 

@@ -10,7 +10,7 @@ clus_test(node_tests
           site/site_clock_test.cpp site/standing_test.cpp site/status_test.cpp site/supervisor_test.cpp
           site/etcd_failure_test.cpp site/voters_test.cpp
           site/fallback_addresses_test.cpp site/peer_proxy_test.cpp site/reserved_test.cpp
-  USES clus_node clus_keeper clus_runner_core clus_runner_permissions clus_store_service)
+  USES clus_node clus_keeper clus_runner_core clus_runner_permissions clus_service)
 
 add_executable(site_program program.cpp)
 target_link_libraries(site_program PRIVATE clusapi clus_engine clus_options)

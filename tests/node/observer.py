@@ -16,7 +16,7 @@ ALL = {"key": "AA==", "range_end": "AA=="}
 
 
 def decode(data):
-    """Returns the values of a record, see src/model/record.cpp."""
+    """Returns the values of a record, see src/model/catalog/record.cpp."""
     at = 5
 
     def take(size):

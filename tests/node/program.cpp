@@ -16,7 +16,7 @@
 #include "base/text.hpp"
 #include "clusapi.h"
 #include "engine/engine.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 
 namespace {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "model/cluster/view.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/refusals.hpp"
 #include "setup/recover.hpp"

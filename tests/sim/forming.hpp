@@ -2,7 +2,7 @@
 // The cluster with which a world of groups begins.
 #include <string>
 
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 #include "sim/world.hpp"
 
 namespace clus::sim {

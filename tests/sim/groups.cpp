@@ -21,7 +21,7 @@
 #include "model/groups/owners.hpp"
 #include "model/hosting/effects.hpp"
 #include "model/hosting/hosting.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/registry/registry.hpp"
 #include "model/resources/dependencies.hpp"
 #include "model/resources/resources.hpp"

@@ -14,7 +14,7 @@
 #include "model/hosting/dll_resources.hpp"
 #include "model/hosting/dll_types.hpp"
 #include "model/hosting/reports.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/resources/dependencies.hpp"
 #include "model/resources/resources.hpp"
 #include "model/state/nodes/witness.hpp"

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_rows.hpp"

@@ -6,7 +6,7 @@
 #include "model/cluster/attempt.hpp"
 #include "model/cluster/outage.hpp"
 #include "model/cluster/view.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/cluster.hpp"
 #include "setup/recover.hpp"
 #include "sim/caller.hpp"

@@ -5,7 +5,7 @@
 #include <cstdio>
 #include <deque>
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "runner/core/closer.hpp"
 #include "runner/core/fences.hpp"
 #include "runner/core/foreman.hpp"

@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "../files.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "node/host/settings.hpp"
 #include "runner/permissions/rules_file.hpp"
 #include "site_keys.hpp"

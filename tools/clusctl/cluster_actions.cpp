@@ -2,7 +2,7 @@
 #include "clusters.hpp"
 #include "failure.hpp"
 #include "forming.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 #include "print.hpp"
 #include "session.hpp"
 #include "text.h"

@@ -7,7 +7,7 @@
 #include "caller.hpp"
 #include "failure.hpp"
 #include "messages.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 #include "session.hpp"
 #include "states.hpp"
 #include "text.h"

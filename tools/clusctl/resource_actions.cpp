@@ -7,7 +7,7 @@
 #include "base/contains.hpp"
 #include "change.hpp"
 #include "failure.hpp"
-#include "model/state/resources/standard_types.hpp"
+#include "model/catalog/standard_types.hpp"
 #include "print.hpp"
 #include "properties.hpp"
 #include "relations.hpp"

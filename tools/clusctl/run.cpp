@@ -11,7 +11,7 @@
 #include "launch/children.hpp"
 #include "launch/powershell_hook.hpp"
 #include "messages.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 #include "process.hpp"
 #include "run_as.hpp"
 #include "run_report.hpp"

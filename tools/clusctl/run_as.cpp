@@ -13,7 +13,7 @@
 #include "launch/agent.hpp"
 #include "launch/children.hpp"
 #include "messages.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 
 namespace clusctl {
 namespace {

@@ -5,7 +5,7 @@
 #include <tuple>
 
 #include "base/text.hpp"
-#include "net/tls/site_certificates.hpp"
+#include "certificates/site_certificates.hpp"
 #include "node/refusal.hpp"
 
 namespace clus::node {

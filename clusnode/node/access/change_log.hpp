@@ -7,7 +7,7 @@
 
 #include "base/clock.hpp"
 #include "base/log_file.hpp"
-#include "net/server/http_server.hpp"
+#include "http/http_server.hpp"
 #include "node/daemon/rounds.hpp"
 #include "node/host/files.hpp"
 #include "store/store.hpp"

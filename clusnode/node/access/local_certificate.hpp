@@ -7,7 +7,7 @@
 #include <mutex>
 #include <string>
 
-#include "net/server/http_server.hpp"
+#include "http/http_server.hpp"
 #include "node/host/settings.hpp"
 
 namespace clus::node {

@@ -5,7 +5,7 @@
 
 #include <optional>
 
-#include "net/server/http_server.hpp"
+#include "http/http_server.hpp"
 
 namespace clus::node {
 

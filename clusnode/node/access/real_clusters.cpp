@@ -7,7 +7,7 @@
 #include <set>
 
 #include "base/cause.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/objects.hpp"
 #include "store/library_mark.hpp"

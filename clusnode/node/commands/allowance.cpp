@@ -7,7 +7,7 @@
 
 #include "base/text.hpp"
 #include "model/cluster/real_machines.hpp"
-#include "model/enumerate.hpp"
+#include "model/top/enumerate.hpp"
 #include "model/hosting/dll_types.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/nodes/readiness.hpp"

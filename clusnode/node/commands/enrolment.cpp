@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/text.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "net/http_connection.hpp"
 #include "node/commands/launcher.hpp"
 #include "node/commands/runner_launcher.hpp"

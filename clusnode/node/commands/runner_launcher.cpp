@@ -4,7 +4,7 @@
 
 #include <csignal>
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "node/commands/site_state.hpp"
 #include "node/commands/steps.hpp"

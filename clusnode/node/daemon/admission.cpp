@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "base/cause.hpp"
-#include "model/key_use.hpp"
+#include "model/ground/key_use.hpp"
 
 namespace clus::node {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "base/log.hpp"
 #include "model/cluster/members.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "node/refusal.hpp"
 

@@ -5,7 +5,7 @@
 #include "base/log.hpp"
 #include "base/text.hpp"
 #include "keeper/keeper.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "node/host/lease_clock.hpp"
 #include "node/refusal.hpp"
 

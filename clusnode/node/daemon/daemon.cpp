@@ -3,7 +3,7 @@
 #include <future>
 
 #include "base/log.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "node/daemon/alive_key.hpp"
 #include "node/daemon/closing.hpp"
 #include "node/daemon/election.hpp"
@@ -22,7 +22,7 @@
 #include "node/site/member.hpp"
 #include "node/site/rebased_store.hpp"
 #include "store/etcd/etcd_store.hpp"
-#include "store/remote/service.hpp"
+#include "service/service.hpp"
 
 namespace clus::node {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "base/following_clock.hpp"
 #include "base/log.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "node/daemon/alive_key.hpp"
 #include "node/refusal.hpp"
 

@@ -3,7 +3,7 @@
 #include <sys/stat.h>
 
 #include "base/log.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "node/access/certificate_list.hpp"
 #include "node/access/real_clusters.hpp"
 #include "node/host/programs.hpp"

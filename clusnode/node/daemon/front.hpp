@@ -6,14 +6,14 @@
 #include <memory>
 #include <string>
 
-#include "net/server/http_server.hpp"
+#include "http/http_server.hpp"
 #include "node/access/change_log.hpp"
 #include "node/access/local_certificate.hpp"
 #include "node/access/managers.hpp"
 #include "node/access/rights.hpp"
 #include "node/daemon/rounds.hpp"
 #include "node/host/settings.hpp"
-#include "store/remote/service.hpp"
+#include "service/service.hpp"
 
 namespace clus::node {
 

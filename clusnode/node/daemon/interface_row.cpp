@@ -1,7 +1,7 @@
 #include "node/daemon/interface_row.hpp"
 
 #include "base/text.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "node/refusal.hpp"
 #include "runner/network/interfaces.hpp"
 

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "base/log.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "node/daemon/interface_row.hpp"
 #include "node/daemon/subnet_watch.hpp"
 #include "node/refusal.hpp"

@@ -1,7 +1,7 @@
 #include "node/daemon/removal_watch.hpp"
 
 #include "base/log.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "node/refusal.hpp"
 
 namespace clus::node {

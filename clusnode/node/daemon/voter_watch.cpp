@@ -7,7 +7,7 @@
 #include "base/log.hpp"
 #include "base/text.hpp"
 #include "keeper/keeper.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "node/refusal.hpp"
 #include "node/site/etcd_admin.hpp"
 #include "node/site/member.hpp"

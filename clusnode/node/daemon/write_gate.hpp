@@ -6,7 +6,7 @@
 #include "node/daemon/admission.hpp"
 #include "node/site/history_limiter.hpp"
 #include "node/site/room.hpp"
-#include "store/copy/replica.hpp"
+#include "replica/replica.hpp"
 
 namespace clus::node {
 

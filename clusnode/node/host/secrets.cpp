@@ -1,6 +1,6 @@
 #include "node/host/secrets.hpp"
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "node/host/programs.hpp"
 #include "node/refusal.hpp"
 

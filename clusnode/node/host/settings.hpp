@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "net/tls/site_certificates.hpp"
+#include "certificates/site_certificates.hpp"
 #include "node/host/files.hpp"
 #include "node/site/roster.hpp"
 

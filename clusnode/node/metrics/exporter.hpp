@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "base/clock.hpp"
-#include "net/server/http_server.hpp"
+#include "http/http_server.hpp"
 #include "node/daemon/rounds.hpp"
 #include "node/host/files.hpp"
 #include "store/store.hpp"

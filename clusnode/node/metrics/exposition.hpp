@@ -2,7 +2,7 @@
 // Formats a machine's metrics in the Prometheus text format. See docs/operations/monitoring.md.
 #include <string>
 
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::node {
 

@@ -3,7 +3,7 @@
 #include "base/log.hpp"
 #include "base/text.hpp"
 #include "model/hosting/track_record.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "node/refusal.hpp"
 #include "node/runner/fence_execution.hpp"
 #include "node/runner/futures.hpp"

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/log.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "node/refusal.hpp"
 #include "node/site/reserved.hpp"
 #include "node/site/shift_rows.hpp"

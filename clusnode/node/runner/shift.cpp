@@ -7,7 +7,7 @@
 #include <thread>
 
 #include "base/log.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "node/daemon/alive_key.hpp"
 #include "node/host/secrets.hpp"
 #include "node/refusal.hpp"

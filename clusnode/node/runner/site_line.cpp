@@ -3,7 +3,7 @@
 #include <thread>
 
 #include "base/text.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "node/commands/site_state.hpp"
 #include "node/daemon/alive_key.hpp"
 #include "node/refusal.hpp"

@@ -8,7 +8,7 @@
 #include "base/following_clock.hpp"
 #include "model/hosting/assignments.hpp"
 #include "model/state/nodes/site_voters.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 #include "node/host/settings.hpp"
 #include "store/etcd/members.hpp"
 

@@ -3,7 +3,7 @@
 #include <map>
 
 #include "keeper/keeper.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "node/refusal.hpp"
 #include "node/site/capacity.hpp"

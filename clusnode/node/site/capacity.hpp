@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "store/copy/usage.hpp"
+#include "replica/usage.hpp"
 #include "store/store.hpp"
 
 namespace clus::node {

@@ -12,7 +12,7 @@
 
 #include "config/site.hpp"
 #include "net/http_connection.hpp"
-#include "net/server/local_peer.hpp"
+#include "http/local_peer.hpp"
 #include "node/refusal.hpp"
 
 namespace clus::node {

@@ -4,8 +4,8 @@
 #include <future>
 
 #include "keeper/keeper.hpp"
-#include "model/health.hpp"
-#include "model/keys.hpp"
+#include "model/top/health.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/objects/objects.hpp"

@@ -9,7 +9,7 @@
 #include "node/site/room.hpp"
 #include "node/site/site_clock.hpp"
 #include "node/site/status.hpp"
-#include "store/copy/replica.hpp"
+#include "replica/replica.hpp"
 
 namespace clus::node {
 

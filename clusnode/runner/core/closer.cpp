@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 
 namespace clus::runner {
 

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "base/text.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "runner/grant.hpp"
 
 namespace clus::runner {

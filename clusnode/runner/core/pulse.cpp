@@ -2,7 +2,7 @@
 
 #include <charconv>
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 
 namespace clus::runner {
 namespace {

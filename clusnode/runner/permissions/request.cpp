@@ -7,7 +7,7 @@
 #include "base/ip_address.hpp"
 #include "base/text.hpp"
 #include "model/hosting/resource_specs.hpp"
-#include "model/state/resources/standard_types.hpp"
+#include "model/catalog/standard_types.hpp"
 #include "runner/permissions/ranges.hpp"
 
 namespace clus::runner {

@@ -20,7 +20,7 @@
 #include "engine/computer_state.hpp"
 #include "engine/introduction.hpp"
 #include "engine/name_match.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
 #include "setup/create.hpp"

@@ -3,7 +3,7 @@
 // structure must be valid. String members are only tested for null, because an ignored member may hold any pointer.
 #include "base/warnings.hpp"
 #include "clusapi.h"
-#include "model/state/objects/plan.hpp"
+#include "model/catalog/plan.hpp"
 
 namespace clus::api {
 

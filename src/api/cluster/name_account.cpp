@@ -17,7 +17,7 @@
 #include "model/cluster/access_point.hpp"
 #include "model/cluster/name_resource.hpp"
 #include "model/groups/groups.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 #include "model/resources/resources.hpp"
 #include "model/state/refusals.hpp"
 #include "setup/validate.hpp"

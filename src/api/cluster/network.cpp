@@ -1,6 +1,6 @@
 // Networks and network interfaces.
 #include "api/edge/open_object.hpp"
-#include "model/rename.hpp"
+#include "model/top/rename.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "model/state/objects/status.hpp"
 

@@ -3,7 +3,7 @@
 #include "api/edge/strict_mode.hpp"
 #include "base/clock.hpp"
 #include "model/groups/groups.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/refusals.hpp"
 #include "setup/validate.hpp"
 

@@ -3,7 +3,7 @@
 #include "api/edge/objects.hpp"
 #include "api/edge/text_io.hpp"
 #include "model/cluster/name_resource.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 #include "setup/validate.hpp"
 
 using namespace clus;

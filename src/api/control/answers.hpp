@@ -4,7 +4,7 @@
 #include <cstring>
 
 #include "api/control/control.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/resources/virtual_disks.hpp"
 
 namespace clus::api {

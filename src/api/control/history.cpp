@@ -3,7 +3,7 @@
 
 #include "api/control/answers.hpp"
 #include "api/registry/key_object.hpp"
-#include "model/history.hpp"
+#include "model/top/history.hpp"
 #include "model/state/objects/status.hpp"
 
 namespace clus::api {

@@ -2,13 +2,13 @@
 // are simulated: what could be there counts as there, and what another one has is taken.
 #include "api/control/answers.hpp"
 #include "model/cluster/name_resource.hpp"
-#include "model/look.hpp"
-#include "model/names.hpp"
+#include "model/ground/look.hpp"
+#include "model/catalog/names.hpp"
 #include "model/properties/property_list.hpp"
 #include "model/resources/leases.hpp"
 #include "model/state/computers/access_names.hpp"
 #include "model/state/refusals.hpp"
-#include "model/state/resources/standard_types.hpp"
+#include "model/catalog/standard_types.hpp"
 
 namespace clus::api {
 namespace {

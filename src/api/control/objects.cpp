@@ -1,7 +1,7 @@
 // Control codes that tell what an object is.
 #include "api/control/answers.hpp"
-#include "model/history.hpp"
-#include "model/look.hpp"
+#include "model/top/history.hpp"
+#include "model/ground/look.hpp"
 #include "model/properties/property_list.hpp"
 #include "model/state/nodes/witness.hpp"
 #include "model/state/objects/objects.hpp"

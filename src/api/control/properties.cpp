@@ -6,7 +6,7 @@
 #include "api/security/security_descriptor.hpp"
 #include "model/properties/property_list.hpp"
 #include "model/state/nodes/releases.hpp"
-#include "model/state/objects/private_properties.hpp"
+#include "model/catalog/private_properties.hpp"
 
 namespace clus::api {
 namespace {

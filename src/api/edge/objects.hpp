@@ -11,7 +11,7 @@
 #include "base/sync.hpp"
 #include "clusapi.h"
 #include "engine/connections.hpp"
-#include "model/enumerate.hpp"
+#include "model/top/enumerate.hpp"
 #include "model/groups/departure.hpp"
 
 namespace clus::api {

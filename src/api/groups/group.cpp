@@ -5,7 +5,7 @@
 #include "api/groups/move_options.hpp"
 #include "api/edge/open_object.hpp"
 #include "model/groups/groups.hpp"
-#include "model/rename.hpp"
+#include "model/top/rename.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/objects/status.hpp"

@@ -6,7 +6,7 @@
 #include "base/sleep.hpp"
 #include "model/groups/groups.hpp"
 #include "model/properties/property_list.hpp"
-#include "model/state/resources/standard_types.hpp"
+#include "model/catalog/standard_types.hpp"
 
 namespace clus::api {
 

@@ -5,7 +5,7 @@
 #include "api/edge/guard.hpp"
 #include "api/edge/text_io.hpp"
 #include "api/registry/key_object.hpp"
-#include "model/describe.hpp"
+#include "model/top/describe.hpp"
 #include "model/groups/explanations.hpp"
 #include "model/groups/move_outcomes.hpp"
 

@@ -5,7 +5,7 @@
 #include "api/lists/list.hpp"
 #include "base/limit.hpp"
 #include "base/text.hpp"
-#include "model/describe.hpp"
+#include "model/top/describe.hpp"
 
 using namespace clus;
 using namespace clus::api;

@@ -4,7 +4,7 @@
 #include "api/edge/guard.hpp"
 #include "api/registry/key_object.hpp"
 #include "base/text.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/registry/follow.hpp"
 #include "notify/connection_watch.hpp"
 

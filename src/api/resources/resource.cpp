@@ -3,7 +3,7 @@
 #include "api/edge/created.hpp"
 #include "api/groups/move_options.hpp"
 #include "api/edge/open_object.hpp"
-#include "model/rename.hpp"
+#include "model/top/rename.hpp"
 #include "model/resources/dependencies.hpp"
 #include "model/resources/resources.hpp"
 #include "model/state/objects/object_names.hpp"

@@ -3,7 +3,7 @@
 #include "api/edge/objects.hpp"
 #include "api/edge/text_io.hpp"
 #include "model/resources/resource_types.hpp"
-#include "model/state/objects/property.hpp"
+#include "model/catalog/property.hpp"
 
 using namespace clus;
 using namespace clus::api;

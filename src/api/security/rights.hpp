@@ -5,7 +5,7 @@
 
 #include "api/edge/objects.hpp"
 #include "api/security/access_list.hpp"
-#include "model/access.hpp"
+#include "model/top/access.hpp"
 
 namespace clus::api {
 

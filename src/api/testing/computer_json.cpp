@@ -1,7 +1,7 @@
 #include "api/testing/computer_json.hpp"
 
 #include "base/contains.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 
 namespace clus::api::testing {
 namespace {

@@ -12,7 +12,7 @@
 #include "engine/computer_programs.hpp"
 #include "faults/conditions.hpp"
 #include "model/cluster/computers.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 #include "model/registry/key_reader.hpp"
 
 namespace clus::api::testing {

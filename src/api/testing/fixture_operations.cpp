@@ -10,8 +10,8 @@
 #include "config/caller.hpp"
 #include "engine/state_folder.hpp"
 #include "model/faults/followed_name.hpp"
-#include "model/names.hpp"
-#include "model/snapshot.hpp"
+#include "model/catalog/names.hpp"
+#include "model/top/snapshot.hpp"
 
 namespace clus::api::testing {
 namespace {

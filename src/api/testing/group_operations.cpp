@@ -4,7 +4,7 @@
 
 #include "api/testing/operation.hpp"
 #include "base/hex.hpp"
-#include "model/group_settings.hpp"
+#include "model/top/group_settings.hpp"
 #include "model/groups/group_sets.hpp"
 #include "model/groups/owners.hpp"
 

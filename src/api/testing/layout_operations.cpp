@@ -6,8 +6,8 @@
 #include "api/testing/operation.hpp"
 #include "base/text.hpp"
 #include "model/cluster/layout.hpp"
-#include "model/names.hpp"
-#include "model/state/objects/standard_objects.hpp"
+#include "model/catalog/names.hpp"
+#include "model/catalog/standard_objects.hpp"
 
 namespace clus::api::testing {
 namespace {

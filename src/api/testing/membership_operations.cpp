@@ -5,7 +5,7 @@
 #include "base/cause.hpp"
 #include "engine/name_match.hpp"
 #include "model/cluster/declared_membership.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/nodes/membership_rows.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/releases.hpp"

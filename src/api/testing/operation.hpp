@@ -14,7 +14,7 @@
 
 #include "api/testing/arguments.hpp"
 #include "engine/engine.hpp"
-#include "model/draft.hpp"
+#include "model/top/draft.hpp"
 
 namespace clus::api::testing {
 

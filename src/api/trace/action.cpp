@@ -3,7 +3,7 @@
 #include "api/edge/objects.hpp"
 #include "base/cause.hpp"
 #include "faults/conditions.hpp"
-#include "model/snapshot.hpp"
+#include "model/top/snapshot.hpp"
 #include "model/state/objects/status.hpp"
 
 namespace clus::api::trace {

@@ -17,8 +17,8 @@
 #include "faults/conditions.hpp"
 #include "faults/phases.hpp"
 #include "faults/words.hpp"
-#include "model/names.hpp"
-#include "model/state/objects/plan.hpp"
+#include "model/catalog/names.hpp"
+#include "model/catalog/plan.hpp"
 
 namespace clus::api::trace {
 namespace {

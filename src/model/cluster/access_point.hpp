@@ -4,8 +4,8 @@
 #include <vector>
 
 #include "model/state/computers/directory.hpp"
-#include "model/state/objects/plan.hpp"
-#include "model/transaction.hpp"
+#include "model/catalog/plan.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

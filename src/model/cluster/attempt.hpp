@@ -14,9 +14,9 @@
 #include "faults/fault.hpp"
 #include "model/state/computers/validation.hpp"
 #include "model/state/objects/objects.hpp"
-#include "model/state/objects/plan.hpp"
+#include "model/catalog/plan.hpp"
 #include "model/state/standing.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -8,7 +8,7 @@
 #include "model/cluster/shutdown.hpp"
 #include "model/hosting/reconcile.hpp"
 #include "model/hosting/replay_clock.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/clock_steps.hpp"
 #include "model/state/groups/group_rows.hpp"

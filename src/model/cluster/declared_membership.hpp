@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "membership/facts.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -4,7 +4,7 @@
 
 #include "faults/at_phase.hpp"
 #include "membership/walk.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/objects/objects.hpp"
 

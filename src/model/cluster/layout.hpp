@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "model/state/addresses/addresses.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

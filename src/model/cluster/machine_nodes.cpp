@@ -4,7 +4,7 @@
 #include "model/hosting/reconcile.hpp"
 #include "model/hosting/runners/machine.hpp"
 #include "model/hosting/settle.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/standing.hpp"

@@ -7,7 +7,7 @@
 
 #include "model/cluster/attempt.hpp"
 #include "model/cluster/computers.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

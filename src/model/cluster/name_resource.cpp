@@ -1,8 +1,8 @@
 #include "model/cluster/name_resource.hpp"
 
-#include "model/keys.hpp"
-#include "model/look.hpp"
-#include "model/names.hpp"
+#include "model/ground/keys.hpp"
+#include "model/ground/look.hpp"
+#include "model/catalog/names.hpp"
 #include "model/state/computers/access_names.hpp"
 #include "model/state/resources/resource_rows.hpp"
 

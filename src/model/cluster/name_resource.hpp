@@ -2,8 +2,8 @@
 // The resource by whose name a cluster is reached.
 #include <string>
 
-#include "model/state/objects/plan.hpp"
-#include "model/transaction.hpp"
+#include "model/catalog/plan.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -6,7 +6,7 @@
 #include <set>
 
 #include "base/contains.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/faults/stored_faults.hpp"

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "model/hosting/hosting.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/nodes/node_rows.hpp"
 
 namespace clus::model {

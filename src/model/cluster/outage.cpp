@@ -6,7 +6,7 @@
 #include "model/cluster/comebacks.hpp"
 #include "model/hosting/reconcile.hpp"
 #include "model/hosting/settle.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_power.hpp"
 #include "model/state/standing.hpp"

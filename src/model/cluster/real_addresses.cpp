@@ -1,7 +1,7 @@
 #include "model/cluster/real_addresses.hpp"
 
 #include "failover/group.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/objects/objects.hpp"
 

@@ -1,7 +1,7 @@
 #pragma once
 // Creates the core IP address resources of a new real cluster.
-#include "model/state/objects/plan.hpp"
-#include "model/transaction.hpp"
+#include "model/catalog/plan.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

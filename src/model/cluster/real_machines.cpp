@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "base/cause.hpp"
-#include "model/keys.hpp"
-#include "model/look.hpp"
+#include "model/ground/keys.hpp"
+#include "model/ground/look.hpp"
 #include "model/state/nodes/machine_interfaces.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/nodes/shifts.hpp"

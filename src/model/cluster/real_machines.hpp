@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "model/state/addresses/address_resources.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -8,12 +8,12 @@
 #include "model/groups/drain.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/reconcile.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/node_rows.hpp"
-#include "model/state/objects/common_properties.hpp"
+#include "model/catalog/common_properties.hpp"
 
 namespace clus::model {
 namespace {

@@ -15,7 +15,7 @@
 
 #include "faults/fault.hpp"
 #include "membership/facts.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

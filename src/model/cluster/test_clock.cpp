@@ -6,7 +6,7 @@
 
 #include "base/cause.hpp"
 #include "base/log_stamp.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/groups/agenda.hpp"
 #include "model/state/groups/group_rows.hpp"

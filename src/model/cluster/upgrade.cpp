@@ -4,7 +4,7 @@
 
 #include "base/cause.hpp"
 #include "model/groups/groups.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/nodes/membership_rows.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/releases.hpp"

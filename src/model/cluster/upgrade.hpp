@@ -6,7 +6,7 @@
 
 #include "base/windows_release.hpp"
 #include "model/cluster/view.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

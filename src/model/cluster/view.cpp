@@ -5,8 +5,8 @@
 #include <set>
 #include <shared_mutex>
 
-#include "model/keys.hpp"
-#include "model/names.hpp"
+#include "model/ground/keys.hpp"
+#include "model/catalog/names.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/clock_steps.hpp"

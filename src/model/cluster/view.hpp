@@ -13,7 +13,7 @@
 #include "base/windows_release.hpp"
 #include "model/cluster/answer_cache.hpp"
 #include "model/state/nodes/node_facts.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

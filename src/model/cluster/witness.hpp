@@ -4,7 +4,7 @@
 #include <string>
 
 #include "model/state/nodes/witness.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "faults/fault.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -6,7 +6,7 @@
 // default name always takes precedence.
 #include <string>
 
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -1,7 +1,7 @@
 #include "model/faults/function_faults.hpp"
 
 #include "base/cause.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/faults/stored_faults.hpp"
 
 namespace clus::model {

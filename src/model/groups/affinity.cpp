@@ -6,7 +6,7 @@
 #include "model/groups/wake.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/settle.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/groups/affinities.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "model/state/objects/objects.hpp"

@@ -5,7 +5,7 @@
 #include "base/cause.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/settle.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/running_groups.hpp"

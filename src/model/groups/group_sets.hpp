@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "model/state/groups/group_set.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

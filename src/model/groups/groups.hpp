@@ -7,7 +7,7 @@
 
 #include "failover/commands.hpp"
 #include "model/groups/departure.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -7,7 +7,7 @@
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/rest.hpp"
 #include "model/hosting/settle.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/resources/resource_rows.hpp"

@@ -11,7 +11,7 @@
 #include <string>
 
 #include "failover/place.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -2,7 +2,7 @@
 
 #include <set>
 
-#include "model/look.hpp"
+#include "model/ground/look.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"

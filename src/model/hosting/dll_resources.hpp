@@ -9,7 +9,7 @@
 
 #include "failover/order.hpp"
 #include "model/state/resources/poll_intervals.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -11,7 +11,7 @@
 #include "model/hosting/journal.hpp"
 #include "model/hosting/reports.hpp"
 #include "model/hosting/runners/dll.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/shifts.hpp"

@@ -9,7 +9,7 @@
 #include "model/hosting/network_changes.hpp"
 #include "model/hosting/reconcile.hpp"
 #include "model/hosting/rest.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/groups/group_graph.hpp"

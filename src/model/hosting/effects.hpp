@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -6,7 +6,7 @@
 #include "failover/world.hpp"
 #include "faults/fault.hpp"
 #include "model/hosting/prospects.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -10,7 +10,7 @@
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/agenda.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

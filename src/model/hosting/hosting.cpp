@@ -10,7 +10,7 @@
 #include "model/hosting/group_history.hpp"
 #include "model/hosting/migration.hpp"
 #include "model/hosting/reconcile.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/computers/directory.hpp"

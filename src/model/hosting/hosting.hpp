@@ -15,7 +15,7 @@
 #include "model/state/groups/group_event.hpp"
 #include "model/state/groups/start_order.hpp"
 #include "model/state/nodes/quorum.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

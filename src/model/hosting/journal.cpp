@@ -2,7 +2,7 @@
 
 #include "base/error_names.hpp"
 #include "base/visit.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/objects/objects.hpp"
 
 namespace clus::model {

@@ -2,8 +2,8 @@
 
 #include "base/cause.hpp"
 #include "model/hosting/journal.hpp"
-#include "model/keys.hpp"
-#include "model/look.hpp"
+#include "model/ground/keys.hpp"
+#include "model/ground/look.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/resources/order_rows.hpp"
 #include "model/state/resources/real_rows.hpp"

@@ -5,7 +5,7 @@
 
 #include "failover/world.hpp"
 #include "model/hosting/dispatch.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

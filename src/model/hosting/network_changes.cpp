@@ -2,7 +2,7 @@
 
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/reconcile.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/real_networks.hpp"

@@ -2,7 +2,7 @@
 // Updates membership, votes and address resources when networks fail, recover or change their role.
 #include <string>
 
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

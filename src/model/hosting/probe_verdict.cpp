@@ -7,7 +7,7 @@
 #include "failover/needs.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/track_record.hpp"
-#include "model/look.hpp"
+#include "model/ground/look.hpp"
 #include "model/state/nodes/agent_probes.hpp"
 #include "model/state/resources/real_rows.hpp"
 

@@ -8,7 +8,7 @@
 #include "failover/running.hpp"
 #include "failover/subnets.hpp"
 #include "model/hosting/journal.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/resources/real_rows.hpp"

@@ -2,7 +2,7 @@
 // A clock that is frozen at a past time, so that an overdue change is applied as of that time. It lives on the stack of
 // one transaction, and borrows the real clock for the time zone.
 #include "base/clock.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -3,7 +3,7 @@
 #include "failover/running.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/settle.hpp"
-#include "model/look.hpp"
+#include "model/ground/look.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {

@@ -5,7 +5,7 @@
 #include <new>
 
 #include "model/hosting/replay_clock.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {

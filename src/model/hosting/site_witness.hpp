@@ -3,7 +3,7 @@
 #include <string>
 
 #include "model/state/nodes/site_voters.hpp"
-#include "model/state/objects/plan.hpp"
+#include "model/catalog/plan.hpp"
 
 namespace clus::model {
 

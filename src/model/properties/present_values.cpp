@@ -9,7 +9,7 @@
 #include "failover/subnets.hpp"
 #include "model/groups/move_outcomes.hpp"
 #include "model/hosting/hosting.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "model/properties/property_list.hpp"
-#include "model/state/objects/common_properties.hpp"
-#include "model/transaction.hpp"
+#include "model/catalog/common_properties.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

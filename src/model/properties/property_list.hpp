@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "base/result.hpp"
-#include "model/record.hpp"
-#include "model/state/objects/property.hpp"
+#include "model/catalog/record.hpp"
+#include "model/catalog/property.hpp"
 #include "property_list/property_list.hpp"
 
 namespace clus::model {

@@ -3,7 +3,7 @@
 #include <set>
 
 #include "base/text.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/registry/limits.hpp"
 #include "model/registry/registry.hpp"
 #include "model/registry/tree.hpp"

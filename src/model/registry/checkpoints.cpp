@@ -5,7 +5,7 @@
 #include <set>
 
 #include "base/text.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/standing.hpp"
 

@@ -4,7 +4,7 @@
 #include <map>
 
 #include "base/text.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 
 namespace clus::model::registry {
 namespace {

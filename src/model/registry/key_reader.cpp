@@ -5,9 +5,9 @@
 #include <shared_mutex>
 
 #include "base/text.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/registry/implied.hpp"
-#include "model/state/objects/private_properties.hpp"
+#include "model/catalog/private_properties.hpp"
 
 namespace clus::model::registry {
 namespace {

@@ -4,8 +4,8 @@
 #include <map>
 #include <set>
 
-#include "model/keys.hpp"
-#include "model/look.hpp"
+#include "model/ground/keys.hpp"
+#include "model/ground/look.hpp"
 #include "model/registry/implied.hpp"
 #include "model/registry/limits.hpp"
 #include "model/registry/tree.hpp"

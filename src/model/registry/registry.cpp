@@ -4,7 +4,7 @@
 
 #include "base/text.hpp"
 #include "model/hosting/settle.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/registry/implied.hpp"
 #include "model/registry/limits.hpp"
 #include "model/registry/tree.hpp"

@@ -14,7 +14,7 @@
 #include <string_view>
 #include <vector>
 
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model::registry {
 

@@ -4,7 +4,7 @@
 #include <iterator>
 
 #include "base/text.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/registry/implied.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/objects/objects.hpp"

@@ -2,7 +2,7 @@
 
 #include "failover/commands.hpp"
 #include "model/hosting/hosting.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/standing.hpp"
 

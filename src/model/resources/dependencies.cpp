@@ -10,7 +10,7 @@
 #include "model/hosting/rest.hpp"
 #include "model/hosting/settle.hpp"
 #include "base/limit.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/computers/access_names.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/groups/group_rows.hpp"

@@ -3,7 +3,7 @@
 // its canonical form, over ids.
 #include <string>
 
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -3,7 +3,7 @@
 #include <string_view>
 
 #include "model/hosting/hosting.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"

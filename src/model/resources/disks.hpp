@@ -3,7 +3,7 @@
 #include <cstdint>
 #include <string>
 
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -1,8 +1,8 @@
 #include "model/resources/resource_types.hpp"
 
 #include "model/hosting/dll_types.hpp"
-#include "model/keys.hpp"
-#include "model/names.hpp"
+#include "model/ground/keys.hpp"
+#include "model/catalog/names.hpp"
 #include "model/registry/tree.hpp"
 #include "model/state/resources/dll_rows.hpp"
 #include "model/state/resources/resource_rows.hpp"

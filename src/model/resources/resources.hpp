@@ -3,7 +3,7 @@
 #include <string>
 
 #include "failover/commands.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -11,7 +11,7 @@
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/obstacles.hpp"
 #include "model/hosting/settle.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/resources/disks.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/refusals.hpp"

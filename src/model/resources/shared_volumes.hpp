@@ -2,7 +2,7 @@
 // Cluster shared volumes as callers change them: state/virtual_disks.hpp says what they are.
 #include <string>
 
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <string>
 
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/nodes/quorum.hpp"
 #include "model/state/objects/objects.hpp"
 

@@ -1,6 +1,6 @@
 // Events of the cluster, its nodes, networks, interfaces, quorum and registry.
 #include "../network_faults.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "play.hpp"
 
 namespace clus::test {

@@ -2,7 +2,7 @@
 
 #include "../hosting/hosted.hpp"
 #include "base/cause.hpp"
-#include "model/rename.hpp"
+#include "model/top/rename.hpp"
 
 namespace clus::model::test {
 namespace {

@@ -2,7 +2,7 @@
 #include "model/state/groups/affinities.hpp"
 
 #include "group_fixture.hpp"
-#include "model/enumerate.hpp"
+#include "model/top/enumerate.hpp"
 #include "model/state/refusals.hpp"
 
 namespace clus::model::test {

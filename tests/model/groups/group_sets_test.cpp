@@ -2,7 +2,7 @@
 #include "model/state/groups/group_set.hpp"
 
 #include "group_fixture.hpp"
-#include "model/enumerate.hpp"
+#include "model/top/enumerate.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/refusals.hpp"
 

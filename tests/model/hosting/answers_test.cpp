@@ -1,5 +1,5 @@
 #include "model/groups/explanations.hpp"
-#include "model/health.hpp"
+#include "model/top/health.hpp"
 #include "model/hosting/maintenance.hpp"
 #include "model/hosting/probe_verdict.hpp"
 #include "model/hosting/track_record.hpp"

@@ -1,7 +1,7 @@
 #include "model/hosting/group_history.hpp"
 
 #include "failover/rounds.hpp"
-#include "model/look.hpp"
+#include "model/ground/look.hpp"
 #include "real_cluster.hpp"
 
 namespace clus::model::test {

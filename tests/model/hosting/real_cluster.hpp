@@ -9,7 +9,7 @@
 #include "model/properties/properties.hpp"
 #include "model/resources/resources.hpp"
 #include "model/state/nodes/machines.hpp"
-#include "model/state/objects/private_properties.hpp"
+#include "model/catalog/private_properties.hpp"
 #include "model/state/resources/order_rows.hpp"
 
 namespace clus::model::test {

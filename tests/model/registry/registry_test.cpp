@@ -2,7 +2,7 @@
 #include "model/registry/registry.hpp"
 
 #include "../registry_fixture.hpp"
-#include "model/enumerate.hpp"
+#include "model/top/enumerate.hpp"
 #include "model/registry/read.hpp"
 #include "model/state/objects/key_values.hpp"
 #include "model/state/objects/object_names.hpp"

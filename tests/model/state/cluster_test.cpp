@@ -1,7 +1,7 @@
 #include "model/state/cluster.hpp"
 
 #include "../fixture.hpp"
-#include "model/enumerate.hpp"
+#include "model/top/enumerate.hpp"
 #include "model/registry/registry.hpp"
 
 namespace clus::model {

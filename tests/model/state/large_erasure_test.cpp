@@ -2,7 +2,7 @@
 
 #include "../registry_fixture.hpp"
 #include "../replicated_store.hpp"
-#include "model/copy.hpp"
+#include "model/top/copy.hpp"
 
 namespace clus::model::test {
 namespace {

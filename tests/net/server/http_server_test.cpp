@@ -1,4 +1,4 @@
-#include "net/server/http_server.hpp"
+#include "http/http_server.hpp"
 
 #include <gtest/gtest.h>
 #include <sys/socket.h>

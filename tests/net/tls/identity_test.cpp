@@ -10,7 +10,7 @@
 #include "../../loopback.hpp"
 #include "../site.hpp"
 #include "base/cause.hpp"
-#include "net/server/http_server.hpp"
+#include "http/http_server.hpp"
 
 namespace clus::net {
 namespace {

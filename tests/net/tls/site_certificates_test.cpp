@@ -1,11 +1,11 @@
-#include "net/tls/site_certificates.hpp"
+#include "certificates/site_certificates.hpp"
 
 #include <gtest/gtest.h>
 #include <openssl/pem.h>
 
 #include "../released_certificate.hpp"
 #include "../site.hpp"
-#include "net/server/http_server.hpp"
+#include "http/http_server.hpp"
 #include "net/tls/certificate_reader.hpp"
 
 namespace clus::net {

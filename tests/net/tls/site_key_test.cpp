@@ -1,4 +1,4 @@
-#include "net/tls/site_key.hpp"
+#include "certificates/site_key.hpp"
 
 #include <gtest/gtest.h>
 #include <sys/stat.h>

@@ -10,7 +10,7 @@
 #include "../../files.hpp"
 #include "../../loopback.hpp"
 #include "../site.hpp"
-#include "net/server/http_server.hpp"
+#include "http/http_server.hpp"
 
 namespace clus::net {
 namespace {

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "base/cause.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/nodes/site_voters.hpp"
 #include "store/library_mark.hpp"

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "keeper/keeper.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "node/site/roster.hpp"
 #include "store/etcd/etcd_owners.hpp"
 

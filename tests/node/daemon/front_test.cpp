@@ -13,7 +13,7 @@
 #include "../../loopback.hpp"
 #include "../../net/released_certificate.hpp"
 #include "../../net/site.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "net/tls/certificate_reader.hpp"
 #include "node/access/certificate_list.hpp"

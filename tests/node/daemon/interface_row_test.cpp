@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/nodes/machine_interfaces.hpp"
 #include "store/open.hpp"
 

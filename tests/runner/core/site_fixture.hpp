@@ -2,7 +2,7 @@
 // A store in which tests open, renew and close shifts.
 #include <gtest/gtest.h>
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "runner/core/tenure.hpp"
 #include "store/open.hpp"
 

@@ -2,7 +2,7 @@
 #include <string>
 
 #include "../stores.hpp"
-#include "store/copy/writer.hpp"
+#include "replica/writer.hpp"
 #include "store/sqlite/failure.hpp"
 
 namespace clus::store::test {

@@ -10,7 +10,7 @@
 #include "../../files.hpp"
 #include "../remote/served.hpp"
 #include "store/copy/copy_store.hpp"
-#include "store/copy/replica.hpp"
+#include "replica/replica.hpp"
 #include "store/memory/memory_owners.hpp"
 #include "store/open.hpp"
 

@@ -11,7 +11,7 @@
 #include <string>
 
 #include "store/copy/copy_store.hpp"
-#include "store/copy/replica.hpp"
+#include "replica/replica.hpp"
 #include "store/open.hpp"
 
 namespace clus::store {

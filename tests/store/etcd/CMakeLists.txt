@@ -1,7 +1,7 @@
 set_directory_properties(PROPERTIES LABELS site)
 clus_test(etcd_offline_tests SOURCES base64_test.cpp compactor_test.cpp etcd_store_test.cpp grpc/channel_test.cpp
   grpc/protobuf_test.cpp messages_test.cpp quota_test.cpp
-  USES clus_store_etcd clus_net_server)
+  USES clus_store_etcd clus_http)
 
 # The suite of every store, and failures, against three members of etcd. CLUS_ETCD names another etcd than the one in the PATH.
 clus_test(store_etcd_tests

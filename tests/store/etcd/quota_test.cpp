@@ -4,7 +4,7 @@
 #include <atomic>
 
 #include "base/cause.hpp"
-#include "net/server/http_server.hpp"
+#include "http/http_server.hpp"
 #include "store/etcd/members.hpp"
 
 namespace clus::store {

@@ -1,4 +1,4 @@
-#include "store/remote/read_limit.hpp"
+#include "service/read_limit.hpp"
 
 #include <gtest/gtest.h>
 

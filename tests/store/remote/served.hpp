@@ -6,7 +6,7 @@
 #include "../../files.hpp"
 #include "../../net/site.hpp"
 #include "store/remote/remote_store.hpp"
-#include "store/remote/service.hpp"
+#include "service/service.hpp"
 #include "store/remote/wire.hpp"
 
 namespace clus::store::test {

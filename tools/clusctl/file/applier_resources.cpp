@@ -10,7 +10,7 @@
 #include "difference.hpp"
 #include "disks.hpp"
 #include "format.hpp"
-#include "model/dependency.hpp"
+#include "model/catalog/dependency.hpp"
 #include "outcome.hpp"
 #include "possible_owners.hpp"
 #include "property_list/property_list.hpp"

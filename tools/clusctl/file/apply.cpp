@@ -17,7 +17,7 @@
 #include "difference.hpp"
 #include "files.hpp"
 #include "merge.hpp"
-#include "model/state/resources/standard_types.hpp"
+#include "model/catalog/standard_types.hpp"
 #include "outcome.hpp"
 #include "preflight.hpp"
 #include "property_list/property_list.hpp"

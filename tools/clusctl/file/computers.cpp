@@ -6,9 +6,9 @@
 
 #include "../session.hpp"
 #include "base/windows_release.hpp"
-#include "model/names.hpp"
-#include "model/state/objects/standard_objects.hpp"
-#include "model/state/resources/standard_types.hpp"
+#include "model/catalog/names.hpp"
+#include "model/catalog/standard_objects.hpp"
+#include "model/catalog/standard_types.hpp"
 #include "reader.hpp"
 #include "values.hpp"
 #include "writer.hpp"

@@ -5,7 +5,7 @@
 
 #include "base/text.hpp"
 #include "faults/words.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 
 namespace clusctl::file {
 namespace {

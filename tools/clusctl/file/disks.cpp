@@ -1,6 +1,6 @@
 #include "disks.hpp"
 
-#include "model/state/objects/standard_objects.hpp"
+#include "model/catalog/standard_objects.hpp"
 
 namespace clusctl::file {
 namespace {

@@ -12,7 +12,7 @@
 #include "computers.hpp"
 #include "defaults.hpp"
 #include "files.hpp"
-#include "model/state/resources/standard_types.hpp"
+#include "model/catalog/standard_types.hpp"
 #include "reader.hpp"
 #include "survey.hpp"
 #include "values.hpp"

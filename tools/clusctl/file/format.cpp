@@ -8,7 +8,7 @@
 #include "base/text.hpp"
 #include "base/windows_release.hpp"
 #include "clusapi.h"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 
 namespace clusctl::file {
 namespace {

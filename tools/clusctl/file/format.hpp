@@ -5,7 +5,7 @@
 #include <variant>
 
 #include "description.hpp"
-#include "model/state/addresses/subnet.hpp"
+#include "model/catalog/subnet.hpp"
 
 namespace clusctl::file {
 

@@ -10,7 +10,7 @@
 #include "defaults.hpp"
 #include "membership.hpp"
 #include "merge_faults.hpp"
-#include "model/state/resources/standard_types.hpp"
+#include "model/catalog/standard_types.hpp"
 #include "possible_owners.hpp"
 #include "settings.hpp"
 #include "values.hpp"

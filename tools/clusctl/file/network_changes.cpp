@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "difference.hpp"
-#include "model/state/resources/standard_types.hpp"
+#include "model/catalog/standard_types.hpp"
 #include "values.hpp"
 
 namespace clusctl::file {

@@ -5,7 +5,7 @@
 #include "client/any_order.hpp"
 #include "difference.hpp"
 #include "format.hpp"
-#include "model/dependency.hpp"
+#include "model/catalog/dependency.hpp"
 #include "values.hpp"
 
 namespace clusctl::file {

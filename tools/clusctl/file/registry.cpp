@@ -6,8 +6,8 @@
 #include "../text.hpp"
 #include "base/text.hpp"
 #include "key_values.h"
-#include "model/state/objects/private_properties.hpp"
-#include "model/state/objects/standard_objects.hpp"
+#include "model/catalog/private_properties.hpp"
+#include "model/catalog/standard_objects.hpp"
 
 namespace clusctl::file {
 namespace {

@@ -6,7 +6,7 @@
 #include "base/text.hpp"
 #include "base/windows_release.hpp"
 #include "format.hpp"
-#include "model/state/objects/standard_objects.hpp"
+#include "model/catalog/standard_objects.hpp"
 #include "opened.hpp"
 #include "registry.hpp"
 #include "settings.hpp"

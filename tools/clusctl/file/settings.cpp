@@ -8,9 +8,9 @@
 #include "base/user_values.hpp"
 #include "base/windows_release.hpp"
 #include "clusapi.h"
-#include "model/state/objects/common_properties.hpp"
-#include "model/state/objects/private_properties.hpp"
-#include "model/state/objects/standard_objects.hpp"
+#include "model/catalog/common_properties.hpp"
+#include "model/catalog/private_properties.hpp"
+#include "model/catalog/standard_objects.hpp"
 #include "property_list/property_list.hpp"
 #include "values.hpp"
 

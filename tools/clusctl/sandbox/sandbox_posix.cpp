@@ -13,7 +13,7 @@
 #include "child_environment.hpp"
 #include "config/caller.hpp"
 #include "messages.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 #include "process.hpp"
 #include "sandbox/host_name.hpp"
 #include "sandbox/low_ports.hpp"

@@ -11,5 +11,5 @@ add_library(clusctl_ui OBJECT
   changes.cpp commands.cpp details.cpp followers.cpp gate.cpp observer.cpp page.cpp page_files.inc routes.cpp timeline.cpp
   $<IF:$<BOOL:${WIN32}>,desktop_windows.cpp,desktop_posix.cpp>)
 target_include_directories(clusctl_ui PRIVATE .. ${CMAKE_CURRENT_BINARY_DIR})
-target_link_libraries(clusctl_ui PRIVATE tools_views clus_tasks clus_config clus_faults clus_net_server clus_options deps::json)
+target_link_libraries(clusctl_ui PRIVATE tools_views clus_tasks clus_config clus_faults clus_http clus_options deps::json)
 target_link_libraries(clusctl PRIVATE clusctl_ui)

@@ -14,7 +14,7 @@
 #include "failure.hpp"
 #include "forming.hpp"
 #include "messages.hpp"
-#include "model/names.hpp"
+#include "model/catalog/names.hpp"
 #include "tasks/waiting.hpp"
 #include "text.hpp"
 extern "C" {

@@ -6,7 +6,7 @@
 #include <mutex>
 #include <string>
 
-#include "net/server/http_server.hpp"
+#include "http/http_server.hpp"
 
 namespace clusctl::ui {
 

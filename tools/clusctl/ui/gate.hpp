@@ -6,7 +6,7 @@
 //   - The Origin check stops other websites even if they know the secret.
 #include <string>
 
-#include "net/server/http_server.hpp"
+#include "http/http_server.hpp"
 
 namespace clusctl::ui {
 

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "failover/links.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"

@@ -12,7 +12,7 @@
 #include "failover/world.hpp"
 #include "faults/fault.hpp"
 #include "model/state/resources/order_rows.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

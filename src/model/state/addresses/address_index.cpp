@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "base/contains.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/resources/identity.hpp"
 #include "model/state/resources/resource_rows.hpp"

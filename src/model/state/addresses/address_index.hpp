@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "base/ip_address.hpp"
-#include "model/keys.hpp"
-#include "model/state/resources/standard_types.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/keys.hpp"
+#include "model/catalog/standard_types.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

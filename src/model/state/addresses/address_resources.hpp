@@ -9,7 +9,7 @@
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/nodes/links.hpp"
 #include "model/state/nodes/network_members.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

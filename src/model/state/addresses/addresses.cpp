@@ -4,7 +4,7 @@
 #include <iterator>
 #include <utility>
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/computers/computer.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/resources/identity.hpp"

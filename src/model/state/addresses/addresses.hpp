@@ -10,9 +10,9 @@
 
 #include "base/ip_address.hpp"
 #include "model/state/addresses/address_index.hpp"
-#include "model/state/addresses/subnet.hpp"
-#include "model/state/objects/plan.hpp"
-#include "model/transaction.hpp"
+#include "model/catalog/subnet.hpp"
+#include "model/catalog/plan.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

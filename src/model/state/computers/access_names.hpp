@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "base/cluster_types.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -3,8 +3,8 @@
 // another domain or a workgroup may join such a cluster.
 #include <string>
 
-#include "model/keys.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/keys.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

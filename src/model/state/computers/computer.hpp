@@ -11,9 +11,9 @@
 #include <vector>
 
 #include "base/windows_release.hpp"
-#include "model/state/addresses/subnet.hpp"
+#include "model/catalog/subnet.hpp"
 #include "model/state/resources/virtual_disks.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

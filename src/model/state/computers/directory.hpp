@@ -18,8 +18,8 @@
 #include <string>
 #include <vector>
 
-#include "model/state/objects/plan.hpp"
-#include "model/transaction.hpp"
+#include "model/catalog/plan.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

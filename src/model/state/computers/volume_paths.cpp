@@ -1,7 +1,7 @@
 #include "model/state/computers/volume_paths.hpp"
 
 #include "base/contains.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/computers/computer.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/group_rows.hpp"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/faults/stored_faults.hpp"
 
 namespace clus::model {

@@ -6,7 +6,7 @@
 
 #include "base/contains.hpp"
 #include "faults/conditions.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/faults/fault_history.hpp"
 #include "model/state/groups/group_rows.hpp"
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "failover/affinity.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 
 namespace clus::model {

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "failover/node_events.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/group_simulation.hpp"
 #include "model/state/groups/running_groups.hpp"

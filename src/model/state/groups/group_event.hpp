@@ -10,7 +10,7 @@
 
 #include "failover/place.hpp"
 #include "faults/fault.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

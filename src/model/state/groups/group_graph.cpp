@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
-#include "model/keys.hpp"
-#include "model/names.hpp"
+#include "model/ground/keys.hpp"
+#include "model/catalog/names.hpp"
 #include "model/state/groups/group_set.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "model/state/objects/objects.hpp"

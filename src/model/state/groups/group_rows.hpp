@@ -3,7 +3,7 @@
 // records: a registry key with its settings, and a run-time row with its state. Other library versions read and write
 // the same rows concurrently.
 #include "failover/group.hpp"
-#include "model/record.hpp"
+#include "model/catalog/record.hpp"
 
 namespace clus::model {
 

@@ -1,6 +1,6 @@
 #include "model/state/groups/group_set.hpp"
 
-#include "model/state/objects/common_properties.hpp"
+#include "model/catalog/common_properties.hpp"
 
 namespace clus::model {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "failover/start_order.hpp"
-#include "model/record.hpp"
+#include "model/catalog/record.hpp"
 
 namespace clus::model {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "failover/place.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

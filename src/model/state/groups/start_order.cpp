@@ -1,6 +1,6 @@
 #include "model/state/groups/start_order.hpp"
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/group_set.hpp"
 #include "model/state/objects/status.hpp"

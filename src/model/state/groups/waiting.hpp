@@ -2,7 +2,7 @@
 // Selects the groups to re-evaluate when something that they may wait for, such as a node or a provider, has changed.
 #include <string>
 
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

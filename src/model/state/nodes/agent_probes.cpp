@@ -2,7 +2,7 @@
 
 #include <cstdlib>
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/objects.hpp"
 

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -1,6 +1,6 @@
 #include "model/state/nodes/fences.hpp"
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/nodes/shifts.hpp"
 
 namespace clus::model {

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

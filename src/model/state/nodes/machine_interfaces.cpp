@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <string_view>
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 
 namespace clus::model {
 namespace {

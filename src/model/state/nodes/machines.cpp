@@ -3,7 +3,7 @@
 #include <cstdlib>
 #include <utility>
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_rows.hpp"
 

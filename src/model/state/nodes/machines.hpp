@@ -6,7 +6,7 @@
 #include <string>
 
 #include "model/state/nodes/shifts.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

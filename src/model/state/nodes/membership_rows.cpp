@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "base/cause.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/node_rows.hpp"

@@ -3,7 +3,7 @@
 #include <cstdlib>
 #include <utility>
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/nodes/interfaces.hpp"
 #include "model/state/nodes/network_states.hpp"
 #include "model/state/nodes/node_rows.hpp"

@@ -8,7 +8,7 @@
 
 #include "base/cluster_types.hpp"
 #include "faults/fault.hpp"
-#include "model/record.hpp"
+#include "model/catalog/record.hpp"
 
 namespace clus::model {
 

@@ -18,7 +18,7 @@
 #include <string>
 
 #include "membership/facts.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -2,7 +2,7 @@
 // Values in a simulated node's row that track the shutdown and boot of its computer. cluster/shutdown.hpp has the
 // transitions.
 #include "base/clock.hpp"
-#include "model/record.hpp"
+#include "model/catalog/record.hpp"
 #include "model/state/nodes/node_facts.hpp"
 #include "model/state/objects/objects.hpp"
 

@@ -4,7 +4,7 @@
 #include <cstdlib>
 
 #include "base/cause.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/nodes/membership_rows.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/nodes/site_voters.hpp"

@@ -8,8 +8,8 @@
 #include <string_view>
 
 #include "model/state/nodes/votes.hpp"
-#include "model/state/objects/standard_objects.hpp"
-#include "model/transaction.hpp"
+#include "model/catalog/standard_objects.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -1,6 +1,6 @@
 #include "model/state/nodes/readiness.hpp"
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 
 namespace clus::model {
 namespace {

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "base/text.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/nodes/connectivity.hpp"

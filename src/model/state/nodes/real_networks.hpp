@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "model/state/objects/objects.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

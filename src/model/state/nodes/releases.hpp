@@ -6,9 +6,9 @@
 #include <string_view>
 
 #include "base/windows_release.hpp"
-#include "model/object_kind.hpp"
-#include "model/state/objects/property.hpp"
-#include "model/transaction.hpp"
+#include "model/catalog/object_kind.hpp"
+#include "model/catalog/property.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

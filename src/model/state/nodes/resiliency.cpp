@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/running_groups.hpp"
 #include "model/state/nodes/node_facts.hpp"
@@ -12,7 +12,7 @@
 #include "model/state/nodes/quorum.hpp"
 #include "model/state/nodes/releases.hpp"
 #include "model/state/nodes/shifts.hpp"
-#include "model/state/objects/common_properties.hpp"
+#include "model/catalog/common_properties.hpp"
 #include "model/state/resources/resource_rows.hpp"
 
 namespace clus::model {

@@ -1,6 +1,6 @@
 #include "model/state/nodes/shifts.hpp"
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/objects/objects.hpp"
 
 namespace clus::model {

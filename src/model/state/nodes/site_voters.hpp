@@ -11,7 +11,7 @@
 
 #include "membership/quorum.hpp"
 #include "model/state/addresses/address_resources.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -2,7 +2,7 @@
 
 #include <cstdlib>
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/quorum.hpp"
 

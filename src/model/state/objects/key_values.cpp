@@ -1,7 +1,7 @@
 #include "model/state/objects/key_values.hpp"
 
 #include "base/text.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 
 namespace clus::model {
 namespace {

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "base/text.hpp"
-#include "model/keys.hpp"
-#include "model/names.hpp"
+#include "model/ground/keys.hpp"
+#include "model/catalog/names.hpp"
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/refusals.hpp"
 

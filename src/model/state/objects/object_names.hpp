@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
-#include "model/object_kind.hpp"
-#include "model/transaction.hpp"
+#include "model/catalog/object_kind.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -3,8 +3,8 @@
 #include <cstddef>
 #include <string>
 
-#include "model/keys.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/keys.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

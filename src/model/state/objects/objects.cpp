@@ -4,15 +4,15 @@
 
 #include "base/ip_address.hpp"
 #include "base/text.hpp"
-#include "model/keys.hpp"
-#include "model/names.hpp"
+#include "model/ground/keys.hpp"
+#include "model/catalog/names.hpp"
 #include "model/state/groups/group_rows.hpp"
-#include "model/state/nodes/release_defaults.hpp"
+#include "model/catalog/release_defaults.hpp"
 #include "model/state/nodes/releases.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/object_names.hpp"
 #include "model/state/resources/resource_rows.hpp"
-#include "model/state/resources/standard_types.hpp"
+#include "model/catalog/standard_types.hpp"
 
 namespace clus::model {
 namespace {

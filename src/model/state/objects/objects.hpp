@@ -2,11 +2,11 @@
 // The records that the objects of a cluster are made of: registry keys as the real service names them, and the run-time
 // rows beside them. Every function writes one kind of object, with what it is by default.
 #include "base/cluster_types.hpp"
-#include "model/object_kind.hpp"
-#include "model/state/objects/plan.hpp"
-#include "model/state/objects/standard_objects.hpp"
-#include "model/state/resources/standard_types.hpp"
-#include "model/transaction.hpp"
+#include "model/catalog/object_kind.hpp"
+#include "model/catalog/plan.hpp"
+#include "model/catalog/standard_objects.hpp"
+#include "model/catalog/standard_types.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "model/keys.hpp"
-#include "model/look.hpp"
+#include "model/ground/keys.hpp"
+#include "model/ground/look.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/nodes/links.hpp"

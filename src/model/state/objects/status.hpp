@@ -5,7 +5,7 @@
 
 #include "base/cluster_types.hpp"
 #include "failover/group.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

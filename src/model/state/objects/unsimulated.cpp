@@ -1,6 +1,6 @@
 #include "model/state/objects/unsimulated.hpp"
 
-#include "model/state/objects/common_properties.hpp"
+#include "model/catalog/common_properties.hpp"
 
 namespace clus::model {
 namespace {

@@ -1,8 +1,8 @@
 #pragma once
 // Warns about common properties that affect placement, starts or votes on Windows, but that this library only stores.
 #include "base/warnings.hpp"
-#include "model/object_kind.hpp"
-#include "model/record.hpp"
+#include "model/catalog/object_kind.hpp"
+#include "model/catalog/record.hpp"
 
 namespace clus::model {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/objects/objects.hpp"
 

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "failover/group.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

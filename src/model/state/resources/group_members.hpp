@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "model/record.hpp"
+#include "model/catalog/record.hpp"
 
 namespace clus::model {
 

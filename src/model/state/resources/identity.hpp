@@ -4,7 +4,7 @@
 #include <string>
 
 #include "failover/group.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

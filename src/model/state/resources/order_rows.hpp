@@ -10,7 +10,7 @@
 #include <string>
 
 #include "failover/group.hpp"
-#include "model/record.hpp"
+#include "model/catalog/record.hpp"
 
 namespace clus::model {
 

@@ -2,7 +2,7 @@
 // The LooksAlive and IsAlive health check intervals of a resource.
 #include <string>
 
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -5,8 +5,8 @@
 #include <string>
 
 #include "base/warnings.hpp"
-#include "model/state/resources/standard_types.hpp"
-#include "model/transaction.hpp"
+#include "model/catalog/standard_types.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "failover/group.hpp"
-#include "model/record.hpp"
+#include "model/catalog/record.hpp"
 
 namespace clus::model {
 

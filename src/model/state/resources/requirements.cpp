@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "model/record.hpp"
+#include "model/catalog/record.hpp"
 
 namespace clus::model {
 namespace {

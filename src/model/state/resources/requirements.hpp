@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "model/state/resources/standard_types.hpp"
+#include "model/catalog/standard_types.hpp"
 
 namespace clus::model {
 

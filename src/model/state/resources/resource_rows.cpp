@@ -3,7 +3,7 @@
 #include <set>
 
 #include "base/text.hpp"
-#include "model/keys.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/faults/stored_faults.hpp"

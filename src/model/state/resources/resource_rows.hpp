@@ -6,7 +6,7 @@
 #include "failover/group.hpp"
 #include "failover/subnets.hpp"
 #include "model/state/objects/objects.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

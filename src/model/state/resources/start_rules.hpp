@@ -9,7 +9,7 @@
 #include <string>
 
 #include "base/warnings.hpp"
-#include "model/transaction.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

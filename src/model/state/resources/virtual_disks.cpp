@@ -7,8 +7,8 @@
 
 #include "base/cause.hpp"
 #include "base/text.hpp"
-#include "model/keys.hpp"
-#include "model/look.hpp"
+#include "model/ground/keys.hpp"
+#include "model/ground/look.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/resources/resource_rows.hpp"
 

@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "base/disk_space.hpp"
-#include "model/state/objects/standard_objects.hpp"
-#include "model/transaction.hpp"
+#include "model/catalog/standard_objects.hpp"
+#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -1,7 +1,7 @@
 #include "model/state/nodes/votes.hpp"
 
 #include "../../fixture.hpp"
-#include "model/enumerate.hpp"
+#include "model/top/enumerate.hpp"
 #include "model/hosting/reconcile.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/quorum.hpp"

@@ -1,4 +1,4 @@
-#include "model/state/objects/common_properties.hpp"
+#include "model/catalog/common_properties.hpp"
 
 #include <gtest/gtest.h>
 

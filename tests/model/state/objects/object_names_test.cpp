@@ -1,4 +1,4 @@
-#include "model/rename.hpp"
+#include "model/top/rename.hpp"
 #include "model/state/objects/object_names.hpp"
 
 #include "model/groups/groups.hpp"

@@ -1,5 +1,5 @@
 // What the tables of types and their private properties say fits together.
-#include "model/state/resources/standard_types.hpp"
+#include "model/catalog/standard_types.hpp"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 #include <string>
 
 #include "base/text.hpp"
-#include "model/state/objects/private_properties.hpp"
+#include "model/catalog/private_properties.hpp"
 
 namespace clus::model {
 namespace {
