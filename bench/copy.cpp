@@ -7,8 +7,8 @@
 
 #include "../tests/files.hpp"
 #include "figure.hpp"
-#include "store/copy/copy_store.hpp"
 #include "replica/replica.hpp"
+#include "store/copy/copy_store.hpp"
 #include "store/open.hpp"
 
 using namespace clus::bench;

@@ -2,8 +2,8 @@
 // meaning. No transaction that the daemon lets through changes its own keys, and its way to read gives what the store does.
 #include "input.hpp"
 #include "node/access/rights.hpp"
-#include "store/open.hpp"
 #include "service/read_limit.hpp"
+#include "store/open.hpp"
 #include "store/remote/wire.hpp"
 #include "store/rules.hpp"
 

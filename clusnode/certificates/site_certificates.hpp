@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
+#include "certificates/site_key.hpp"
 #include "net/certificate_facts.hpp"
 #include "net/tls/identity.hpp"
-#include "certificates/site_key.hpp"
 
 namespace clus::net {
 

@@ -14,8 +14,8 @@
 #include <string>
 #include <vector>
 
-#include "store/copy/page.hpp"
 #include "replica/usage.hpp"
+#include "store/copy/page.hpp"
 #include "store/copy/vfs.hpp"
 #include "store/sqlite/state_folder.hpp"
 #include "store/sqlite/tables.hpp"

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "base/cause.hpp"
-#include "store/copy/copy_store.hpp"
 #include "service/read_limit.hpp"
+#include "store/copy/copy_store.hpp"
 #include "store/remote/wire.hpp"
 #include "store/rules.hpp"
 

@@ -6,8 +6,8 @@
 
 #include "base/cause.hpp"
 #include "base/crc32.hpp"
-#include "model/ground/look.hpp"
 #include "model/catalog/names.hpp"
+#include "model/ground/look.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/computers/inventory.hpp"
 

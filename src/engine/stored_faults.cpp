@@ -4,8 +4,8 @@
 #include "engine/faulty_functions.hpp"
 #include "faults/phases.hpp"
 #include "faults/words.hpp"
-#include "model/faults/followed_name.hpp"
 #include "model/catalog/names.hpp"
+#include "model/faults/followed_name.hpp"
 #include "model/state/cluster.hpp"
 
 namespace clus::engine {

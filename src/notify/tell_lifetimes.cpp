@@ -1,8 +1,8 @@
 // Emits the notification events for objects that are created or deleted, or that join or leave a group or group set.
 #include <set>
 
-#include "model/properties/property_list.hpp"
 #include "model/catalog/common_properties.hpp"
+#include "model/properties/property_list.hpp"
 #include "notify/tell.hpp"
 
 namespace clus::notify {

@@ -6,8 +6,8 @@
 
 #include "base/text.hpp"
 #include "model/catalog/dependency.hpp"
-#include "model/top/enumerate.hpp"
 #include "model/resources/dependencies.hpp"
+#include "model/top/enumerate.hpp"
 #include "notify/tell.hpp"
 
 namespace clus::notify {

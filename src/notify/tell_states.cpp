@@ -2,10 +2,10 @@
 #include <algorithm>
 
 #include "base/text.hpp"
+#include "model/catalog/standard_types.hpp"
 #include "model/properties/property_list.hpp"
 #include "model/state/nodes/witness.hpp"
 #include "model/state/objects/objects.hpp"
-#include "model/catalog/standard_types.hpp"
 #include "notify/membership.hpp"
 #include "notify/shared_volume.hpp"
 #include "notify/tell.hpp"

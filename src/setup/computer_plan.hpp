@@ -5,8 +5,8 @@
 
 #include "config/config.hpp"
 #include "membership/machine.hpp"
-#include "model/state/computers/validation.hpp"
 #include "model/catalog/plan.hpp"
+#include "model/state/computers/validation.hpp"
 #include "setup/validate.hpp"
 
 namespace clus::setup {

@@ -7,8 +7,8 @@
 #include "faults/at_phase.hpp"
 #include "faults/phases.hpp"
 #include "membership/walk.hpp"
-#include "model/ground/keys.hpp"
 #include "model/catalog/names.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "setup/explain.hpp"
 

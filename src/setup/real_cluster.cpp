@@ -7,8 +7,8 @@
 #include "base/contains.hpp"
 #include "base/log.hpp"
 #include "model/cluster/real_machines.hpp"
-#include "model/hosting/first_start.hpp"
 #include "model/ground/look.hpp"
+#include "model/hosting/first_start.hpp"
 #include "model/state/nodes/site_voters.hpp"
 
 namespace clus::setup {

@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "membership/form.hpp"
-#include "model/hosting/prospects.hpp"
 #include "model/catalog/plan.hpp"
+#include "model/hosting/prospects.hpp"
 #include "setup/environment.hpp"
 #include "setup/failures.hpp"
 #include "setup/node_link.hpp"

@@ -12,10 +12,10 @@
 #include "base/text.hpp"
 #include "config/nearest.hpp"
 #include "config/scenario_tag.hpp"
-#include "model/ground/keys.hpp"
 #include "model/catalog/names.hpp"
-#include "model/state/groups/group_simulation.hpp"
 #include "model/catalog/plan.hpp"
+#include "model/ground/keys.hpp"
+#include "model/state/groups/group_simulation.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::setup {

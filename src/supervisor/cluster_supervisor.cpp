@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "base/error_names.hpp"
-#include "model/hosting/reports.hpp"
 #include "model/catalog/names.hpp"
+#include "model/hosting/reports.hpp"
 #include "model/state/resources/dll_rows.hpp"
 
 namespace clus::supervisor {

@@ -7,19 +7,19 @@
 #include "fixture.hpp"
 #include "index_check.hpp"
 #include "model/cluster/outage.hpp"
-#include "model/top/enumerate.hpp"
 #include "model/groups/affinity.hpp"
 #include "model/groups/group_dependencies.hpp"
 #include "model/groups/group_sets.hpp"
 #include "model/groups/groups.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/registry/registry.hpp"
-#include "model/top/rename.hpp"
 #include "model/resources/dependencies.hpp"
 #include "model/resources/resources.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/dependencies/resource_dependents.hpp"
 #include "model/state/objects/status.hpp"
+#include "model/top/enumerate.hpp"
+#include "model/top/rename.hpp"
 
 namespace clus::model::test {
 namespace {

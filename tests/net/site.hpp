@@ -2,8 +2,8 @@
 // Certificates for tests.
 #include <stdexcept>
 
-#include "net/http_connection.hpp"
 #include "certificates/site_certificates.hpp"
+#include "net/http_connection.hpp"
 
 namespace clus::net::test {
 

@@ -8,8 +8,8 @@
 
 #include "base/log.hpp"
 #include "base/text.hpp"
-#include "model/ground/keys.hpp"
 #include "certificates/site_certificates.hpp"
+#include "model/ground/keys.hpp"
 
 namespace clus::node {
 namespace {

@@ -7,11 +7,11 @@
 
 #include "base/text.hpp"
 #include "model/cluster/real_machines.hpp"
-#include "model/top/enumerate.hpp"
 #include "model/hosting/dll_types.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/nodes/readiness.hpp"
 #include "model/state/objects/object_names.hpp"
+#include "model/top/enumerate.hpp"
 #include "node/commands/listed_units.hpp"
 #include "node/commands/site_state.hpp"
 #include "node/commands/steps.hpp"

@@ -4,8 +4,8 @@
 
 #include "base/guid.hpp"
 #include "base/ip_address.hpp"
-#include "model/catalog/names.hpp"
 #include "http/http_server.hpp"
+#include "model/catalog/names.hpp"
 #include "node/host/programs.hpp"
 #include "node/host/secrets.hpp"
 #include "node/site/etcd_admin.hpp"

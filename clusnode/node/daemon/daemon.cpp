@@ -21,8 +21,8 @@
 #include "node/site/lineage.hpp"
 #include "node/site/member.hpp"
 #include "node/site/rebased_store.hpp"
-#include "store/etcd/etcd_store.hpp"
 #include "service/service.hpp"
+#include "store/etcd/etcd_store.hpp"
 
 namespace clus::node {
 namespace {

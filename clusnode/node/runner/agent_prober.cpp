@@ -4,8 +4,8 @@
 
 #include "base/log.hpp"
 #include "base/text.hpp"
-#include "model/hosting/probe_verdict.hpp"
 #include "model/ground/keys.hpp"
+#include "model/hosting/probe_verdict.hpp"
 #include "node/daemon/alive_key.hpp"
 #include "node/refusal.hpp"
 #include "node/runner/stop_confirmation.hpp"

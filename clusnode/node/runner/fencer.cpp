@@ -2,8 +2,8 @@
 
 #include "base/log.hpp"
 #include "base/text.hpp"
-#include "model/hosting/track_record.hpp"
 #include "model/ground/keys.hpp"
+#include "model/hosting/track_record.hpp"
 #include "node/refusal.hpp"
 #include "node/runner/fence_execution.hpp"
 #include "node/runner/futures.hpp"

@@ -6,9 +6,9 @@
 #include <memory>
 
 #include "base/following_clock.hpp"
+#include "model/ground/transaction.hpp"
 #include "model/hosting/assignments.hpp"
 #include "model/state/nodes/site_voters.hpp"
-#include "model/ground/transaction.hpp"
 #include "node/host/settings.hpp"
 #include "store/etcd/members.hpp"
 

@@ -4,8 +4,8 @@
 #include <csignal>
 
 #include "base/text.hpp"
-#include "model/hosting/group_history.hpp"
 #include "model/ground/keys.hpp"
+#include "model/hosting/group_history.hpp"
 #include "model/state/nodes/agent_probes.hpp"
 #include "node/commands/steps.hpp"
 #include "node/host/process.hpp"

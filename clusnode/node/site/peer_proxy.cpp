@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "config/site.hpp"
-#include "net/http_connection.hpp"
 #include "http/local_peer.hpp"
+#include "net/http_connection.hpp"
 #include "node/refusal.hpp"
 
 namespace clus::node {

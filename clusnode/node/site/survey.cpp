@@ -4,11 +4,11 @@
 #include <future>
 
 #include "keeper/keeper.hpp"
-#include "model/top/health.hpp"
 #include "model/ground/keys.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/objects/objects.hpp"
+#include "model/top/health.hpp"
 #include "node/refusal.hpp"
 #include "node/site/diagnosis.hpp"
 #include "node/site/etcd_admin.hpp"

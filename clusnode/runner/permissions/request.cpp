@@ -6,8 +6,8 @@
 
 #include "base/ip_address.hpp"
 #include "base/text.hpp"
-#include "model/hosting/resource_specs.hpp"
 #include "model/catalog/standard_types.hpp"
+#include "model/hosting/resource_specs.hpp"
 #include "runner/permissions/ranges.hpp"
 
 namespace clus::runner {

@@ -4,8 +4,8 @@
 #include "base/ip_address.hpp"
 #include "base/text.hpp"
 #include "config/caller.hpp"
-#include "model/ground/keys.hpp"
 #include "model/catalog/names.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/computers/computer.hpp"
 
 namespace clus::api {

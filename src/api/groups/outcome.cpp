@@ -5,9 +5,9 @@
 #include "api/edge/guard.hpp"
 #include "api/edge/text_io.hpp"
 #include "api/registry/key_object.hpp"
-#include "model/top/describe.hpp"
 #include "model/groups/explanations.hpp"
 #include "model/groups/move_outcomes.hpp"
+#include "model/top/describe.hpp"
 
 using namespace clus;
 using namespace clus::api;

@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "model/ground/look.hpp"
 #include "model/catalog/names.hpp"
+#include "model/ground/look.hpp"
 #include "model/state/computers/access_names.hpp"
 
 namespace clus::api::testing {

@@ -11,8 +11,8 @@
 #include "clusapi/resource_platform.h"
 #include "engine/computer_programs.hpp"
 #include "faults/conditions.hpp"
-#include "model/cluster/computers.hpp"
 #include "model/catalog/names.hpp"
+#include "model/cluster/computers.hpp"
 #include "model/registry/key_reader.hpp"
 
 namespace clus::api::testing {

@@ -15,8 +15,8 @@
 #include "engine/stored_faults.hpp"
 #include "faults/json.hpp"
 #include "faults/phases.hpp"
-#include "model/ground/keys.hpp"
 #include "model/catalog/names.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/faults/fault_history.hpp"
 

@@ -9,8 +9,8 @@
 #include "base/text.hpp"
 #include "config/caller.hpp"
 #include "engine/state_folder.hpp"
-#include "model/faults/followed_name.hpp"
 #include "model/catalog/names.hpp"
+#include "model/faults/followed_name.hpp"
 #include "model/top/snapshot.hpp"
 
 namespace clus::api::testing {

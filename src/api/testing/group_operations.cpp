@@ -4,9 +4,9 @@
 
 #include "api/testing/operation.hpp"
 #include "base/hex.hpp"
-#include "model/top/group_settings.hpp"
 #include "model/groups/group_sets.hpp"
 #include "model/groups/owners.hpp"
+#include "model/top/group_settings.hpp"
 
 namespace clus::api::testing {
 namespace {

@@ -2,12 +2,12 @@
 #include "api/testing/operation.hpp"
 #include "base/cause.hpp"
 #include "engine/name_match.hpp"
-#include "model/top/health.hpp"
-#include "model/hosting/group_history.hpp"
 #include "model/ground/look.hpp"
+#include "model/hosting/group_history.hpp"
 #include "model/state/computers/volume_paths.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/object_names.hpp"
+#include "model/top/health.hpp"
 #include "store/rules.hpp"
 
 namespace clus::api::testing {

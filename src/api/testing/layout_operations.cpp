@@ -5,9 +5,9 @@
 
 #include "api/testing/operation.hpp"
 #include "base/text.hpp"
-#include "model/cluster/layout.hpp"
 #include "model/catalog/names.hpp"
 #include "model/catalog/standard_objects.hpp"
+#include "model/cluster/layout.hpp"
 
 namespace clus::api::testing {
 namespace {

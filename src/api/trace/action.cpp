@@ -3,8 +3,8 @@
 #include "api/edge/objects.hpp"
 #include "base/cause.hpp"
 #include "faults/conditions.hpp"
-#include "model/top/snapshot.hpp"
 #include "model/state/objects/status.hpp"
+#include "model/top/snapshot.hpp"
 
 namespace clus::api::trace {
 namespace {

@@ -3,9 +3,9 @@
 #include <string>
 #include <vector>
 
-#include "model/state/computers/directory.hpp"
 #include "model/catalog/plan.hpp"
 #include "model/ground/transaction.hpp"
+#include "model/state/computers/directory.hpp"
 
 namespace clus::model {
 

@@ -4,12 +4,12 @@
 #include <utility>
 
 #include "base/cause.hpp"
+#include "model/catalog/names.hpp"
 #include "model/cluster/attempt.hpp"
 #include "model/cluster/shutdown.hpp"
+#include "model/ground/look.hpp"
 #include "model/hosting/reconcile.hpp"
 #include "model/hosting/settle.hpp"
-#include "model/ground/look.hpp"
-#include "model/catalog/names.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/computers/directory.hpp"

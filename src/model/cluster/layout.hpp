@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include "model/state/addresses/addresses.hpp"
 #include "model/ground/transaction.hpp"
+#include "model/state/addresses/addresses.hpp"
 
 namespace clus::model {
 

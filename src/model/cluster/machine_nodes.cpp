@@ -1,10 +1,10 @@
 #include "model/cluster/machine_nodes.hpp"
 
+#include "model/ground/keys.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/reconcile.hpp"
 #include "model/hosting/runners/machine.hpp"
 #include "model/hosting/settle.hpp"
-#include "model/ground/keys.hpp"
 #include "model/state/nodes/machines.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/standing.hpp"

@@ -4,8 +4,8 @@
 #include <utility>
 #include <vector>
 
-#include "model/hosting/hosting.hpp"
 #include "model/ground/keys.hpp"
+#include "model/hosting/hosting.hpp"
 #include "model/state/nodes/node_rows.hpp"
 
 namespace clus::model {

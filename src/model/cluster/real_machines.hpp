@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
-#include "model/state/addresses/address_resources.hpp"
 #include "model/ground/transaction.hpp"
+#include "model/state/addresses/address_resources.hpp"
 
 namespace clus::model {
 

@@ -5,15 +5,15 @@
 
 #include "base/error_names.hpp"
 #include "faults/fault.hpp"
+#include "model/catalog/common_properties.hpp"
+#include "model/ground/keys.hpp"
 #include "model/groups/drain.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/reconcile.hpp"
-#include "model/ground/keys.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/node_rows.hpp"
-#include "model/catalog/common_properties.hpp"
 
 namespace clus::model {
 namespace {

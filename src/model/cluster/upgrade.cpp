@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "base/cause.hpp"
-#include "model/groups/groups.hpp"
 #include "model/ground/keys.hpp"
+#include "model/groups/groups.hpp"
 #include "model/state/nodes/membership_rows.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/releases.hpp"

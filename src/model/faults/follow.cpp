@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
+#include "model/ground/keys.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/network_changes.hpp"
-#include "model/ground/keys.hpp"
 #include "model/state/nodes/network_states.hpp"
 #include "model/state/resources/resource_rows.hpp"
 

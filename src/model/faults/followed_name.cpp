@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "base/cause.hpp"
-#include "model/ground/keys.hpp"
 #include "model/catalog/names.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/faults/stored_faults.hpp"
 

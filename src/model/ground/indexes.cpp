@@ -6,8 +6,8 @@
 #include "base/guid_text.hpp"
 #include "base/text.hpp"
 #include "model/catalog/dependency.hpp"
-#include "model/ground/keys.hpp"
 #include "model/catalog/names.hpp"
+#include "model/ground/keys.hpp"
 
 namespace clus::model {
 namespace {

@@ -4,9 +4,9 @@
 #include <iterator>
 
 #include "base/contains.hpp"
+#include "model/catalog/unverified_record.hpp"
 #include "model/ground/keys.hpp"
 #include "model/ground/transaction.hpp"
-#include "model/catalog/unverified_record.hpp"
 
 namespace clus::model {
 namespace {

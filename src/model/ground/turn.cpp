@@ -4,8 +4,8 @@
 #include <new>
 
 #include "base/cause.hpp"
-#include "model/ground/keys.hpp"
 #include "model/catalog/record.hpp"
+#include "model/ground/keys.hpp"
 
 namespace clus::model {
 namespace {

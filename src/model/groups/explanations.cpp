@@ -1,7 +1,7 @@
 #include "model/groups/explanations.hpp"
 
-#include "model/hosting/journal.hpp"
 #include "model/ground/look.hpp"
+#include "model/hosting/journal.hpp"
 #include "model/state/refusals.hpp"
 
 namespace clus::model {

@@ -1,10 +1,10 @@
 #include "model/groups/move_outcomes.hpp"
 
 #include "failover/candidates.hpp"
-#include "model/groups/drain.hpp"
-#include "model/hosting/journal.hpp"
 #include "model/ground/keys.hpp"
 #include "model/ground/look.hpp"
+#include "model/groups/drain.hpp"
+#include "model/hosting/journal.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/running_groups.hpp"
 #include "model/state/objects/objects.hpp"

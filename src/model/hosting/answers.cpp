@@ -5,6 +5,9 @@
 #include <optional>
 
 #include "failover/running.hpp"
+#include "model/catalog/common_properties.hpp"
+#include "model/catalog/private_properties.hpp"
+#include "model/ground/keys.hpp"
 #include "model/hosting/assignments.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/journal.hpp"
@@ -12,13 +15,10 @@
 #include "model/hosting/reports.hpp"
 #include "model/hosting/resource_specs.hpp"
 #include "model/hosting/track_record.hpp"
-#include "model/ground/keys.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/machines.hpp"
-#include "model/catalog/common_properties.hpp"
 #include "model/state/objects/objects.hpp"
-#include "model/catalog/private_properties.hpp"
 #include "model/state/resources/order_rows.hpp"
 #include "model/state/resources/real_rows.hpp"
 #include "model/state/standing.hpp"

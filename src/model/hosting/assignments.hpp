@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "failover/order.hpp"
-#include "model/state/nodes/shifts.hpp"
 #include "model/ground/transaction.hpp"
+#include "model/state/nodes/shifts.hpp"
 
 namespace clus::model {
 

@@ -1,11 +1,11 @@
 #include "model/hosting/dll_calls.hpp"
 
 #include "base/cause.hpp"
+#include "model/catalog/common_properties.hpp"
 #include "model/ground/look.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/shifts.hpp"
-#include "model/catalog/common_properties.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/resources/dll_rows.hpp"
 #include "model/state/standing.hpp"

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "failover/order.hpp"
-#include "model/state/resources/poll_intervals.hpp"
 #include "model/ground/transaction.hpp"
+#include "model/state/resources/poll_intervals.hpp"
 
 namespace clus::model {
 

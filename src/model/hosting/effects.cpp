@@ -5,11 +5,11 @@
 #include <iterator>
 
 #include "base/cause.hpp"
+#include "model/ground/keys.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/network_changes.hpp"
 #include "model/hosting/reconcile.hpp"
 #include "model/hosting/rest.hpp"
-#include "model/ground/keys.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/groups/group_graph.hpp"

@@ -5,9 +5,9 @@
 
 #include "failover/planner.hpp"
 #include "failover/subnets.hpp"
+#include "model/ground/look.hpp"
 #include "model/hosting/group_store.hpp"
 #include "model/hosting/settle.hpp"
-#include "model/ground/look.hpp"
 #include "model/state/groups/group_simulation.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/resources/identity.hpp"

@@ -5,8 +5,8 @@
 
 #include "failover/world.hpp"
 #include "faults/fault.hpp"
-#include "model/hosting/prospects.hpp"
 #include "model/ground/transaction.hpp"
+#include "model/hosting/prospects.hpp"
 
 namespace clus::model {
 

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/ground/keys.hpp"
 #include "model/hosting/dll_types.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/runners/machine.hpp"
-#include "model/ground/keys.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
 

@@ -3,8 +3,8 @@
 #include <set>
 
 #include "base/text.hpp"
-#include "model/hosting/journal.hpp"
 #include "model/ground/keys.hpp"
+#include "model/hosting/journal.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/objects.hpp"

@@ -6,11 +6,11 @@
 #include <vector>
 
 #include "failover/world.hpp"
+#include "model/ground/transaction.hpp"
 #include "model/hosting/dispatch.hpp"
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/agenda.hpp"
-#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

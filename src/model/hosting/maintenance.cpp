@@ -1,9 +1,9 @@
 #include "model/hosting/maintenance.hpp"
 
 #include "base/cause.hpp"
-#include "model/hosting/journal.hpp"
 #include "model/ground/keys.hpp"
 #include "model/ground/look.hpp"
+#include "model/hosting/journal.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/resources/order_rows.hpp"
 #include "model/state/resources/real_rows.hpp"

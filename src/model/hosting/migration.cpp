@@ -3,12 +3,12 @@
 #include <utility>
 
 #include "failover/needs.hpp"
-#include "model/ground/keys.hpp"
 #include "model/catalog/common_properties.hpp"
-#include "model/state/objects/objects.hpp"
 #include "model/catalog/private_properties.hpp"
-#include "model/state/objects/private_values.hpp"
 #include "model/catalog/standard_types.hpp"
+#include "model/ground/keys.hpp"
+#include "model/state/objects/objects.hpp"
+#include "model/state/objects/private_values.hpp"
 
 namespace clus::model {
 namespace {

@@ -4,8 +4,8 @@
 #include <string>
 
 #include "failover/world.hpp"
-#include "model/hosting/dispatch.hpp"
 #include "model/ground/transaction.hpp"
+#include "model/hosting/dispatch.hpp"
 
 namespace clus::model {
 

@@ -1,8 +1,8 @@
 #include "model/hosting/network_changes.hpp"
 
+#include "model/ground/keys.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/reconcile.hpp"
-#include "model/ground/keys.hpp"
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/real_networks.hpp"

@@ -5,9 +5,9 @@
 #include "base/text.hpp"
 #include "failover/candidates.hpp"
 #include "failover/needs.hpp"
+#include "model/ground/look.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/track_record.hpp"
-#include "model/ground/look.hpp"
 #include "model/state/nodes/agent_probes.hpp"
 #include "model/state/resources/real_rows.hpp"
 

@@ -4,9 +4,9 @@
 #include <set>
 
 #include "failover/candidates.hpp"
+#include "model/ground/keys.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/network_changes.hpp"
-#include "model/ground/keys.hpp"
 #include "model/state/nodes/node_power.hpp"
 #include "model/state/nodes/resiliency.hpp"
 #include "model/state/nodes/witness.hpp"

@@ -1,9 +1,9 @@
 #include "model/hosting/reports.hpp"
 
 #include "failover/running.hpp"
+#include "model/ground/look.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/settle.hpp"
-#include "model/ground/look.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {

@@ -2,9 +2,9 @@
 
 #include "base/contains.hpp"
 #include "base/health_check.hpp"
-#include "model/ground/keys.hpp"
-#include "model/catalog/names.hpp"
 #include "model/catalog/common_properties.hpp"
+#include "model/catalog/names.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/objects/private_values.hpp"
 #include "model/state/resources/order_rows.hpp"
 #include "model/state/resources/real_rows.hpp"

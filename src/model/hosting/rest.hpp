@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "model/state/dependencies/resource_dependents.hpp"
 #include "model/ground/transaction.hpp"
+#include "model/state/dependencies/resource_dependents.hpp"
 
 namespace clus::model {
 

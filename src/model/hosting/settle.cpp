@@ -4,8 +4,8 @@
 #include <map>
 #include <new>
 
-#include "model/hosting/replay_clock.hpp"
 #include "model/ground/keys.hpp"
+#include "model/hosting/replay_clock.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {

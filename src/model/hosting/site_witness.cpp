@@ -3,11 +3,11 @@
 #include <algorithm>
 
 #include "failover/running.hpp"
+#include "model/catalog/names.hpp"
+#include "model/ground/look.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/reconcile.hpp"
 #include "model/hosting/settle.hpp"
-#include "model/ground/look.hpp"
-#include "model/catalog/names.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/nodes/witness.hpp"
 #include "model/state/objects/object_names.hpp"

@@ -2,8 +2,8 @@
 // Keeps a real cluster's votes and witness consistent with its site's etcd voters. See state/nodes/site_voters.hpp.
 #include <string>
 
-#include "model/state/nodes/site_voters.hpp"
 #include "model/catalog/plan.hpp"
+#include "model/state/nodes/site_voters.hpp"
 
 namespace clus::model {
 

@@ -4,8 +4,8 @@
 
 #include "base/text.hpp"
 #include "failover/subnets.hpp"
-#include "model/hosting/hosting.hpp"
 #include "model/ground/look.hpp"
+#include "model/hosting/hosting.hpp"
 #include "model/state/nodes/fences.hpp"
 #include "model/state/resources/order_rows.hpp"
 #include "model/state/resources/real_rows.hpp"

@@ -3,9 +3,9 @@
 #include <set>
 
 #include "base/text.hpp"
-#include "model/ground/keys.hpp"
 #include "model/catalog/common_properties.hpp"
 #include "model/catalog/private_properties.hpp"
+#include "model/ground/keys.hpp"
 
 namespace clus::model::registry {
 namespace {

@@ -1,8 +1,8 @@
 #include "model/resources/deletions.hpp"
 
 #include "failover/commands.hpp"
-#include "model/hosting/hosting.hpp"
 #include "model/ground/keys.hpp"
+#include "model/hosting/hosting.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/standing.hpp"
 

@@ -1,12 +1,12 @@
 #include "model/resources/leases.hpp"
 
 #include "base/file_time.hpp"
+#include "model/catalog/standard_types.hpp"
 #include "model/ground/keys.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/refusals.hpp"
 #include "model/state/resources/resource_rows.hpp"
-#include "model/catalog/standard_types.hpp"
 #include "model/state/standing.hpp"
 
 namespace clus::model {

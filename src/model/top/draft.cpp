@@ -5,9 +5,9 @@
 
 #include "base/cause.hpp"
 #include "model/cluster/attempt.hpp"
-#include "model/top/copy.hpp"
 #include "model/ground/keys.hpp"
 #include "model/state/resources/dll_rows.hpp"
+#include "model/top/copy.hpp"
 
 namespace clus::model {
 namespace {

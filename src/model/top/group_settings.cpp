@@ -5,12 +5,12 @@
 #include <map>
 #include <utility>
 
+#include "model/catalog/private_properties.hpp"
 #include "model/ground/keys.hpp"
 #include "model/ground/look.hpp"
 #include "model/properties/present_values.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/objects/objects.hpp"
-#include "model/catalog/private_properties.hpp"
 #include "model/state/resources/resource_rows.hpp"
 
 namespace clus::model {

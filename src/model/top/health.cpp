@@ -11,13 +11,12 @@
 #include "failover/subnets.hpp"
 #include "failover/thresholds.hpp"
 #include "model/cluster/view.hpp"
-#include "model/top/enumerate.hpp"
+#include "model/ground/look.hpp"
 #include "model/hosting/journal.hpp"
 #include "model/hosting/maintenance.hpp"
 #include "model/hosting/probe_verdict.hpp"
 #include "model/hosting/prospects.hpp"
 #include "model/hosting/track_record.hpp"
-#include "model/ground/look.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/nodes/agent_probes.hpp"
@@ -31,6 +30,7 @@
 #include "model/state/resources/identity.hpp"
 #include "model/state/resources/order_rows.hpp"
 #include "model/state/resources/start_rules.hpp"
+#include "model/top/enumerate.hpp"
 
 namespace clus::model {
 namespace {

@@ -1,5 +1,4 @@
 #include "model/groups/explanations.hpp"
-#include "model/top/health.hpp"
 #include "model/hosting/maintenance.hpp"
 #include "model/hosting/probe_verdict.hpp"
 #include "model/hosting/track_record.hpp"
@@ -7,6 +6,7 @@
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/nodes/agent_probes.hpp"
 #include "model/state/nodes/fences.hpp"
+#include "model/top/health.hpp"
 #include "real_cluster.hpp"
 
 namespace clus::model::test {

@@ -2,6 +2,7 @@
 // A real cluster of three machines whose runners are the test. Its address and name are online on N1, and so will be the
 // group Web with its resource App.
 #include "../fixture.hpp"
+#include "model/catalog/private_properties.hpp"
 #include "model/cluster/machine_nodes.hpp"
 #include "model/groups/groups.hpp"
 #include "model/hosting/assignments.hpp"
@@ -9,7 +10,6 @@
 #include "model/properties/properties.hpp"
 #include "model/resources/resources.hpp"
 #include "model/state/nodes/machines.hpp"
-#include "model/catalog/private_properties.hpp"
 #include "model/state/resources/order_rows.hpp"
 
 namespace clus::model::test {

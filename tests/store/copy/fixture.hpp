@@ -9,8 +9,8 @@
 
 #include "../../files.hpp"
 #include "../remote/served.hpp"
-#include "store/copy/copy_store.hpp"
 #include "replica/replica.hpp"
+#include "store/copy/copy_store.hpp"
 #include "store/memory/memory_owners.hpp"
 #include "store/open.hpp"
 

@@ -10,8 +10,8 @@
 #include <sstream>
 #include <string>
 
-#include "store/copy/copy_store.hpp"
 #include "replica/replica.hpp"
+#include "store/copy/copy_store.hpp"
 #include "store/open.hpp"
 
 namespace clus::store {

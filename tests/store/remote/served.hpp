@@ -5,8 +5,8 @@
 
 #include "../../files.hpp"
 #include "../../net/site.hpp"
-#include "store/remote/remote_store.hpp"
 #include "service/service.hpp"
+#include "store/remote/remote_store.hpp"
 #include "store/remote/wire.hpp"
 
 namespace clus::store::test {

@@ -11,8 +11,8 @@
 
 #include "failover/world.hpp"
 #include "faults/fault.hpp"
-#include "model/state/resources/order_rows.hpp"
 #include "model/ground/transaction.hpp"
+#include "model/state/resources/order_rows.hpp"
 
 namespace clus::model {
 

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "failover/subnets.hpp"
-#include "model/hosting/runners/runner.hpp"
 #include "model/ground/keys.hpp"
+#include "model/hosting/runners/runner.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/computers/computer.hpp"

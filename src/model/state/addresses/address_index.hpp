@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "base/ip_address.hpp"
-#include "model/ground/keys.hpp"
 #include "model/catalog/standard_types.hpp"
+#include "model/ground/keys.hpp"
 #include "model/ground/transaction.hpp"
 
 namespace clus::model {

@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
+#include "model/ground/transaction.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/nodes/links.hpp"
 #include "model/state/nodes/network_members.hpp"
-#include "model/ground/transaction.hpp"
 
 namespace clus::model {
 

@@ -2,14 +2,14 @@
 
 #include <map>
 
+#include "model/catalog/names.hpp"
+#include "model/catalog/plan.hpp"
 #include "model/ground/keys.hpp"
 #include "model/ground/look.hpp"
-#include "model/catalog/names.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/quorum.hpp"
 #include "model/state/objects/objects.hpp"
-#include "model/catalog/plan.hpp"
 #include "model/state/objects/status.hpp"
 #include "model/state/resources/identity.hpp"
 #include "model/state/resources/resource_rows.hpp"

@@ -12,8 +12,8 @@
 
 #include "base/windows_release.hpp"
 #include "model/catalog/subnet.hpp"
-#include "model/state/resources/virtual_disks.hpp"
 #include "model/ground/transaction.hpp"
+#include "model/state/resources/virtual_disks.hpp"
 
 namespace clus::model {
 

@@ -2,8 +2,8 @@
 
 #include <set>
 
-#include "model/ground/keys.hpp"
 #include "model/catalog/names.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/computers/computer.hpp"
 #include "model/state/computers/directory.hpp"
 #include "model/state/objects/objects.hpp"

@@ -5,8 +5,8 @@
 #include <set>
 
 #include "base/cause.hpp"
-#include "model/ground/keys.hpp"
 #include "model/catalog/names.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/computers/access_names.hpp"
 #include "model/state/computers/computer.hpp"
 #include "model/state/objects/objects.hpp"

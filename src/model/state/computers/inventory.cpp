@@ -4,8 +4,8 @@
 #include <cstdlib>
 #include <utility>
 
-#include "model/ground/look.hpp"
 #include "model/catalog/names.hpp"
+#include "model/ground/look.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/groups/group_rows.hpp"

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "base/cause.hpp"
-#include "model/ground/keys.hpp"
 #include "model/catalog/names.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/addresses/addresses.hpp"
 #include "model/state/computers/assumed_domain.hpp"
 #include "model/state/computers/directory.hpp"

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "base/text.hpp"
+#include "model/catalog/common_properties.hpp"
 #include "model/ground/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
-#include "model/catalog/common_properties.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/objects/status.hpp"
 

@@ -4,8 +4,8 @@
 
 #include "base/text.hpp"
 #include "failover/group.hpp"
-#include "model/ground/keys.hpp"
 #include "model/catalog/names.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/clock_steps.hpp"
 #include "model/state/objects/objects.hpp"

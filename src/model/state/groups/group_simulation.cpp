@@ -4,9 +4,9 @@
 #include <vector>
 
 #include "base/text.hpp"
+#include "model/catalog/plan.hpp"
 #include "model/ground/keys.hpp"
 #include "model/state/faults/stored_faults.hpp"
-#include "model/catalog/plan.hpp"
 
 namespace clus::model {
 namespace {

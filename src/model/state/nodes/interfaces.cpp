@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "base/text.hpp"
-#include "model/ground/keys.hpp"
 #include "model/catalog/names.hpp"
+#include "model/ground/keys.hpp"
 
 namespace clus::model {
 

@@ -4,12 +4,12 @@
 #include <cstdlib>
 #include <utility>
 
+#include "model/catalog/common_properties.hpp"
 #include "model/ground/keys.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/nodes/network_states.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/shifts.hpp"
-#include "model/catalog/common_properties.hpp"
 
 namespace clus::model {
 namespace {

@@ -5,8 +5,8 @@
 #include <optional>
 #include <string>
 
-#include "model/state/nodes/shifts.hpp"
 #include "model/ground/transaction.hpp"
+#include "model/state/nodes/shifts.hpp"
 
 namespace clus::model {
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "model/state/objects/objects.hpp"
 #include "model/ground/transaction.hpp"
+#include "model/state/objects/objects.hpp"
 
 namespace clus::model {
 

@@ -1,7 +1,7 @@
 #include "model/state/nodes/releases.hpp"
 
-#include "model/ground/keys.hpp"
 #include "model/catalog/standard_objects.hpp"
+#include "model/ground/keys.hpp"
 
 namespace clus::model {
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/catalog/common_properties.hpp"
 #include "model/ground/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/running_groups.hpp"
@@ -12,7 +13,6 @@
 #include "model/state/nodes/quorum.hpp"
 #include "model/state/nodes/releases.hpp"
 #include "model/state/nodes/shifts.hpp"
-#include "model/catalog/common_properties.hpp"
 #include "model/state/resources/resource_rows.hpp"
 
 namespace clus::model {

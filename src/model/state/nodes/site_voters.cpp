@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "base/cause.hpp"
-#include "model/ground/keys.hpp"
 #include "model/catalog/names.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/quorum.hpp"
 #include "model/state/nodes/witness.hpp"

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "membership/quorum.hpp"
-#include "model/state/addresses/address_resources.hpp"
 #include "model/ground/transaction.hpp"
+#include "model/state/addresses/address_resources.hpp"
 
 namespace clus::model {
 

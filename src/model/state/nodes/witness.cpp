@@ -1,10 +1,10 @@
 #include "model/state/nodes/witness.hpp"
 
+#include "model/catalog/standard_types.hpp"
 #include "model/ground/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/resources/resource_rows.hpp"
-#include "model/catalog/standard_types.hpp"
 
 namespace clus::model {
 namespace {

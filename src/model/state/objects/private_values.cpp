@@ -1,12 +1,12 @@
 #include "model/state/objects/private_values.hpp"
 
-#include "model/ground/keys.hpp"
+#include "model/catalog/common_properties.hpp"
 #include "model/catalog/names.hpp"
+#include "model/catalog/private_properties.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/computers/directory.hpp"
 #include "model/state/groups/group_rows.hpp"
-#include "model/catalog/common_properties.hpp"
 #include "model/state/objects/objects.hpp"
-#include "model/catalog/private_properties.hpp"
 #include "model/state/resources/real_rows.hpp"
 #include "model/state/resources/virtual_disks.hpp"
 

@@ -8,8 +8,8 @@
 
 #include "base/clock.hpp"
 #include "base/error.hpp"
-#include "model/ground/keys.hpp"
 #include "model/catalog/record.hpp"
+#include "model/ground/keys.hpp"
 
 namespace clus::model {
 

@@ -1,8 +1,8 @@
 #include "model/state/resources/poll_intervals.hpp"
 
 #include "failover/group.hpp"
-#include "model/ground/keys.hpp"
 #include "model/catalog/common_properties.hpp"
+#include "model/ground/keys.hpp"
 
 namespace clus::model {
 

@@ -4,13 +4,13 @@
 
 #include "base/guid_text.hpp"
 #include "base/text.hpp"
-#include "model/ground/keys.hpp"
-#include "model/catalog/names.hpp"
-#include "model/state/dependencies/dependency_graph.hpp"
 #include "model/catalog/common_properties.hpp"
+#include "model/catalog/names.hpp"
+#include "model/catalog/standard_types.hpp"
+#include "model/ground/keys.hpp"
+#include "model/state/dependencies/dependency_graph.hpp"
 #include "model/state/objects/private_values.hpp"
 #include "model/state/resources/resource_rows.hpp"
-#include "model/catalog/standard_types.hpp"
 
 namespace clus::model {
 namespace {

@@ -5,8 +5,8 @@
 
 #include "base/guid_text.hpp"
 #include "base/text.hpp"
-#include "model/ground/keys.hpp"
 #include "model/catalog/names.hpp"
+#include "model/ground/keys.hpp"
 #include "model/state/computers/access_names.hpp"
 #include "model/state/computers/contradictions.hpp"
 #include "model/state/groups/group_rows.hpp"

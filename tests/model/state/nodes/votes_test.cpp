@@ -1,10 +1,10 @@
 #include "model/state/nodes/votes.hpp"
 
 #include "../../fixture.hpp"
-#include "model/top/enumerate.hpp"
 #include "model/hosting/reconcile.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/quorum.hpp"
+#include "model/top/enumerate.hpp"
 
 namespace clus::model::test {
 namespace {
