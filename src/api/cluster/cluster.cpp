@@ -170,7 +170,7 @@ Status rename(HCLUSTER hCluster, LPCWSTR lpszNewClusterName) {
   if (const Status met = (*cluster)->reach(); !met) return met;
   (*cluster)->engine->recover();   // a creation whose caller has died may hold the name
   engine::settle_all_clusters(*(*cluster)->engine);   // another cluster may be due to give the name up
-  const Status renamed = model::rename_cluster((*cluster)->engine->model(), (*cluster)->id(), *checked);
+  const Status renamed = model::rename_cluster((*cluster)->model(), (*cluster)->id(), *checked);
   if (renamed.error() == Error::InvalidName)
     return cause::tell(renamed.error(), "SetClusterName: a node of the cluster has this name");
   if (renamed || renamed.error() == Error::ResourcePropertiesStored) advise_of_dropped_domain(**cluster, *name);
@@ -212,7 +212,7 @@ DWORD WINAPI DestroyCluster(HCLUSTER hCluster, PCLUSTER_SETUP_PROGRESS_CALLBACK 
     if (!cluster) return cluster.error();
     auto& engine = *(*cluster)->engine;
     if (const Status met = (*cluster)->reach(); !met) return met;
-    const auto view = (*cluster)->views->get(engine.model());
+    const auto view = (*cluster)->views->get((*cluster)->model());
     if (!view) return view.error();
     const auto stays_empty = check_no_roles(engine, **view);
     if (!stays_empty) return stays_empty.error();

@@ -38,7 +38,7 @@ DWORD WINAPI ClusterUpgradeFunctionalLevel(HCLUSTER hCluster, BOOL perform,
     const auto view = (*cluster)->look();
     if (!view) return view.error();
     const Status possible = check_upgrade(**view);
-    const model::Context context = (*cluster)->engine->model();
+    const model::Context context = (*cluster)->model();
     const auto planned = model::foresee_upgrade(context, **view);
     // A forced quorum always has nodes that are down, and is the better reason.
     if (!possible && planned.error() != model::refusal::kQuorumIsForced) return possible;

@@ -95,7 +95,7 @@ class AccountPhases {
 
 Status bring_name_online(const std::shared_ptr<ClusterObject>& cluster, const model::AccessPointStart& start) {
   if (start.group_id.empty()) return {};
-  const model::Context context = cluster->engine->model();
+  const model::Context context = cluster->model();
   const Status begun = start.resource_id.empty()
                            ? model::online_group(context, cluster->id(), start.group_id, {})
                            : model::online_resource(context, cluster->id(), start.resource_id, {});
@@ -109,7 +109,7 @@ Status create_account(HCLUSTER hCluster, const CREATE_CLUSTER_NAME_ACCOUNT* conf
   const auto cluster = standing(changeable_cluster(hCluster));
   if (!cluster) return cluster.error();
   engine::Engine& engine = *(*cluster)->engine;
-  const auto present = model::name_resource(engine.model(), (*cluster)->id());
+  const auto present = model::name_resource((*cluster)->model(), (*cluster)->id());
   if (!present) return present.error();
   advise_of_ignored_members(engine.config().warnings(), *config, *present);
   const model::AccessPoint wanted{request->name, request->kind,
@@ -119,7 +119,7 @@ Status create_account(HCLUSTER hCluster, const CREATE_CLUSTER_NAME_ACCOUNT* conf
   AccountPhases phases(progress, engine.config().scenario.pace_ms);
   phases.start(Phase::QueryClusterNameAccount, request->name);
   const auto account = model::has_account(request->kind)
-                           ? model::search_account(engine.model(), (*cluster)->id(), wanted)
+                           ? model::search_account((*cluster)->model(), (*cluster)->id(), wanted)
                            : model::AccountSearch{};
   if (!account) return phases.fail(account.error());
   phases.end();
@@ -128,7 +128,7 @@ Status create_account(HCLUSTER hCluster, const CREATE_CLUSTER_NAME_ACCOUNT* conf
   if (account->refusal != Error::None) return phases.fail(cause::keep(account->refusal, account->why));
   phases.end();
   phases.start(Phase::ConfigureClusterAccount, request->name);
-  const auto made = model::give_access_point(engine.model(), (*cluster)->id(), wanted);
+  const auto made = model::give_access_point((*cluster)->model(), (*cluster)->id(), wanted);
   if (!made) return phases.fail(made.error());
   phases.end();
   phases.start(Phase::ClusterGroupOnline, model::kCoreGroup);
@@ -138,7 +138,7 @@ Status create_account(HCLUSTER hCluster, const CREATE_CLUSTER_NAME_ACCOUNT* conf
 
 Status remove_account(HCLUSTER hCluster, bool deletes) {
   const auto cluster = standing(changeable_cluster(hCluster));
-  return cluster ? model::remove_name_account((*cluster)->engine->model(), (*cluster)->id(), deletes) : cluster.error();
+  return cluster ? model::remove_name_account((*cluster)->model(), (*cluster)->id(), deletes) : cluster.error();
 }
 
 // Validates a repair request, then fails: a repair resets the password, and simulated accounts have none.
@@ -146,7 +146,7 @@ Status repair_account(HCLUSTER hCluster, const REPAIR_CLUSTER_NAME_ACCOUNT_CONFI
   if (!config) return Error::InvalidParameter;
   const auto cluster = standing(changeable_cluster(hCluster));
   if (!cluster) return cluster.error();
-  const auto resource = model::name_resource((*cluster)->engine->model(), (*cluster)->id());
+  const auto resource = model::name_resource((*cluster)->model(), (*cluster)->id());
   if (!resource) return resource.error();
   if (*resource == model::NameResource::None) return model::refusal::kNoAccessPoint;
   return cause::keep(Error::NoSuchDomain, "No domain is available for a repair: simulated accounts have no password.");

@@ -24,7 +24,7 @@ State state_of(const void* handle, State unknown,
     const auto object = standing(object_of<T>(handle));
     if (!object) return object.error();
     const auto& cluster = *(*object)->cluster;
-    const auto status = ask(cluster.engine->model(), cluster.id(), (*object)->id);
+    const auto status = ask(cluster.model(), cluster.id(), (*object)->id);
     if (!status) return status.error();
     return static_cast<State>(*status);
   });
@@ -39,7 +39,7 @@ Result<std::vector<std::string>> interfaces_of(HCLUSTER hCluster, LPCWSTR node, 
   if (!cluster) return cluster.error();
   if (node_name->empty()) return Error::NodeNotFound;              // to a list an empty name is any
   if (network_name->empty()) return Error::InterfaceNotFound;
-  const auto listed = model::list_interfaces((*cluster)->engine->model(), (*cluster)->id(),
+  const auto listed = model::list_interfaces((*cluster)->model(), (*cluster)->id(),
                                               name_in_cluster(**cluster, *node_name), *network_name);
   if (!listed) return listed.error() == Error::NetworkNotFound ? Error::InterfaceNotFound : listed.error();
   std::vector<std::string> names;
@@ -89,7 +89,7 @@ DWORD WINAPI GetClusterNetworkId(HNETWORK hNetwork, LPWSTR lpszNetworkId, LPDWOR
     const auto network = standing(object_of<NetworkObject>(hNetwork));
     if (!network) return network.error();
     const auto& cluster = *(*network)->cluster;
-    const auto status = model::network_status(cluster.engine->model(), cluster.id(), (*network)->id);     // it is still there
+    const auto status = model::network_status(cluster.model(), cluster.id(), (*network)->id);     // it is still there
     if (!status) return status.error();
     return copy_out((*network)->id, lpszNetworkId, lpcchName);
   });

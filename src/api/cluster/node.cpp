@@ -22,7 +22,7 @@ using namespace clus::api;
 namespace {
 
 Result<void*> open_added(const std::shared_ptr<ClusterObject>& cluster, std::uint32_t number, const std::string& name) {
-  const auto view = cluster->views->get(cluster->engine->model());
+  const auto view = cluster->views->get(cluster->model());
   const model::NodeView* const node = view ? (*view)->find(number) : nullptr;
   return open_handle<NodeObject>(cluster, number, name, true, node && node->name == name ? node->serial : 0);
 }
@@ -146,7 +146,7 @@ Status pause(HNODE hNode, bool drain, DWORD flags, HNODE target) {
   if (drain && (flags & CLUSAPI_NODE_PAUSE_RETRY_DRAIN_ON_FAILURE) != 0)
     warnings.advise_of_no_effect("CLUSAPI_NODE_PAUSE_RETRY_DRAIN_ON_FAILURE (-RetryDrainOnFailure)", "a drain tries each group once");
   const bool forced = (flags & CLUSAPI_NODE_PAUSE_REMAIN_ON_PAUSED_NODE_ON_MOVE_ERROR) == 0;
-  return model::pause_node(cluster.engine->model(), cluster.id(), (*node)->number, {drain, *number, forced});
+  return model::pause_node(cluster.model(), cluster.id(), (*node)->number, {drain, *number, forced});
 }
 
 Status resume(HNODE hNode, std::uint32_t groups, DWORD flags) {
@@ -161,7 +161,7 @@ Status resume(HNODE hNode, std::uint32_t groups, DWORD flags) {
     cluster.engine->config().warnings().advise_of_no_effect(
         "A CLUSAPI_NODE_RESUME_FAILBACK flag (-FailbackStorage, -FailbackVMs, -FailbackPinnedVMsOnly)",
         "only the failback type selects the groups that return");
-  return model::resume_node(cluster.engine->model(), cluster.id(), (*node)->number, static_cast<model::DrainedGroups>(groups));
+  return model::resume_node(cluster.model(), cluster.id(), (*node)->number, static_cast<model::DrainedGroups>(groups));
 }
 
 static_assert(static_cast<int>(model::DrainedGroups::Stay) == DoNotFailbackGroups);

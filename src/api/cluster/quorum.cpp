@@ -40,7 +40,7 @@ DWORD WINAPI GetClusterQuorumResource(HCLUSTER hCluster, LPWSTR lpszResourceName
       return Error::InvalidParameter;
     const auto cluster = standing(cluster_of(hCluster));
     if (!cluster) return cluster.error();
-    const auto choice = model::quorum_choice((*cluster)->engine->model(), (*cluster)->id());
+    const auto choice = model::quorum_choice((*cluster)->model(), (*cluster)->id());
     if (!choice) return choice.error();
     *lpdwMaxQuorumLogSize = choice->type;
     return copy_both(*choice, lpszResourceName, lpcchResourceName, lpszDeviceName, lpcchDeviceName);
@@ -54,7 +54,7 @@ DWORD WINAPI SetClusterQuorumResource(HRESOURCE hResource, LPCWSTR lpszDeviceNam
     const auto resource = standing(changeable_object<ResourceObject>(hResource));
     if (!resource) return resource.error();
     const auto& cluster = *(*resource)->cluster;
-    return model::choose_quorum(cluster.engine->model(), cluster.id(), (*resource)->id, *path, dwMaxQuoLogSize);
+    return model::choose_quorum(cluster.model(), cluster.id(), (*resource)->id, *path, dwMaxQuoLogSize);
   });
 }
 

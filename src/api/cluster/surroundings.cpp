@@ -49,7 +49,7 @@ DWORD WINAPI DetermineCNOResTypeFromCluster(HCLUSTER hCluster, CLUSTER_MGMT_POIN
     if (!pCNOResType) return Error::InvalidParameter;
     const auto cluster = standing(cluster_of(hCluster));
     if (!cluster) return cluster.error();
-    const auto resource = model::name_resource((*cluster)->engine->model(), (*cluster)->id());
+    const auto resource = model::name_resource((*cluster)->model(), (*cluster)->id());
     if (!resource) return resource.error();
     const auto automatic = setup::choose_name_resource(CLUSTER_MGMT_POINT_RESTYPE_AUTO, (*cluster)->engine->config().cloud);
     *pCNOResType = type_of(*resource == model::NameResource::None ? automatic : *resource);

@@ -14,7 +14,7 @@ struct Request {
   std::string_view input;
   std::size_t output_cb = 0;  // size of the caller's buffer, by which a few codes choose their answer
 
-  model::Context context() const { return target.cluster.engine->model(); }
+  model::Context context() const { return target.cluster.model(); }
   const std::string& cluster_id() const { return target.cluster.id(); }
   Result<std::shared_ptr<const model::Disks>> disks() const { return target.cluster.views->disks(context()); }
   const std::string& id() const { return target.object.id; }

@@ -68,7 +68,7 @@ Status check_host(HNODE host, const ControlTarget& target, DWORD code) {
   if (!node) return node.error();
   if ((*node)->cluster->id() != target.cluster.id()) return Error::InvalidParameter;
   if (target.object.kind != ObjectKind::Resource) return {};
-  const auto status = model::resource_status(target.cluster.engine->model(), target.cluster.id(), target.object.id);
+  const auto status = model::resource_status(target.cluster.model(), target.cluster.id(), target.object.id);
   if (!status) return status.error();
   const auto view = target.cluster.look();
   const auto* owner = view ? (*view)->find(status->owner) : nullptr;
@@ -164,7 +164,7 @@ DWORD control_type(HCLUSTER hCluster, LPCWSTR name, HNODE host, DWORD code, cons
 
 DWORD control_rule(HCLUSTER hCluster, LPCWSTR name, HNODE host, DWORD code, const Buffers& buffers) {
   const auto find = [](const ClusterObject& cluster, const std::string& text) {
-    return model::find_affinity_rule(cluster.engine->model(), cluster.id(), text);
+    return model::find_affinity_rule(cluster.model(), cluster.id(), text);
   };
   return control_named(hCluster, name, ObjectKind::AffinityRule, host, code, buffers, find);
 }

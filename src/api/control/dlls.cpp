@@ -73,7 +73,7 @@ std::optional<model::DllCall> call_for(const ControlTarget& target, const model:
   const model::Target& object = target.object;
   const DWORD addressed = code >> CLUSCTL_OBJECT_SHIFT;
   if (object.kind == model::ObjectKind::Resource && addressed == CLUS_OBJECT_RESOURCE) {
-    const auto has_dll = model::is_run_by_dll(target.cluster.engine->model(), view.id, object.id);
+    const auto has_dll = model::is_run_by_dll(target.cluster.model(), view.id, object.id);
     if (has_dll && !*has_dll) return std::nullopt;  // if the lookup failed, try the DLL: that call reports the error
     return model::DllCall{.resource_id = object.id, .code = code};
   }
@@ -124,7 +124,7 @@ std::optional<model::DllReply> ask_dll(const ControlTarget& target, const model:
 
 Status delete_with_dlls(const ClusterObject& cluster, const std::string& group_id,
                         const std::function<Status(model::Context)>& change) {
-  const model::Context context = cluster.engine->model();
+  const model::Context context = cluster.model();
   const auto view = cluster.views->last();
   if (!view || view->dll_types.empty()) return change(context);
   auto doomed = model::resources_deleted_by(context, cluster.id(), change);

@@ -41,6 +41,14 @@ Status ClusterObject::reach() const {
   return met;
 }
 
+model::Context ClusterObject::model() const {
+  if (NameOfThread().get() != nullptr) {
+    const cause::Interlude keeps_the_cause;
+    engine::settled_view(*engine, *views);
+  }
+  return engine->model();
+}
+
 Result<std::shared_ptr<ClusterObject>> cluster_of(HCLUSTER handle) {
   auto cluster = process().handles.find<ClusterObject>(handle);
   if (!cluster) return Error::InvalidHandle;
@@ -52,7 +60,7 @@ Result<std::shared_ptr<NodeObject>> node_of(HNODE handle) {
   auto node = object_of<NodeObject>(handle);
   if (!node) return node;
   const ClusterObject& cluster = *(*node)->cluster;
-  const auto view = cluster.views->get(cluster.engine->model());
+  const auto view = cluster.views->get(cluster.model());
   if (!view || !(*view)->find((*node)->number) || (*node)->in(**view)) return node;
   return cause::keep(Error::NodeNotFound, "Node " + (*node)->name + " was evicted after this handle was opened.");
 }

@@ -32,6 +32,9 @@ struct ClusterObject : Object {
   // For a call that needs no view, or no quorum: applies what is due, checks the connection, and meets the faults of its function.
   Status reach() const;
 
+  // The way from a handle to the store. Applies what is due first, unless look() or reach() has done so in this call.
+  model::Context model() const;
+
   const std::string& id() const { return views->cluster_id(); }
 
   // A real cluster keeps an object usable when its cluster handle has been closed first, though the documentation forbids

@@ -22,7 +22,7 @@ Result<void*> open_object(HCLUSTER hCluster, LPCWSTR name, const Access& access,
   if (!cluster) return cluster.error();
   const auto granted = access_through(**cluster, access);
   if (!granted) return granted.error();
-  const auto found = model::find_object((*cluster)->engine->model(), (*cluster)->id(), lookup.kind, *text);
+  const auto found = model::find_object((*cluster)->model(), (*cluster)->id(), lookup.kind, *text);
   if (!found) return found.error();
   if (!*found)
     return cause::keep(lookup.missing,
@@ -80,7 +80,7 @@ DWORD rename_object(const void* handle, LPCWSTR name,
     const auto object = standing(changeable_object<T>(handle));
     if (!object) return object.error();
     const auto& cluster = *(*object)->cluster;
-    return rename(cluster.engine->model(), cluster.id(), (*object)->id, *text);
+    return rename(cluster.model(), cluster.id(), (*object)->id, *text);
   });
 }
 

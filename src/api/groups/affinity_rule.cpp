@@ -37,7 +37,7 @@ DWORD change_group(HCLUSTER hCluster, LPCWSTR name, HGROUP hGroup,
     const auto group = changeable_object<GroupObject>(hGroup);
     if (!group) return group.error();
     if ((*group)->cluster->id() != cluster.id()) return Error::InvalidParameter;
-    return how(cluster.engine->model(), cluster.id(), rule, (*group)->id);
+    return how(cluster.model(), cluster.id(), rule, (*group)->id);
   });
 }
 
@@ -47,13 +47,13 @@ DWORD WINAPI ClusterCreateAffinityRule(HCLUSTER hCluster, LPCWSTR ruleName, CLUS
   return change_rule(hCluster, ruleName, [&](const ClusterObject& cluster, const std::string& rule) -> Status {
     const std::uint32_t type = number_of(ruleType);
     if (type > static_cast<std::uint32_t>(CLUS_AFFINITY_RULE_MAX)) return Error::InvalidParameter;
-    return model::create_affinity_rule(cluster.engine->model(), cluster.id(), rule, static_cast<RuleType>(type));
+    return model::create_affinity_rule(cluster.model(), cluster.id(), rule, static_cast<RuleType>(type));
   });
 }
 
 DWORD WINAPI ClusterRemoveAffinityRule(HCLUSTER hCluster, LPCWSTR ruleName) {
   return change_rule(hCluster, ruleName, [](const ClusterObject& cluster, const std::string& rule) {
-    return model::remove_affinity_rule(cluster.engine->model(), cluster.id(), rule);
+    return model::remove_affinity_rule(cluster.model(), cluster.id(), rule);
   });
 }
 

@@ -27,7 +27,7 @@ Result<CLUSTER_GROUP_STATE> state_of(HGROUP hGroup, LPWSTR node, LPDWORD count) 
   const auto group = standing(object_of<GroupObject>(hGroup));
   if (!group) return group.error();
   const auto& cluster = *(*group)->cluster;
-  const auto status = cluster.views->status_of_group(cluster.engine->model(), (*group)->id);
+  const auto status = cluster.views->status_of_group(cluster.model(), (*group)->id);
   if (!status) return status.error();
   if (const Status copied = copy_out_optional((*status)->owner, node, count); !copied) return copied.error();
   return static_cast<CLUSTER_GROUP_STATE>((*status)->state);
@@ -62,10 +62,10 @@ Result<void*> create_group(HCLUSTER hCluster, LPCWSTR name, const CLUSTER_CREATE
   if (!cluster) return cluster.error();
   const auto view = (*cluster)->look();
   if (!view) return view.error();
-  const auto id = model::create_group((*cluster)->engine->model(), (*cluster)->id(), *text, *type, first_owner(**cluster, **view));
+  const auto id = model::create_group((*cluster)->model(), (*cluster)->id(), *text, *type, first_owner(**cluster, **view));
   if (!id) return id.error();
   return open_created([&] { return open_handle<GroupObject>(*cluster, *id, *text, true); },
-                      [&] { return model::delete_group((*cluster)->engine->model(), (*cluster)->id(), *id); });
+                      [&] { return model::delete_group((*cluster)->model(), (*cluster)->id(), *id); });
 }
 
 // A change of one group, of what is due by now.
@@ -74,7 +74,7 @@ Status change(HGROUP hGroup, Operation&& operation) {
   const auto group = standing(changeable_object<GroupObject>(hGroup));
   if (!group) return group.error();
   const auto& cluster = *(*group)->cluster;
-  return operation(**group, cluster.engine->model());
+  return operation(**group, cluster.model());
 }
 
 DWORD erase(HGROUP hGroup, Status (*erase_group)(model::Context, const std::string&, const std::string&)) {

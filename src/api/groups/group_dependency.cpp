@@ -28,7 +28,7 @@ DWORD change(const void* dependent, const void* provider, Change how) {
     if (!pair) return pair.error();
     const auto& [one, other] = *pair;
     if (!other->writable) return refuse_to_change();
-    return as_told(how(one->cluster->engine->model(), one->cluster->id(), named(*one), named(*other)));
+    return as_told(how(one->cluster->model(), one->cluster->id(), named(*one), named(*other)));
   });
 }
 
@@ -40,7 +40,7 @@ DWORD set_expression(const void* handle, LPCWSTR text) {
     const auto dependent = standing(changeable_object<Dependent>(handle));
     if (!dependent) return dependent.error();
     const auto& cluster = *(*dependent)->cluster;
-    return as_told(model::set_group_dependency_expression(cluster.engine->model(), cluster.id(), named(**dependent),
+    return as_told(model::set_group_dependency_expression(cluster.model(), cluster.id(), named(**dependent),
                                                           *expression));
   });
 }
@@ -62,7 +62,7 @@ DWORD change_cross_cluster(HGROUPSET hGroupSet, LPCWSTR cluster_name, LPCWSTR se
     const auto set = standing(changeable_object<GroupSetObject>(hGroupSet));
     if (!set) return set.error();
     const auto& cluster = *(*set)->cluster;
-    return how(cluster.engine->model(), cluster.id(), (*set)->id, cluster_called(*cluster.engine, *other_cluster), *other_set);
+    return how(cluster.model(), cluster.id(), (*set)->id, cluster_called(*cluster.engine, *other_cluster), *other_set);
   });
 }
 

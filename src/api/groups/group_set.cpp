@@ -27,10 +27,10 @@ Result<void*> create(HCLUSTER hCluster, LPCWSTR name, Make&& make) {
   if (!text) return text.error();
   const auto cluster = standing(changeable_cluster(hCluster));
   if (!cluster) return cluster.error();
-  const auto id = make((*cluster)->engine->model(), (*cluster)->id(), *text);
+  const auto id = make((*cluster)->model(), (*cluster)->id(), *text);
   if (!id) return id.error();
   return open_created([&] { return open_handle<GroupSetObject>(*cluster, *id, *text, true); },
-                      [&] { return model::delete_group_set((*cluster)->engine->model(), (*cluster)->id(), *id); });
+                      [&] { return model::delete_group_set((*cluster)->model(), (*cluster)->id(), *id); });
 }
 
 DWORD delete_set(HGROUPSET hGroupSet) {
@@ -38,7 +38,7 @@ DWORD delete_set(HGROUPSET hGroupSet) {
     const auto set = standing(changeable_object<GroupSetObject>(hGroupSet));
     if (!set) return set.error();
     const auto& cluster = *(*set)->cluster;
-    return model::delete_group_set(cluster.engine->model(), cluster.id(), (*set)->id);
+    return model::delete_group_set(cluster.model(), cluster.id(), (*set)->id);
   });
 }
 
@@ -48,7 +48,7 @@ DWORD add_group(HGROUPSET hGroupSet, HGROUP hGroup, const std::optional<model::A
     if (!pair) return pair.error();
     const auto& [set, group] = *pair;
     if (!group->writable) return refuse_to_change();
-    return model::add_group_to_set(set->cluster->engine->model(), set->cluster->id(), set->id, group->id, domains);
+    return model::add_group_to_set(set->cluster->model(), set->cluster->id(), set->id, group->id, domains);
   });
 }
 
@@ -57,7 +57,7 @@ DWORD remove_group(HGROUP hGroup) {
     const auto group = standing(changeable_object<GroupObject>(hGroup));
     if (!group) return group.error();
     const auto& cluster = *(*group)->cluster;
-    return model::remove_group_from_set(cluster.engine->model(), cluster.id(), (*group)->id);
+    return model::remove_group_from_set(cluster.model(), cluster.id(), (*group)->id);
   });
 }
 
@@ -126,7 +126,7 @@ HGROUPSETENUM WINAPI ClusterGroupSetOpenEnum(HCLUSTER hCluster) {
   return guard_handle<HGROUPSETENUM>([&]() -> Result<void*> {
     const auto cluster = standing(cluster_of(hCluster));
     if (!cluster) return cluster.error();
-    auto listed = model::list_cluster((*cluster)->engine->model(), (*cluster)->id(), model::list::kGroupSets);
+    auto listed = model::list_cluster((*cluster)->model(), (*cluster)->id(), model::list::kGroupSets);
     if (!listed) return listed.error();
     return open_handle<GroupSetList>(std::move(*listed));
   });

@@ -45,7 +45,7 @@ Status wait_until_settled(const GroupObject& group) {
   constexpr std::chrono::seconds kPatience{60};       // with other groups, on which nothing of this one has an influence
   for (auto last_moved = Clock::now();;) {
     if (const auto view = group.cluster->look(); !view) return view.error();
-    const auto progress = model::group_progress(group.cluster->engine->model(), group.cluster->id(), group.id);
+    const auto progress = model::group_progress(group.cluster->model(), group.cluster->id(), group.id);
     if (!progress) return progress.error();
     if (progress->under_way) last_moved = Clock::now();
     const bool goes_on = progress->under_way || (progress->due && Clock::now() - last_moved < kPatience);

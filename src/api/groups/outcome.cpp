@@ -46,7 +46,7 @@ Result<model::Prospect> prospect_of_drain(HANDLE hObject) {
   const auto view = cluster.look();
   if (!view) return view.error();
   if (!(*node)->in(**view)) return Error::NodeNotFound;
-  return model::outcome_of_drain(cluster.engine->model(), cluster.id(), (*node)->number);
+  return model::outcome_of_drain(cluster.model(), cluster.id(), (*node)->number);
 }
 
 Result<model::Prospect> prospect_of_goal(HANDLE hObject, DWORD dwGoal) {
@@ -57,11 +57,11 @@ Result<model::Prospect> prospect_of_goal(HANDLE hObject, DWORD dwGoal) {
   if (dwGoal == CLUSAPI_GOAL_MOVED) {
     const auto group = object_of<GroupObject>(hObject);
     if (!group) return group.error();
-    return model::outcome_of_move(cluster.engine->model(), cluster.id(), (*group)->id, (*group)->departure());
+    return model::outcome_of_move(cluster.model(), cluster.id(), (*group)->id, (*group)->departure());
   }
   if (dwGoal > CLUSAPI_GOAL_OFFLINE)
     return cause::keep(Error::InvalidParameter, "dwGoal is not a CLUSAPI_GOAL_* value.");
-  return model::prospect_of(cluster.engine->model(), cluster.id(), asked->object, static_cast<model::Goal>(dwGoal));
+  return model::prospect_of(cluster.model(), cluster.id(), asked->object, static_cast<model::Goal>(dwGoal));
 }
 
 Result<model::Explanation> explain_reality(HANDLE hObject) {
@@ -69,13 +69,13 @@ Result<model::Explanation> explain_reality(HANDLE hObject) {
     const auto view = (*cluster)->look();
     if (!view) return view.error();
     return model::Explanation{(*view)->is_real ? "Its machines run its addresses, names and programs." : "",
-                              (*cluster)->engine->model().clock.now()};
+                              (*cluster)->model().clock.now()};
   }
   const auto asked = asked_about(hObject);
   if (!asked) return asked.error();
   if (!asked->object.is_resource)
     return cause::keep(Error::InvalidParameter, "CLUSAPI_EXPLAIN_REAL is for a cluster or a resource.");
-  const model::Context context = asked->cluster->engine->model();
+  const model::Context context = asked->cluster->model();
   const auto is_real = model::is_real_resource(context, asked->cluster->id(), asked->object.id);
   if (!is_real) return is_real.error();
   return model::Explanation{*is_real ? "The machine of its node runs it." : "", context.clock.now()};
@@ -88,8 +88,7 @@ Result<model::Explanation> explain_topic(HANDLE hObject, DWORD dwTopic) {
   if (dwTopic > CLUSAPI_EXPLAIN_LAST_MOVE)
     return cause::keep(Error::InvalidParameter, "dwTopic is not a CLUSAPI_EXPLAIN_* value.");
   const ClusterObject& cluster = *asked->cluster;
-  return model::explanation_of(cluster.engine->model(), cluster.id(), asked->object,
-                               static_cast<model::Topic>(dwTopic));
+  return model::explanation_of(cluster.model(), cluster.id(), asked->object, static_cast<model::Topic>(dwTopic));
 }
 
 }  // namespace

@@ -32,7 +32,7 @@ DWORD set_node_list(HGROUP hGroup, DWORD count, HNODE* nodes) {
     const auto& cluster = *(*group)->cluster;
     const auto numbers = read_nodes(cluster, count, nodes);
     if (!numbers) return numbers.error();
-    return model::set_preferred_owners(cluster.engine->model(), cluster.id(), (*group)->id, *numbers);
+    return model::set_preferred_owners(cluster.model(), cluster.id(), (*group)->id, *numbers);
   });
 }
 
@@ -46,7 +46,7 @@ DWORD change_node(HRESOURCE hResource, HNODE hNode,
     const auto& cluster = *(*resource)->cluster;
     if ((*node)->cluster->id() != cluster.id()) return Error::InvalidParameter;
     if (const auto view = cluster.look(); !view) return view.error();
-    return change(cluster.engine->model(), cluster.id(), (*resource)->id, (*node)->number);
+    return change(cluster.model(), cluster.id(), (*resource)->id, (*node)->number);
   });
 }
 

@@ -11,7 +11,7 @@ namespace clus::api {
 template <class List, class Lister>
 Result<void*> open_list(const ClusterObject& cluster, const Lister& lister) {
   if (const auto view = cluster.look(); !view) return view.error();
-  auto listed = lister(cluster.engine->model(), cluster.id());
+  auto listed = lister(cluster.model(), cluster.id());
   if (!listed) return listed.error();
   return open_handle<List>(std::move(*listed));
 }

@@ -103,7 +103,7 @@ Status register_type(HCHANGE hChange, HCLUSTER hCluster, LONGLONG flags, LPCWSTR
   if (!watched) return watched.error();
   auto registration = registration_of(*watched, NOTIFY_FILTER_AND_TYPE{CLUSTER_OBJECT_TYPE_RESOURCE_TYPE, flags});
   if (!registration) return registration.error();
-  const auto type = model::find_object(watched->cluster->engine->model(), watched->cluster->id(),
+  const auto type = model::find_object(watched->cluster->model(), watched->cluster->id(),
                                        model::ObjectKind::ResourceType, *text);
   if (!type) return type.error();
   if (!*type) return Error::ResourceTypeNotFound;

@@ -92,9 +92,9 @@ notify::Source source_of(const std::shared_ptr<ClusterObject>& cluster) {
     const std::int64_t due_ms = (*view)->next_due_ms - engine->clock().now(), wait_ms = due_ms > 0 ? due_ms : kRetry_ms;
     return std::min(wait_ms, check_ms.value_or(wait_ms));
   };
-  notify::Source source{cluster->engine->model().store, cluster->id(), settle, process().translators()};
+  notify::Source source{cluster->model().store, cluster->id(), settle, process().translators()};
   if (cluster->connection.depends_on_nodes() || cluster->connection.follows_name)
-    source.connection.emplace(cluster->engine->model(), cluster->id(), cluster->connection);
+    source.connection.emplace(cluster->model(), cluster->id(), cluster->connection);
   return source;
 }
 

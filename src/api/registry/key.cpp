@@ -16,9 +16,9 @@ namespace {
 Result<void*> open_object_key(const std::shared_ptr<ClusterObject>& cluster, const std::string& path, REGSAM desired,
                               bool writable, Error missing) {
   if (const auto view = cluster->look(); !view) return view.error();
-  const auto root = registry::open_root(cluster->engine->model(), cluster->id());
+  const auto root = registry::open_root(cluster->model(), cluster->id());
   if (!root) return root.error();
-  auto key = registry::open(cluster->engine->model(), *root, path);
+  auto key = registry::open(cluster->model(), *root, path);
   if (!key) return key.error() == Error::FileNotFound ? missing : key.error();
   return open_key(cluster, std::move(*key), desired, writable);
 }

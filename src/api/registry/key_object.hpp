@@ -15,7 +15,7 @@ struct KeyObject : Object {
       : Object(kKind), cluster(std::move(its_cluster)), access(its_access), writable(may_change), reader(std::move(key)) {}
 
   const model::registry::Key& key() const { return reader.key(); }
-  model::Context model() const { return cluster->engine->model(); }
+  model::Context model() const { return cluster->model(); }
   Status exists() const { return model::registry::check(model(), key()); }     // KeyDeleted
 
   const std::shared_ptr<ClusterObject> cluster;

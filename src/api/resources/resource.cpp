@@ -28,7 +28,7 @@ Result<CLUSTER_RESOURCE_STATE> state_of(HRESOURCE hResource, LPWSTR node, LPDWOR
   if (!resource) return resource.error();
   const auto& cluster = *(*resource)->cluster;
   const auto read = node_count || group_count ? model::resource_status : model::bare_resource_status;
-  const auto status = read(cluster.engine->model(), cluster.id(), (*resource)->id);
+  const auto status = read(cluster.model(), cluster.id(), (*resource)->id);
   if (!status) return status.error();
   const Status node_copied = copy_out_optional(status->owner, node, node_count);
   const Status group_copied = copy_out_optional(status->group, group, group_count);
@@ -47,11 +47,11 @@ Result<void*> create_resource(HGROUP hGroup, LPCWSTR name, LPCWSTR type, DWORD f
   if (!group) return group.error();
   const auto& cluster = (*group)->cluster;
   if (const auto view = cluster->look(); !view) return view.error();
-  const auto id = model::create_resource(cluster->engine->model(), cluster->id(), (*group)->id, *text, *type_text,
+  const auto id = model::create_resource(cluster->model(), cluster->id(), (*group)->id, *text, *type_text,
                                          (flags & CLUSTER_RESOURCE_SEPARATE_MONITOR) != 0);
   if (!id) return id.error();
   return open_created([&] { return open_handle<ResourceObject>(cluster, *id, *text, true); },
-                      [&] { return model::delete_resource(cluster->engine->model(), cluster->id(), *id); });
+                      [&] { return model::delete_resource(cluster->model(), cluster->id(), *id); });
 }
 
 // A change of one resource, of what is due by now.
@@ -61,7 +61,7 @@ DWORD change(HRESOURCE hResource, Operation&& operation) {
     const auto resource = standing(changeable_object<ResourceObject>(hResource));
     if (!resource) return resource.error();
     const auto& cluster = *(*resource)->cluster;
-    return operation(cluster.engine->model(), cluster.id(), (*resource)->id);
+    return operation(cluster.model(), cluster.id(), (*resource)->id);
   });
 }
 
@@ -131,7 +131,7 @@ DWORD change_group(HRESOURCE hResource, HGROUP hGroup, ULONGLONG flags) {
     if ((*group)->cluster->id() != cluster.id()) return Error::InvalidParameter;
     if (const auto view = cluster.look(); !view) return view.error();
     const bool to_volume = (flags & CLUSAPI_CHANGE_RESOURCE_GROUP_FORCE_MOVE_TO_CSV) != 0;
-    return model::change_resource_group(cluster.engine->model(), cluster.id(), (*resource)->id, (*group)->id,
+    return model::change_resource_group(cluster.model(), cluster.id(), (*resource)->id, (*group)->id,
                                         to_volume ? model::NewGroup::OfSharedVolume : model::NewGroup::Ordinary);
   });
 }
@@ -237,7 +237,7 @@ BOOL WINAPI GetClusterResourceNetworkName(HRESOURCE hResource, LPWSTR lpBuffer, 
     const auto resource = standing(object_of<ResourceObject>(hResource));
     if (!resource) return resource.error();
     const auto& cluster = *(*resource)->cluster;
-    const auto name = model::network_name(cluster.engine->model(), cluster.id(), (*resource)->id);
+    const auto name = model::network_name(cluster.model(), cluster.id(), (*resource)->id);
     if (!name) return name.error();
     if (const Status copied = copy_out(*name, lpBuffer, nSize); !copied) return copied.error();
     return TRUE;

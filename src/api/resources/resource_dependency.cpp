@@ -17,7 +17,7 @@ DWORD change_dependency(HRESOURCE hResource, HRESOURCE hDependsOn,
       return Violation{Error::AccessDenied, "The provider's handle was opened for reading only.",
                        "Open it with GENERIC_ALL."}
           .refuse();
-    return change(resource->cluster->engine->model(), resource->cluster->id(), resource->id, other->id);
+    return change(resource->cluster->model(), resource->cluster->id(), resource->id, other->id);
   });
 }
 
@@ -28,7 +28,7 @@ DWORD set_expression(HRESOURCE hResource, LPCWSTR text) {
     const auto resource = standing(changeable_object<ResourceObject>(hResource));
     if (!resource) return resource.error();
     const auto& cluster = *(*resource)->cluster;
-    return model::set_dependency_expression(cluster.engine->model(), cluster.id(), (*resource)->id, *expression);
+    return model::set_dependency_expression(cluster.model(), cluster.id(), (*resource)->id, *expression);
   });
 }
 
@@ -63,7 +63,7 @@ DWORD WINAPI GetClusterResourceDependencyExpression(HRESOURCE hResource, LPWSTR 
     const auto resource = standing(object_of<ResourceObject>(hResource));
     if (!resource) return resource.error();
     const auto& cluster = *(*resource)->cluster;
-    const auto text = model::dependency_expression(cluster.engine->model(), cluster.id(), (*resource)->id);
+    const auto text = model::dependency_expression(cluster.model(), cluster.id(), (*resource)->id);
     if (!text) return text.error();
     return copy_out_optional(*text, lpszDependencyExpression, lpcchDependencyExpression);
   });
@@ -75,7 +75,7 @@ BOOL WINAPI CanResourceBeDependent(HRESOURCE hResource, HRESOURCE hResourceDepen
     if (!pair) return pair.error();
     const auto& [resource, other] = *pair;
     const auto& cluster = *resource->cluster;
-    const Status may = model::may_depend(cluster.engine->model(), cluster.id(), resource->id, other->id);
+    const Status may = model::may_depend(cluster.model(), cluster.id(), resource->id, other->id);
     return may ? Result<BOOL>(TRUE) : may.error();
   });
 }

@@ -29,7 +29,7 @@ template <class Operation>
 Status change(HCLUSTER hCluster, Operation&& operation) {
   const auto cluster = standing(changeable_cluster(hCluster));
   if (!cluster) return cluster.error();
-  return operation((*cluster)->engine->model(), (*cluster)->id());
+  return operation((*cluster)->model(), (*cluster)->id());
 }
 
 DWORD create(HCLUSTER hCluster, LPCWSTR name, LPCWSTR display, LPCWSTR dll, DWORD looks_alive_ms, DWORD is_alive_ms) {

@@ -16,7 +16,7 @@ DWORD change_volume(HRESOURCE hResource, Status (*change)(model::Context, const 
     const auto resource = standing(changeable_object<ResourceObject>(hResource));
     if (!resource) return resource.error();
     const auto& cluster = *(*resource)->cluster;
-    return change(cluster.engine->model(), cluster.id(), (*resource)->id);
+    return change(cluster.model(), cluster.id(), (*resource)->id);
   });
 }
 

@@ -19,7 +19,7 @@ Status change_access(const ClusterObject& cluster, const std::string& account, D
   const bool deletes = type == CLUSTER_DELETE_ACCESS_CONTROL_ENTRY;
   if (type > CLUSTER_DELETE_ACCESS_CONTROL_ENTRY || (!deletes && !is_access(access))) return Error::InvalidParameter;
   const auto kind = type == CLUSTER_SET_ACCESS_TYPE_DENIED ? Entry::Denied : Entry::Allowed;
-  return model::change_security(cluster.engine->model(), cluster.id(), [&](model::Security& security) {
+  return model::change_security(cluster.model(), cluster.id(), [&](model::Security& security) {
     return deletes ? remove_account_entries(security, account) : set_account_entry(security, account, kind, access);
   });
 }

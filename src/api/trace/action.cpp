@@ -30,13 +30,13 @@ std::string online_role_of(const PlannedCall& call) {
   const cause::Interlude interlude;
   const auto* const handle = reinterpret_cast<const void*>(static_cast<std::uintptr_t>(call.words[0]));
   if (const auto group = process().handles.find<GroupObject>(handle)) {
-    const auto status = model::group_status(group->cluster->engine->model(), group->cluster->id(), group->id);
+    const auto status = model::group_status(group->cluster->model(), group->cluster->id(), group->id);
     const bool runs = status && (status->state == GroupState::Online || status->state == GroupState::PartialOnline);
     return runs ? call.object : std::string();
   }
   const auto resource = process().handles.find<ResourceObject>(handle);
   if (!resource) return {};
-  const auto status = model::resource_status(resource->cluster->engine->model(), resource->cluster->id(), resource->id);
+  const auto status = model::resource_status(resource->cluster->model(), resource->cluster->id(), resource->id);
   return status && status->state == ResourceState::Online ? status->group : std::string();
 }
 

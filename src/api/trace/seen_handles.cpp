@@ -24,7 +24,7 @@ Json with_name(const char* kind, const Object& object) {
 std::shared_ptr<const model::ClusterView> view_for_name(const ClusterObject& cluster) {
   if (auto view = cluster.views->last()) return view;
   const cause::Interlude interlude;
-  const auto view = cluster.views->get(cluster.engine->model());
+  const auto view = cluster.views->get(cluster.model());
   return view ? *view : nullptr;
 }
 
