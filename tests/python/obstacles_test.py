@@ -262,6 +262,26 @@ class Drains(RolesLab):
         self.do("PauseClusterNodeEx", "N2", True, UNFORCED, None)
         self.drained(3, NO_NODE, '"G" stays on N2', "N1 is not a possible owner", "N3 is not a possible owner")
 
+    def test_a_failed_drain_stays_failed_when_its_group_leaves_later(self):
+        self.group("G", "A", on="N2")
+        self.set("G", LockedFromMoving=1)
+        self.do("PauseClusterNodeEx", "N2", True, UNFORCED, None)
+        self.set("G", LockedFromMoving=0)
+        self.do("MoveClusterGroup", "G", "N3")
+        self.answers(self.outcome("N2", "DRAINED"), 0)
+        self.assertEqual([3, LOCKED], [self.get("N2", each) for each in ("NodeDrainStatus", "DrainErrorCode")])
+        self.do("PauseClusterNodeEx", "N2", True, UNFORCED, None)
+        self.drained(2, 0)
+
+    def test_a_failed_drain_stays_failed_when_its_group_starts_later(self):
+        self.group("G", "A", on="N2")
+        self.fault(resource="A")
+        self.do("PauseClusterNodeEx", "N2", True, 0, "N3")
+        self.clear()
+        self.do("OnlineClusterResource", "A")
+        self.answers(self.outcome("G"), 0)
+        self.assertEqual([3, FAILED], [self.get("N2", each) for each in ("NodeDrainStatus", "DrainErrorCode")])
+
     def test_a_failed_live_migration_is_the_last_failure_of_its_machine_alone(self):
         self.group("G", "A", on="N2")
         self.resource("Vm", "G", "Virtual Machine", VmID="01234567-89ab-cdef-0123-456789abcdef")

@@ -1,9 +1,9 @@
 #include "model/groups/move_outcomes.hpp"
 
-#include "failover/candidates.hpp"
 #include "model/ground/keys.hpp"
 #include "model/ground/look.hpp"
 #include "model/groups/drain.hpp"
+#include "model/hosting/departures.hpp"
 #include "model/hosting/journal.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/groups/running_groups.hpp"
@@ -13,36 +13,6 @@
 namespace clus::model {
 namespace {
 
-// Explains why a group is still on the node that it should have left. `settling` has the error, if any, that keeps the
-// group from reaching a stable state.
-Prospect why_it_stays(const failover::Group& group, const failover::World& world, const Prospect& settling) {
-  const failover::NodeNumber owner = group.place.owner();
-  const std::string stays = "Group " + in_quotes(group.name) + " stays on " + name_of_node(world, owner) + ". ";
-  if (settling.outcome != Error::None) return {settling.outcome, stays + settling.why};
-  if (group.failed_migration.status != Error::None)
-    return {group.failed_migration.status, stays + describe_migration(group.failed_migration, world)};
-  for (const failover::Resource& each : group.resources)
-    if (each.is_locked) return {Error::ResourceLocked, stays + why_locked(each)};
-  if (group.locked) return {Error::ResourceLocked, stays + "It is locked. Set its LockedFromMoving to 0."};
-  if (group.place.memory().was_locked_in_drain)
-    return {Error::ResourceLocked, stays + "It was locked when the node was drained. Drain the node again."};
-  if (failover::candidates(group, world, owner).empty())
-    return {Error::HostNodeNotAvailable, stays + why_not_on(group, world, 0)};
-  return {Error::HostNodeNotAvailable,
-          stays + "Its move was cancelled, or the target node did not accept it. Move it again."};
-}
-
-// Returns the error of a moved group that should be online on its new node but failed to start, or else success.
-Prospect failure_on_arrival(Prospects& prospects, const failover::Group& group, const failover::World& world) {
-  if (failover::group_state(group) == GroupState::Online) return {};
-  const Prospect start = prospects.of_what_is_wanted(group, std::nullopt);
-  if (start.outcome != Error::ResourceFailed && start.outcome != Error::ProviderFailed &&
-      start.outcome != Error::NodeCannotHost)
-    return {};
-  return {start.outcome, "Group " + in_quotes(group.name) + " has moved to " +
-                             name_of_node(world, group.place.owner()) + ", but is not online. " + start.why};
-}
-
 Prospect verdict_on_groups(Transaction& tx, Context context, const std::string& cluster_id, failover::NodeNumber node,
                            const Rows& rows) {
   Hosting hosting(tx, context, cluster_id);
@@ -51,12 +21,10 @@ Prospect verdict_on_groups(Transaction& tx, Context context, const std::string& 
   for (const auto& [key, row] : rows) {
     const auto group = hosting.load(key.substr(key.rfind('/') + 1));
     if (!group) continue;
-    Prospect settling = prospects.of(*group, std::nullopt, Goal::Settled);
-    if (settling.outcome == Error::IoPending) return settling;
-    const bool stays = group->place.owner() == node;
-    if (Prospect& first = stays ? of_stay : of_arrival; first.outcome == Error::None)
-      first = stays ? why_it_stays(*group, hosting.world(), settling)
-                    : failure_on_arrival(prospects, *group, hosting.world());
+    Prospect verdict = verdict_on_departure(prospects, *group, hosting.world(), node);
+    if (verdict.outcome == Error::IoPending) return verdict;
+    if (Prospect& first = group->place.owner() == node ? of_stay : of_arrival; first.outcome == Error::None)
+      first = std::move(verdict);
   }
   return of_stay.outcome != Error::None ? of_stay : of_arrival;
 }

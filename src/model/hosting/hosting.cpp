@@ -11,6 +11,7 @@
 #include "model/hosting/migration.hpp"
 #include "model/hosting/reconcile.hpp"
 #include "model/ground/keys.hpp"
+#include "model/hosting/departures.hpp"
 #include "model/state/addresses/address_index.hpp"
 #include "model/state/cluster.hpp"
 #include "model/state/computers/directory.hpp"
@@ -142,6 +143,7 @@ struct Hosting::Outline {
 };
 
 void Hosting::advance(Group& group) {
+  record_failed_drain(tx_, cluster_id_, *this, groups_.stored(group.id));
   const Outline before(groups_.stored(group.id));
   // A command does not wait for an isolated node.
   const bool may_wait_for_node = context_.only_looks && !world_.is_up(group.place.owner());
@@ -161,6 +163,7 @@ void Hosting::advance(Group& group) {
     for (const std::string& dependent : orders_.dependents_of(group.id)) put_on_agenda(dependent);
   tell_related(before, group);
   react(before, after, group);
+  record_failed_drain(tx_, cluster_id_, *this, group);
 }
 
 Status Hosting::withdraw(HostedResource hosted, failover::NodeNumber to) {

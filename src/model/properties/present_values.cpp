@@ -10,6 +10,7 @@
 #include "model/groups/move_outcomes.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/ground/keys.hpp"
+#include "model/hosting/departures.hpp"
 #include "model/state/faults/stored_faults.hpp"
 #include "model/state/groups/backlog.hpp"
 #include "model/state/groups/group_rows.hpp"
@@ -50,14 +51,18 @@ Error drain_outcome(const Subject& node) {
   return verdict_on_drain(node.tx, node.context, node.cluster_id, node_number(node)).outcome;
 }
 
-// CLUSTER_NODE_DRAIN_STATUS
-std::uint64_t drain_status_of(Error outcome) {
-  constexpr std::uint64_t kNotInitiated = 0, kCompleted = 2;
-  if (outcome == Error::NodeNotPaused) return kNotInitiated;
-  return outcome == Error::IoPending ? kDrainInProgress : outcome == Error::None ? kCompleted : kDrainFailed;
+std::uint32_t first_drain_error(const Subject& node) {
+  return recorded_drain_error(row_at(node, keys::run_node(node.cluster_id, node_number(node))));
 }
 
-std::uint64_t drain_status(const Subject& node) { return drain_status_of(drain_outcome(node)); }
+// CLUSTER_NODE_DRAIN_STATUS
+std::uint64_t drain_status_of(const Subject& node, Error outcome) {
+  constexpr std::uint64_t kNotInitiated = 0, kCompleted = 2;
+  if (outcome == Error::NodeNotPaused) return kNotInitiated;
+  return outcome == Error::IoPending ? kDrainInProgress : outcome == Error::None && first_drain_error(node) == 0 ? kCompleted : kDrainFailed;
+}
+
+std::uint64_t drain_status(const Subject& node) { return drain_status_of(node, drain_outcome(node)); }
 
 // CLUSTER_NODE_STATUS
 std::uint64_t status_of_node(const Subject& node) {
@@ -78,7 +83,8 @@ std::uint64_t drain_target(const Subject& node) {
 
 std::uint64_t drain_error(const Subject& node) {
   const Error outcome = drain_outcome(node);
-  return drain_status_of(outcome) == kDrainFailed ? to_win32(outcome) : 0;
+  if (drain_status_of(node, outcome) != kDrainFailed) return 0;
+  return outcome == Error::None ? first_drain_error(node) : to_win32(outcome);
 }
 
 // A cluster without a name has none.
