@@ -56,14 +56,17 @@ clus_header_library(json nlohmann_json nlohmann/json.hpp nlohmann_json::nlohmann
 
 clus_header_library(asio Boost boost/asio.hpp Boost::asio Boost::headers)
 if(TARGET deps::asio)
-  target_link_libraries(deps_asio INTERFACE Threads::Threads)
+  add_library(deps_boost INTERFACE)  # Boost's other headers, which need no library of the system
+  add_library(deps::boost ALIAS deps_boost)
+  target_link_libraries(deps_boost INTERFACE deps_headers)
+  target_link_libraries(deps_asio INTERFACE deps_boost Threads::Threads)
   if(WIN32)
     target_link_libraries(deps_asio INTERFACE ws2_32 mswsock)
-    target_compile_definitions(deps_asio INTERFACE BOOST_ALL_NO_LIB)  # or Visual C++ links libboost_date_time
+    target_compile_definitions(deps_boost INTERFACE BOOST_ALL_NO_LIB)  # or Visual C++ links libboost_date_time
   endif()
 endif()
 if(clus_asio_target STREQUAL "Boost::asio")  # Boost's own CMake build has an include folder for each library
-  foreach(target Boost::algorithm Boost::beast Boost::property_tree)
+  foreach(target Boost::algorithm Boost::beast Boost::nowide Boost::property_tree Boost::uuid)
     if(TARGET ${target})
       target_include_directories(deps_headers SYSTEM INTERFACE $<TARGET_PROPERTY:${target},INTERFACE_INCLUDE_DIRECTORIES>)
     endif()
@@ -135,8 +138,9 @@ if(CMAKE_SYSTEM_NAME STREQUAL Linux)
     # For gRPC to etcd. An archive of nghttp2 is preferred: then clusnode runs without it.
     clus_plain_library(nghttp2 nghttp2/nghttp2.h libnghttp2.a nghttp2)
     clus_plain_library(protozero protozero/pbf_reader.hpp)
-    # For netlink. It is under the LGPL, so it stays a shared library.
+    # For netlink and for systemd. Both are under the LGPL, so they stay shared libraries.
     clus_plain_library(mnl libmnl/libmnl.h mnl)
+    clus_plain_library(systemd systemd/sd-bus.h systemd)
   endif()
   if(CLUSAPI_TLS AND NOT CLUSAPI_SAMPLES AND (CLUSAPI_TESTS OR CLUSAPI_FUZZ))  # otherwise it goes with clusnode
     set(clus_etcd_options CLUSAPI_TLS)
@@ -149,10 +153,12 @@ if(CMAKE_SYSTEM_NAME STREQUAL Linux)
     add_library(deps::nghttp2 ALIAS deps_nghttp2)
     add_library(deps::protozero ALIAS deps_protozero)
   endif()
-  if(TARGET deps_mnl)
-    add_library(deps::mnl ALIAS deps_mnl)
-  endif()
-  clus_part(clus_with_clusnode clusnode OPTIONS CLUSAPI_TLS CLUSAPI_SAMPLES NEEDS openssl cli nghttp2 protozero mnl)
+  foreach(name mnl systemd)
+    if(TARGET deps_${name})
+      add_library(deps::${name} ALIAS deps_${name})
+    endif()
+  endforeach()
+  clus_part(clus_with_clusnode clusnode OPTIONS CLUSAPI_TLS CLUSAPI_SAMPLES NEEDS openssl cli nghttp2 protozero mnl systemd)
 endif()
 
 clus_part(clus_with_tests "the tests" OPTIONS CLUSAPI_TESTS NEEDS gtest)

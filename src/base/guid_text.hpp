@@ -1,6 +1,8 @@
 #pragma once
-// Parses GUIDs that users type.
-#include <cctype>
+// Parses GUIDs in their form with hyphens, with or without braces.
+#include <algorithm>
+#include <array>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -8,15 +10,19 @@
 namespace clus {
 
 // Returns the GUID in lower case and without braces, or nullopt if the text is not a GUID.
-inline std::optional<std::string> plain_guid(std::string_view text) {
-  if (text.starts_with('{') && text.ends_with('}')) text = text.substr(1, text.size() - 2);
-  std::string guid = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
-  if (text.size() != guid.size()) return std::nullopt;
-  for (std::size_t i = 0; i < guid.size(); ++i) {
-    const auto given = static_cast<unsigned char>(text[i]);
-    if (guid[i] == '-' ? given != '-' : std::isxdigit(given) == 0) return std::nullopt;
-    guid[i] = static_cast<char>(std::tolower(given));
-  }
+std::optional<std::string> plain_guid(std::string_view text);
+
+// Returns the bytes of a GUID in the order of its text.
+std::optional<std::array<std::uint8_t, 16>> guid_bytes(std::string_view text);
+
+// Returns Windows' GUID structure. The type is a parameter, because this layer does not see the public headers.
+template <class Guid>
+std::optional<Guid> parse_guid(std::string_view text) {
+  const auto bytes = guid_bytes(text);
+  if (!bytes) return std::nullopt;
+  const auto word = [&](std::size_t at) { return static_cast<std::uint16_t>(bytes->at(at) << 8U | bytes->at(at + 1)); };
+  Guid guid{std::uint32_t{word(0)} << 16U | word(2), word(4), word(6), {}};
+  std::copy(bytes->begin() + 8, bytes->end(), guid.Data4);
   return guid;
 }
 

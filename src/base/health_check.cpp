@@ -1,7 +1,6 @@
 #include "base/health_check.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 namespace clus {
 
@@ -21,18 +20,10 @@ std::optional<HealthCheck> HealthCheck::parse(const std::string& url) {
     check.path = slash == std::string::npos ? "/" : rest.substr(slash);
   }
 
-  std::string name = check.host;
-  if (const std::size_t colon = name.rfind(':'); colon != std::string::npos && !name.ends_with(']')) {
-    const char* const end = name.data() + name.size();
-    const auto read = std::from_chars(name.data() + colon + 1, end, check.port);
-    if (read.ec != std::errc() || read.ptr != end) return std::nullopt;
-    name.resize(colon);
-  }
-  const bool in_brackets = name.starts_with('[') && name.ends_with(']');
-  const auto address = parse_ip(name == "localhost" ? "127.0.0.1"
-                                : in_brackets       ? name.substr(1, name.size() - 2)
-                                                    : name);
-  if (!address || address->v6 != in_brackets || check.port == 0) return std::nullopt;
+  const auto split = split_port(check.host, check.port);
+  const auto address = split ? parse_ip(split->host == "localhost" ? "127.0.0.1" : split->host) : std::nullopt;
+  if (!address || address->v6 != split->in_brackets) return std::nullopt;
+  check.port = split->port;
   check.address = *address;
   return check;
 }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "base/numbers.hpp"
+
 #if defined(_WIN32)
 #include <winsock2.h>
 #include <ws2tcpip.h>
@@ -38,6 +40,25 @@ std::optional<IpAddress> parse_ip(const std::string& text) {
 std::string ip_text(const IpAddress& address) {
   char text[INET6_ADDRSTRLEN] = {};
   return inet_ntop(address.v6 ? AF_INET6 : AF_INET, address.bytes.data(), text, sizeof text) ? text : "";
+}
+
+std::optional<PrefixedAddress> parse_prefixed(std::string_view text) {
+  const std::size_t slash = text.find('/');
+  if (slash == std::string_view::npos || text.find('\0') != std::string_view::npos) return std::nullopt;
+  const auto address = parse_ip(std::string(text.substr(0, slash)));
+  const auto prefix = read_number<std::uint32_t>(text.substr(slash + 1));
+  if (!address || !prefix || *prefix > address->bits()) return std::nullopt;
+  return PrefixedAddress{*address, *prefix};
+}
+
+std::optional<HostAndPort> split_port(std::string_view text, std::uint16_t port) {
+  if (const std::size_t colon = text.rfind(':'); colon != std::string_view::npos && !text.ends_with(']')) {
+    port = read_number<std::uint16_t>(text.substr(colon + 1)).value_or(0);
+    text = text.substr(0, colon);
+  }
+  if (port == 0) return std::nullopt;
+  const bool in_brackets = text.starts_with('[') && text.ends_with(']');
+  return HostAndPort{std::string(in_brackets ? text.substr(1, text.size() - 2) : text), port, in_brackets};
 }
 
 IpAddress network_of(IpAddress address, std::uint32_t prefix) {

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace clus {
 
@@ -18,6 +19,21 @@ struct IpAddress {
 // Parses an IPv4 or IPv6 address. Returns nullopt for any other text, including a host name.
 std::optional<IpAddress> parse_ip(const std::string& text);
 std::string ip_text(const IpAddress& address);
+
+// Parses "10.0.0.5/24". Returns nullopt without a prefix length, or with one that exceeds the address's bits.
+struct PrefixedAddress {
+  IpAddress address;
+  std::uint32_t prefix = 0;
+};
+std::optional<PrefixedAddress> parse_prefixed(std::string_view text);
+
+// Splits "n1", "n1:3343" or "[fd00::1]:3343". `port` applies if the text has none. Returns nullopt for an invalid port.
+struct HostAndPort {
+  std::string host;  // without brackets
+  std::uint16_t port = 0;
+  bool in_brackets = false;
+};
+std::optional<HostAndPort> split_port(std::string_view text, std::uint16_t port);
 
 // Returns the network address: `address` with all bits after the prefix cleared.
 IpAddress network_of(IpAddress address, std::uint32_t prefix);

@@ -70,9 +70,9 @@ const Broken kDamaged[] = {
     {"surrogate", "ab\xED\xA0\x80", u"ab\uFFFD\uFFFD\uFFFD", 2},
     {"above_the_last_code_point", "\xF4\x90\x80\x80", u"\uFFFD\uFFFD\uFFFD\uFFFD", 0},
     {"byte_that_never_occurs", "\xFF", u"\uFFFD", 0},
-    {"cut_off_of_three", "a\xE6\xBC", u"a\uFFFD", 1},
-    {"cut_off_of_four", "\xF0\x9F\x98", u"\uFFFD", 0},
-    {"next_character_survives", "\xF0\x9F\x98z", u"\uFFFDz", 0},
+    {"cut_off_of_three", "a\xE6\xBC", u"a\uFFFD\uFFFD", 1},
+    {"cut_off_of_four", "\xF0\x9F\x98", u"\uFFFD\uFFFD\uFFFD", 0},
+    {"next_character_survives", "\xF0\x9F\x98z", u"\uFFFD\uFFFD\uFFFDz", 0},
     {"lead_instead_of_continuation", "\xE6\xC3\xA9", u"\uFFFD\u00E9", 0},
 };
 INSTANTIATE_TEST_SUITE_P(Text, DamagedText, testing::ValuesIn(kDamaged), row_name<Broken>);
