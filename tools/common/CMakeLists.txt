@@ -2,9 +2,9 @@
 set(CMAKE_UNITY_BUILD OFF)
 
 # Does not link the library, because create_cluster loads it by name.
-add_library(tools_text STATIC error_text.c progress.c text.c)
+add_library(tools_text STATIC error_text.c progress.c text.c text_codec.cpp)
 target_include_directories(tools_text INTERFACE ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(tools_text PUBLIC clus_error_table clus_public PRIVATE ${CMAKE_DL_LIBS} $<$<BOOL:${WIN32}>:shell32>)
+target_link_libraries(tools_text PUBLIC clus_error_table clus_public PRIVATE clus_base ${CMAKE_DL_LIBS} $<$<BOOL:${WIN32}>:shell32>)
 
 add_library(tools_views STATIC
   change_names.c cluster_table.c key_values.c known_names.c property_numbers.cpp state_names.c table.c watch.c)

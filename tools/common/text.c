@@ -15,7 +15,6 @@
 #include <unistd.h>
 #endif
 
-#define REPLACEMENT 0xFFFDul
 #define USUAL_WIDTH 80
 
 void *allocate(size_t bytes) { return reallocate(NULL, bytes); }
@@ -27,72 +26,6 @@ void *reallocate(void *block, size_t bytes) {
     exit(EXIT_FAILURE);
   }
   return grown;
-}
-
-/* ---- one code point at a time: each moves its pointer past what it has read or written --------------------------- */
-
-static unsigned long read_utf16(const WCHAR **at) {
-  const unsigned long unit = (unsigned short)*(*at)++;
-  const unsigned long next = unit ? (unsigned short)**at : 0;
-  if (unit < 0xD800 || unit > 0xDFFF) return unit;
-  if (unit > 0xDBFF || next < 0xDC00 || next > 0xDFFF) return REPLACEMENT;
-  ++*at;
-  return 0x10000 + ((unit - 0xD800) << 10) + (next - 0xDC00);
-}
-
-static unsigned long read_utf8(const char **at) {
-  static const unsigned long least[] = {0, 0x80, 0x800, 0x10000};
-  const unsigned char *byte = (const unsigned char *)*at;
-  const int more = *byte < 0x80 ? 0 : *byte < 0xC0 ? -1 : *byte < 0xE0 ? 1 : *byte < 0xF0 ? 2 : *byte < 0xF8 ? 3 : -1;
-  unsigned long code = more > 0 ? *byte & (0x3Fu >> more) : *byte;
-  int i;
-  ++*at;
-  if (more < 0) return REPLACEMENT;
-  for (i = 1; i <= more; ++i) {
-    if ((byte[i] & 0xC0) != 0x80) return REPLACEMENT; /* also the terminator, which stays to be read */
-    code = code << 6 | (byte[i] & 0x3Fu);
-    ++*at;
-  }
-  if (code < least[more] || code > 0x10FFFF || (code >= 0xD800 && code <= 0xDFFF)) return REPLACEMENT;
-  return code;
-}
-
-static void write_utf8(char **at, unsigned long code) {
-  const int more = code < 0x80 ? 0 : code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
-  static const unsigned char lead[] = {0, 0xC0, 0xE0, 0xF0};
-  int i;
-  *(*at)++ = (char)(lead[more] | code >> (6 * more));
-  for (i = more - 1; i >= 0; --i) *(*at)++ = (char)(0x80 | (code >> (6 * i) & 0x3F));
-}
-
-static void write_utf16(WCHAR **at, unsigned long code) {
-  if (code >= 0x10000) {
-    *(*at)++ = (WCHAR)(0xD800 + ((code - 0x10000) >> 10));
-    code = 0xDC00 + ((code - 0x10000) & 0x3FF);
-  }
-  *(*at)++ = (WCHAR)code;
-}
-
-/* ---- whole texts ---------------------------------------------------------------------------------------------- */
-
-char *to_utf8(const WCHAR *text) {
-  size_t cch = 0;
-  char *result, *out;
-  if (!text) return NULL;
-  while (text[cch]) ++cch;
-  out = result = allocate(3 * cch + 1);
-  while (*text) write_utf8(&out, read_utf16(&text));
-  *out = 0;
-  return result;
-}
-
-WCHAR *to_utf16(const char *text) {
-  WCHAR *result, *out;
-  if (!text) return NULL;
-  out = result = allocate((strlen(text) + 1) * sizeof *result);
-  while (*text) write_utf16(&out, read_utf8(&text));
-  *out = 0;
-  return result;
 }
 
 #if defined(__GNUC__)
@@ -130,19 +63,6 @@ void print_safe_line(FILE *file, const char *format, ...) {
   make_one_line(line, strlen(line));
   fprintf(file, "%s\n", line);
   free(line);
-}
-
-/* Whether the code point that was read at `begin` only stands for bytes that are not UTF-8. */
-static bool is_malformed(unsigned long code, const char *begin) {
-  return code == REPLACEMENT && strncmp(begin, "\xEF\xBF\xBD", 3) != 0;
-}
-
-bool is_utf8(const char *text) {
-  while (*text) {
-    const char *const begin = text;
-    if (is_malformed(read_utf8(&text), begin)) return false;
-  }
-  return true;
 }
 
 void drop_line_end(const char *program, int *argc, char **argv) {
@@ -199,11 +119,6 @@ size_t text_width(const char *text) {
   return width;
 }
 
-bool is_control(unsigned long code) {
-  return code < 0x20 || (code >= 0x7F && code < 0xA0) || code == 0x061C || code == 0x200E || code == 0x200F ||
-         (code >= 0x2028 && code <= 0x202E) || (code >= 0x2066 && code <= 0x2069);
-}
-
 void make_one_line(char *text, size_t width) {
   const char *at = text;
   char *out = text;
@@ -216,7 +131,7 @@ void make_one_line(char *text, size_t width) {
     width -= columns;
     if (is_control(code)) {
       *out++ = ' ';
-    } else if (is_malformed(code, begin)) {
+    } else if (code == NOT_UTF8) {
       *out++ = '?';
     } else {
       memmove(out, begin, length);
@@ -226,14 +141,13 @@ void make_one_line(char *text, size_t width) {
   *out = 0;
 }
 
-static void print_code(FILE *file, unsigned long code) {
-  char bytes[5] = {0}, *end = bytes;
-  if (is_control(code)) {
-    fprintf(file, "\\u%04lx", code);
-    return;
-  }
-  write_utf8(&end, code);
-  fputs(bytes, file);
+/* Prints the first character of `*text`, and moves the pointer past that character. */
+static void print_character(FILE *file, const char **text) {
+  const char *const begin = *text;
+  const unsigned long code = read_utf8(text);
+  if (is_control(code)) fprintf(file, "\\u%04lx", code);
+  else if (code == NOT_UTF8) fputs("\xEF\xBF\xBD", file);
+  else fwrite(begin, 1, (size_t)(*text - begin), file);
 }
 
 void print_json_text(FILE *file, const char *text) {
@@ -243,18 +157,16 @@ void print_json_text(FILE *file, const char *text) {
   }
   fputc('"', file);
   while (*text) {
-    const unsigned long code = read_utf8(&text);
-    if (code == '"' || code == '\\') fputc('\\', file);
-    print_code(file, code);
+    if (*text == '"' || *text == '\\') fputc('\\', file);
+    print_character(file, &text);
   }
   fputc('"', file);
 }
 
 void print_escaped(FILE *file, const char *text) {
   while (*text) {
-    const unsigned long code = read_utf8(&text);
-    if (code == '\n') fputc('\n', file);
-    else print_code(file, code);
+    if (*text == '\n') fputc(*text++, file);
+    else print_character(file, &text);
   }
 }
 
@@ -273,21 +185,6 @@ int text_end(const char *program, int status) {
 static UINT earlier_code_page;
 
 static void restore_code_page(void) { SetConsoleOutputCP(earlier_code_page); }
-
-/* Half a pair of surrogates becomes a byte that is no UTF-8, so that the argument is refused and not changed. */
-static char *argument_in_utf8(const WCHAR *text) {
-  char *const result = allocate(3 * wcslen(text) + 1), *out = result;
-  while (*text) {
-    const bool is_replacement = *text == REPLACEMENT;
-    const unsigned long code = read_utf16(&text);
-    if (code == REPLACEMENT && !is_replacement)
-      *out++ = '\xFF';
-    else
-      write_utf8(&out, code);
-  }
-  *out = 0;
-  return result;
-}
 
 void text_begin(int *argc, char ***argv) {
   int count = 0, i;

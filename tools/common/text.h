@@ -26,6 +26,13 @@ void *reallocate(void *block, size_t bytes);
 char *to_utf8(const WCHAR *text);
 WCHAR *to_utf16(const char *text);
 
+/* Converts an argument. Half a surrogate pair yields text that is not UTF-8, so the argument is refused, not changed. */
+char *argument_in_utf8(const WCHAR *text);
+
+/* Returns the code point at `*text`, or NOT_UTF8 for an invalid byte, and moves the pointer past what was read. */
+#define NOT_UTF8 0x110000ul
+unsigned long read_utf8(const char **text);
+
 /* printf into memory, to be freed. */
 #if defined(__GNUC__)
 __attribute__((format(printf, 1, 2), nonnull(1)))
