@@ -1,6 +1,7 @@
 #include "base/full_path.hpp"
 #include "base/own_folders.hpp"
 #include "base/process_identity.hpp"
+#include "base/text.hpp"
 #include "config/caller.hpp"
 #include "config/config.hpp"
 #include "config/default_folder.hpp"
@@ -28,15 +29,6 @@ std::optional<std::string> users_variable(const std::string& name);
 
 #if defined(_WIN32)
 
-// Text that is not well-formed becomes U+FFFD, so that it is refused as a file that does not exist, not overlooked.
-std::string to_utf8_of(const std::wstring& text) {
-  const int cch = static_cast<int>(text.size());
-  const int cb = WideCharToMultiByte(CP_UTF8, 0, text.data(), cch, nullptr, 0, nullptr, nullptr);
-  std::string utf8(static_cast<std::size_t>(cb), '\0');
-  WideCharToMultiByte(CP_UTF8, 0, text.data(), cch, utf8.data(), cb, nullptr, nullptr);
-  return utf8;
-}
-
 std::optional<std::string> variable(const wchar_t* name) {
   std::wstring value(256, L'\0');
   for (;;) {
@@ -44,7 +36,7 @@ std::optional<std::string> variable(const wchar_t* name) {
     if (cch == 0) return std::nullopt;
     const bool fits = cch < value.size();
     value.resize(cch);
-    if (fits) return to_utf8_of(value);
+    if (fits) return to_utf8_lossy({reinterpret_cast<const char16_t*>(value.data()), value.size()});
   }
 }
 

@@ -20,6 +20,8 @@ namespace {
 
 using Json = nlohmann::json;
 
+constexpr char kNotUtf8[] = "has a character that is not UTF-8; save the file as UTF-8";
+
 // Where the parser is. It looks one character ahead behind a number, which may be the line feed.
 struct Position {
   std::size_t line = 1;
@@ -67,6 +69,7 @@ const char* remedy_for(std::string_view message) {
 
 // Completes the parser's message, which shows only one byte of a character. Text of the file stands only after a colon.
 std::string explained(const std::string& message, std::string_view text, std::size_t bytes_read) {
+  if (message.find("ill-formed UTF-8") != std::string::npos) return kNotUtf8;
   const std::size_t last = std::min(bytes_read, text.size()) - 1;
   if (const auto found = non_ascii_at(text, last); found && message.find("invalid string") == std::string::npos)
     return "is not valid JSON, because it has " + found->name + "; " + found->remedy;
@@ -74,7 +77,7 @@ std::string explained(const std::string& message, std::string_view text, std::si
   const std::size_t begin = last == 0 ? 0 : text.rfind('\n', last - 1) + 1;
   const auto quote = first_typographic_quote(text.substr(begin, last - begin));
   return "is not valid JSON" + (quote ? ", and its line has " + quote->name : "") + ": " +
-         shortened(message, 300) + remedy_for(message);  // it quotes the last token, however long
+         printable(shortened(message, 300)) + remedy_for(message);  // it quotes the last token, however long
 }
 
 // Receives the parser's events and builds the values. A handler that returns false ends the parse.
@@ -195,14 +198,13 @@ std::string Builder::path() const {
 }  // namespace
 
 std::variant<JsonValue, JsonFault> read_json(std::string_view bytes) {
-  std::string text = utf8_as_saved(bytes);
+  auto [text, is_broken_utf16] = decode_saved(bytes);
   Position position;
+  if (is_broken_utf16) return JsonFault{position.line, "", kNotUtf8};
   if (text.empty()) return JsonFault{position.line, "", "is not valid JSON: the file is empty"};
-  blank_non_ascii_in_comments(text);
-  if (const std::size_t valid = valid_utf8(text); valid != text.size()) {
-    for (const char c : std::string_view(text).substr(0, valid)) position.pass(c);
-    return JsonFault{position.line, "", "has a character that is not UTF-8; save the file as UTF-8"};
-  }
+  // The parser would take a NUL for the end of the file.
+  if (text.find('\0') != std::string::npos) return JsonFault{position.line, "", "has a NUL character; save the file as UTF-8"};
+  mend_lone_returns(text);
   drop_last_commas(text);
   Builder builder(text, position);
   const CountingIterator begin(text.data(), &position), end(text.data() + text.size(), &position);

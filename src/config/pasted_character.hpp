@@ -1,6 +1,6 @@
 #pragma once
 // Finds the characters that word processors, mail and web pages substitute for ASCII, and names them for error
-// messages. All functions take valid UTF-8, and are thread-safe.
+// messages. All functions are thread-safe.
 #include <cstddef>
 #include <optional>
 #include <string>

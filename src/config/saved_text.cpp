@@ -45,32 +45,25 @@ std::size_t behind_comment(std::string_view json, std::size_t at) {
 
 }  // namespace
 
-std::string utf8_as_saved(std::string_view bytes) {
+DecodedText decode_saved(std::string_view bytes) {
   constexpr std::string_view kMark = "\xEF\xBB\xBF";
-  std::string text(bytes);
+  DecodedText decoded;
   if (const auto order = utf16_order(bytes)) {
-    auto decoded = to_utf8(units_of(bytes, *order));
-    // Turn malformed UTF-16 into invalid UTF-8 (0xFF), so that the caller's UTF-8 check rejects the file.
-    text = decoded && bytes.size() % 2 == 0 ? std::move(*decoded) : std::string("\xFF");
+    const std::u16string units = units_of(bytes, *order);
+    decoded = {to_utf8_lossy(units), bytes.size() % 2 != 0 || !to_utf8(units)};
+  } else {
+    decoded.text = bytes;
   }
-  if (text.starts_with(kMark)) text.erase(0, kMark.size());
+  if (decoded.text.starts_with(kMark)) decoded.text.erase(0, kMark.size());
+  return decoded;
+}
+
+void mend_lone_returns(std::string& text) {
   for (std::size_t at = text.find('\r'); at != std::string::npos; at = text.find('\r', at + 1))
     if (text[at + 1] != '\n') text[at] = '\n';
-  return text;
 }
 
 std::string_view without_line_end(std::string_view text) { return text.substr(0, text.find_last_not_of("\r\n") + 1); }
-
-void blank_non_ascii_in_comments(std::string& json) {
-  for (std::size_t at = 0; (at = json.find_first_of("\"/", at)) != std::string::npos;) {
-    if (json[at] == '"') {
-      at = behind_text(json, at);
-      continue;
-    }
-    for (const std::size_t end = behind_comment(json, at); at < end; ++at)
-      if (static_cast<unsigned char>(json[at]) >= 0x80) json[at] = ' ';
-  }
-}
 
 void drop_last_commas(std::string& json) {
   std::size_t comma = std::string::npos;  // offset of a comma that may turn out to be trailing

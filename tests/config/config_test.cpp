@@ -110,7 +110,7 @@ const Refusal kBrokenText[] = {
      "c.json:1: state_dir: is not valid JSON: syntax error while parsing value - invalid string: control character "
      "U+000A (LF) must be escaped to \\u000A or \\n; last read: '\"" +
          std::string(173, 'x') + "..."},
-    {"not_utf8", "{\n\n\"state_dir\": \"\xE4\"}", "c.json:3: has a character that is not UTF-8; save the file as UTF-8"},
+    {"not_utf8", "{\n\n\"state_dir\": \"\xE4\"}", "c.json:3: state_dir: has a character that is not UTF-8; save the file as UTF-8"},
     {"utf16_with_half_a_character", "\xFF\xFE{", "c.json:1: has a character that is not UTF-8; save the file as UTF-8"},
     {"key_twice", "{\"log\": {\n\"level\": \"info\",\n\"level\": \"info\"}}",
      "c.json:3: log.level: is a duplicate; the first is on line 2"},

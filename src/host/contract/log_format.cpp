@@ -159,15 +159,6 @@ std::u16string filled(Insert insert, const std::vector<std::uint64_t>& arguments
   return is_one_of(insert.conversion, u"sScC") ? as_text(insert, value) : as_number(insert, value);
 }
 
-void replace_lone_surrogates(std::u16string& text) {
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if ((text[i] & 0xFC00) == 0xD800 && (text[i + 1] & 0xFC00) == 0xDC00)
-      ++i;
-    else if ((text[i] & 0xF800) == 0xD800)
-      text[i] = 0xFFFD;
-  }
-}
-
 }  // namespace
 
 Formatted format_event(std::u16string_view format, const NextArgument& next) {
@@ -183,8 +174,7 @@ Formatted format_event(std::u16string_view format, const NextArgument& next) {
     text = format;  // the format is invalid and the argument types are unknown, so log it verbatim
   }
   text.resize(std::min(text.find_last_not_of(u"\r\n") + 1, kMostLogCharacters));
-  replace_lone_surrogates(text);
-  return {to_utf8(text).value_or(""), !pieces};
+  return {to_utf8_lossy(text), !pieces};
 }
 
 }  // namespace clus::host

@@ -109,8 +109,9 @@ TEST(ExploreComparison, takes_no_varying_line_for_a_report) {
   EXPECT_EQ(verdict_of(compare(disturbed_run("A", "[4713] starting\n[4713] skipping"), {first, second}, {})), "clean");
 }
 
-TEST(ExploreComparison, reads_utf16_beside_utf8) {
-  EXPECT_EQ(decoded_lines("x\n\xFF\xFEn\0\xE4\0\r\0\n\0\x16\x04\n\0y\n"sv), (Lines{"x", "n\xC3\xA4", "\xD0\x96", "y"}));
+TEST(ExploreComparison, reads_a_stream_in_utf16) {
+  EXPECT_EQ(decoded_lines("\xFF\xFE\x0A\x4E\xBF\x7E\r\0\n\0\x16\x04\n\0"sv), (Lines{"\u4E0A\u7EBF", "\u0416"}));
+  EXPECT_EQ(decoded_lines("echo\ne\0r\0r\0\r\0\n\0"sv), (Lines{"echo", "err"})) << "ASCII in a mixed stream";
   EXPECT_EQ(decoded_lines("\xFE\xFF\0n\0\n\0"sv), Lines{"n"});
 }
 

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <cctype>
 #include <charconv>
+#include <sstream>
 
 #include "base/text.hpp"
+#include "config/saved_text.hpp"
 #include "json.hpp"
 
 namespace clusctl::explore {
@@ -232,36 +234,13 @@ class RecordReader {
   OutputRecords records_;
 };
 
-std::string take_wide_line(std::string_view& bytes, bool is_big_endian) {
-  std::u16string line;
-  while (bytes.size() >= 2 && !line.ends_with(u'\n')) {
-    const auto first = static_cast<unsigned char>(bytes[0]), second = static_cast<unsigned char>(bytes[1]);
-    line += static_cast<char16_t>(is_big_endian ? first << 8 | second : second << 8 | first);
-    bytes.remove_prefix(2);
-  }
-  if (bytes.size() == 1) bytes = {};
-  if (auto text = clus::to_utf8(line)) return *std::move(text);
-  std::ranges::replace_if(
-      line, [](char16_t unit) { return unit >= 0xD800 && unit <= 0xDFFF; }, u'\uFFFD');
-  return clus::to_utf8(line).value_or("");
-}
-
-// Guesses whether `bytes` starts with a UTF-16LE line: by a byte order mark, or by a zero byte after the first
-// character or after the line feed.
-bool begins_wide_line(std::string_view bytes) {
-  if (bytes.starts_with("\xFF\xFE") || (bytes.size() > 1 && bytes[1] == 0)) return true;
-  const std::size_t end = bytes.find('\n');
-  return end < bytes.size() - 1 && end % 2 == 0 && bytes[end + 1] == 0;
-}
-
 std::string without_controls(std::string_view line) {
-  if (line.starts_with("\xEF\xBB\xBF")) line.remove_prefix(3);
   std::string text;
   for (std::size_t at = 0; at < line.size(); ++at) {
     if (line.substr(at).starts_with("\x1B["))
       at += 2 + leading(line.substr(at + 2), "0123456789;?");
-    else if (line[at] != '\r' && line[at] != '\n')
-      text += line[at] == 0 ? ' ' : line[at];
+    else if (line[at] != '\r' && line[at] != 0)
+      text += line[at];
   }
   return text;
 }
@@ -271,18 +250,10 @@ std::string without_controls(std::string_view line) {
 OutputRecords records_in(const Lines& lines, std::int64_t now_s) { return RecordReader(lines, now_s).read(); }
 
 Lines decoded_lines(std::string_view bytes) {
-  const bool is_big_endian = bytes.starts_with("\xFE\xFF");
+  std::istringstream text(clus::config::decode_saved(bytes).text);
   Lines lines;
-  while (!bytes.empty()) {
-    std::string line;
-    if (is_big_endian || begins_wide_line(bytes)) {
-      line = take_wide_line(bytes, is_big_endian);
-    } else {
-      line = bytes.substr(0, bytes.find('\n'));
-      bytes.remove_prefix(std::min(line.size() + 1, bytes.size()));
-    }
+  for (std::string line; std::getline(text, line);)
     if (line = without_controls(line); !line.empty()) lines.push_back(std::move(line));
-  }
   return lines;
 }
 

@@ -30,7 +30,7 @@ using OutputRecords = std::vector<OutputRecord>;
 // seconds or a finer unit, within a day of `now_s`.
 OutputRecords records_in(const Lines& lines, std::int64_t now_s);
 
-// Decodes UTF-8, UTF-16 or a mix of both into UTF-8 lines. Drops ANSI colour codes and empty lines.
+// Decodes a stream in UTF-8 or UTF-16 into UTF-8 lines. Drops ANSI colour codes, NULs and empty lines.
 Lines decoded_lines(std::string_view bytes);
 
 }  // namespace clusctl::explore

@@ -85,10 +85,14 @@ Lines read_lines(const std::string& file, std::int64_t most_bytes) {
   std::ifstream stream(system_path(file), std::ios::binary | std::ios::ate);
   const std::streamoff size = stream.tellg();
   if (size <= 0) return {};
-  const std::streamoff first = size > most_bytes ? size - most_bytes : 0;
-  std::string bytes(static_cast<std::size_t>(size - first), '\0');
-  bytes.resize(static_cast<std::size_t>(stream.seekg(first).read(bytes.data(), std::ssize(bytes)).gcount()));
-  return decoded_lines(bytes);
+  const std::streamoff first = size > most_bytes ? (size - most_bytes) / 2 * 2 : 0;
+  const auto read = [&](std::streamoff from, std::streamoff count) {
+    std::string bytes(static_cast<std::size_t>(count), '\0');
+    bytes.resize(static_cast<std::size_t>(stream.seekg(from).read(bytes.data(), count).gcount()));
+    return bytes;
+  };
+  const std::string start = read(0, first == 0 ? 0 : 2);  // the first two bytes tell the encoding
+  return decoded_lines(start + read(first, size - first));
 }
 
 void Capture::echo(std::FILE* to) {
