@@ -42,7 +42,7 @@ struct PathReader {
   std::string operator()(const JsonCursor& at, Need need) const {
     const std::string written = at.text();
     try {
-      return written.empty() ? written : configured_path(written, environment, parent_folder(file));
+      return written.empty() ? written : resolved_path(expanded_path(written, environment, PathSource::File), parent_folder(file));
     } catch (const RefusedPath& refused) {
       if (need == Need::Required) at.refuse(refused.what());
       if (need == Need::Optional)
@@ -306,16 +306,6 @@ std::optional<Problem> apply_release(const Environment& environment, Config& con
   return Problem{"CLUSAPI_RELEASE is \"" + *environment.release + "\"; expected " + offered_releases()};
 }
 
-void keep_former_state_folder(const Environment& environment, Config& config, std::vector<Ignored>& replaced) {
-  const bool is_of_file = !environment.state_dir && !config.file.empty();
-  const auto former = former_state_folder(config.state_dir, is_of_file ? parent_folder(config.file) : std::string());
-  if (!former) return;
-  replaced.push_back({"The state folder " + config.state_dir,
-                      "an earlier release has stored its clusters in " + *former +
-                          ", which stays in use. To use the share, close all programs and move cluster.db* there"});
-  config.state_dir = *former;
-}
-
 std::optional<Problem> fill(const Environment& environment, Config& config, std::vector<Ignored>& replaced) {
   const auto console = console_level(environment);
   if (!console) return Problem{"CLUSAPI_LOG is \"" + *environment.log + "\"; expected stderr, or stderr:LEVEL with debug, info, warning or error"};
@@ -341,7 +331,6 @@ std::optional<Problem> fill(const Environment& environment, Config& config, std:
       return Problem{std::string(kNoFolder) + " Set " + setting_of_state_folder(environment, config) + " to a folder of your own."};
     config.state_dir = path_called(environment.default_state_dir, [&] { return resolved_path(environment.default_state_dir); });
   }
-  keep_former_state_folder(environment, config, replaced);
   if (config.log.file.empty()) config.log.file = resolved_path("cluster.log", config.state_dir);
   if (needs_trace_file) config.trace.file = resolved_path("trace.log", config.state_dir);
   return std::nullopt;

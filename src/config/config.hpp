@@ -109,8 +109,7 @@ struct Environment {
 Environment system_environment();
 
 // Returns a path as a shell would have passed it: with the home folder for a first name ~, and without the line end that a
-// script from another system leaves. A path that exists as it is written stays, because such a folder may hold
-// clusters. Nothing: it needs a home folder, and there is none.
+// script from another system leaves. Nothing: it needs a home folder, and there is none.
 std::optional<std::string> path_as_meant(const std::string& path, const Environment& environment);
 
 // What CLUSAPI_LOG says about standard error: Off when it is not set. Nothing when it is neither of its forms.

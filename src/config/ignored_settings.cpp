@@ -7,7 +7,6 @@
 #include "base/own_folders.hpp"
 #include "base/process_identity.hpp"
 #include "config/caller.hpp"
-#include "config/written_path.hpp"
 #if defined(_WIN32)
 #include "base/windows_path.hpp"
 #endif
@@ -87,9 +86,6 @@ std::vector<std::string> ignored_settings(const Config& config, const std::strin
   if (const auto of_notepad = file_in(library_folder, "clusapi.json.txt");
       of_notepad && !configuration_in(library_folder))
     lines.push_back(*of_notepad + " is not read. Remove .txt from its name.");
-  if (const std::string variable = unexpanded_variable_in(config.state_dir); !variable.empty())
-    lines.push_back(variable + " is not expanded in " + config.state_dir +
-                    ", because a folder has that very name. To use the variable, move that folder away.");
   const Site& site = config.clusnode;
   if (config.engine == Engine::Embedded && (!site.machines.empty() || !site.folder.empty() || site.port != Site().port))
     lines.push_back(config.file + ": clusnode has no effect, because engine is not \"clusnode\".");

@@ -17,22 +17,19 @@ struct RefusedPath : std::runtime_error {
   Error error;
 };
 
-// Expands a leading ~ and environment variables in a path: %NAME% on Windows, $NAME and ${NAME} elsewhere. A path that
-// exists as written, relative to `base` or else the working directory, is returned unchanged. Throws RefusedPath for a
-// variable that is not set, or has the syntax of another system.
-std::string expanded_path(const std::string& written, const Environment& environment, const std::string& base = {});
+// Where a path was written. A shell has already expanded most values of environment variables.
+enum class PathSource { Variable, File };
 
-// Expands a path as expanded_path() does, and makes it absolute. Throws RefusedPath if either step fails.
-std::string configured_path(const std::string& written, const Environment& environment, const std::string& base = {});
+// Expands a leading ~ and the environment variables in a path: %NAME% on Windows, $NAME and ${NAME} elsewhere. In the
+// value of a variable, only a leading variable is expanded. In a file, a doubled % or $ stands for one. Never looks at
+// the disk. Throws RefusedPath for a variable that is not set, or for a leading one in another syntax.
+std::string expanded_path(const std::string& written, const Environment& environment,
+                          PathSource source = PathSource::Variable);
+
+// Expands the path in an environment variable, and makes the path absolute. Throws RefusedPath if either step fails.
+std::string configured_path(const std::string& written, const Environment& environment);
 
 // Makes a path absolute without expanding anything in it. Throws RefusedPath if the path is unusable.
 std::string resolved_path(const std::string& path, const std::string& base = {});
-
-// Returns the local folder that has the database of a UNC state folder, if the share itself has none. For
-// \\server\share, that folder is C:\server\share, on the drive of `base` or the current drive.
-std::optional<std::string> former_state_folder(const std::string& folder, const std::string& base);
-
-// Returns the first reference in the path, such as "$HOME", to a variable that is set. Empty if there is none.
-std::string unexpanded_variable_in(const std::string& path);
 
 }  // namespace clus::config

@@ -62,11 +62,6 @@ TEST_F(AsTyped, tilde_within_a_name_is_a_letter) {
   EXPECT_EQ(loaded(R"({"state_dir": "~old/~"})").state_dir, place("~old/~"));
 }
 
-TEST_F(AsTyped, folder_that_a_released_version_has_called_tilde_keeps_its_clusters) {
-  std::filesystem::create_directories(folder_ / "~/clusters");
-  EXPECT_EQ(loaded(R"({"state_dir": "~/clusters"})").state_dir, place("~/clusters"));
-}
-
 TEST_F(AsTyped, tilde_without_a_home_is_refused) {
   environment_.home.reset();
   loaded(R"({"state_dir": "~/clusters"})");
@@ -75,12 +70,12 @@ TEST_F(AsTyped, tilde_without_a_home_is_refused) {
 }
 
 #if defined(_WIN32)
-const std::string kVariable = "%CLUS_PLACE%", kForeign = "${CLUS_PLACE}", kNotSet = "%CLUS_NOWHERE%";
+const std::string kVariable = "%CLUS_PLACE%", kForeign = "${CLUS_PLACE}", kNotSet = "%CLUS_NOWHERE%", kDoubled = "%%";
 void set_variable(const char* name, const std::string& value) {
   _wputenv_s(to_wide(name).c_str(), to_wide(value).c_str());
 }
 #else
-const std::string kVariable = "${CLUS_PLACE}", kForeign = "%CLUS_PLACE%", kNotSet = "$CLUS_NOWHERE";
+const std::string kVariable = "${CLUS_PLACE}", kForeign = "%CLUS_PLACE%", kNotSet = "$CLUS_NOWHERE", kDoubled = "$$";
 void set_variable(const char* name, const std::string& value) { setenv(name, value.c_str(), 1); }
 #endif
 void set_place(const std::string& value) { set_variable("CLUS_PLACE", value); }
@@ -98,63 +93,49 @@ TEST_F(AsTyped, a_variable_is_expanded_in_every_path_of_the_file) {
   EXPECT_EQ(config.clusnode.certificate, place("var/c"));
 }
 
-TEST_F(AsTyped, a_variable_is_expanded_in_the_variables_and_after_a_tilde_but_not_in_its_value) {
+TEST_F(AsTyped, in_a_variable_only_a_leading_variable_is_expanded_and_not_its_value) {
   folder_.write("own.json", R"({"strict": true})");
-  set_place("own");
-  environment_.config_file = place(kVariable.c_str()) + ".json";
-  environment_.state_dir = "~/" + kVariable + "/" + kVariable;
+  set_place(place("own"));
+  environment_.config_file = kVariable + ".json";
+  environment_.state_dir = kVariable + "/" + kVariable + "/" + kDoubled;
   EXPECT_TRUE(loaded().strict) << problem_;
-  EXPECT_EQ(loaded().state_dir, place("home/own/own"));
+  EXPECT_EQ(loaded().state_dir, place(("own/" + kVariable + "/" + kDoubled).c_str()));
   environment_.config_file.reset();
-  set_place(kNotSet);
-  environment_.state_dir = "~/" + kVariable;
-  EXPECT_EQ(loaded().state_dir, place(("home/" + kNotSet).c_str())) << problem_;
+  set_place(place(kNotSet.c_str()));
+  environment_.state_dir = kVariable;
+  EXPECT_EQ(loaded().state_dir, place(kNotSet.c_str())) << problem_;
+  environment_.state_dir = kNotSet + "/a";
+  loaded();
+  EXPECT_NE(problem_.find(kNotSet + ", which is not set"), std::string::npos) << problem_;
 }
 
-TEST_F(AsTyped, a_variable_that_cannot_be_expanded_is_refused_with_a_remedy) {
-  set_place("var");
-  for (const std::string& each : {kForeign, std::string("$env:CLUS_PLACE"), std::string("$(CLUS_PLACE)"),
-                                  std::string("${CLUS_PLACE:-x}"), kNotSet}) {
-    loaded("{\n\"state_dir\": \"a/" + each + "/b\"}");
-    const std::string remedy = each == kNotSet ? ", which is not set; set it, or replace it with its value"
-                                               : "; on this system, write " + kVariable;
-    EXPECT_NE(problem_.find("c.json:2: state_dir: has the variable " + each + remedy + ". "), std::string::npos)
-        << problem_;
-  }
+TEST_F(AsTyped, a_variable_that_is_not_set_is_refused_until_its_sign_is_doubled) {
+  loaded("{\n\"state_dir\": \"a/" + kNotSet + "/b\"}");
+  EXPECT_NE(problem_.find("c.json:2: state_dir: has the variable " + kNotSet + ", which is not set"), std::string::npos)
+      << problem_;
+  EXPECT_NE(problem_.find("write " + kDoubled), std::string::npos) << problem_;
+  const std::string escaped = kDoubled == "%%" ? "%%CLUS_NOWHERE%%" : "$$CLUS_NOWHERE";
+  EXPECT_EQ(loaded(R"({"state_dir": ")" + escaped + "\"}").state_dir, place(kNotSet.c_str())) << problem_;
   environment_.state_dir = place("clusters");
   EXPECT_EQ(loaded(R"({"state_dir": ")" + kForeign + "\"}").state_dir, place("clusters")) << "it is not used";
 }
 
-TEST_F(AsTyped, creating_the_folder_that_a_refusal_names_makes_the_path_usable) {
-  for (const std::string& name : {kNotSet + "/state", "Agent" + kNotSet, kForeign}) {
-    const std::string file = R"({"state_dir": ")" + name + "\"}";
-    loaded(file);
-    ASSERT_TRUE(problem_.ends_with(", create " + place(name.c_str()) + " first")) << problem_;
-    std::filesystem::create_directories(folder_ / name);
-    EXPECT_EQ(loaded(file).state_dir, place(name.c_str())) << problem_;
+TEST_F(AsTyped, a_leading_variable_in_another_syntax_is_refused_until_the_path_begins_with_a_dot) {
+  set_place("var");
+  for (const std::string& each : {kForeign, std::string("$(CLUS_PLACE)"), std::string("%~dp0state")}) {
+    loaded(R"({"state_dir": ")" + each + "/b\"}");
+    EXPECT_NE(problem_.find(each + ", which this system does not expand"), std::string::npos) << each;
+    EXPECT_EQ(loaded(R"({"state_dir": "./)" + each + "\"}").state_dir, place(each.c_str())) << problem_;
   }
 }
 
-TEST_F(AsTyped, a_variable_with_an_unusual_name_is_refused_until_it_is_set_and_written_as_the_refusal_says) {
+TEST_F(AsTyped, a_variable_can_have_an_unusual_name) {
   for (const std::string name : {"Prüfung", "1st", "Build.SourcesDirectory", "Clus Files(x86)"}) {
-    for (const std::string& written : {'%' + name + '%', "${" + name + '}'}) {
-      loaded(R"({"state_dir": ")" + written + "/state\"}");
-      EXPECT_NE(problem_.find("has the variable " + written), std::string::npos) << problem_;
-    }
-    const std::string right = kVariable[0] == '%' ? '%' + name + '%' : "${" + name + '}';
-    loaded(R"({"state_dir": "${env:)" + name + "}/state\"}");
-    EXPECT_NE(problem_.find("write " + right + ". "), std::string::npos) << problem_;
+    const std::string written = kDoubled == "%%" ? '%' + name + '%' : "${" + name + '}';
     set_variable(name.c_str(), "var");
-    EXPECT_EQ(loaded(R"({"state_dir": ")" + right + "/state\"}").state_dir, place("var/state")) << problem_;
+    EXPECT_EQ(loaded(R"({"state_dir": ")" + written + "/state\"}").state_dir, place("var/state")) << problem_;
     set_variable(name.c_str(), "");
   }
-}
-
-TEST_F(AsTyped, a_parameter_of_a_batch_file_or_a_variable_within_a_name_is_not_taken_literally) {
-  loaded(R"({"state_dir": "%~dp0state"})");
-  EXPECT_NE(problem_.find("has the variable %~dp0, which only a batch file expands"), std::string::npos) << problem_;
-  loaded(R"({"state_dir": "state-%Build.BuildId%.d"})");
-  EXPECT_NE(problem_.find("has the variable %Build.BuildId%"), std::string::npos) << problem_;
 }
 
 TEST_F(AsTyped, a_word_that_switches_the_trace_names_no_file_in_any_case) {
@@ -184,7 +165,7 @@ TEST_F(AsTyped, a_log_or_trace_that_cannot_be_expanded_gives_way_to_the_default)
   EXPECT_EQ(config.trace.file, place("default/trace.log"));
   ASSERT_EQ(replaced_.size(), 2U);
   EXPECT_EQ(replaced_[0].what, place("c.json") + ":1: log.file");
-  EXPECT_NE(replaced_[0].why.find("write " + kVariable), std::string::npos) << replaced_[0].why;
+  EXPECT_NE(replaced_[0].why.find("does not expand"), std::string::npos) << replaced_[0].why;
 }
 
 TEST_F(AsTyped, a_path_that_is_not_used_need_not_be_expandable) {
@@ -199,20 +180,28 @@ TEST_F(AsTyped, a_path_that_is_not_used_need_not_be_expandable) {
 }
 
 TEST_F(AsTyped, a_dollar_or_percent_sign_that_begins_no_variable_is_a_letter) {
-  std::filesystem::create_directories(folder_ / "$Recycle.Bin");
-  for (const std::string name :
-       {"c$", "c$/a", "100%", "50%/50%", "a%20b%20c", "$1", "./$Recycle.Bin/new", "t-%Y%m%d", "%Y-%m-%d", "%C3%BC",
-        "5%of 10%", "My%20Project%20Two", "%Y-log-%m", "%Y-%-d", "50%-100%", "$(1)"})
+  std::vector<std::string> names{"c$", "c$/a", "100%", "50%/50%", "a/$1"};
+  names.emplace_back(kDoubled == "%%" ? "./$Recycle.Bin/new" : "%C3%BCber%20uns");
+  for (const std::string& name : names)
     EXPECT_EQ(loaded(R"({"state_dir": ")" + name + "\"}").state_dir, place(name.c_str())) << problem_;
 }
 
-TEST_F(AsTyped, folder_that_a_released_version_has_named_after_a_variable_keeps_its_clusters) {
-  set_place(place("var"));
-  std::filesystem::create_directories(folder_ / kVariable / "old");
-  const Config old = loaded(R"({"state_dir": ")" + kVariable + "/old\"}");
-  EXPECT_EQ(old.state_dir, place((kVariable + "/old").c_str()));
-  EXPECT_TRUE(ignored_settings(old, "").at(0).starts_with(kVariable + " is not expanded"));
-  EXPECT_EQ(loaded(R"({"state_dir": ")" + kVariable + "/new\"}").state_dir, place("var/new"));
+TEST_F(AsTyped, a_folder_on_the_disk_does_not_change_what_a_path_means) {
+  set_place("var");
+  for (const auto& [written, meant] :
+       {std::pair("x/" + kVariable + "/state", "x/var/state"), std::pair(std::string("~/clusters"), "home/clusters")}) {
+    std::filesystem::create_directories(folder_ / written);
+    EXPECT_EQ(loaded(R"({"state_dir": ")" + written + "\"}").state_dir, place(meant)) << problem_;
+  }
+}
+
+TEST_F(AsTyped, bytes_that_would_be_misread_are_refused_with_their_cause) {
+  using namespace std::string_literals;
+  for (const std::string& bytes : {"\xFF\xFE\0\0{\0\0\0}\0\0\0"s, "\0\0\xFE\xFF\0\0\0{\0\0\0}"s, "{}\0{\"strict\": 5}"s,
+                                   "{\x93strict\x94: true}"s, "{\"state_dir\": \"\xFC\"}"s}) {
+    loaded(bytes);
+    EXPECT_TRUE(problem_.ends_with("save the file as UTF-8")) << problem_;
+  }
 }
 
 TEST_F(AsTyped, a_pasted_character_is_named) {

@@ -281,28 +281,6 @@ TEST_F(PathForms, clusctl_writes_to_a_device_or_a_pipe) {
   CloseHandle(pipe);
 }
 
-TEST_F(PathForms, clusters_that_a_release_has_stored_on_the_drive_instead_of_the_share_stay_in_use) {
-  const std::string share = path_of(R"(\\{server}\c$)"), drive = base_.substr(0, 2);
-  if (drive != "C:") GTEST_SKIP() << "not applicable: the temporary folder is outside the Wine prefix";
-  const fs::path former = to_wide(drive + share.substr(1) + R"(\state)");
-  fs::create_directories(former);
-  create_by_win32(test::utf8(former / "cluster.db"), "");
-  create_by_win32(share + R"(\c.json)", R"({"state_dir": "state"})");
-  const Environment of_variable{.config_file = {}, .state_dir = share + R"(\state)", .default_state_dir = {}};
-  const Environment of_file{.config_file = share + R"(\c.json)", .state_dir = {}, .default_state_dir = {}};
-  for (const Environment& each : {of_variable, of_file}) {
-    Problem problem;
-    std::vector<Ignored> replaced;
-    EXPECT_EQ(load(each, problem, replaced)->state_dir, test::utf8(former));
-    EXPECT_NE(replaced.at(0).why.find("move cluster.db*"), std::string::npos);
-  }
-  fs::rename(former, server_ / "c$" / "state");
-  fs::create_directory(former);
-  create_by_win32(test::utf8(former / "cluster.db"), "");
-  EXPECT_EQ(loaded(of_variable).state_dir, share + R"(\state)");
-  clusapi::detail::RemoveTree(former.parent_path().parent_path());
-}
-
 struct Fixture : clusapi::ClusterTest {
   Fixture() { options.nodes.emplace(); }
   void TestBody() override {}
