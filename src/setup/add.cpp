@@ -87,7 +87,7 @@ void AddCall::explain() const {
 Result<std::uint32_t> add_node(const Environment& environment, WaitingLink& link, const std::string& cluster_id,
                                const std::string& node, const Progress& progress, const model::Precondition& precondition) {
   std::string reason;
-  auto name = model::check_name(node, reason);
+  auto name = model::check_name_to_assign(node, reason);
   if (!name) {
     return cause::tell(name.error(), "AddClusterNode: node name: " + reason);
   }

@@ -2,6 +2,7 @@
 
 #include "base/cause.hpp"
 #include "base/error_names.hpp"
+#include "base/format.hpp"
 #include "model/cluster/real_machines.hpp"
 #include "model/cluster/view.hpp"
 #include "model/state/cluster.hpp"
@@ -95,9 +96,7 @@ std::string hint_at_running(const Environment& environment, const std::string& m
   if (!environment.is_real) return {};
   const auto locks = model::locks_of_machine(environment.model(), machine);
   if (!locks || locks->empty()) return {};
-  std::string names;
-  for (const std::string& lock : *locks) names += (names.empty() ? "" : ", ") + lock;
-  return " Its runner has not yet stopped " + names + ". The log of that runner says why.";
+  return " Its runner has not yet stopped " + joined(*locks, ", ") + ". The log of that runner says why.";
 }
 
 std::string describe_phase(Phase phase, Error status) {

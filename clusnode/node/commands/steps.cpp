@@ -57,7 +57,7 @@ void complete(const Files& files, Settings& settings) {
   if (self.name.empty()) self.name = host_name();
   if (self.host.empty()) self.host = host_name();
   std::string reason;
-  const auto name = model::check_name(self.name, reason);
+  const auto name = model::check_name_to_assign(self.name, reason);
   if (!name)
     throw Refusal("\"" + self.name + "\" cannot be the name of a machine: " + reason + ". Choose another --name.");
   if (!parse_ip(self.host) && !is_host_name(self.host))

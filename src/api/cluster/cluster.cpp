@@ -163,7 +163,7 @@ Status rename(HCLUSTER hCluster, LPCWSTR lpszNewClusterName) {
   auto cluster = changeable_cluster(hCluster);
   if (!cluster) return cluster.error();
   std::string why;
-  auto checked = model::check_name(*name, why);
+  auto checked = model::check_name_to_assign(*name, why);
   if (!checked) {
     return cause::tell(checked.error(), "SetClusterName: " + why);
   }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/format.hpp"
 #include "base/limit.hpp"
 #include "base/text.hpp"
 
@@ -29,6 +30,12 @@ std::string check_label(std::string_view label) {
            " is not allowed in a name; give one name of letters, digits, hyphens and underscores";
   if (label.front() == '-' || label.back() == '-') return "a label begins or ends with a hyphen";
   return {};
+}
+
+char16_t first_unicode_space(std::string_view name) {
+  for (const char16_t unit : to_utf16(name))
+    if (const Invisible kind = invisible_kind(unit); kind == Invisible::Space || kind == Invisible::NonBreakingSpace) return unit;
+  return 0;
 }
 
 std::string_view without_outer_spaces(std::string_view text) {
@@ -72,12 +79,20 @@ Result<std::string> check_name(std::string_view name, std::string& reason) {
   return std::string(first);
 }
 
+Result<std::string> check_name_to_assign(std::string_view name, std::string& reason) {
+  auto label = check_name(name, reason);
+  const char16_t space = label ? first_unicode_space(name) : 0;
+  if (space == 0) return label;
+  reason = "a space (U+" + upper_ascii(hex_digits(space, 4)) + ") is not allowed in a name; type the name instead of pasting it";
+  return Error::InvalidName;
+}
+
 Result<ClusterName> read_cluster_name(std::string_view text, std::string& reason) {
   std::string_view rest = text;
   const Component first = take_component(rest);
   const bool is_distinguished = same_folded(first.type, "CN");
   const std::string_view host = is_distinguished ? first.value : text;
-  const auto label = check_name(host, reason);
+  const auto label = check_name_to_assign(host, reason);
   if (!label && is_distinguished) reason = "its CN is not valid: " + reason;
   if (!label) return label.error();
   ClusterName name{*label, std::string(domain_of(host))};

@@ -17,6 +17,10 @@ namespace clus::model {
 // Returns the first label, the name by which the object goes. Otherwise InvalidName and why, in `reason`.
 Result<std::string> check_name(std::string_view name, std::string& reason);
 
+// Checks a name that a cluster, node or computer is to get. Unlike check_name(), also refuses the spaces of Unicode,
+// which a stored name can have.
+Result<std::string> check_name_to_assign(std::string_view name, std::string& reason);
+
 // What a caller of setup means by the name of a cluster.
 struct ClusterName {
   std::string label;

@@ -1,6 +1,5 @@
 #pragma once
 // An IPv4 or IPv6 subnet: a network address and a prefix length.
-#include <charconv>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -22,15 +21,9 @@ struct Subnet {
 
 // Parses CIDR notation such as "10.0.0.0/24", and clears the host bits.
 inline std::optional<Subnet> parse_subnet(const std::string& text) {
-  const std::size_t slash = text.find('/');
-  if (slash == std::string::npos) return std::nullopt;
-  const auto address = parse_ip(text.substr(0, slash));
-  const char* const end = text.data() + text.size();
-  std::uint32_t prefix = 0;
-  const auto read = std::from_chars(text.data() + slash + 1, end, prefix);
-  if (!address || read.ec != std::errc() || read.ptr != end || prefix == 0 || prefix > address->bits())
-    return std::nullopt;
-  return Subnet{network_of(*address, prefix), prefix};
+  const auto read = parse_prefixed(text);
+  if (!read || read->prefix == 0) return std::nullopt;
+  return Subnet{network_of(read->address, read->prefix), read->prefix};
 }
 
 }  // namespace clus::model

@@ -1,12 +1,12 @@
 #include "model/cluster/layout.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <map>
 #include <set>
 #include <utility>
 
 #include "base/cause.hpp"
+#include "base/numbers.hpp"
 #include "base/text.hpp"
 #include "model/catalog/names.hpp"
 #include "model/catalog/standard_objects.hpp"
@@ -29,7 +29,7 @@ class Layout {
  public:
   Layout(Transaction& tx, const std::string& cluster_id) : tx_(tx), cluster_id_(cluster_id), book_(tx) {
     for (const auto& [key, node] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Node))) {
-      const auto number = static_cast<std::uint32_t>(std::strtoul(node.name.c_str(), nullptr, 10));
+      const auto number = stored_number(node.name);
       nodes_[fold_case(node.text("NodeName"))].row = {number, node.text("NodeName")};
     }
     for (auto& [key, each] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface)))

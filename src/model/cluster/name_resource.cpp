@@ -33,7 +33,7 @@ Result<bool> is_name_resource(Context context, const std::string& cluster_id, co
 
 Status check_new_name(Context context, const std::string& cluster_id, const std::string& name) {
   std::string why;
-  if (const auto valid = check_name(name, why); !valid) return valid.error();
+  if (const auto valid = check_name_to_assign(name, why); !valid) return valid.error();
   return run(context, {std::string(keys::kSeq), keys::seq(cluster_id)}, [&](Transaction& tx) -> Status {
     if (tx.read(keys::name(name))) return Error::ClusterNameExists;
     if (tx.read(keys::host(name))) return Error::ObjectAlreadyExists;

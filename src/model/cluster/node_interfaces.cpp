@@ -1,11 +1,11 @@
 #include "model/cluster/node_interfaces.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <map>
 #include <set>
 
 #include "base/contains.hpp"
+#include "base/numbers.hpp"
 #include "model/catalog/names.hpp"
 #include "model/state/addresses/address_resources.hpp"
 #include "model/state/addresses/addresses.hpp"
@@ -18,9 +18,7 @@ namespace clus::model {
 namespace {
 
 // Returns the number of the interface's node, or 0 if the stored value is not a number.
-std::uint32_t node_of_interface(const Record& record) {
-  return static_cast<std::uint32_t>(std::strtoul(record.text("Node").c_str(), nullptr, 10));
-}
+std::uint32_t node_of_interface(const Record& record) { return stored_number(record.text("Node")); }
 
 // Records a node as the creator of a network, so that rolling back the node's addition also erases the network.
 void hand_network_over(Transaction& tx, const std::string& cluster_id, std::uint32_t node, const std::string& id) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/cause.hpp"
+#include "base/format.hpp"
 #include "model/ground/keys.hpp"
 #include "model/ground/look.hpp"
 #include "model/state/nodes/machine_interfaces.hpp"
@@ -27,15 +28,15 @@ Result<bool> is_real_cluster(Context context, const std::string& cluster_id) {
 }
 
 Status check_daemons(Context context) {
-  std::string reasons;
+  std::vector<std::string> reasons;
   const Status read = inspect(context, {}, [&](Transaction& tx) -> Status {
     reasons.clear();
     for (const auto& [key, arrived] : tx.list(keys::arrived("")))
       if (const std::string why = why_outdated(arrived.name, alive_in(arrived).version); !why.empty())
-        reasons += (reasons.empty() ? "" : " ") + why;
+        reasons.push_back(why);
     return {};
   });
-  return !read || reasons.empty() ? read : cause::tell(Error::IncompatibleVersions, reasons);
+  return !read || reasons.empty() ? read : cause::tell(Error::IncompatibleVersions, joined(reasons, " "));
 }
 
 Rejection objection_to_joining(Context context, const std::string& machine) {

@@ -5,6 +5,7 @@
 #include <set>
 #include <shared_mutex>
 
+#include "base/numbers.hpp"
 #include "model/ground/keys.hpp"
 #include "model/catalog/names.hpp"
 #include "model/state/faults/stored_faults.hpp"
@@ -47,7 +48,7 @@ std::optional<std::vector<NodeView>> decode_nodes(const std::vector<store::Kv>& 
   for (const auto& kv : records) {
     const auto record = decode(kv.value);
     if (!record) return std::nullopt;
-    const auto number = static_cast<std::uint32_t>(std::strtoul(record->name.c_str(), nullptr, 10));
+    const auto number = stored_number(record->name);
     const std::string name = record->text("NodeName");
     nodes.push_back({number, name, name_key(name), NodeState::Down, 0});
     nodes.back().os = os_version_in(*record);
@@ -57,8 +58,7 @@ std::optional<std::vector<NodeView>> decode_nodes(const std::vector<store::Kv>& 
   for (std::size_t i = 0, at = 0; i < rows.size(); ++i) {           // rows stand in the order of the numbers, too
     const auto row = decode(rows[i].value);
     if (!row) return std::nullopt;
-    const auto number = static_cast<std::uint32_t>(
-        std::strtoul(rows[i].key.c_str() + rows[i].key.rfind('/') + 1, nullptr, 10));
+    const auto number = stored_number(std::string_view(rows[i].key).substr(rows[i].key.rfind('/') + 1));
     while (at < nodes.size() && nodes[at].number < number) ++at;
     if (at == nodes.size() || nodes[at].number != number) continue;
     read_node_row(nodes[at], *row);
@@ -147,8 +147,7 @@ bool has_same_rows(const store::TxnResult& a, const store::TxnResult& b) {
 }
 
 std::uint32_t node_of(const store::Kv& kv, ViewPart part) {
-  const char* const digits = kv.key.c_str() + kv.key.rfind(part == kNodeKeysPart ? '\x01' : '/') + 1;
-  return static_cast<std::uint32_t>(std::strtoul(digits, nullptr, 10));
+  return stored_number(std::string_view(kv.key).substr(kv.key.rfind(part == kNodeKeysPart ? '\x01' : '/') + 1));
 }
 
 std::set<std::uint32_t> changed_nodes(const store::TxnResult& before, const store::TxnResult& now) {

@@ -2,9 +2,10 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <cstdlib>
 
 #include "base/file_time.hpp"
+#include "base/format.hpp"
+#include "base/numbers.hpp"
 #include "base/text.hpp"
 #include "failover/subnets.hpp"
 #include "model/groups/move_outcomes.hpp"
@@ -38,7 +39,7 @@ Record row_at(const Subject& of, const std::string& key) { return of.tx.read(key
 
 // ---- nodes and the cluster --------------------------------------------------------------------------------------------
 
-std::uint32_t node_number(const Subject& node) { return static_cast<std::uint32_t>(std::strtoul(node.id.c_str(), nullptr, 10)); }
+std::uint32_t node_number(const Subject& node) { return stored_number(node.id); }
 
 std::uint64_t vote_of(const Subject& node) {
   const auto row = node.tx.read(keys::run_node(node.cluster_id, node_number(node)));
@@ -202,9 +203,7 @@ constexpr PresentNumber kNumbers[] = {
 
 // A GUID that ends with the number of the node.
 std::string instance_id(const std::string& node) {
-  char text[40];
-  std::snprintf(text, sizeof text, "00000000-0000-0000-0000-%012lx", std::strtoul(node.c_str(), nullptr, 10));
-  return text;
+  return "00000000-0000-0000-0000-" + hex_digits(stored_number(node), 12);
 }
 
 // The key of an interface has ids where names are told.

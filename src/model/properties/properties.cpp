@@ -281,7 +281,7 @@ std::optional<std::string> take_cluster_name(std::vector<Value>& values, const R
 
 Status take_name(Transaction& tx, const std::string& cluster_id, const std::string& name) {
   std::string why;
-  const auto valid = check_name(name, why);
+  const auto valid = check_name_to_assign(name, why);
   return valid ? set_name_property(tx, cluster_id, *valid) : valid.error();
 }
 

@@ -25,6 +25,18 @@ TEST_F(SetupNames, a_distinguished_name_needs_valid_parts) {
     EXPECT_EQ(form(name, {"N1"}), DWORD{ERROR_INVALID_NAME}) << name;
 }
 
+TEST_F(SetupNames, a_pasted_space_is_refused_in_a_new_name) {
+  for (const std::string space : {"\u00A0", "\u202F", "\u3000"}) {
+    EXPECT_EQ(form("C1" + space, {"N1"}), DWORD{ERROR_INVALID_NAME});
+    EXPECT_EQ(form("C1", {"N1" + space}), DWORD{ERROR_INVALID_NAME});
+    EXPECT_EQ(form("C1", {space}), DWORD{ERROR_INVALID_NAME});
+  }
+  ASSERT_EQ(form("C1", {"N\u00E41"}), kSuccess);
+  EXPECT_EQ(AddClusterNode(cluster_.get(), wide("N2\u00A0").c_str(), nullptr, nullptr), nullptr);
+  EXPECT_EQ(GetLastError(), DWORD{ERROR_INVALID_NAME});
+  EXPECT_EQ(SetClusterName(cluster_.get(), wide("C2\u00A0").c_str()), DWORD{ERROR_INVALID_NAME});
+}
+
 TEST_F(SetupNames, components_that_are_no_dns_name_give_no_domain) {
   for (const char* name : {"CN=C1,OU=x,DC=,DC=com", "CN=C1,DC=", "CN=C1,DC=a b"}) {
     ASSERT_EQ(form(name, {"N1"}), kSuccess) << name;
