@@ -14,6 +14,14 @@ Describe 'The fixture' {
         $env:CLUSAPI_STATE_DIR | Should -Be $before
     }
 
+    It 'converts a custom object in its configuration, and refuses a value without a JSON form' {
+        $fault = [pscustomobject] @{ phase = 'FormingCluster'; status = 'ERROR_ACCESS_DENIED' }
+        $null = New-VirtualClusterFixture -Node @() -Config @{ scenario = @{ phases = @($fault) } }
+        { New-Cluster LAB -Node N1, N2 -StaticAddress 10.0.0.50 -ErrorAction Stop } | Should -Throw '*denied*'
+        Remove-VirtualClusterFixture
+        { New-VirtualClusterFixture -Node @() -Config @{ scenario = @{ pace_ms = { 5 } } } } | Should -Throw '*no JSON form*'
+    }
+
     It 'never takes an empty list of nodes for all in silence' {
         $cluster = New-VirtualClusterFixture -Instant -ComputerName N1
         $cluster.AddGroup('Web', 'N1')

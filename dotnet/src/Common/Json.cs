@@ -23,18 +23,28 @@ internal static class Json
     internal static string? Member(this XElement json, string name) =>
         json.Element(name) is { } member && member.Attribute("type")?.Value != "null" ? member.Value : null;
 
-    /// <summary>Serializes null, a Boolean, a number, a string, or a sequence or dictionary of these, as JSON.</summary>
+    /// <summary>
+    /// Serializes null, a Boolean, a number, a value that is written as text, or a sequence, dictionary or custom object of these, as JSON.
+    /// Throws for any other value.
+    /// </summary>
     internal static string Write(object? value) => value switch
     {
         null => "null",
         bool flag => flag ? "true" : "false",
         string text => "\"" + string.Concat(text.Select(Escape)) + "\"",
+        char or Enum or Guid or Uri or Version or System.Net.IPAddress => Write(value.ToString()),
+        System.IO.FileSystemInfo file => Write(file.FullName),
+        sbyte or byte or short or ushort or int or uint or long or ulong or decimal or (> float.MinValue and < float.MaxValue)
+            or (> double.MinValue and < double.MaxValue) => Convert.ToString(value, CultureInfo.InvariantCulture),
 #if POWERSHELL
+        System.Management.Automation.SwitchParameter flag => Write(flag.IsPresent),
+        System.Management.Automation.PSObject { BaseObject: System.Management.Automation.PSCustomObject } custom =>
+            WriteObject(custom.Properties.Select(each => (each.Name, (object?)each.Value)).ToArray()),
         System.Management.Automation.PSObject wrapped => Write(wrapped.BaseObject),
 #endif
         IDictionary members => WriteObject(members.Keys.Cast<object>().Select(key => (key.ToString(), (object?)members[key])).ToArray()),
         IEnumerable items => "[" + string.Join(",", items.Cast<object?>().Select(Write)) + "]",
-        _ => Convert.ToString(value, CultureInfo.InvariantCulture),
+        _ => throw new ArgumentException($"The value \"{value}\" of type {value.GetType()} has no JSON form. Give a string, a number or a dictionary."),
     };
 
     /// <summary>Serializes name-value pairs as a JSON object.</summary>
