@@ -21,6 +21,7 @@ sign_of() {
     libnghttp2-dev) echo '<nghttp2/nghttp2.h>' ;;
     libprotozero-dev) echo '<protozero/pbf_reader.hpp>' ;;
     libmnl-dev) echo '<libmnl/libmnl.h>' ;;
+    libsystemd-dev) echo '<systemd/sd-bus.h>' ;;
     python3-*) echo "python:${1#python3-}" ;;
     g++-mingw-w64-x86-64-posix) echo x86_64-w64-mingw32-g++-posix ;;
     g++-mingw-w64-i686-posix) echo i686-w64-mingw32-g++-posix ;;

@@ -13,7 +13,7 @@ install_newest() {
 }
 # CMake has a prefix of its own, because its dependencies would hold OpenSSL back. spdlog brings the fmt that fits it.
 install_newest cmake cmake
-install_newest compiler gxx libboost-headers spdlog nlohmann_json zlib cli11 openssl gtest
+install_newest compiler gxx libboost-headers spdlog nlohmann_json zlib cli11 openssl gtest libsystemd
 
 # conda-forge lacks these dependencies of clusnode, or ties them to an older OpenSSL. The compiler gets links to the
 # system's, because /usr/include would hide its own C library.

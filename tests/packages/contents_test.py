@@ -38,7 +38,7 @@ class Contents(Consumer):
     def test_linux_binaries_load_on_the_oldest_supported_system(self):
         own = {"libclusapi.so.1", "libresutils.so.1"}
         documented = {"libssl.so.3", "libcrypto.so.3", "OPENSSL_3.0.0", "libmnl.so.0", "LIBMNL_1.0", "LIBMNL_1.1",
-                      "LIBMNL_1.2"}
+                      "LIBMNL_1.2", "libsystemd.so.0", *(f"LIBSYSTEMD_{number}" for number in range(209, 253))}
         for pattern in (f"*-{BASELINE}_*.whl", "*.tar.gz", *NUGET):
             folder = self.folder / package(pattern).name
             folder.mkdir()

@@ -2,33 +2,25 @@
 
 #include <sys/socket.h>
 #include <sys/un.h>
+#include <systemd/sd-daemon.h>
 
 #include <cstddef>
 #include <cstdlib>
+#include <cstring>
 
 #include "base/descriptor.hpp"
 
 namespace clus::node {
-namespace {
 
-std::string take_variable(const char* name) {
-  const char* const found = std::getenv(name);
-  std::string value = found == nullptr ? "" : found;
-  ::unsetenv(name);
-  return value;
-}
-
-}  // namespace
-
-ServiceManager::ServiceManager() : socket_(take_variable("NOTIFY_SOCKET")) {
-  const std::string watched = take_variable("WATCHDOG_PID");
-  const long long limit_us = std::strtoll(take_variable("WATCHDOG_USEC").c_str(), nullptr, 10);
-  if (socket_.size() >= sizeof(sockaddr_un::sun_path)) socket_.clear();
+ServiceManager::ServiceManager() {
+  const char* const socket = std::getenv("NOTIFY_SOCKET");
+  if (socket != nullptr && std::strlen(socket) < sizeof(sockaddr_un::sun_path)) socket_ = socket;
+  ::unsetenv("NOTIFY_SOCKET");
   if (socket_.starts_with('@')) socket_.front() = '\0';  // an abstract socket address
-  if (listens() && limit_us > 0 && (watched.empty() || watched == std::to_string(::getpid())))
-    watchdog_.emplace(limit_us);
+  if (std::uint64_t limit_us = 0; sd_watchdog_enabled(1, &limit_us) > 0 && listens()) watchdog_.emplace(limit_us);
 }
 
+// sd_notify() would need NOTIFY_SOCKET to stay in the environment, where etcd would find the variable and use it.
 void ServiceManager::tell(std::string_view state) const {
   if (!listens()) return;
   sockaddr_un address{.sun_family = AF_UNIX, .sun_path = {}};

@@ -3,11 +3,12 @@
 #include <unistd.h>
 
 #include "node/refusal.hpp"
+#include "runner/processes/bus.hpp"
 
 namespace clus::node {
 
 bool has_unit(const Files& files, const char* unit) {
-  return files.root == Files().root && exists(Path("/run/systemd/system")) && systemd_does({"cat", unit}, -1);
+  return files.root == Files().root && runner::processes::has_systemd() && systemd_does({"cat", unit}, -1);
 }
 
 bool systemd_does(Command arguments, int output) {

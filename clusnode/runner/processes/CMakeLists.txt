@@ -1,7 +1,7 @@
-# The drivers of applications, units and agents. libsystemd is loaded when a unit needs it.
+# The drivers of applications, units and agents.
 add_library(clus_runner_processes STATIC
   account.cpp application.cpp bus.cpp command.cpp control_group.cpp drop_in.cpp enclosure.cpp namespaces.cpp ocf.cpp
   output.cpp precedence.cpp priority.cpp processes.cpp script.cpp service.cpp unit.cpp unit_guard.cpp unit_kind.cpp
   action_recorder.cpp agent_metadata.cpp agent_notes.cpp forecast.cpp process_table.cpp shared_mounts.cpp
   unit_commands.cpp unit_needs.cpp unit_watch.cpp)
-target_link_libraries(clus_runner_processes PUBLIC clus_runner_ground PRIVATE clus_runner_core Threads::Threads ${CMAKE_DL_LIBS})
+target_link_libraries(clus_runner_processes PUBLIC clus_runner_ground deps::systemd PRIVATE clus_runner_core deps::boost Threads::Threads)

@@ -1,10 +1,10 @@
 #include "runner/processes/bus.hpp"
 
-#include <dlfcn.h>
 #include <poll.h>
 #include <sys/eventfd.h>
 #include <sys/socket.h>
 #include <sys/un.h>
+#include <systemd/sd-daemon.h>
 
 #include <cerrno>
 #include <cstring>
@@ -14,72 +14,25 @@
 namespace clus::runner::processes {
 namespace {
 
-using Connection = Bus::Connection;
-using Message = Bus::Message;
-
-// The sd-bus(3) functions that Bus uses. They are loaded at run time, so that clusnode also runs without libsystemd.
-struct SdBus {
-  struct Complaint {
-    const char *name, *message;
-  };
-
-  void* library = ::dlopen("libsystemd.so.0", RTLD_NOW | RTLD_LOCAL);
-
-  template <class Function>
-  Function* find(const char* name) const {
-    void* const found = library ? ::dlsym(library, (std::string("sd_bus_") + name).c_str()) : nullptr;
-    if (!found) throw Failure(Error::NotSupported, "libsystemd.so.0 is missing or too old. Install libsystemd0.");
-    return reinterpret_cast<Function*>(found);
-  }
-
-#define CLUS_SD_BUS(name, ...) std::add_pointer_t<__VA_ARGS__> name = find<__VA_ARGS__>(#name)
-  int (*make)(Connection**) = find<int(Connection**)>("new");
-  CLUS_SD_BUS(set_fd, int(Connection*, int, int));
-  CLUS_SD_BUS(start, int(Connection*));
-  CLUS_SD_BUS(is_ready, int(Connection*));
-  CLUS_SD_BUS(close_unref, Connection*(Connection*));
-  CLUS_SD_BUS(get_fd, int(Connection*));
-  CLUS_SD_BUS(get_events, int(Connection*));
-  CLUS_SD_BUS(process, int(Connection*, Message**));
-  CLUS_SD_BUS(send, int(Connection*, Message*, std::uint64_t*));
-  CLUS_SD_BUS(message_new_method_call, int(Connection*, Message**, const char*, const char*, const char*, const char*));
-  CLUS_SD_BUS(message_append, int(Message*, const char*, ...));
-  CLUS_SD_BUS(message_unref, Message*(Message*));
-  CLUS_SD_BUS(message_is_signal, int(Message*, const char*, const char*));
-  CLUS_SD_BUS(message_get_path, const char*(Message*));
-  CLUS_SD_BUS(message_get_reply_cookie, int(Message*, std::uint64_t*));
-  CLUS_SD_BUS(message_get_error, const Complaint*(Message*));
-  CLUS_SD_BUS(message_peek_type, int(Message*, char*, const char**));
-  CLUS_SD_BUS(message_enter_container, int(Message*, char, const char*));
-  CLUS_SD_BUS(message_exit_container, int(Message*));
-  CLUS_SD_BUS(message_read_basic, int(Message*, char, void*));
-#undef CLUS_SD_BUS
-};
-
-const SdBus& sd() {
-  static const SdBus functions;
-  return functions;
-}
-
 Failure unreachable(const std::string& cause) {
   return {Error::RpcServerUnavailable, "systemd does not respond: " + cause + ". Check it with \"systemctl status\"."};
 }
 
 template <class Value>
-Value read_basic(Message* message, char type) {
+Value read_basic(sd_bus_message* message, char type) {
   Value value{};
-  if (sd().message_read_basic(message, type, &value) <= 0) throw unreachable("its message cannot be read");
+  if (sd_bus_message_read_basic(message, type, &value) <= 0) throw unreachable("its message cannot be read");
   return value;
 }
 
-void read_values(Message* message, Bus::Values& values) {
+void read_values(sd_bus_message* message, Bus::Values& values) {
   char type = 0;
   const char* contents = nullptr;
-  while (sd().message_peek_type(message, &type, &contents) > 0) {
+  while (sd_bus_message_peek_type(message, &type, &contents) > 0) {
     if (contents) {
-      if (sd().message_enter_container(message, type, contents) <= 0) return;
+      if (sd_bus_message_enter_container(message, type, contents) <= 0) return;
       read_values(message, values);
-      sd().message_exit_container(message);
+      sd_bus_message_exit_container(message);
     } else if (type == 's' || type == 'o') {
       values.emplace_back(read_basic<const char*>(message, type));
     } else if (type == 'b' || type == 'i' || type == 'u') {
@@ -105,11 +58,11 @@ Descriptor connect_to_systemd() {
 
 }  // namespace
 
-bool has_systemd() { return ::access("/run/systemd/system", F_OK) == 0; }
+bool has_systemd() { return sd_booted() > 0; }
 
 Bus::~Bus() {
   pump_ = {};
-  if (connection_) sd().close_unref(connection_);
+  if (connection_) sd_bus_close_unref(connection_);
 }
 
 void Bus::connect() {
@@ -119,11 +72,11 @@ void Bus::connect() {
     pump_ = deaf_thread([this](const std::stop_token& token) { pump(token); });
   }
   Descriptor socket = connect_to_systemd();
-  int result = sd().make(&connection_);
-  if (result >= 0) result = sd().set_fd(connection_, *socket, *socket);
+  int result = sd_bus_new(&connection_);
+  if (result >= 0) result = sd_bus_set_fd(connection_, *socket, *socket);
   if (result >= 0) {
     socket.release();
-    result = sd().start(connection_);
+    result = sd_bus_start(connection_);
   }
   if (result < 0) {
     disconnect();
@@ -133,7 +86,7 @@ void Bus::connect() {
 }
 
 void Bus::disconnect() {
-  connection_ = sd().close_unref(connection_);
+  connection_ = sd_bus_close_unref(connection_);
   for (Question* question : questions_)
     if (!std::exchange(question->is_over, true)) question->is_lost = true;
   listener_({});
@@ -142,16 +95,16 @@ void Bus::disconnect() {
 Bus::Values Bus::ask(Question question, const std::stop_token& token) {
   std::unique_lock lock(mutex_);
   if (!connection_) connect();
-  if (!changed_.wait(lock, token, [this] { return !connection_ || sd().is_ready(connection_) > 0; }))
+  if (!changed_.wait(lock, token, [this] { return !connection_ || sd_bus_is_ready(connection_) > 0; }))
     throw Failure(Error::Timeout, "Timed out connecting to systemd.");
   if (!connection_) throw unreachable("it does not accept the connection");
 
-  Message* message = nullptr;
-  int result =
-      sd().message_new_method_call(connection_, &message, nullptr, question.path, question.interface, question.method);
-  if (result >= 0) result = question.write(sd().message_append, message);
-  if (result >= 0) result = sd().send(connection_, message, &question.cookie);
-  sd().message_unref(message);
+  sd_bus_message* message = nullptr;
+  int result = sd_bus_message_new_method_call(connection_, &message, nullptr, question.path, question.interface,
+                                              question.method);
+  if (result >= 0) result = question.write(message);
+  if (result >= 0) result = sd_bus_send(connection_, message, &question.cookie);
+  sd_bus_message_unref(message);
   ::eventfd_write(*bell_, 1);
   if (result < 0) throw unreachable(errno_text(-result));
 
@@ -173,13 +126,13 @@ void Bus::pump(const std::stop_token& token) {
     {
       const std::lock_guard lock(mutex_);
       for (int result = 1; connection_ && result > 0;) {
-        Message* message = nullptr;
-        result = sd().process(connection_, &message);
+        sd_bus_message* message = nullptr;
+        result = sd_bus_process(connection_, &message);
         if (message && outcome_of([&] { take(message); }).status != Error::None) result = -1;
-        sd().message_unref(message);
+        sd_bus_message_unref(message);
         if (result < 0) disconnect();
       }
-      if (connection_) awaited[1] = {sd().get_fd(connection_), static_cast<short>(sd().get_events(connection_)), 0};
+      if (connection_) awaited[1] = {sd_bus_get_fd(connection_), static_cast<short>(sd_bus_get_events(connection_)), 0};
       changed_.notify_all();
     }
     ::poll(awaited.data(), awaited.size(), -1);
@@ -189,22 +142,22 @@ void Bus::pump(const std::stop_token& token) {
 }
 
 // Dispatches a reply or signal from systemd. A direct connection gets all signals without subscribing.
-void Bus::take(Message* message) {
+void Bus::take(sd_bus_message* message) {
   Values values;
   std::uint64_t cookie = 0;
-  if (sd().message_is_signal(message, kProperties, "PropertiesChanged") > 0) {
-    listener_(sd().message_get_path(message));
-  } else if (sd().message_is_signal(message, kManager, "JobRemoved") > 0) {
+  if (sd_bus_message_is_signal(message, kProperties, "PropertiesChanged") > 0) {
+    listener_(sd_bus_message_get_path(message));
+  } else if (sd_bus_message_is_signal(message, kManager, "JobRemoved") > 0) {
     read_values(message, values);  // job ID, job path, unit, result
     for (Question* question : questions_) {
       if (question->job != values.at(1)) continue;
       question->answer = {values.at(3)};
       question->is_over = true;
     }
-  } else if (sd().message_get_reply_cookie(message, &cookie) >= 0) {
+  } else if (sd_bus_message_get_reply_cookie(message, &cookie) >= 0) {
     for (Question* question : questions_) {
       if (question->is_over || question->cookie != cookie) continue;
-      if (const auto* complaint = sd().message_get_error(message)) {
+      if (const auto* complaint = sd_bus_message_get_error(message)) {
         question->answer = {complaint->message ? complaint->message : complaint->name};
         question->is_refused = true;
       } else {

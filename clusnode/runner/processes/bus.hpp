@@ -1,5 +1,7 @@
 #pragma once
 // A direct D-Bus connection to systemd, shared by all threads. It needs no bus daemon, and reconnects after a failure.
+#include <systemd/sd-bus.h>
+
 #include <cstdint>
 #include <functional>
 #include <list>
@@ -45,16 +47,12 @@ class Bus {
   }
   // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
-  struct Connection;
-  struct Message;
-
  private:
   static constexpr const char* kManagerPath = "/org/freedesktop/systemd1";
   static constexpr const char* kManager = "org.freedesktop.systemd1.Manager";
   static constexpr const char* kProperties = "org.freedesktop.DBus.Properties";
 
-  using Append = int (*)(Message*, const char*, ...);
-  using Writer = std::function<int(Append, Message*)>;
+  using Writer = std::function<int(sd_bus_message*)>;
 
   struct Question {
     const char *path = nullptr, *interface = nullptr, *method = nullptr;
@@ -68,19 +66,19 @@ class Bus {
 
   template <class... Arguments>
   static Writer writer(const char* types, Arguments... arguments) {
-    return [=](Append append, Message* message) { return append(message, types, arguments...); };
+    return [=](sd_bus_message* message) { return sd_bus_message_append(message, types, arguments...); };
   }
 
   Values ask(Question question, const std::stop_token& token);
   void connect();
   void disconnect();
   void pump(const std::stop_token& token);
-  void take(Message* message);
+  void take(sd_bus_message* message);
 
   const std::function<void(const std::string&)> listener_;
   std::mutex mutex_;
   std::condition_variable_any changed_;
-  Connection* connection_ = nullptr;
+  sd_bus* connection_ = nullptr;
   std::list<Question*> questions_;
   Descriptor bell_;
   std::jthread pump_;

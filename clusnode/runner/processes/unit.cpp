@@ -1,6 +1,8 @@
 #include "runner/processes/unit.hpp"
 
 #include <algorithm>
+#include <cstdlib>
+#include <memory>
 
 #include "runner/processes/command.hpp"
 #include "runner/processes/drop_in.hpp"
@@ -38,16 +40,9 @@ bool is_service_name(const std::string& name) {
 }
 
 std::string path_of_unit(const std::string& name) {
-  constexpr std::string_view kHex = "0123456789abcdef";
-  std::string label;
-  for (const char c : name) {
-    const auto byte = static_cast<unsigned char>(c);
-    if (is_ascii_letter(c) || (is_ascii_digit(c) && !label.empty()))
-      label += c;
-    else
-      label += {'_', kHex[byte / 16], kHex[byte % 16]};
-  }
-  return "/org/freedesktop/systemd1/unit/" + label;
+  char* path = nullptr;
+  if (sd_bus_path_encode("/org/freedesktop/systemd1/unit", name.c_str(), &path) < 0) throw std::bad_alloc();
+  return std::unique_ptr<char, void (*)(void*)>(path, std::free).get();
 }
 
 Bus::Values Unit::list(const char* property) const {
