@@ -1,14 +1,18 @@
 #include "runner/processes/agent_metadata.hpp"
 
 #include <algorithm>
+#include <boost/property_tree/detail/rapidxml.hpp>
 #include <charconv>
 #include <map>
+#include <memory>
 
 #include "runner/processes/ocf.hpp"
 #include "runner/tool.hpp"
 
 namespace clus::runner::processes {
 namespace {
+
+namespace xml = boost::property_tree::detail::rapidxml;
 
 constexpr std::string_view kXmlSpace = " \t\r\n";
 
@@ -17,15 +21,9 @@ std::string_view without_xml_space(std::string_view text) {
   return text.substr(0, text.find_last_not_of(kXmlSpace) + 1);
 }
 
-std::string_view attribute_in(std::string_view attributes, std::string_view name) {
-  for (std::size_t open = 0; (open = attributes.find_first_of("\"'")) != std::string_view::npos;) {
-    const std::size_t close = attributes.find(attributes[open], open + 1);
-    if (close == std::string_view::npos) break;
-    if (without_xml_space(attributes.substr(0, attributes.find('='))) == name)
-      return without_xml_space(attributes.substr(open + 1, close - open - 1));
-    attributes.remove_prefix(close + 1);
-  }
-  return {};
+std::string_view attribute_in(const xml::xml_node<>& element, const char* name) {
+  const auto* const found = element.first_attribute(name);
+  return found ? without_xml_space(found->value()) : std::string_view();
 }
 
 Millis duration_in(std::string_view text) {
@@ -40,18 +38,22 @@ Millis duration_in(std::string_view text) {
 
 }  // namespace
 
-AdvisedTimeouts timeouts_in_metadata(std::string_view xml) {
+AdvisedTimeouts timeouts_in_metadata(std::string_view output) try {
+  // The output is the end of the metadata, mixed with standard error. So only the element of the actions is parsed.
+  constexpr std::string_view kEnd = "</actions>";
+  const std::size_t end = output.rfind(kEnd), begin = output.rfind("<actions", end);
+  if (begin == std::string_view::npos || end == std::string_view::npos) return {};
+  std::string actions(output.substr(begin, end + kEnd.size() - begin));
+  const auto document = std::make_unique<xml::xml_document<>>();
+  document->parse<0>(actions.data());
   std::map<std::string_view, Millis> longest;
-  for (std::size_t open = 0; (open = xml.find('<')) != std::string_view::npos;) {
-    xml.remove_prefix(open + 1);
-    const std::string_view tag = xml.substr(0, xml.find(xml.starts_with("!--") ? "-->" : ">"));
-    xml.remove_prefix(tag.size());
-    const std::string_view name = tag.substr(0, tag.find_first_of(kXmlSpace)), attributes = tag.substr(name.size());
-    if (name != "action") continue;
-    Millis& time_ms = longest[attribute_in(attributes, "name")];
-    time_ms = std::max(time_ms, duration_in(attribute_in(attributes, "timeout")));
+  for (const auto* each = document->first_node()->first_node("action"); each; each = each->next_sibling("action")) {
+    Millis& time_ms = longest[attribute_in(*each, "name")];
+    time_ms = std::max(time_ms, duration_in(attribute_in(*each, "timeout")));
   }
   return {longest["start"], longest["stop"], longest["monitor"]};
+} catch (const xml::parse_error&) {
+  return {};
 }
 
 AdvisedTimeouts ask_for_timeouts(const Grant& grant) {

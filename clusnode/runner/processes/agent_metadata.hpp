@@ -15,7 +15,7 @@ struct AdvisedTimeouts {
 
 // Extracts the advised timeouts from an agent's metadata. Scans only the <action> tags, so the XML may lack its
 // beginning. Ignores values that it cannot parse.
-AdvisedTimeouts timeouts_in_metadata(std::string_view xml);
+AdvisedTimeouts timeouts_in_metadata(std::string_view output);
 
 // Runs the agent's "meta-data" action for up to 20 seconds, and returns the advised timeouts; all 0 if the action
 // fails.

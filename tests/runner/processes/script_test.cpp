@@ -62,12 +62,13 @@ TEST(AgentMetadata, AdvisesTheLongestTimeoutOfEachAction) {
   EXPECT_EQ(timeouts_in_metadata(R"(desc><actions><action name="start" timeout="2m"/>
       <action
         timeout = '90' name='stop' /> <!-- > <action name="stop" timeout="1h"/> -->
-      <action name="monitor" timeout="45s" depth="20"/><action name="monitor" timeout="500ms" interval="1h"/>)"),
+      <action name="monitor" timeout="45s" depth="20"/><action name="monitor" note="a > b" timeout="500ms" interval="1h"/>
+      </actions></resource-agent>)"),
             (AdvisedTimeouts{120'000, 90'000, 45'000}));
   for (const char* xml :
        {"", "<", "<action", R"(<action name="start" timeout="5)", R"(<action name="stop" timeout="-1"/>)",
         R"(<action name="stop" timeout="9y"/>)", R"(<actions name="stop" timeout="1"/>)"})
-    EXPECT_EQ(timeouts_in_metadata(xml), AdvisedTimeouts{}) << xml;
+    EXPECT_EQ(timeouts_in_metadata("<actions>" + std::string(xml) + "</actions>"), AdvisedTimeouts{}) << xml;
 }
 
 TEST_F(Script, GetsItsParametersAndTheNameOfItsLock) {
