@@ -35,27 +35,28 @@ Status Connection::post(const Request& request, net::Deadline deadline) {
 
 Status Connection::post(std::string_view path, const net::Headers& headers, const std::string& json,
                         net::Deadline deadline) {
-  has_called_ = false;
+  format_ = Format::Json;
   const Status there = grpc_ ? gateway_.connect(deadline) : Status{};
   return there ? gateway_.post(path, headers, json, deadline) : there;
 }
 
 Status Connection::call(std::string_view method, const std::string& message, net::Deadline deadline) {
-  has_called_ = true;
+  format_ = Format::Protobuf;
   return grpc_->call(method, message, deadline);
 }
 
 Result<net::Answer> Connection::answer(net::Deadline deadline) {
-  if (!has_called_) return gateway_.answer(deadline);
+  if (format_ == Format::Json) return gateway_.answer(deadline);
   auto message = grpc_->message(deadline);
   // A gRPC call that returns a message has succeeded, so do not wait for its final status.
   if (message) return net::Answer{200, *std::move(message)};
   if (message.error() != Error::NoMoreItems) return message.error();
+  format_ = Format::Json;
   return net::Answer{500, refusal_body(grpc_->end())};
 }
 
 Result<std::string> Connection::line(net::Deadline deadline) {
-  return has_called_ ? grpc_->message(deadline) : gateway_.line(deadline);
+  return format_ == Format::Protobuf ? grpc_->message(deadline) : gateway_.line(deadline);
 }
 
 // Interrupts a blocked read. Only watches are interrupted, and watches use gRPC wherever it is available.

@@ -9,6 +9,7 @@
 
 #include "net/http_connection.hpp"
 #include "store/etcd/grpc/channel.hpp"
+#include "store/etcd/messages.hpp"
 
 namespace clus::store::etcd {
 
@@ -49,6 +50,9 @@ class Connection {
   Result<net::Answer> answer(net::Deadline deadline);
   Result<std::string> line(net::Deadline deadline);
 
+  // Returns the format of what answer() or line() has last returned.
+  Format format() const noexcept { return format_; }
+
   void wake();
   void close() noexcept;
 
@@ -57,7 +61,7 @@ class Connection {
 
   net::HttpConnection gateway_;
   std::optional<grpc::Channel> grpc_;
-  bool has_called_ = false;  // whether the last request used gRPC
+  Format format_ = Format::Json;  // of the last request, until a refusal, which is always JSON
 };
 
 }  // namespace clus::store::etcd

@@ -25,9 +25,9 @@ class EtcdStore final : public Store {
     return contain(changes ? Error::OutcomeUnknown : Error::NoSystemResources, [&]() -> Result<TxnResult> {
       if (const Status valid = check(txn); !valid) return valid.error();
       if (txn.then.empty() && txn.otherwise.empty()) return compare(txn);
-      const auto body = members_->ask_for(TxnRequest{txn}, !changes);
-      if (!body) return body.error();
-      auto answer = txn_answer(txn, *body);
+      const auto reply = members_->ask_for(TxnRequest{txn}, !changes);
+      if (!reply) return reply.error();
+      auto answer = txn_answer(txn, reply->body, reply->format);
       if (!answer) return changes ? Error::OutcomeUnknown : Error::ReadFault;
       if (has_inflated_buffers(*answer)) shrinker_.start(members_->all());
       return answer;

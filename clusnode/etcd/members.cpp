@@ -62,7 +62,7 @@ const net::Headers& with_leader() {
   return kHeaders;
 }
 
-Result<std::string> Members::ask_for(const Request& request, bool repeatable, net::Deadline last) {
+Result<Members::Reply> Members::ask_for(const Request& request, bool repeatable, net::Deadline last) {
   if (const auto given_up = heard_.load() + kPatience; timing_.is_polled && Clock::now() < given_up)
     last = std::min(last, given_up);
   for (const auto longest = Clock::now() + timing_.longest;; std::this_thread::sleep_for(kPause)) {
@@ -73,8 +73,9 @@ Result<std::string> Members::ask_for(const Request& request, bool repeatable, ne
     if (done) {
       auto answer = await_answer(*line, last);
       if (answer && answer->status == 200) {
+        Reply reply{std::move(answer->body), line->http.format()};
         give_back(std::move(line));
-        return std::move(answer->body);
+        return reply;
       }
       if (!answer && !repeatable) return Error::OutcomeUnknown;
       if (answer) {
@@ -91,9 +92,9 @@ Result<std::string> Members::ask_for(const Request& request, bool repeatable, ne
 }
 
 Result<RangeResult> Members::range(const Range& query, Revision at, net::Deadline last) {
-  const auto body = ask_for(RangeRequest{query, at}, true, last);
-  if (!body) return body.error();
-  auto answer = range_answer(query, *body);
+  const auto reply = ask_for(RangeRequest{query, at}, true, last);
+  if (!reply) return reply.error();
+  auto answer = range_answer(query, reply->body, reply->format);
   if (!answer) return Error::ReadFault;
   return answer;
 }
@@ -220,8 +221,8 @@ void Members::hear(Line& line, const net::Answer& answer, milliseconds age) {
   for (auto known = heard_.load();
        known < line.heard - age && !heard_.compare_exchange_weak(known, line.heard - age);) {
   }
-  line.term = term_of(answer.body);
-  if (const Revision revision = header_revision(answer.body); revision != 0) seen_ = revision;
+  line.term = term_of(answer.body, line.http.format());
+  if (const Revision revision = header_revision(answer.body, line.http.format()); revision != 0) seen_ = revision;
 }
 
 }  // namespace clus::store::etcd

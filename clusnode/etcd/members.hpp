@@ -44,10 +44,14 @@ class Members {
   // an idempotent request. `last` is the deadline for reaching a member that has a leader.
   Result<std::string> ask(std::string_view path, const std::string& body, bool repeatable,
                           net::Deadline last = net::Clock::now() + kPatience) {
-    return ask_for(GatewayRequest{path, body}, repeatable, last);
+    auto reply = ask_for(GatewayRequest{path, body}, repeatable, last);
+    return reply ? Result<std::string>(std::move(reply->body)) : reply.error();
   }
-  Result<std::string> ask_for(const Request& request, bool repeatable,
-                              net::Deadline last = net::Clock::now() + kPatience);
+  struct Reply {
+    std::string body;
+    Format format;
+  };
+  Result<Reply> ask_for(const Request& request, bool repeatable, net::Deadline last = net::Clock::now() + kPatience);
 
   // Performs a linearizable read at revision `at`, or at the newest revision if `at` is 0.
   Result<RangeResult> range(const Range& query, Revision at = 0, net::Deadline last = net::Clock::now() + kPatience);

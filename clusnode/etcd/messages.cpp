@@ -1,9 +1,9 @@
 #include "store/etcd/messages.hpp"
 
-#include <charconv>
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
+#include "base/numbers.hpp"
 #include "base/visit.hpp"
 #include "store/etcd/base64.hpp"
 #include "store/etcd/grpc/protobuf.hpp"
@@ -136,11 +136,9 @@ std::int64_t number(const Json& object, const char* name) {
   const Json* const found = field(object, name);
   if (found == nullptr) return 0;
   if (found->is_number_integer()) return found->get<std::int64_t>();
-  const auto& text = found->get_ref<const std::string&>();
-  std::int64_t value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error != std::errc() || end != text.data() + text.size()) throw std::invalid_argument(name);
-  return value;
+  const auto value = read_number<std::int64_t>(found->get_ref<const std::string&>());
+  if (!value) throw std::invalid_argument(name);
+  return *value;
 }
 
 bool flag(const Json& object, const char* name) {
@@ -289,13 +287,13 @@ std::size_t count_for(const Range& query, const RangeResult& found) {
   return query.uncounted && !query.count_only ? found.kvs.size() + (found.more ? 1 : 0) : found.count;
 }
 
-Result<RangeResult> range_answer(const Range& query, std::string_view body) {
-  if (grpc::is_answer(body)) return grpc::range_answer(query, body);
+Result<RangeResult> range_answer(const Range& query, std::string_view body, Format format) {
+  if (format == Format::Protobuf) return grpc::range_answer(query, body);
   return understand(body, [&](const Json& object) { return range_result(query, object); });
 }
 
-Result<TxnResult> txn_answer(const Txn& txn, std::string_view body) {
-  if (grpc::is_answer(body)) return grpc::txn_answer(txn, body);
+Result<TxnResult> txn_answer(const Txn& txn, std::string_view body, Format format) {
+  if (format == Format::Protobuf) return grpc::txn_answer(txn, body);
   return understand(body, [&](const Json& object) {
     TxnResult result;
     result.succeeded = flag(object, "succeeded");
@@ -326,8 +324,8 @@ Result<bool> claim_answer(std::string_view body, LeaseId lease) {
   });
 }
 
-Result<Notice> watch_notice(std::string_view line) {
-  if (grpc::is_answer(line)) return grpc::watch_notice(line);
+Result<Notice> watch_notice(std::string_view line, Format format) {
+  if (format == Format::Protobuf) return grpc::watch_notice(line);
   return understand(line, [](const Json& object) {
     const Json& result = part(object, "result");
     Notice notice;
@@ -350,18 +348,15 @@ std::string refusal_body(const Refusal& refusal) {
   return Json{{"code", refusal.code}, {"message", refusal.text}}.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 
-std::string term_of(std::string_view body) {
-  if (!grpc::is_answer(body)) return std::string(header_field(body, R"("raft_term":")"));
+std::string term_of(std::string_view body, Format format) {
+  if (format == Format::Json) return std::string(header_field(body, R"("raft_term":")"));
   const std::int64_t term = grpc::term_number(body);
   return term == 0 ? std::string() : std::to_string(term);
 }
 
-Revision header_revision(std::string_view body) {
-  if (grpc::is_answer(body)) return grpc::header_revision(body);
-  const std::string_view text = header_field(body, R"("revision":")");
-  Revision revision = 0;
-  std::from_chars(text.data(), text.data() + text.size(), revision);
-  return revision;
+Revision header_revision(std::string_view body, Format format) {
+  if (format == Format::Protobuf) return grpc::header_revision(body);
+  return stored_number<Revision>(header_field(body, R"("revision":")"));
 }
 
 }  // namespace clus::store::etcd

@@ -31,9 +31,12 @@ std::string claim_request(const Claim& claim, LeaseId lease);
 // Returns the key count to report: etcd's total, or only the number of keys seen if `query.uncounted` is set.
 std::size_t count_for(const Range& query, const RangeResult& found);
 
+// The format of a response: that of the JSON gateway, or that of gRPC.
+enum class Format { Json, Protobuf };
+
 // Parses the response to a range request. Like the other parsers, fails with BadStubData if it is malformed.
-Result<RangeResult> range_answer(const Range& query, std::string_view body);
-Result<TxnResult> txn_answer(const Txn& txn, std::string_view body);
+Result<RangeResult> range_answer(const Range& query, std::string_view body, Format format);
+Result<TxnResult> txn_answer(const Txn& txn, std::string_view body, Format format);
 
 struct LeaseState {
   LeaseId id = 0;
@@ -49,7 +52,7 @@ struct Notice {
   bool ended = false;      // the stream has ended
   bool compacted = false;  // the watch's start revision is compacted
 };
-Result<Notice> watch_notice(std::string_view line);
+Result<Notice> watch_notice(std::string_view line, Format format);
 
 struct Refusal {
   int code = 0;  // the gRPC status code; 0 if the body is not an etcd error
@@ -59,9 +62,9 @@ Refusal refusal(std::string_view body);
 std::string refusal_body(const Refusal& refusal);  // formats the error as etcd's JSON gateway does
 
 // Returns the Raft term in a response's header, or an empty string if there is none.
-std::string term_of(std::string_view body);
+std::string term_of(std::string_view body, Format format);
 
 // Returns the revision in a response's header, or 0 if there is none.
-Revision header_revision(std::string_view body);
+Revision header_revision(std::string_view body, Format format);
 
 }  // namespace clus::store::etcd

@@ -121,7 +121,7 @@ Status EtcdWatch::connect() {
 }
 
 Status EtcdWatch::take(std::string_view line) {
-  auto notice = watch_notice(line);
+  auto notice = watch_notice(line, stream_->format());
   if (!notice) return notice.error();
   if (notice->ended) stream_->close();
   if (notice->ended) return notice->compacted ? Error::InvalidData : Error::NoMoreItems;

@@ -13,10 +13,6 @@ std::string txn_request(const Txn& txn);
 std::string_view txn_method(const Txn& txn);  // returns the gRPC method that takes txn_request(txn)
 std::string watch_request(Revision from, bool with_before);
 
-// Returns whether `body` is a protocol buffer rather than JSON. Each gRPC response starts with the tag of its header
-// field.
-inline bool is_answer(std::string_view body) { return body.starts_with('\x0A'); }
-
 Result<RangeResult> range_answer(const Range& query, std::string_view body);
 Result<TxnResult> txn_answer(const Txn& txn, std::string_view body);
 Result<Notice> watch_notice(std::string_view body);

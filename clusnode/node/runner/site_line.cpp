@@ -46,9 +46,9 @@ SiteLine::SiteLine(const Files& files)
       clock_([this] { return clock_setting_of(files_); }) {}
 
 Result<store::TxnResult> SiteLine::repeat(const store::Txn& txn) {
-  const auto body = members_->ask_for(store::etcd::TxnRequest{txn}, true);
-  if (!body) return body.error();
-  return store::etcd::txn_answer(txn, *body);
+  const auto reply = members_->ask_for(store::etcd::TxnRequest{txn}, true);
+  if (!reply) return reply.error();
+  return store::etcd::txn_answer(txn, reply->body, reply->format);
 }
 
 Result<store::TxnResult> SiteLine::send_to(const net::Address& member, const store::Txn& txn,
@@ -59,7 +59,7 @@ Result<store::TxnResult> SiteLine::send_to(const net::Address& member, const sto
   if (!line.connect(deadline) || !line.post(store::etcd::TxnRequest{txn}, deadline)) return Error::Unavailable;
   while (is_awaited()) {
     const auto answer = line.answer(net::Clock::now() + 200ms);
-    if (answer && answer->status == 200) return store::etcd::txn_answer(txn, answer->body);
+    if (answer && answer->status == 200) return store::etcd::txn_answer(txn, answer->body, line.format());
     if (answer.error() != Error::WaitTimeout) break;
   }
   return Error::OutcomeUnknown;

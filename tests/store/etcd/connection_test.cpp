@@ -37,7 +37,7 @@ class OverASocket : public testing::Test {
     return answer ? *answer : net::Answer{};
   }
   TxnResult result_of(const Txn& txn) {
-    const auto result = txn_answer(txn, send(txn).body);
+    const auto result = txn_answer(txn, send(txn).body, Format::Protobuf);
     EXPECT_EQ(result.error(), Error::None);
     return result ? *result : TxnResult{};
   }
@@ -51,14 +51,14 @@ class OverASocket : public testing::Test {
 
 TEST_F(OverASocket, reads_transactions_and_watches_pass_the_gateway_by) {
   const std::string answer = send(put_of("a", "1")).body;
-  EXPECT_TRUE(grpc::is_answer(answer));
+  EXPECT_EQ(connection_.format(), Format::Protobuf);
   const std::string query = range_request({.key = "a"}, 0);
   ASSERT_TRUE(connection_.post(GatewayRequest{"/v3/kv/range", query}, in_time()));
-  EXPECT_EQ(term_of(connection_.answer(in_time())->body), term_of(answer));
+  EXPECT_EQ(term_of(connection_.answer(in_time())->body, Format::Json), term_of(answer, Format::Protobuf));
   ASSERT_TRUE(connection_.post(RangeRequest{{.key = "a"}, 0}, in_time()));
-  EXPECT_TRUE(grpc::is_answer(connection_.answer(in_time())->body));
+  EXPECT_NE(header_revision(connection_.answer(in_time())->body, Format::Protobuf), 0);
   ASSERT_TRUE(connection_.post(WatchRequest{2, false}, in_time()));
-  EXPECT_TRUE(grpc::is_answer(*connection_.line(in_time())));
+  EXPECT_TRUE(watch_notice(*connection_.line(in_time()), Format::Protobuf));
 }
 
 TEST_F(OverASocket, a_single_deletion_needs_no_transaction_and_has_the_same_result) {
@@ -126,7 +126,7 @@ TEST_F(OverASocket, a_watch_that_is_late_or_woken_goes_on) {
   const std::jthread waker([this] { connection_.wake(); });
   EXPECT_EQ(connection_.line(net::Clock::now() + std::chrono::hours(1)).error(), Error::WaitTimeout);
   put(*store_, "a", "1");
-  EXPECT_EQ(watch_notice(*connection_.line(in_time()))->events.at(0).kv, (Kv{"a", "1", 2, 2, 1}));
+  EXPECT_EQ(watch_notice(*connection_.line(in_time()), Format::Protobuf)->events.at(0).kv, (Kv{"a", "1", 2, 2, 1}));
 }
 
 }  // namespace

@@ -16,8 +16,8 @@ TEST(Messages, of_a_refusal_are_understood_in_the_form_of_each_version) {
 }
 
 TEST(Messages, name_the_term_of_the_leader) {
-  EXPECT_EQ(term_of(R"({"header":{"revision":"7","raft_term":"12"},"kvs":[]})"), "12");
-  EXPECT_EQ(term_of(R"({"header":{"revision":"7"}})"), "");
+  EXPECT_EQ(term_of(R"({"header":{"revision":"7","raft_term":"12"},"kvs":[]})", Format::Json), "12");
+  EXPECT_EQ(term_of(R"({"header":{"revision":"7"}})", Format::Json), "");
 }
 
 TEST(Messages, that_etcd_does_not_send_are_refused) {
@@ -25,23 +25,23 @@ TEST(Messages, that_etcd_does_not_send_are_refused) {
   for (const char* text :
        {"", "[]", "{", "null", R"({"succeeded":1})", R"({"succeeded":true})", R"({"succeeded":true,"responses":{}})",
         R"({"header":{"revision":"x"},"succeeded":true,"responses":[{}]})"}) {
-    EXPECT_EQ(txn_answer(txn, text).error(), Error::BadStubData) << text;
+    EXPECT_EQ(txn_answer(txn, text, Format::Json).error(), Error::BadStubData) << text;
   }
   for (const char* text : {"", "7", R"({"kvs":[{"key":7}]})", R"({"kvs":[{"key":"*"}]})", R"({"kvs":["a"]})",
                            R"({"count":{}})", R"({"header":7})"}) {
-    EXPECT_EQ(range_answer({}, text).error(), Error::BadStubData) << text;
+    EXPECT_EQ(range_answer({}, text, Format::Json).error(), Error::BadStubData) << text;
   }
   for (const char* text :
        {"", "{}x", R"({"result":{"events":[7]}})", R"({"result":{"events":[{"kv":{"version":true}}]}})"}) {
-    EXPECT_EQ(watch_notice(text).error(), Error::BadStubData) << text;
+    EXPECT_EQ(watch_notice(text, Format::Json).error(), Error::BadStubData) << text;
   }
 }
 
 TEST(Messages, of_a_watch_say_when_it_ends_and_why) {
-  const auto compacted = watch_notice(R"({"result":{"canceled":true,"compact_revision":"4"}})");
+  const auto compacted = watch_notice(R"({"result":{"canceled":true,"compact_revision":"4"}})", Format::Json);
   ASSERT_TRUE(compacted);
   EXPECT_TRUE(compacted->ended && compacted->compacted);
-  const auto failed = watch_notice(R"({"error":{"grpc_code":14,"message":"etcdserver: no leader"}})");
+  const auto failed = watch_notice(R"({"error":{"grpc_code":14,"message":"etcdserver: no leader"}})", Format::Json);
   ASSERT_TRUE(failed);
   EXPECT_TRUE(failed->ended && !failed->compacted);
 }
