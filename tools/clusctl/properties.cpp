@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <cstdio>
 #include <set>
 
+#include "base/format.hpp"
 #include "base/health_check.hpp"
 #include "base/text.hpp"
 #include "base/user_values.hpp"
@@ -35,13 +35,6 @@ void append(std::vector<Property>& all, const Target& target, DWORD code, bool r
   const std::string list = target.ask(code);
   auto found = decode_properties(list.data(), list.size(), read_only);
   std::move(found.begin(), found.end(), std::back_inserter(all));
-}
-
-std::string hexadecimal(const std::vector<BYTE>& data, const char* separator) {
-  constexpr char kDigits[] = "0123456789abcdef";
-  std::string text;
-  for (const BYTE byte : data) text.append(text.empty() ? "" : separator) += {kDigits[byte >> 4], kDigits[byte & 15]};
-  return text;
 }
 
 // Formats a multi-string as `"a", "b"`, or as a JSON array if a string contains quotes or control characters.
@@ -84,7 +77,7 @@ Json value_of(const Property& property) {
   if (property.format == CLUSPROP_FORMAT_LARGE_INTEGER) return static_cast<std::int64_t>(codec::number_in(data));
   if (const std::size_t size = codec::number_size(property.format)) return codec::number_in(data.substr(0, size));
   if (codec::is_text(property.format)) return narrow_units(codec::text_in(data));
-  if (property.format != CLUSPROP_FORMAT_MULTI_SZ) return hexadecimal(property.data, "");
+  if (property.format != CLUSPROP_FORMAT_MULTI_SZ) return clus::to_hex(clus::bytes_in(property.data));
   Json texts = Json::array();
   for (const auto& each : codec::texts_in(data)) texts.push_back(narrow_units(each));
   return texts;
@@ -94,7 +87,8 @@ std::string text_of(const Property& property) {
   const Json value = value_of(property);
   if (value.is_number()) return value.dump();
   if (value.is_array()) return texts_in_a_line(value);
-  return codec::is_text(property.format) ? one_line(value.get<std::string>()) : hexadecimal(property.data, " ");
+  return codec::is_text(property.format) ? one_line(value.get<std::string>())
+                                         : clus::to_hex(clus::bytes_in(property.data), " ");
 }
 
 namespace {
@@ -170,8 +164,7 @@ std::string warning_of_near_miss(const std::string& resource_type, const std::st
   for (const auto& each : table) known.emplace_back(each.name);
   if (clus::fold_case(resource_type).starts_with("GENERIC ")) known.emplace_back(clus::kHealthCheckProperty);
   for (const std::string& each : known) {
-    const std::size_t edits =
-        clus::config::edit_distance(clus::fold_case(name), clus::fold_case(each), clus::config::Swap::OneEdit);
+    const std::size_t edits = clus::config::edit_distance(clus::fold_case(name), clus::fold_case(each));
     if (edits != 0 && edits <= std::min<std::size_t>(2, each.size() / 5))
       return name + " is stored as a new property of this " + resource_type + "; did you mean \"" + each + "\"?";
   }

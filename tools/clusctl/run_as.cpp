@@ -25,7 +25,7 @@ bool seems_mistyped(const std::string& name, const Json& computers) {
   const std::size_t most_edits = key.size() > 4 ? 2 : 1;
   return std::any_of(computers.begin(), computers.end(), [&](const Json& each) {
     const std::string other = clus::model::name_key(each.value("name", ""));
-    return clus::config::edit_distance(key, other, clus::config::Swap::OneEdit) <= most_edits;
+    return clus::config::edit_distance(key, other) <= most_edits;
   });
 }
 
