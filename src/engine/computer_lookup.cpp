@@ -1,10 +1,10 @@
 #include "engine/computer_lookup.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <utility>
 
 #include "base/cause.hpp"
+#include "base/numbers.hpp"
 #include "engine/computer_name.hpp"
 #include "model/ground/look.hpp"
 #include "model/state/faults/stored_faults.hpp"
@@ -47,8 +47,7 @@ bool is_address_cut_off(Engine& engine, model::Transaction& tx, const model::Clu
   const model::NodeView* const own = own_node_in(engine, view);
   return std::ranges::any_of(interfaces, [&](const auto& each) {
     const model::Record& key = each.second;
-    const model::NodeView* const node =
-        view.find(static_cast<std::uint32_t>(std::strtoul(key.text("Node").c_str(), nullptr, 10)));
+    const model::NodeView* const node = view.find(stored_number(key.text("Node")));
     const bool is_an_end = key.name == target->second.name || (node == own && key.text("Network") == network);
     return is_an_end && node != nullptr && faults.of({key.name, network, node->name}) != nullptr;
   });

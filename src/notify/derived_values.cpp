@@ -1,8 +1,8 @@
 #include "notify/derived_values.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 
+#include "base/numbers.hpp"
 #include "base/text.hpp"
 #include "model/ground/keys.hpp"
 #include "model/properties/present_values.hpp"
@@ -131,7 +131,7 @@ void DerivedValues::add_drains_with_open_result(Mirror& mirror, std::set<Id>& id
     if (ids.contains({ObjectType::Node, id})) {
       with_final_drain_.erase(id);
     } else if (node.state != static_cast<std::uint32_t>(NodeState::Up) && !with_final_drain_.contains(id)) {
-      const auto number = static_cast<failover::NodeNumber>(std::strtoul(id.c_str(), nullptr, 10));
+      const auto number = stored_number(id);
       const auto drained = mirror.picture().read(
           [&](model::Transaction& tx) { return model::groups_drained_from(tx, mirror.cluster_id(), number); });
       if (std::ranges::all_of(drained, has_arrived))

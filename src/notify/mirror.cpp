@@ -1,8 +1,8 @@
 #include "notify/mirror.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 
+#include "base/numbers.hpp"
 #include "base/text.hpp"
 #include "model/top/history.hpp"
 #include "model/ground/keys.hpp"
@@ -139,7 +139,7 @@ void Mirror::read_node(std::string_view id) {
   const auto key = record_at(model::keys::reg_object(cluster_id_, model::ObjectKind::Node, number));
   if (!key) return;
   read(*kind_of(ObjectType::Node), number, *key);
-  const auto as_number = static_cast<std::uint32_t>(std::strtoul(number.c_str(), nullptr, 10));
+  const auto as_number = stored_number(number);
   read({RowChange::Kind::Node, number, record_at(model::keys::run_node(cluster_id_, as_number))});
 }
 

@@ -1,9 +1,9 @@
 #include "model/ground/indexes.hpp"
 
 #include <array>
-#include <cstdlib>
 
 #include "base/guid_text.hpp"
+#include "base/numbers.hpp"
 #include "base/text.hpp"
 #include "model/catalog/dependency.hpp"
 #include "model/catalog/names.hpp"
@@ -37,8 +37,7 @@ Terms condition_terms(const Record& group) {
   if (group.big(value::kOnlineSince) == 0) terms.emplace_back(indexes::kNotOnline);
   if (group.number(value::kAway) != 0) terms.emplace_back(indexes::kAway);
   if (const std::uint32_t node = group.number(value::kDrainedFrom)) terms.push_back(indexes::drained_from(node));
-  for (const std::string& node : group.list(value::kFailedOn))
-    terms.push_back(indexes::failed_on(static_cast<std::uint32_t>(std::strtoul(node.c_str(), nullptr, 10))));
+  for (const std::string& node : group.list(value::kFailedOn)) terms.push_back(indexes::failed_on(stored_number(node)));
   return terms;
 }
 

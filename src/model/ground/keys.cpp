@@ -1,5 +1,6 @@
 #include "model/ground/keys.hpp"
 
+#include "base/numbers.hpp"
 #include "base/text.hpp"
 #include "model/catalog/names.hpp"
 
@@ -158,7 +159,7 @@ std::string agenda_entry(std::string_view cluster_id, std::int64_t time_ms, std:
 
 std::int64_t agenda_time(std::string_view key) {
   const auto rank = key.rfind('/', key.rfind('/') - 1);
-  return std::stoll(std::string(key.substr(rank - kTimeDigits, kTimeDigits)));
+  return stored_number<std::int64_t>(key.substr(rank - kTimeDigits, kTimeDigits));
 }
 
 std::string agenda_group(std::string_view key) { return std::string(key.substr(key.rfind('/') + 1)); }

@@ -1,9 +1,9 @@
 // How a transaction reads and maintains the indexes of indexes.hpp.
 #include <algorithm>
-#include <charconv>
 #include <iterator>
 
 #include "base/contains.hpp"
+#include "base/numbers.hpp"
 #include "model/catalog/unverified_record.hpp"
 #include "model/ground/keys.hpp"
 #include "model/ground/transaction.hpp"
@@ -34,12 +34,6 @@ bool keeps_terms_of_large_row(const Index& index, std::string_view before, std::
 std::size_t place_of(const Index& index) {
   const auto all = indexes::rebuilt();
   return static_cast<std::size_t>(std::ranges::find(all, &index) - all.begin());
-}
-
-std::int64_t count_in(std::string_view digits) {
-  std::int64_t count = 0;
-  std::from_chars(digits.data(), digits.data() + digits.size(), count);
-  return count;
 }
 
 // Returns the map's entries whose keys begin with `prefix`. Avoids libstdc++'s std::ranges::subrange, which Clang 14
@@ -163,7 +157,7 @@ std::map<std::string, std::int64_t> Transaction::count(const Index& index, const
   if (is_complete(index, cluster_id)) {
     const std::string prefix = index.counts(cluster_id);
     for (const store::Kv& row : stored_below(prefix))
-      change.counts[row.key.substr(prefix.size())] += count_in(row.value);
+      change.counts[row.key.substr(prefix.size())] += stored_number<std::int64_t>(row.value);
   } else {
     for (const auto& [term, key] : scanned(index, cluster_id)) ++change.counts[term];
   }
@@ -219,7 +213,8 @@ void Transaction::put_down(const IndexChange& change) {
   if (!is_new) foresee(keys);
   for (const std::string& key : keys) {
     const Row* const before = is_new ? nullptr : stored(key);
-    const std::int64_t count = (before ? count_in(before->value) : 0) + change.counts.at(key.substr(prefix.size()));
+    const std::int64_t count =
+        (before ? stored_number<std::int64_t>(before->value) : 0) + change.counts.at(key.substr(prefix.size()));
     index_ops_.push_back(count > 0 ? store::Op(store::Put{key, std::to_string(count)}) : store::Delete{key, ""});
   }
 }

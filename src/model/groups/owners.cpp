@@ -4,6 +4,7 @@
 #include <set>
 
 #include "base/contains.hpp"
+#include "base/numbers.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/rest.hpp"
 #include "model/hosting/settle.hpp"
@@ -35,7 +36,7 @@ Nodes node_numbers(Transaction& tx, const std::string& cluster_id) {
   Nodes nodes;
   for (const auto& [key, node] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Node))) nodes.push_back(node.name);
   std::sort(nodes.begin(), nodes.end(),
-            [](const std::string& a, const std::string& b) { return std::stoul(a) < std::stoul(b); });
+            [](const std::string& a, const std::string& b) { return stored_number(a) < stored_number(b); });
   return nodes;
 }
 

@@ -1,9 +1,9 @@
 // Stores the results that a machine reports for its real resources. Implements the writing functions of
 // assignments.hpp.
 #include <algorithm>
-#include <charconv>
 #include <optional>
 
+#include "base/numbers.hpp"
 #include "failover/running.hpp"
 #include "model/catalog/common_properties.hpp"
 #include "model/catalog/private_properties.hpp"
@@ -47,14 +47,8 @@ std::optional<AssignmentRow> find_assignment_row(Transaction& tx, const Assignme
   return AssignmentRow{key, *row, running_in(*row), place.owner()};
 }
 
-std::optional<std::uint64_t> decimal_in(const std::string& text) {
-  std::uint64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return error == std::errc() && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
-}
-
 void put_result(Record& parameters, const Property& property, const std::string& text) {
-  const auto number = decimal_in(text);
+  const auto number = read_number<std::uint64_t>(text);
   if (property.format == Format::Text)
     parameters.set_text(property.name, text);
   else if (number && property.format == Format::Number)
@@ -73,7 +67,7 @@ void store_results(Transaction& tx, const Assignment& assignment, Record& row, c
     const Property* const property = find_property(private_properties(assignment.spec.type), name);
     if (!property || property->writable) continue;
     if (same_name(name, kStatusDns))
-      put_dns_status(row, static_cast<std::uint32_t>(decimal_in(text).value_or(0)));
+      put_dns_status(row, static_cast<std::uint32_t>(read_number<std::uint64_t>(text).value_or(0)));
     else
       put_result(parameters, *property, text);
   }

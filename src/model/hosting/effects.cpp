@@ -1,10 +1,10 @@
 #include "model/hosting/effects.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <iterator>
 
 #include "base/cause.hpp"
+#include "base/numbers.hpp"
 #include "model/ground/keys.hpp"
 #include "model/hosting/hosting.hpp"
 #include "model/hosting/network_changes.hpp"
@@ -118,7 +118,7 @@ void Effects::note(std::string_view path, std::string_view value) {
 
 Status Effects::check(Transaction& tx, const std::string& cluster_id) const {
   for (const std::string& node : nodes_with_new_weight_) {
-    const auto number = static_cast<std::uint32_t>(std::strtoul(node.c_str(), nullptr, 10));
+    const auto number = stored_number(node);
     if (const Status is_true = check_weight(tx, cluster_id, number); !is_true) return is_true;
   }
   for (const std::string& id : sets_with_new_is_global_)

@@ -5,6 +5,7 @@
 
 #include "base/cause.hpp"
 #include "base/contains.hpp"
+#include "base/numbers.hpp"
 #include "failover/candidates.hpp"
 #include "failover/running.hpp"
 #include "model/hosting/group_history.hpp"
@@ -79,7 +80,7 @@ void Hosting::read_nodes() {
   const bool quorum = has_quorum(tx_, cluster_id_);
   std::vector<failover::Node> nodes;
   for (const auto& [key, record] : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Node))) {
-    const auto number = static_cast<NodeNumber>(std::strtoul(record.name.c_str(), nullptr, 10));
+    const auto number = stored_number(record.name);
     nodes.emplace_back(read_node(tx_, cluster_id_, number, quorum)).name = record.text("NodeName");
   }
   if (is_real(tx_, cluster_id_))

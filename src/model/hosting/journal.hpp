@@ -2,12 +2,11 @@
 // Describes failures, restarts and moves in sentences, for the log, the history and error causes.
 #include <string>
 
+#include "base/text.hpp"
 #include "failover/world.hpp"
 #include "model/ground/transaction.hpp"
 
 namespace clus::model {
-
-inline std::string in_quotes(const std::string& name) { return '"' + name + '"'; }
 
 // Returns a node's name, or "the evicted node N" if the node is no longer a member.
 std::string name_of_node(const failover::World& world, failover::NodeNumber number);

@@ -7,6 +7,7 @@
 #include "base/cause.hpp"
 #include "base/contains.hpp"
 #include "base/error_names.hpp"
+#include "base/format.hpp"
 #include "failover/candidates.hpp"
 #include "failover/links.hpp"
 #include "failover/needs.hpp"
@@ -37,10 +38,10 @@ std::string words_of_need(const Need& need) {
   if (need.resource_class == ResourceClass::Storage) return "a storage resource";
   if (need.resource_class != ResourceClass::Unknown)
     return "a resource of class " + std::to_string(static_cast<std::uint32_t>(need.resource_class));
-  std::string types;
+  std::vector<std::string> types;
   for (const char* type : need.types)
-    if (type) types += (types.empty() ? "" : " or ") + in_quotes(type);
-  return "a resource of type " + types;
+    if (type) types.push_back(in_quotes(type));
+  return "a resource of type " + joined(types, " or ");
 }
 
 struct NodeRejection {
@@ -135,8 +136,7 @@ std::string why_lacking(const failover::Group& group, std::size_t resource) {
     if (each != resource) providers.push_back(group.resources[each].type);
   std::string needs;
   if (const StandardType* const type = find_standard_type(it.type))
-    for (const Need& need : lacking(*type, providers))
-      needs += (needs.empty() ? "" : ", and on ") + words_of_need(need);
+    needs = joined(lacking(*type, providers), ", and on ", words_of_need);
   return "Resource " + in_quotes(it.name) + " cannot come online, because a " + it.type + " must depend on " + needs +
          ". Add the dependency.";
 }

@@ -1,6 +1,7 @@
 #include "model/hosting/resource_specs.hpp"
 
 #include "base/contains.hpp"
+#include "base/format.hpp"
 #include "base/health_check.hpp"
 #include "model/catalog/common_properties.hpp"
 #include "model/catalog/names.hpp"
@@ -22,16 +23,6 @@ std::string lines_of(const std::vector<std::string>& texts) {
   return lines;
 }
 
-std::string hexadecimal_of(const std::string& bytes) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
-  std::string text;
-  for (const char each : bytes) {
-    const auto byte = static_cast<unsigned char>(each);
-    text += {kDigits[byte / 16], kDigits[byte % 16]};
-  }
-  return text;
-}
-
 std::string property_text(const Value& value) {
   const Record record{{}, {value}};
   switch (value.type) {
@@ -45,7 +36,7 @@ std::string property_text(const Value& value) {
     case ValueType::TextList:
       return lines_of(record.list(value.name));
     default:
-      return hexadecimal_of(value.data);
+      return to_hex(value.data);
   }
 }
 

@@ -1,7 +1,6 @@
 #include "model/hosting/track_record.hpp"
 
-#include <cstdlib>
-
+#include "base/numbers.hpp"
 #include "base/text.hpp"
 #include "failover/subnets.hpp"
 #include "model/ground/look.hpp"
@@ -60,7 +59,7 @@ TrackRecord track_record_in(const Record& row) {
                      .fences_left = row.number(kFencesLeft, kFencesInARow)};
   const std::vector<std::string> pairs = row.list(kFailedStarts);
   for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
-    const auto code = static_cast<std::uint32_t>(std::strtoul(pairs[i + 1].c_str(), nullptr, 10));
+    const auto code = stored_number(pairs[i + 1]);
     record.failed_starts[pairs[i]] = from_win32(code);
   }
   return record;

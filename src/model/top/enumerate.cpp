@@ -4,6 +4,7 @@
 #include <functional>
 #include <map>
 
+#include "base/numbers.hpp"
 #include "model/ground/keys.hpp"
 #include "model/catalog/names.hpp"
 #include "model/properties/present_values.hpp"
@@ -70,7 +71,7 @@ void add(Transaction& tx, const std::string& cluster_id, const Holder& holder, c
     if (wanted(record)) out.push_back(listed_as(holder, record));
   if (holder.kind != ObjectKind::Node) return sort_by_name(out, first);     // the same bit means interfaces in a node's list
   std::sort(out.begin() + static_cast<std::ptrdiff_t>(first), out.end(),
-            [](const Listed& a, const Listed& b) { return std::stoul(a.id) < std::stoul(b.id); });
+            [](const Listed& a, const Listed& b) { return stored_number(a.id) < stored_number(b.id); });
 }
 
 // The cluster prefers the network with the lowest metric.

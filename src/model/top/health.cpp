@@ -4,6 +4,7 @@
 
 #include "base/contains.hpp"
 #include "base/error_names.hpp"
+#include "base/format.hpp"
 #include "base/text.hpp"
 #include "failover/candidates.hpp"
 #include "failover/needs.hpp"
@@ -344,14 +345,14 @@ void examine_site_votes(const SiteVotes& votes, Health& health) {
 }
 
 void examine_node_votes(Context context, const ClusterView& view, Health& health) {
-  std::string essential;
+  std::vector<std::string> essential;
   for (const NodeView& node : view.nodes) {
     if (!node.runs()) continue;
     const auto keeps = keeps_quorum_without(context, view.id, std::to_string(node.number), VoterLoss::Down);
-    if (keeps && !*keeps) essential += (essential.empty() ? "" : " or ") + node.name;
+    if (keeps && !*keeps) essential.push_back(node.name);
   }
   if (!essential.empty())
-    add_warning(health, "quorum", view.name, "The cluster loses quorum if " + essential + " fails.");
+    add_warning(health, "quorum", view.name, "The cluster loses quorum if " + joined(essential, " or ") + " fails.");
 }
 
 // Warns of failed and unreachable network interfaces. The interfaces of a down node are Unavailable, and so not

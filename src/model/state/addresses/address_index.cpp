@@ -1,11 +1,12 @@
 #include "model/state/addresses/address_index.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 #include <utility>
 
 #include "base/contains.hpp"
+#include "base/format.hpp"
+#include "base/numbers.hpp"
 #include "model/ground/keys.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/resources/identity.hpp"
@@ -22,28 +23,17 @@ constexpr std::size_t kIdAt = 3;
 
 constexpr char kBlocks[] = "Blocks";  // value that lists the 256-address blocks in which a cluster has addresses
 
-std::string hex(std::uint8_t byte) {
-  constexpr char kDigits[] = "0123456789abcdef";
-  return {kDigits[byte >> 4], kDigits[byte & 15]};
-}
-
-std::uint8_t byte_in(std::string_view hex) {
-  std::uint8_t byte = 0;
-  std::from_chars(hex.data(), hex.data() + 2, byte, 16);
-  return byte;
-}
+std::uint8_t byte_in(std::string_view hex) { return read_number<std::uint8_t>(hex.substr(0, 2), 16).value_or(0); }
 
 std::size_t last_byte(const IpAddress& address) { return address.bits() / 8 - 1; }
 
 // Returns the name of an address's block in store keys: all bytes but the last, in hexadecimal.
 std::string block_name(const IpAddress& address) {
-  std::string name;
-  for (std::size_t i = 0; i < last_byte(address); ++i) name += hex(address.bytes[i]);
-  return name;
+  return to_hex(bytes_in(address.bytes).substr(0, last_byte(address)));
 }
 
 std::string entry(const IpAddress& address, const std::string& id) {
-  return hex(address.bytes[last_byte(address)]) + ' ' + id;
+  return hex_digits(address.bytes[last_byte(address)], 2) + ' ' + id;
 }
 
 // Builds the rows of the IP address index from the nodes and resources that have each address. Returns them by store

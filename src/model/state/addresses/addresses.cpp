@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "base/numbers.hpp"
 #include "model/ground/keys.hpp"
 #include "model/state/computers/computer.hpp"
 #include "model/state/objects/objects.hpp"
@@ -41,7 +42,7 @@ std::optional<Subnet> subnet_of(const Record& network) {
     const auto address = network.list(addresses), prefix = network.list(prefixes);
     if (address.empty() || prefix.empty()) continue;
     const auto ip = parse_ip(address.front());
-    const auto length = static_cast<std::uint32_t>(std::strtoul(prefix.front().c_str(), nullptr, 10));
+    const auto length = stored_number(prefix.front());
     if (ip && length <= ip->bits()) return Subnet{*ip, length};
   }
   return std::nullopt;
@@ -196,7 +197,7 @@ void give_addresses(Transaction& tx, const std::string& cluster_id) {
   reserve_described_addresses(tx, book);
   auto interfaces = tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface));
   const auto node_of = [](const auto& interface) {
-    return std::strtoul(interface.second.text("Node").c_str(), nullptr, 10);
+    return stored_number(interface.second.text("Node"));
   };
   std::stable_sort(interfaces.begin(), interfaces.end(),
                    [&](const auto& a, const auto& b) { return node_of(a) < node_of(b); });

@@ -1,7 +1,6 @@
 #include "model/state/computers/computer.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "base/contains.hpp"
 #include "base/guid_text.hpp"
@@ -159,7 +158,7 @@ void reserve_described_addresses(Transaction& tx, AddressBook& book) {
 std::optional<DiskId> parse_disk_id(std::string_view text) {
   if (auto guid = plain_guid(text)) return DiskId{0, *std::move(guid)};
   DiskId id;
-  id.signature = read_dword(text).value_or(0);
+  id.signature = read_decimal_or_hex(text).value_or(0);
   return id.signature != 0 ? std::optional(id) : std::nullopt;
 }
 

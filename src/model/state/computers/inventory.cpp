@@ -1,9 +1,9 @@
 #include "model/state/computers/inventory.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <utility>
 
+#include "base/numbers.hpp"
 #include "model/catalog/names.hpp"
 #include "model/ground/look.hpp"
 #include "model/state/addresses/addresses.hpp"
@@ -116,8 +116,7 @@ std::uint32_t Inventory::node_named(const std::string& cluster_id, const std::st
   const auto [numbers, is_new] = numbers_.try_emplace(cluster_id);
   if (is_new) {
     for (const auto& [key, node] : tx_.list(keys::reg_objects(cluster_id, ObjectKind::Node)))
-      numbers->second[name_key(node.text("NodeName"))] =
-          static_cast<std::uint32_t>(std::strtoul(node.name.c_str(), nullptr, 10));
+      numbers->second[name_key(node.text("NodeName"))] = stored_number(node.name);
   }
   const auto found = numbers->second.find(name_key(name));
   return found == numbers->second.end() ? 0 : found->second;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/numbers.hpp"
 #include "base/text.hpp"
 #include "model/catalog/common_properties.hpp"
 #include "model/ground/keys.hpp"
@@ -64,7 +65,7 @@ std::map<NodeNumber, std::string> Affinities::domains() {
     const auto domains = node.list("FaultDomain");
     std::string domain = node.text("FaultDomainId");
     if (domain.empty() && !domains.empty()) domain = domains.front();
-    if (!domain.empty()) found[static_cast<NodeNumber>(std::stoul(node.name))] = fold_case(domain);
+    if (!domain.empty()) found[stored_number(node.name)] = fold_case(domain);
   }
   return found;
 }

@@ -1,9 +1,9 @@
 #include "model/state/groups/group_event.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <utility>
 
+#include "base/numbers.hpp"
 #include "failover/node_events.hpp"
 #include "model/ground/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
@@ -62,8 +62,7 @@ GroupEvent group_event_in(const Record& record) {
                    .simulation = simulation_in(record),
                    .applied_until = record.text("Until")};
   if (event.simulation) event.simulation->is_default = record.number("Default") != 0;
-  for (const std::string& node : record.list("Nodes"))
-    event.nodes.insert(static_cast<failover::NodeNumber>(std::strtoul(node.c_str(), nullptr, 10)));
+  for (const std::string& node : record.list("Nodes")) event.nodes.insert(stored_number(node));
   for (std::string& id : record.list("Ahead")) event.applied_ahead.insert(std::move(id));
   return event;
 }

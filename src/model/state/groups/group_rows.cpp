@@ -1,10 +1,10 @@
 #include "model/state/groups/group_rows.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <string>
 #include <vector>
 
+#include "base/numbers.hpp"
 #include "model/state/groups/drain_arrival.hpp"
 #include "model/state/objects/objects.hpp"
 #include "model/state/resources/resource_rows.hpp"
@@ -29,7 +29,7 @@ constexpr char kMigrationAt[] = "MigrationAt", kMigrationWhy[] = "MigrationWhy";
 std::vector<NodeNumber> numbers(const std::vector<std::string>& texts) {
   std::vector<NodeNumber> found;
   for (const std::string& text : texts)
-    if (const auto number = static_cast<NodeNumber>(std::strtoul(text.c_str(), nullptr, 10))) found.push_back(number);
+    if (const auto number = stored_number(text)) found.push_back(number);
   return found;
 }
 

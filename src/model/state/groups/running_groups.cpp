@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/numbers.hpp"
 #include "model/ground/keys.hpp"
 
 namespace clus::model {
@@ -9,7 +10,7 @@ namespace clus::model {
 std::map<failover::NodeNumber, std::size_t> count_groups_of_nodes(Transaction& tx, const std::string& cluster_id) {
   std::map<failover::NodeNumber, std::size_t> loads;
   for (const auto& [node, count] : tx.count(indexes::kByOwner, cluster_id))
-    loads[static_cast<failover::NodeNumber>(std::stoul(node))] = static_cast<std::size_t>(count);
+    loads[stored_number(node)] = static_cast<std::size_t>(count);
   return loads;
 }
 

@@ -1,7 +1,6 @@
 #include "model/state/nodes/agent_probes.hpp"
 
-#include <cstdlib>
-
+#include "base/numbers.hpp"
 #include "model/ground/keys.hpp"
 #include "model/state/nodes/shifts.hpp"
 #include "model/state/objects/objects.hpp"
@@ -39,7 +38,7 @@ AgentProbes agent_probes_in(const Record& row) {
   AgentProbes probes{row.name, row.text(value::kBoot)};
   const std::vector<std::string> answers = row.list(kAnswerList), troubles = row.list(kProbeTroubleList);
   for (std::size_t i = 0; i + 1 < answers.size(); i += 2)
-    probes.by_resource[answers[i]].answers = std::strtoll(answers[i + 1].c_str(), nullptr, 10);
+    probes.by_resource[answers[i]].answers = stored_number<std::int64_t>(answers[i + 1]);
   for (const std::string& id : row.list(kRunningList)) probes.by_resource[id].runs = true;
   for (const std::string& id : row.list(kUnknownList)) probes.by_resource[id].is_unknown = true;
   for (const std::string& id : row.list(kRefusedList)) probes.by_resource[id].is_refused = true;

@@ -1,9 +1,9 @@
 #include "model/state/nodes/links.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <utility>
 
+#include "base/numbers.hpp"
 #include "model/catalog/common_properties.hpp"
 #include "model/ground/keys.hpp"
 #include "model/state/faults/stored_faults.hpp"
@@ -29,9 +29,7 @@ Links::Links(Transaction& tx, const std::string& cluster_id) {
   std::map<std::string, std::vector<Record>> interfaces;  // by network id
   for (auto& stored : tx.list(keys::reg_objects(cluster_id, ObjectKind::Interface)))
     interfaces[stored.second.text("Network")].push_back(std::move(stored.second));
-  const auto number_in = [](const std::string& id) {
-    return static_cast<std::uint32_t>(std::strtoul(id.c_str(), nullptr, 10));
-  };
+  const auto number_in = [](const std::string& id) { return stored_number(id); };
   for (const auto& stored : tx.list(keys::reg_objects(cluster_id, ObjectKind::Node)))
     nodes_[number_in(stored.second.name)].name = stored.second.text("NodeName");
 

@@ -1,9 +1,9 @@
 #include "model/state/nodes/machine_interfaces.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <string_view>
 
+#include "base/numbers.hpp"
 #include "model/ground/keys.hpp"
 
 namespace clus::model {
@@ -71,7 +71,7 @@ std::optional<std::vector<MachineAddress>> decode_interfaces(const Record& row) 
   std::vector<MachineAddress> addresses;
   for (std::size_t i = 0; i < count; ++i) {
     const auto address = parse_ip(texts[i]);
-    const auto prefix = static_cast<std::uint32_t>(std::strtoul(prefixes[i].c_str(), nullptr, 10));
+    const auto prefix = stored_number(prefixes[i]);
     if (address && prefix != 0 && prefix <= address->bits())
       addresses.push_back({adapters[i], *address, prefix, carriers[i] == "1", parse_probes(probes[i])});
   }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/cause.hpp"
+#include "base/format.hpp"
 #include "model/ground/keys.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/node_power.hpp"
@@ -228,12 +229,13 @@ void MembershipRows::store_quorum() {
 // entries of the remaining nodes.
 void MembershipRows::log_losses(const membership::Derived& derived) {
   if (derived.gone.empty() && !derived.quorum_lost) return;
-  std::string remaining;
+  std::vector<std::string> remaining;
   for (const Node& node : facts_.nodes)
-    if (node.is_member) remaining += (remaining.empty() ? "" : ", ") + name_of(node);
+    if (node.is_member) remaining.push_back(name_of(node));
   if (remaining.empty()) return;
   const auto log = [&](const std::string& what) {
-    tx_.log_when_done(cluster_.text(value::kName) + ": " + what + ". Remaining nodes: " + remaining + ".");
+    tx_.log_when_done(cluster_.text(value::kName) + ": " + what + ". Remaining nodes: " + joined(remaining, ", ") +
+                      ".");
   };
   for (const Node& node : facts_.nodes)
     if (node.service != membership::Service::Stopped && std::ranges::count(derived.gone, node.number) != 0)

@@ -1,8 +1,8 @@
 #include "model/state/nodes/network_members.hpp"
 
-#include <cstdlib>
 #include <utility>
 
+#include "base/numbers.hpp"
 #include "model/ground/keys.hpp"
 #include "model/state/nodes/interfaces.hpp"
 #include "model/state/nodes/network_states.hpp"
@@ -30,7 +30,7 @@ NetworkMembers::Networks NetworkMembers::read_networks() {
   if (!is_real(tx_, cluster_id_))
     for (const auto& node : tx_.list(keys::run_nodes(cluster_id_))) networks.try_emplace(number_at(node.first));
   for (const auto& stored : tx_.list(keys::reg_objects(cluster_id_, ObjectKind::Interface))) {
-    const auto node = static_cast<std::uint32_t>(std::strtoul(stored.second.text("Node").c_str(), nullptr, 10));
+    const auto node = stored_number(stored.second.text("Node"));
     networks[node].insert(stored.second.text("Network"));
   }
   return networks;
@@ -50,7 +50,7 @@ std::map<std::uint32_t, Record> NetworkMembers::failed_on(const std::string& net
   std::set<std::uint32_t> working;
   for (const auto& [key, record] : *interfaces_) {
     if (record.text("Network") != network_id) continue;
-    const auto node = static_cast<std::uint32_t>(std::strtoul(record.text("Node").c_str(), nullptr, 10));
+    const auto node = stored_number(record.text("Node"));
     if (has_carrier(record))
       working.insert(node);
     else

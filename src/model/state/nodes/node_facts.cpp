@@ -1,9 +1,9 @@
 #include "model/state/nodes/node_facts.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <vector>
 
+#include "base/numbers.hpp"
 #include "model/state/groups/group_rows.hpp"
 #include "model/state/nodes/membership_rows.hpp"
 #include "model/state/nodes/node_power.hpp"
@@ -20,7 +20,7 @@ template <class Numbers>
 Numbers decimals_in(const Record& row, const char* name) {
   Numbers numbers;
   for (const std::string& each : row.list(name))
-    numbers.insert(numbers.end(), static_cast<typename Numbers::value_type>(std::strtoll(each.c_str(), nullptr, 10)));
+    numbers.insert(numbers.end(), static_cast<typename Numbers::value_type>(stored_number<std::int64_t>(each)));
   return numbers;
 }
 

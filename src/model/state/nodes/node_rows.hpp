@@ -2,6 +2,7 @@
 // The run-time row of a node.
 #include <string>
 
+#include "base/numbers.hpp"
 #include "model/state/objects/objects.hpp"
 
 namespace clus::model {
@@ -28,7 +29,7 @@ inline std::uint32_t serial_in(const Record& row, std::uint32_t number) { return
 inline std::string node_path(std::uint32_t number) { return object_path(ObjectKind::Node, std::to_string(number)); }
 
 inline std::uint32_t number_at(const std::string& run_node_key) {
-  return static_cast<std::uint32_t>(std::stoul(run_node_key.substr(run_node_key.rfind('/') + 1)));
+  return stored_number(run_node_key.substr(run_node_key.rfind('/') + 1));
 }
 
 }  // namespace clus::model

@@ -1,9 +1,9 @@
 #include "model/state/nodes/quorum.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 
 #include "base/cause.hpp"
+#include "base/numbers.hpp"
 #include "model/ground/keys.hpp"
 #include "model/state/nodes/membership_rows.hpp"
 #include "model/state/nodes/shifts.hpp"
@@ -35,7 +35,7 @@ bool lose_voter(membership::ClusterFacts& facts, const std::string& witness, con
 std::optional<bool> outlives(const SiteVotes& site, const std::string& witness, const std::string& voter,
                              VoterLoss loss) {
   const bool is_witness = !witness.empty() && voter == witness;
-  const auto number = static_cast<std::uint32_t>(std::strtoul(voter.c_str(), nullptr, 10));
+  const auto number = stored_number(voter);
   const std::string machine = is_witness ? site.voter_of(witness) : site.machine_of(number);
   if (!is_witness && (machine.empty() || std::to_string(number) != voter)) return std::nullopt;
   return loss == VoterLoss::Down ? site.outlives_loss_of(machine) : site.outlives_eviction_of(machine);

@@ -1,11 +1,12 @@
 #include "model/state/nodes/real_networks.hpp"
 
 #include <algorithm>
-#include <cstdlib>
 #include <map>
 #include <set>
 #include <utility>
 
+#include "base/format.hpp"
+#include "base/numbers.hpp"
 #include "base/text.hpp"
 #include "model/ground/keys.hpp"
 #include "model/state/addresses/address_resources.hpp"
@@ -72,10 +73,10 @@ const char* trouble_in_words(const Record& interface) {
 }
 
 std::string facts_in_words(const Record& interface) {
-  std::string addresses;
+  std::vector<std::string> addresses;
   for (const char* list : {"IPv4Addresses", "IPv6Addresses"})
-    for (const std::string& each : interface.list(list)) addresses += (addresses.empty() ? "" : ", ") + each;
-  return "Interface \"" + interface.text("Name") + "\" has " + addresses + trouble_in_words(interface);
+    for (const std::string& each : interface.list(list)) addresses.push_back(each);
+  return "Interface \"" + interface.text("Name") + "\" has " + joined(addresses, ", ") + trouble_in_words(interface);
 }
 
 // The differences between the stored networks and interfaces of some nodes, and what their machines have published. The
@@ -219,7 +220,7 @@ class NetworkDifferences {
 std::vector<NodeRow> nodes_in_registry(Transaction& tx, const std::string& cluster_id) {
   std::vector<NodeRow> nodes;
   for (const auto& [key, node] : tx.list(keys::reg_objects(cluster_id, ObjectKind::Node)))
-    nodes.push_back({static_cast<std::uint32_t>(std::strtoul(node.name.c_str(), nullptr, 10)), node.text("NodeName")});
+    nodes.push_back({stored_number(node.name), node.text("NodeName")});
   return nodes;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/cause.hpp"
+#include "base/format.hpp"
 #include "model/catalog/names.hpp"
 #include "model/ground/keys.hpp"
 #include "model/state/nodes/node_rows.hpp"
@@ -17,12 +18,6 @@ constexpr char kAddVoter[] = R"(Add a voter: run "clusnode join" or "clusnode vo
 
 bool names_machine(const std::vector<std::string>& machines, const std::string& machine) {
   return std::ranges::any_of(machines, [&](const std::string& each) { return name_key(each) == name_key(machine); });
-}
-
-std::string with_commas(const std::vector<std::string>& names) {
-  std::string text;
-  for (const std::string& name : names) text += (text.empty() ? "" : ", ") + name;
-  return text;
 }
 
 }  // namespace
@@ -138,7 +133,7 @@ std::vector<std::string> SiteVotes::warnings() const {
   if (voters_.may_fail() == 0) {
     found.push_back("The cluster stops if any " + std::string(voters_.down.empty() ? "" : "further ") +
                     "voter fails: it needs " + std::to_string(voters_.needed()) + " of " + count + ". " +
-                    (voters_.down.empty() ? kAddVoter : "Bring back " + with_commas(voters_.down) + "."));
+                    (voters_.down.empty() ? kAddVoter : "Bring back " + joined(voters_.down, ", ") + "."));
   }
   const std::size_t witnesses = witness_of(*tx_, cluster_id_).empty() ? 0 : 1;
   const std::size_t machines = nodes_.size() + std::max(voters_beside_nodes().size(), witnesses);

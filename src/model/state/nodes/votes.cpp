@@ -1,7 +1,6 @@
 #include "model/state/nodes/votes.hpp"
 
-#include <cstdlib>
-
+#include "base/numbers.hpp"
 #include "model/ground/keys.hpp"
 #include "model/state/nodes/node_rows.hpp"
 #include "model/state/nodes/quorum.hpp"
@@ -11,7 +10,7 @@ namespace clus::model {
 std::set<std::uint32_t> weightless_nodes(Transaction& tx, const std::string& cluster_id) {
   std::set<std::uint32_t> numbers;
   for (const std::string& key : tx.find_keys(indexes::kWeightlessNodes, cluster_id, {"0"}))
-    numbers.insert(static_cast<std::uint32_t>(std::strtoul(key.c_str() + key.rfind('\x01') + 1, nullptr, 10)));
+    numbers.insert(stored_number(std::string_view(key).substr(key.rfind('\x01') + 1)));
   return numbers;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/format.hpp"
 #include "base/ip_address.hpp"
 #include "base/text.hpp"
 #include "model/ground/keys.hpp"
@@ -318,8 +319,8 @@ void write_resources(Transaction& tx, const Plan& plan) {
 
 void write_name_dependency(Transaction& tx, const Plan& plan) {
   if (plan.name_resource == NameResource::None) return;
-  std::string expression;       // depends on any one of its addresses
-  for (const auto& id : created_address_ids(plan)) expression += (expression.empty() ? "[" : " or [") + id + "]";
+  // The name depends on any one of its addresses.
+  const std::string expression = joined(created_address_ids(plan), " or ", [](const std::string& id) { return '[' + id + ']'; });
   if (expression.empty()) return;
   Record dependencies{"Dependencies", {}};
   dependencies.set_text(plan.name_resource_id, expression);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/numbers.hpp"
 #include "model/ground/keys.hpp"
 #include "model/ground/look.hpp"
 #include "model/state/dependencies/dependency_graph.hpp"
@@ -27,7 +28,7 @@ std::string owner_of(Transaction& tx, const std::string& cluster_id, const std::
 
 NetworkState state_of_interface(Transaction& tx, const std::string& cluster_id, const Record& interface, const NetworkFaults& down,
                                 const Links& links) {
-  const auto number = static_cast<std::uint32_t>(std::strtoul(interface.text("Node").c_str(), nullptr, 10));
+  const auto number = stored_number(interface.text("Node"));
   const auto row = tx.read(keys::run_node(cluster_id, number));
   const bool is_up = row && row->number(value::kState, 1) == static_cast<std::uint32_t>(NodeState::Up);
   const auto node = down.empty() ? std::nullopt : tx.read(keys::reg_object(cluster_id, ObjectKind::Node, interface.text("Node")));

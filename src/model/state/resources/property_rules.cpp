@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/format.hpp"
 #include "base/guid_text.hpp"
 #include "base/text.hpp"
 #include "model/catalog/common_properties.hpp"
@@ -98,8 +99,7 @@ struct RequiredProperties {
   }
 
   std::string remedy() const {
-    std::string names;
-    for (const AnyOf& each : type.required) names += (names.empty() ? "" : " and ") + std::string(each.front());
+    const std::string names = joined(type.required, " and ", [](const AnyOf& each) { return each.front(); });
     return "Set " + names + (type.is_checked_as_set ? " in one call" : "") + " for each " + type.name + " resource.";
   }
 

@@ -1,11 +1,11 @@
 #include "model/state/resources/virtual_disks.hpp"
 
 #include <algorithm>
-#include <charconv>
-#include <cstdio>
 #include <utility>
 
 #include "base/cause.hpp"
+#include "base/format.hpp"
+#include "base/numbers.hpp"
 #include "base/text.hpp"
 #include "model/ground/keys.hpp"
 #include "model/ground/look.hpp"
@@ -34,10 +34,7 @@ std::optional<std::uint64_t> byte_count_in(const Record& parameters, const char*
   if (!value) return std::nullopt;
   if (value->type == ValueType::Number) return parameters.number(name);
   if (value->type == ValueType::BigNumber) return parameters.big(name);
-  const std::string text = parameters.text(name);
-  std::uint64_t count = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
-  return error == std::errc() && end == text.data() + text.size() ? std::optional(count) : std::nullopt;
+  return read_number<std::uint64_t>(parameters.text(name));
 }
 
 // Reads a disk's simulated size, free space and label. Ignores invalid values, because direct registry writes are not
@@ -88,9 +85,7 @@ std::string plain_path(std::string_view path) {
 std::optional<DiskId> disk_id(const Record& parameters) {
   std::string guid = parameters.text("DiskIdGuid");
   if (guid.size() > 2 && guid.front() == '{') guid = guid.substr(1, guid.size() - 2);
-  std::transform(guid.begin(), guid.end(), guid.begin(),
-                 [](char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c | 0x20) : c; });
-  if (!guid.empty()) return DiskId{0, guid};
+  if (!guid.empty()) return DiskId{0, lower_ascii(guid)};
   const std::uint32_t signature = parameters.number("DiskSignature");
   return signature != 0 ? std::optional(DiskId{signature, {}}) : std::nullopt;
 }
@@ -112,10 +107,7 @@ Error objection_to_disk_space(const Record& resource, const Record& before, cons
 
 std::string volume_guid(const DiskId& id) {
   if (!id.guid.empty()) return id.guid;
-  char text[40];
-  std::snprintf(text, sizeof text, "%08x-0000-0000-0000-%012llx", static_cast<unsigned>(id.signature),
-                static_cast<unsigned long long>(kPartitionOffset));
-  return text;
+  return hex_digits(id.signature, 8) + "-0000-0000-0000-" + hex_digits(kPartitionOffset, 12);
 }
 
 Disks read_disks(Transaction& tx, const std::string& cluster_id) {
