@@ -1,7 +1,5 @@
 #include "runner/ip.hpp"
 
-#include <charconv>
-
 namespace clus::runner {
 
 std::optional<Ip> Ip::parse(std::string_view text) {
@@ -18,14 +16,8 @@ Ip Ip::next() const {
 Subnet Subnet::of(const Ip& address, std::uint32_t prefix) { return {Ip{network_of(address, prefix)}, prefix}; }
 
 std::optional<Subnet> Subnet::parse(std::string_view text) {
-  const std::size_t slash = text.find('/');
-  const auto address = Ip::parse(text.substr(0, slash));
-  if (!address || slash == std::string_view::npos) return std::nullopt;
-  std::uint32_t prefix = 0;
-  const char* const end = text.data() + text.size();
-  const auto [stop, error] = std::from_chars(text.data() + slash + 1, end, prefix);
-  if (error != std::errc() || stop != end || prefix > 8 * address->size()) return std::nullopt;
-  return of(*address, prefix);
+  const auto read = parse_prefixed(text);
+  return read ? std::optional(of(Ip{read->address}, read->prefix)) : std::nullopt;
 }
 
 Ip Subnet::last() const {

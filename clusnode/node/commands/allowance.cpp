@@ -27,7 +27,6 @@ namespace clus::node {
 namespace {
 
 using runner::Rules;
-using runner::shown;
 
 struct LoadedRules {
   std::string text{};  // the file's contents; empty if there is no file
@@ -67,7 +66,7 @@ std::vector<T> parsed_option(const char* option, const std::vector<std::string>&
   for (const std::string& text : texts) {
     const auto parsed = T::parse(text);
     if (!parsed)
-      throw Refusal(std::string(option) + ' ' + shown(text) + " is not valid. Expected " + T::kExpected + '.');
+      throw Refusal(std::string(option) + ' ' + as_c_string(text) + " is not valid. Expected " + T::kExpected + '.');
     all.push_back(*parsed);
   }
   return all;
@@ -131,8 +130,8 @@ void show_leaves(bool ends_with_processes) {
 void show_entry(const runner::ApplicationEntry& entry, const runner::Grant* grant) {
   std::vector<std::string> words = *runner::split_command_line(entry.command_line);
   if (grant != nullptr) words = std::get<runner::ApplicationGrant>(grant->what).arguments;
-  for (std::size_t at = 0; at < words.size(); ++at) say_field(at == 0 ? "program" : "argument", shown(words[at]));
-  say_field("directory", shown(entry.directory));
+  for (std::size_t at = 0; at < words.size(); ++at) say_field(at == 0 ? "program" : "argument", as_c_string(words[at]));
+  say_field("directory", as_c_string(entry.directory));
   if (entry.uses_network_name) say_field("host name", "that of its Network Name, if that is allowed");
   if (!entry.health_check.empty()) say_field("checked at", entry.health_check);
   show_leaves(entry.ends_with_processes);
@@ -141,22 +140,22 @@ void show_entry(const runner::ApplicationEntry& entry, const runner::Grant* gran
 
 void show_entry(const runner::UnitEntry& entry, const runner::Grant*) {
   say_field("unit", entry.unit);
-  say_field("parameters", shown(entry.parameters));
+  say_field("parameters", as_c_string(entry.parameters));
   if (!entry.health_check.empty()) say_field("checked at", entry.health_check);
   show_leaves(entry.ends_with_processes);
   say_field("user", "as the unit says");
 }
 
 void show_entry(const runner::AgentEntry& entry, const runner::Grant*) {
-  say_field("agent", shown(entry.path));
-  for (const auto& [name, value] : entry.parameters) say_field("parameter", name + " = " + shown(value));
+  say_field("agent", as_c_string(entry.path));
+  for (const auto& [name, value] : entry.parameters) say_field("parameter", name + " = " + as_c_string(value));
   show_leaves(entry.ends_with_processes);
   say_field("user", "root");
 }
 
 void show_entry(const runner::DllEntry& entry, const runner::Grant*) {
-  say_field("type", shown(entry.type));
-  say_field("library", shown(entry.path));
+  say_field("type", as_c_string(entry.type));
+  say_field("library", as_c_string(entry.path));
   say_field("resources", "all of this type, with any properties");
   show_leaves(entry.ends_with_processes);
   say_field("user", "root");
@@ -176,11 +175,11 @@ void show_rules(const Rules& rules) {
   };
   if (const auto& dns = rules.dns) {
     say("dns " + dns->zone + " at " + dns->address.text() + ", port " + std::to_string(dns->port));
-    say_field("key file", dns->key_file.empty() ? "none" : shown(dns->key_file));
+    say_field("key file", dns->key_file.empty() ? "none" : as_c_string(dns->key_file));
     if (!dns->key_file.empty()) tell_flaw(dns->key_file);
   }
   if (const auto& watchdog = rules.watchdog) {
-    say("watchdog " + shown(watchdog->device.native()) + ", " + std::to_string(watchdog->timeout_ms / 1'000) +
+    say("watchdog " + as_c_string(watchdog->device.native()) + ", " + std::to_string(watchdog->timeout_ms / 1'000) +
         " seconds");
     tell_flaw(watchdog->device);
   }
@@ -192,8 +191,8 @@ void warn_of_open_arguments(const runner::ApplicationGrant& grant) {
   for (const std::string& argument : grant.arguments) {
     const Path file = Path(grant.directory) / argument;
     if (std::error_code none; is_regular_file(file, none) && runner::flaw_of_path(file))
-      say("Warning: users other than root can change " + shown(file.native()) + ". If the program takes code or " +
-          "settings from there, they can act as " + grant.user + '.');
+      say("Warning: users other than root can change " + as_c_string(file.native()) +
+          ". If the program takes code or " + "settings from there, they can act as " + grant.user + '.');
   }
 }
 
@@ -209,7 +208,7 @@ std::string cluster_id_for(model::Context context, const Settings& settings, con
   if (!name.empty()) {
     const auto found = model::find_cluster(context, name);
     if (found.error() == Error::RpcServerUnavailable)
-      throw Refusal("The site has no cluster " + shown(name) + ". \"clusctl cluster list\" lists them.");
+      throw Refusal("The site has no cluster " + as_c_string(name) + ". \"clusctl cluster list\" lists them.");
     return must(found);
   }
   const auto host = must(model::find_host(context, settings.self.name));
@@ -225,13 +224,13 @@ struct NamedSpec {
 
 std::vector<NamedSpec> specs_of_role(model::Context context, const std::string& cluster_id, const std::string& role) {
   const auto group = must(model::find_object(context, cluster_id, model::ObjectKind::Group, role));
-  if (!group) throw Refusal("The cluster has no role " + shown(role) + ". \"clusctl role list\" lists them.");
+  if (!group) throw Refusal("The cluster has no role " + as_c_string(role) + ". \"clusctl role list\" lists them.");
   std::vector<NamedSpec> specs;
   for (const auto& each : must(model::list_group(context, cluster_id, group->name, model::list::kGroupResources))) {
     const auto spec = model::read_spec(context, cluster_id, each.id);
     if (spec.error() != Error::InvalidRequest) specs.push_back({each.name, must(spec)});
   }
-  if (specs.empty()) throw Refusal("The role " + shown(role) + " has no real resource, so it runs nothing.");
+  if (specs.empty()) throw Refusal("The role " + as_c_string(role) + " has no real resource, so it runs nothing.");
   return specs;
 }
 
@@ -244,7 +243,7 @@ std::vector<NamedSpec> specs_for(const Files& files, const Settings& settings, c
   if (options.is_role) return specs_of_role(context, cluster_id, options.resource);
   const auto resource = must(model::find_object(context, cluster_id, model::ObjectKind::Resource, options.resource));
   if (!resource)
-    throw Refusal("The cluster has no resource " + shown(options.resource) +
+    throw Refusal("The cluster has no resource " + as_c_string(options.resource) +
                   ". \"clusctl resource list\" lists them. For a role, add --role.");
   return {{options.resource, must(model::read_spec(context, cluster_id, resource->name))}};
 }
@@ -394,12 +393,12 @@ void allow_resource(const Files& files, const AllowOptions& options) {
     try {
       add_all(needs, needs_of(runner::request_of(spec, reserved_in(settings.roster)), rules, options));
     } catch (const Refusal& refusal) {
-      throw Refusal((options.is_role ? "Resource " + shown(resource) + ": " : "") + refusal.what());
+      throw Refusal((options.is_role ? "Resource " + as_c_string(resource) + ": " : "") + refusal.what());
     }
   }
   require_fitting_options(needs, options);
   const bool is_new = add_all(rules, needs);
-  say("The " + (options.is_role ? "role" : specs.front().spec.type) + ' ' + shown(options.resource) +
+  say("The " + (options.is_role ? "role" : specs.front().spec.type) + ' ' + as_c_string(options.resource) +
       (is_new ? " needs:" : " is allowed on " + machine + " already."));
   show_rules(needs);
   for (const runner::Entry& entry : needs.entries) check_entry(entry);
@@ -416,7 +415,7 @@ void allow_dll(const Files& files, const std::string& mapping, const AllowOption
   const Settings settings = load_joined(files);
   const std::size_t cut = mapping.find('=');
   if (cut == std::string::npos || cut + 1 == mapping.size())
-    throw Refusal("--resource-dll " + shown(mapping) + " is not valid. Expected TYPE=FILE.");
+    throw Refusal("--resource-dll " + as_c_string(mapping) + " is not valid. Expected TYPE=FILE.");
   const runner::DllEntry entry{mapping.substr(0, cut), absolute(Path(mapping.substr(cut + 1))),
                                options.ends_with_processes};
   must(model::check_dll_type(entry.type));
@@ -467,7 +466,7 @@ void disallow(const Files& files, const std::vector<std::string>& ids, const Ran
     take_back(rules.names, unwanted.names);
     for (const std::string& id : ids)
       if (std::erase_if(rules.entries, [&](const runner::Entry& entry) { return runner::lock_of(entry) == id; }) == 0)
-        throw Refusal("The file has no entry " + shown(id) + ". Give its first line in \"clusnode allowed\".");
+        throw Refusal("The file has no entry " + as_c_string(id) + ". Give its first line in \"clusnode allowed\".");
     return true;
   });
   say("It will not start on this machine again. An online resource keeps running until you take it offline.");

@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "base/format.hpp"
 #include "node/commands/steps.hpp"
 #include "node/host/units.hpp"
 #include "runner/permissions/rules_file.hpp"
@@ -176,8 +177,7 @@ void check_unit(const Files& files, const std::string& name, const UnitNames& li
     if (runs_outside_cluster(unit)) say("Warning: " + name + " runs outside the cluster. Allowing it stops it.");
   });
   if (flaw) throw Refusal(std::string("It is not allowed. ") + flaw->what());
-  std::string dangers;
-  for (const std::string& each : dangers_of_unit(files, name, listed)) dangers += (dangers.empty() ? "" : "\n") + each;
+  const std::string dangers = joined(dangers_of_unit(files, name, listed), "\n");
   if (!dangers.empty()) throw Refusal("It is not allowed. " + dangers);
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <future>
 
+#include "base/format.hpp"
 #include "base/text.hpp"
 #include "model/cluster/machine_nodes.hpp"
 #include "model/state/cluster.hpp"
@@ -24,11 +25,7 @@
 namespace clus::node {
 namespace {
 
-std::string names_of(const std::vector<Machine>& machines) {
-  std::string names;
-  for (const Machine& each : machines) names += (names.empty() ? "" : ", ") + each.name;
-  return names;
-}
+std::string names_of(const std::vector<Machine>& machines) { return joined(machines, ", ", &Machine::name); }
 
 // Returns whether any etcd member confirms a majority within 5 seconds, which allows for an election. A member too busy
 // to read counts if it still reports a leader, because a leader without a majority steps down sooner.

@@ -4,6 +4,7 @@
 #include <sstream>
 #include <system_error>
 
+#include "base/format.hpp"
 #include "base/log.hpp"
 #include "base/text.hpp"
 #include "node/refusal.hpp"
@@ -41,8 +42,7 @@ std::string message_in(std::string output, const runner::FenceDevice& device) {
     if (!line.erase(line.find_last_not_of("\r ") + 1).empty()) lines.push_back(printable(line));
   if (std::ssize(lines) > 2 * kLinesAtEachEnd)
     lines.insert(lines.erase(lines.begin() + kLinesAtEachEnd, lines.end() - kLinesAtEachEnd), "...");
-  std::string message;
-  for (const std::string& line : lines) message += (message.empty() ? "" : " | ") + line;
+  const std::string message = joined(lines, " | ");
   return message.empty() ? "(nothing)" : message;
 }
 

@@ -10,6 +10,7 @@
 #include <optional>
 
 #include "base/cause.hpp"
+#include "base/format.hpp"
 #include "base/log.hpp"
 #include "runner/network/file_calls.hpp"
 #include "runner/network/label.hpp"
@@ -27,12 +28,6 @@ constexpr std::string_view kBlanks = " \t\r\n";
 constexpr int kWriteAttempts = 5;
 
 using Addresses = std::map<std::string, std::set<Ip>>;
-
-std::string in_lower_case(std::string_view text) {
-  std::string lower(text);
-  for (char& one : lower) one = one >= 'A' && one <= 'Z' ? static_cast<char>(one - 'A' + 'a') : one;
-  return lower;
-}
 
 bool is_of_block(std::string_view line) {
   line = line.substr(0, line.find_last_not_of(kBlanks) + 1);
@@ -64,7 +59,7 @@ Rewritten with_block(std::string_view old, const Addresses& names) {
     result.text += line;
     std::string_view words = line.substr(0, line.find('#'));
     for (take_word(words); !words.empty();)
-      if (std::string name = in_lower_case(take_word(words)); names.contains(name))
+      if (std::string name = lower_ascii(take_word(words)); names.contains(name))
         result.left_out.insert(std::move(name));
   }
   std::string lines;
@@ -154,7 +149,7 @@ Status HostsFile::write(const std::vector<NameGrant>& names) {
     if (!is_plain(name.label))
       return cause::keep(Error::InvalidName,
                          "A name has characters other than letters, digits and hyphens. Correct it.");
-    wanted[in_lower_case(name.label)].insert(name.addresses.begin(), name.addresses.end());
+    wanted[lower_ascii(name.label)].insert(name.addresses.begin(), name.addresses.end());
   }
   const std::lock_guard lock(mutex_);
   const std::string failure = "The names of clusters cannot be written to " + file_.string();

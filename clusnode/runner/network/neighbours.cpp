@@ -11,6 +11,7 @@
 #include <span>
 #include <vector>
 
+#include "base/format.hpp"
 #include "runner/network/lifetime.hpp"
 
 namespace clus::runner::network {
@@ -144,12 +145,7 @@ std::optional<Mac> await_claim(const Descriptor& socket, const std::set<Mac>& ow
 
 }  // namespace
 
-std::string mac_text(const Mac& mac) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
-  std::string text;
-  for (const std::uint8_t byte : mac) text += {':', kDigits[byte / 16], kDigits[byte % 16]};
-  return text.substr(1);
-}
+std::string mac_text(const Mac& mac) { return to_hex(bytes_in(mac), ":"); }
 
 std::optional<Mac> probe(const Link& link, const Ip& address, const std::stop_token& token, std::set<Mac> ignored) {
   if (!link.mac) return std::nullopt;

@@ -46,13 +46,4 @@ std::optional<std::string> shell_word(std::string_view text) {
   return is_plain ? std::string(text) : '\'' + std::string(text) + '\'';
 }
 
-std::string shown(std::string_view text) {
-  std::string escaped;
-  for (const char c : text) {
-    if (c == '"' || c == '\\') escaped += '\\';
-    escaped += c;
-  }
-  return '"' + printable(escaped) + '"';
-}
-
 }  // namespace clus::runner

@@ -15,7 +15,4 @@ std::optional<std::vector<std::string>> split_command_line(std::string_view line
 // safely.
 std::optional<std::string> shell_word(std::string_view text);
 
-// Returns the text in double quotes for a message, with quotes, backslashes and unprintable characters escaped.
-std::string shown(std::string_view text);
-
 }  // namespace clus::runner

@@ -8,6 +8,7 @@
 #include <array>
 #include <vector>
 
+#include "base/format.hpp"
 #include "base/text.hpp"
 #include "base/visit.hpp"
 #include "model/hosting/dll_types.hpp"
@@ -137,7 +138,7 @@ Verdict grant_for(const ApplicationEntry& entry) {
   std::vector<std::string> words = *split_command_line(entry.command_line);
   const auto program = find_program(words.front(), entry.directory);
   if (!program)
-    return Outcome{Error::FileNotFound, "No system folder contains the program " + shown(words.front()) +
+    return Outcome{Error::FileNotFound, "No system folder contains the program " + as_c_string(words.front()) +
                                             ". Install it on this machine, or give its path."};
   // Programs load code and settings from their working directory, so only root and the program's own user may control
   // it.
@@ -218,12 +219,9 @@ Verdict grant_of(const Entry& entry) {
 }
 
 std::string digest_of(std::string_view bytes) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
   std::array<unsigned char, SHA256_DIGEST_LENGTH> digest{};
   ::SHA256(reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size(), digest.data());
-  std::string text;
-  for (std::size_t at = 0; at < digest.size() / 2; ++at) text += {kDigits[digest[at] >> 4], kDigits[digest[at] & 15]};
-  return text;
+  return to_hex(bytes_in(digest).substr(0, digest.size() / 2));
 }
 
 }  // namespace clus::runner

@@ -7,6 +7,7 @@
 #include <deque>
 #include <system_error>
 
+#include "base/text.hpp"
 #include "runner/permissions/command_line.hpp"
 
 namespace clus::runner {
@@ -16,12 +17,12 @@ namespace {
 bool others_can_write(const struct stat& file) { return (file.st_mode & (S_IWGRP | S_IWOTH)) != 0; }
 
 PathFlaw writable(const std::filesystem::path& path) {
-  return {.why = "Other users can write to " + shown(path.native()) +
+  return {.why = "Other users can write to " + as_c_string(path.native()) +
                  ". Remove the write permission for group and others, or choose another location."};
 }
 
 PathFlaw unreadable(const std::filesystem::path& path, int code) {
-  return {.why = shown(path.native()) + " cannot be accessed: " + std::generic_category().message(code) + "."};
+  return {.why = as_c_string(path.native()) + " cannot be accessed: " + std::generic_category().message(code) + "."};
 }
 
 }  // namespace
@@ -43,10 +44,10 @@ std::optional<PathFlaw> flaw_of_path(const std::filesystem::path& path, uid_t ow
     struct stat found = {};
     if (::lstat(next.c_str(), &found) != 0) {
       if (errno != ENOENT && errno != ENOTDIR) return unreadable(next, errno);
-      return is_shared ? writable(reached) : PathFlaw{true, shown(path.native()) + " does not exist."};
+      return is_shared ? writable(reached) : PathFlaw{true, as_c_string(path.native()) + " does not exist."};
     }
     if (found.st_uid != 0 && found.st_uid != owner && found.st_uid != ::geteuid())
-      return PathFlaw{.why = shown(next.native()) + " belongs to the user " + std::to_string(found.st_uid) +
+      return PathFlaw{.why = as_c_string(next.native()) + " belongs to the user " + std::to_string(found.st_uid) +
                              ". Make root its owner, or choose another location."};
     // Refuse a hard-linked file in a sticky folder such as /tmp. Other users cannot replace root's files there, but
     // could have created a hard link to any file.

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/cause.hpp"
+#include "base/text.hpp"
 #include "runner/lock_names.hpp"
 #include "runner/permissions/command_line.hpp"
 #include "runner/permissions/ownership.hpp"
@@ -40,7 +41,7 @@ Outcome not_allowed_on(const std::string& machine, const std::string& what, cons
 
 Verdict verdict_on_dll(const Rules& rules, const std::string& machine, const std::string& type) {
   if (const Entry* const entry = rules.match(DllEntry{type})) return grant_of(*entry);
-  return not_allowed_on(machine, "a resource DLL for the type " + shown(type),
+  return not_allowed_on(machine, "a resource DLL for the type " + as_c_string(type),
                         "--resource-dll " + shell_word(type + "=FILE").value_or("TYPE=FILE"));
 }
 

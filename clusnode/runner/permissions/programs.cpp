@@ -6,6 +6,7 @@
 #include <array>
 #include <fstream>
 
+#include "base/text.hpp"
 #include "runner/permissions/command_line.hpp"
 
 namespace clus::runner {
@@ -89,7 +90,7 @@ std::optional<PathFlaw> flaw_at_depth(const File& program, const File& directory
 std::optional<PathFlaw> flaw_behind_env(const std::string& argument, const File& directory, int depth) {
   const auto name = command_of_env(argument);
   if (!name)
-    return PathFlaw{.why = "Cannot determine which program env runs for " + shown(argument) +
+    return PathFlaw{.why = "Cannot determine which program env runs for " + as_c_string(argument) +
                            ". Put the path of that program after #!."};
   if (name->find('/') != std::string::npos) return flaw_at_depth(directory / *name, directory, depth);
   bool is_found = false;
@@ -105,7 +106,7 @@ std::optional<PathFlaw> flaw_behind_env(const std::string& argument, const File&
       break;
   }
   if (is_found) return std::nullopt;
-  return PathFlaw{true, "No system folder contains the program " + shown(*name) + "."};
+  return PathFlaw{true, "No system folder contains the program " + as_c_string(*name) + "."};
 }
 
 std::optional<PathFlaw> flaw_at_depth(const File& program, const File& directory, int depth) {
@@ -117,7 +118,7 @@ std::optional<PathFlaw> flaw_at_depth(const File& program, const File& directory
   auto flaw = flaw_at_depth(directory / interpreter.path, directory, depth + 1);
   if (!flaw && File(interpreter.path).filename() == "env")
     flaw = flaw_behind_env(interpreter.argument, directory, depth + 1);
-  if (flaw && depth == 0) flaw->why = shown(program.native()) + " needs an interpreter. " + flaw->why;
+  if (flaw && depth == 0) flaw->why = as_c_string(program.native()) + " needs an interpreter. " + flaw->why;
   return flaw;
 }
 

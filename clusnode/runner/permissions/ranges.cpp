@@ -2,6 +2,8 @@
 
 #include <fnmatch.h>
 
+#include "base/format.hpp"
+
 namespace clus::runner {
 
 std::optional<AddressRange> AddressRange::parse(std::string_view text) {
@@ -29,8 +31,7 @@ std::string AddressRange::text() const {
 
 std::optional<NamePattern> NamePattern::parse(std::string_view text) {
   constexpr std::size_t kLongestLabel = 63;
-  std::string lower;
-  for (const char c : text) lower += c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  const std::string lower = lower_ascii(text);
   if (lower.empty() || lower.size() > kLongestLabel || lower.starts_with('-') || lower.ends_with('-') ||
       lower.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-*?") != std::string::npos)
     return std::nullopt;

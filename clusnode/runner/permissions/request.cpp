@@ -1,10 +1,10 @@
 #include "runner/permissions/request.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <map>
 
 #include "base/ip_address.hpp"
+#include "base/numbers.hpp"
 #include "base/text.hpp"
 #include "model/catalog/standard_types.hpp"
 #include "model/hosting/resource_specs.hpp"
@@ -70,9 +70,7 @@ Request name_request(const model::ResourceSpec& spec, const Reserved& reserved) 
   constexpr std::uint32_t kLongestTtl_s = 0x7FFF'FFFF;  // the largest TTL that RFC 2181 allows
   const auto label = label_in(spec, reserved);
   if (const auto* refusal = std::get_if<Outcome>(&label)) return *refusal;
-  const std::string ttl = property(spec, "HostRecordTTL");
-  std::uint32_t ttl_s = 0;
-  std::from_chars(ttl.data(), ttl.data() + ttl.size(), ttl_s);
+  const std::uint32_t ttl_s = stored_number(property(spec, "HostRecordTTL"));
   return NameRequest{std::get<std::string>(label), std::min(ttl_s, kLongestTtl_s)};
 }
 

@@ -6,6 +6,7 @@
 #include <iterator>
 
 #include "base/cause.hpp"
+#include "base/format.hpp"
 #include "base/ip_address.hpp"
 #include "base/text.hpp"
 #include "config/json_cursor.hpp"
@@ -28,8 +29,7 @@ class Place {
 
   // Records an error if the object has a key outside `known`, or lacks one of the first `required` keys of `known`.
   void has_keys(const std::vector<std::string_view>& known, std::size_t required) const {
-    std::string all;
-    for (const std::string_view key : known) all += (all.empty() ? "" : ", ") + std::string(key);
+    const std::string all = joined(known, ", ", std::identity());
     cursor().each_member([&](const std::string& key, const config::JsonCursor& at) {
       if (std::find(known.begin(), known.end(), key) == known.end())
         at.refuse("is not a known key" + config::JsonCursor::suggestion(key, known) + "one of " + all);
@@ -202,12 +202,6 @@ std::string json_text(std::string_view text) {
 }
 
 using Items = std::vector<std::string>;
-
-std::string joined(const Items& items, const char* separator) {
-  std::string text;
-  for (const std::string& item : items) text += (text.empty() ? "" : separator) + item;
-  return text;
-}
 
 std::string json_member(std::string_view key, const std::string& json) { return json_text(key) + ": " + json; }
 std::string json_flag(bool flag) { return flag ? "true" : "false"; }

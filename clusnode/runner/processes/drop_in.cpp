@@ -5,6 +5,7 @@
 #include <cerrno>
 #include <fstream>
 
+#include "base/format.hpp"
 #include "base/text.hpp"
 #include "runner/processes/failures.hpp"
 #include "runner/processes/posix.hpp"
@@ -15,14 +16,13 @@ namespace {
 // Escapes text for a quoted value in a unit file. systemd resolves backslash escapes first, and % specifiers
 // afterwards.
 std::string as_setting(const std::string& text) {
-  constexpr std::string_view kDigits = "0123456789abcdef";
   std::string escaped;
   for (const char c : text) {
     const auto byte = static_cast<unsigned char>(c);
     if (c == '%')
       escaped += "%%";
     else if (byte < ' ' || byte > '~' || c == '"' || c == '\\')
-      escaped += {'\\', 'x', kDigits[byte / 16], kDigits[byte % 16]};
+      escaped += "\\x" + hex_digits(byte, 2);
     else
       escaped += c;
   }

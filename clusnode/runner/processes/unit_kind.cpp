@@ -1,5 +1,6 @@
 #include "runner/processes/unit_kind.hpp"
 
+#include "base/format.hpp"
 #include "base/text.hpp"
 #include "runner/processes/unit_commands.hpp"
 
@@ -31,8 +32,7 @@ std::optional<Failure> flaw_of_name(const Unit& unit) {
   // Refuse an alias, because a unit with two names would have two locks.
   if (const std::string id = unit.get("Id"); id != unit.name())
     return Failure(Error::InvalidName, unit.name() + " is an alias. Set ServiceName to " + id + '.');
-  std::string choices;
-  for (const std::string& service : wrapped_by(unit)) choices += (choices.empty() ? "" : " or ") + service;
+  const std::string choices = joined(wrapped_by(unit), " or ", std::identity());
   if (choices.empty()) return std::nullopt;
   return Failure(Error::InvalidName, unit.name() + " only wraps other units, which the cluster could neither monitor " +
                                          "nor kill. Set ServiceName to " + choices + '.');

@@ -1,4 +1,5 @@
 #include "runner/permissions/command_line.hpp"
+#include "base/text.hpp"
 
 #include <gtest/gtest.h>
 
@@ -38,8 +39,8 @@ TEST(ShellWord, IsMissingWhereQuotesDoNotProtect) {
 }
 
 TEST(Shown, TellsAnEscapeFromWhatLooksLikeOne) {
-  EXPECT_EQ(shown("a\nb\x1B"), R"("a\nb\x1B")");
-  EXPECT_EQ(shown(R"(a\nb")"), R"("a\\nb\"")");
+  EXPECT_EQ(as_c_string("a\nb\x1B"), R"("a\nb\x1B")");
+  EXPECT_EQ(as_c_string(R"(a\nb")"), R"("a\\nb\"")");
 }
 
 }  // namespace
